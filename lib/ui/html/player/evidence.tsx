@@ -1,6 +1,8 @@
 import type { EvidenceTable } from '../../models/evidence/evidence-table.ts'
 import { Panel, Scroller } from './panel.tsx'
 
+const toneClasses = { quiet: 'muted', warn: 'warn' }
+
 /** What the run got wrong, if it isn't the replicas' state. Unlike the other panels, it doesn't follow the clock. */
 export function Evidence({ table: { caption, columns, rows, gauge, note } }: { table: EvidenceTable }) {
   return (
@@ -20,10 +22,10 @@ export function Evidence({ table: { caption, columns, rows, gauge, note } }: { t
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ cells, isWrong, share, depth = 0 }, row) => (
+            {rows.map(({ cells, isWrong, tone, share, depth = 0 }, row) => (
               <tr key={row}>
                 {cells.map((cell, column) => (
-                  <td key={column} className={isWrong ? 'bad' : undefined}>
+                  <td key={column} className={isWrong ? 'bad' : tone && toneClasses[tone]}>
                     {column === 0 && `${'\u2003'.repeat(depth)}${isWrong ? '✗ ' : ''}`}
                     {column === 1 && share !== undefined && (
                       <progress value={share} aria-label="Relative to the busiest node" />

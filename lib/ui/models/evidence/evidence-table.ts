@@ -7,6 +7,8 @@ export type EvidenceTable = {
   caption: string
   /** The check's own measurement and limit, which may count a different interval than the rows. */
   gauge?: { measured: number; limit: number } | undefined
+  /** What a row stands for, if the table lists them all. A view then counts the rows that it hides. */
+  rowNoun?: string
   columns: { heading: string; align?: 'right' }[]
   rows: EvidenceRow[]
   /** The row to keep in view. */
@@ -18,6 +20,8 @@ export type EvidenceTable = {
 export type EvidenceRow = {
   cells: string[]
   isWrong?: boolean | undefined
+  /** `quiet` is for background, and `warn` is for waste that may be allowed. */
+  tone?: 'quiet' | 'warn' | undefined
   /** The length of the row's bar, from 0 to 1. */
   share?: number
   /** How far to indent the first cell, in a tree. */

@@ -1,11 +1,12 @@
-import { formatExactTime } from '../../../common/format.ts'
+import { formatExactTime, pluralize } from '../../../common/format.ts'
 import { findCauseStep, type Step } from '../../../grading/checks/steps.ts'
 import type { CheckResult } from '../../../grading/report/report.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import type { NetworkView } from '../cluster/network-view.ts'
+import { hasExactState, type NetworkView } from '../cluster/network-view.ts'
+import { formatValueLabel, type PropagatedValue, presenceAtEvent } from '../cluster/propagation.ts'
 import type { TableCursor } from '../table/table-model.ts'
-import type { EvidenceTable } from './evidence-table.ts'
+import type { EvidenceRow, EvidenceTable } from './evidence-table.ts'
 import { findCitedMessage, formatBody, maxListedRows } from './messages.ts'
 
 /** The latest client requests and their replies. The one with the wrong reply is marked. */
@@ -28,17 +29,25 @@ export function buildRequestEvidence(
   const listed = past.filter(
     (operation, position) => cited.has(operation) || position >= past.length - maxListedRows,
   )
-  const rows = listed.map((operation) => {
+  const { values } = network.propagation
+  // A digest or a count can only be judged next to the set that it describes.
+  const showsSets =
+    hasExactState(network) &&
+    values.some(({ presence }) => presence.size > 0) &&
+    values.every(({ record }) => !record)
+  const rows = listed.map((operation): EvidenceRow => {
     const isWrong = failure && operation === failed
     const { invokedAt, node, request } = operation
     return {
       cells: [
         formatExactTime(invokedAt),
         node,
+        ...(showsSets ? [describeSet(values, operation)] : []),
         formatBody(request),
         describeReply(operation, isWrong ? Infinity : until),
       ],
       isWrong,
+      tone: failure && !cited.has(operation) ? 'quiet' : undefined,
     }
   })
   return {
@@ -47,6 +56,7 @@ export function buildRequestEvidence(
     columns: [
       { heading: 'time', align: 'right' },
       { heading: 'to' },
+      ...(showsSets ? [{ heading: 'node had' }] : []),
       { heading: 'request' },
       { heading: 'reply' },
     ],
@@ -80,10 +90,21 @@ function findCitedRequest(network: NetworkView, step: Step): Operation | undefin
   )
 }
 
-function describeReply({ sent, invokedAt, unmatchedReply }: Operation, at: number): string {
+function describeReply({ sent, request, invokedAt, unmatchedReply }: Operation, at: number): string {
   const reply = sent.reply?.event
   if (unmatchedReply && unmatchedReply.at <= at) return `ignored: ${formatBody(unmatchedReply.body)}`
   if (reply === undefined || reply.at > at) return 'none'
   const delay = reply.at > invokedAt ? `after ${formatExactTime(reply.at - invokedAt)}: ` : ''
-  return delay + formatBody(reply.body)
+  return delay + formatBody(reply.body, `${request.type}_ok`)
+}
+
+const maxSetLength = 16
+
+/** The values that the node had when the request arrived. */
+function describeSet(values: PropagatedValue[], { node, sent }: Operation): string {
+  const [arrival] = sent.deliveries
+  if (arrival === undefined) return ''
+  const held = values.filter((value) => presenceAtEvent(value, node, arrival.id))
+  const text = `{${held.slice(0, maxSetLength).map(formatValueLabel).join(', ')}}`
+  return text.length <= maxSetLength ? text : pluralize(held.length, 'value')
 }

@@ -4,9 +4,13 @@ import type { CheckResult } from '../../../grading/report/report.ts'
 import { getBodyBytes } from '../../../simulator/trace/lazy-body.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { sanitize } from '../../format/text.ts'
-import type { NetworkView } from '../cluster/network-view.ts'
+import { hasExactState, type NetworkView } from '../cluster/network-view.ts'
 import type { TableCursor } from '../table/table-model.ts'
 import type { EvidenceTable } from './evidence-table.ts'
+import { buildForwardList } from './forwards.ts'
+
+/** Up to this many forwards of a value are listed one by one, which fits a 24-row terminal. */
+const maxListedForwards = 9
 
 type Groups = Map<string, SentMessage[]>
 
@@ -22,6 +26,14 @@ export function buildTrafficEvidence(
   const { all, byType, senders } = indexSends(network, check)
   const until = failure ? Infinity : at
   const count = (messages: SentMessage[]) => countPrefix(messages, ({ event }) => event.at <= until)
+  const { measured, limit } = check.traffic ?? {}
+  // A limit of zero forbids a kind of message, so there's no size to compare with.
+  const gauge = failure && measured !== undefined && limit ? { measured, limit } : undefined
+  const value = network.propagation.values.find((other) => other.value === check.value)
+  if (value && all.length <= maxListedForwards && hasExactState(network)) {
+    const forwards = all.slice(0, count(all))
+    return { ...buildForwardList(network, { value, forwards, at: until }, failure?.result), gauge }
+  }
   const listCounts = (groups: Groups, preposition: string) =>
     [...groups]
       .map(([name, messages]) => ({ name, total: count(messages) }))
@@ -42,7 +54,6 @@ export function buildTrafficEvidence(
       share: total / mostSent,
     }
   })
-  const { measured, limit } = check.traffic ?? {}
   const subject =
     check.value === undefined
       ? `${pluralize(count(all), 'message')} between nodes`
@@ -50,7 +61,8 @@ export function buildTrafficEvidence(
   return {
     kind: 'traffic',
     caption: `${subject} ${failure ? 'in the whole run' : `until ${formatExactTime(at)}`}, by sender`,
-    gauge: failure && measured !== undefined && limit !== undefined ? { measured, limit } : undefined,
+    gauge,
+    rowNoun: 'node',
     columns: [
       { heading: 'node' },
       { heading: 'sent', align: 'right' },

@@ -49,6 +49,7 @@ export function buildTreeEvidence(
 
   return {
     kind: 'tree',
+    rowNoun: 'node',
     caption: value
       ? `The first deliveries of ${formatValueLabel(value)}`
       : 'The tree that the nodes report in tree_info',

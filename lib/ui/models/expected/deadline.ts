@@ -1,6 +1,11 @@
 import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
+import type { Json } from '../../../simulator/protocol/message.ts'
 import type { Fault } from '../../../simulator/trace/plan.ts'
+import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
+import type { PropagatedValue } from '../cluster/propagation.ts'
+import { supportsRemoval } from '../cluster/traffic.ts'
+import type { TableFailure } from '../table/table-model.ts'
 
 /**
  * Returns a function that says when all replicas must hold the expected state of a value or key, given the last time that
@@ -17,20 +22,54 @@ export function createDeadline(network: NetworkView, at: number): (getChangedAt:
   return (getChangedAt) => Math.max(healedAt, getChangedAt()) + convergeWithinMs
 }
 
-const getGradedDeadline = memoizePerRun(({ trace: { plan, end, events }, index }: NetworkView) => {
+/**
+ * A check can give each value a deadline of its own, which is earlier than the run's. If a failure comes exactly at such a
+ * deadline, this returns a test for the values that were due by then too.
+ */
+export function createSharedDeadline(
+  network: NetworkView,
+  failure: TableFailure | undefined,
+): (value: PropagatedValue) => boolean {
+  if (failure?.result.nodes === undefined || network.isLive || supportsRemoval(network)) return () => false
+  const deadlines = getValueDeadlines(network)
+  const isConfirmed = deadlines.get(failure.result.value) === failure.at
+  return ({ value }) => isConfirmed && (deadlines.get(value) ?? Infinity) <= failure.at
+}
+
+/** Counted from each value's ack or from the end of the last fault, whichever is later. */
+const getValueDeadlines = memoizePerRun((network: NetworkView) => {
+  const { convergeWithinMs = Infinity } = network.trace.plan.expects ?? {}
+  const faultFreeAt = getFaultFreeTime(network)
+  const deadlines = new Map<Json | undefined, number>()
+  for (const { request, reply } of network.index.operations.filter(isAcknowledged)) {
+    const value = request.message ?? request.element
+    if (reply && value !== undefined && !deadlines.has(value))
+      deadlines.set(value, Math.max(faultFreeAt, reply.at) + convergeWithinMs)
+  }
+  return deadlines
+})
+
+function getFaultFreeTime({ trace: { plan, events } }: NetworkView): number {
+  return Math.max(
+    plan.faultFreeAt ?? 0,
+    events.findLast(({ kind }) => kind === 'crash')?.at ?? 0,
+    ...plan.faults.map((fault) => getFaultEnd(fault, plan.until)),
+  )
+}
+
+const getGradedDeadline = memoizePerRun((network: NetworkView) => {
+  const { plan, end } = network.trace
   const { convergeWithinMs = Infinity, convergesByEnd } = plan.expects ?? {}
   // Requests without fields, such as `gossip_stats`, only read. A `heal` is the exception.
-  const updates = index.operations.filter(
+  const updates = network.index.operations.filter(
     ({ request: { type } }) =>
       type === 'heal' ||
       (type !== plan.observe?.request.type && Object.keys(plan.contract[type] ?? {}).length > 0),
   )
-  const quietAt = [
-    plan.faultFreeAt ?? 0,
-    events.findLast(({ kind }) => kind === 'crash')?.at ?? 0,
-    ...plan.faults.map((fault) => getFaultEnd(fault, plan.until)),
-    ...updates.map(({ reply, invokedAt }) => reply?.at ?? invokedAt),
-  ].reduce((a, b) => Math.max(a, b))
+  const quietAt = updates.reduce(
+    (latest, { reply, invokedAt }) => Math.max(latest, reply?.at ?? invokedAt),
+    getFaultFreeTime(network),
+  )
   const deadline = quietAt + convergeWithinMs
   // A run ends early if it runs out of events, and nothing can change after that.
   const isDecided = end.kind === 'finished' && (convergesByEnd || deadline <= plan.until)

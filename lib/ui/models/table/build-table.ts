@@ -1,3 +1,4 @@
+import { groupBy } from '../../../common/collections.ts'
 import { formatList, pluralize } from '../../../common/format.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { listRunningNodes } from '../cluster/propagation.ts'
@@ -32,8 +33,15 @@ export function buildPropagationModel(network: NetworkView, cursor: TableCursor)
       summary: `${marked.length} of ${table.writtenColumns.length} values are late so far`,
     }
   const where = describeNodes(worst.nodes, network.propagation.nodes.length)
-  const others = marked.length > 1 ? ` (${pluralize(marked.length, table.noun)} affected)` : ''
+  const others = marked.length > 1 ? ` (${countMarks(marked, table.noun)})` : ''
   return { ...table, marked, summary: table.describeMark(worst, where) + others }
+}
+
+/** For example, "3 values missing, 5 late". */
+function countMarks(marked: MarkedColumn[], noun: string): string {
+  return [...groupBy(marked, ({ mark }) => mark)]
+    .map(([mark, { length }], index) => `${index === 0 ? pluralize(length, noun) : length} ${mark}`)
+    .join(', ')
 }
 
 const builders = {

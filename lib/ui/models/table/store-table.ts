@@ -1,4 +1,5 @@
 import { groupBy, maxBy, sum } from '../../../common/collections.ts'
+import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
 import { measureWidth, pluralize, sanitize, truncateStart } from '../../format/text.ts'
 import { describeDelivery, getOriginTime } from '../cluster/delivery.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
@@ -118,8 +119,10 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
 
   return {
     noun: 'key',
-    columns: keys.map(({ label, writes, discarded }) => {
-      const heldWidth = Math.min(maxCellWidth, measureWidestReplica(writes, hasSiblings))
+    columns: keys.map(({ key, label, writes, discarded }) => {
+      const cache = getWidthCache(network)
+      const heldWidth = cache.get(key) ?? Math.min(maxCellWidth, measureWidestReplica(writes, hasSiblings))
+      cache.set(key, heldWidth)
       const width = Math.max(heldWidth, discarded ? measureWidth(formatLoss(discarded)) : 0)
       return { label, textWidth: width, shortTextWidth: width }
     }),
@@ -153,6 +156,9 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
 }
 
 const getKey = ({ record }: PropagatedValue) => String(record?.key)
+
+/** By key. Measuring is quadratic in a key's writes, which is too slow for every frame. */
+const getWidthCache = memoizePerRun((_network: NetworkView) => new Map<string, number>())
 
 /** The widest text that any replica of the key has during the run, so that its column keeps its size. */
 function measureWidestReplica(writes: PropagatedValue[], hasSiblings: boolean): number {

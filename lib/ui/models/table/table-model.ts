@@ -1,3 +1,4 @@
+import type { StateComparison } from '../../../grading/checks/state-comparison.ts'
 import type { CheckResult } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { PropagatedValue, ValueFailure } from '../cluster/propagation.ts'
@@ -12,6 +13,10 @@ export type TableCursor = {
   member?: string | undefined
   /** Keeps the newest values in view, instead of the selected one. */
   isFollowing?: boolean | undefined
+  /** Limits a broadcast's table to its first values. */
+  valueCount?: number | undefined
+  /** The selected step's comparison of a replica's state with the expected one. */
+  comparison?: StateComparison | undefined
   /** Set once the clock reaches a failure or its cause. */
   failure?: TableFailure | undefined
 }

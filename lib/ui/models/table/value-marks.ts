@@ -7,11 +7,15 @@ import {
   presenceAt,
 } from '../cluster/propagation.ts'
 import { supportsRemoval } from '../cluster/traffic.ts'
-import { createDeadline } from '../expected/deadline.ts'
+import { createDeadline, createSharedDeadline } from '../expected/deadline.ts'
 import { type ExpectedElement, expectElement } from '../expected/elements.ts'
 import type { CellMark, TableCursor } from './table-model.ts'
 
-export type ValueJudgment = ExpectedElement & { findMark(node: string): CellMark | undefined }
+export type ValueJudgment = ExpectedElement & {
+  /** When every replica must be as expected, in simulated ms. */
+  deadline: number
+  findMark(node: string): CellMark | undefined
+}
 
 /**
  * Returns a function that compares a value's replicas with the reference model. A replica that differs is marked only
@@ -19,12 +23,16 @@ export type ValueJudgment = ExpectedElement & { findMark(node: string): CellMark
  */
 export function createValueJudge(network: NetworkView, { at, failure }: TableCursor) {
   const getDeadline = createDeadline(network, at)
+  const isDueAtFailure = createSharedDeadline(network, failure)
   const { latency } = network.trace.plan.expects ?? {}
 
   return (value: PropagatedValue): ValueJudgment => {
     const expected = expectElement(network, value, at)
     const { outcome, deviations, updates } = expected
-    const deadline = getDeadline(() => Math.max(updates.at(-1)?.arrival.at ?? 0, getLastChange(value, at)))
+    const deadline =
+      failure && isDueAtFailure(value)
+        ? failure.at
+        : getDeadline(() => Math.max(updates.at(-1)?.arrival.at ?? 0, getLastChange(value, at)))
     const writtenAt = updates[0]?.arrival.at ?? Infinity
     const lateAt = latency && writtenAt >= (latency.from ?? 0) ? writtenAt + latency.maxMs : Infinity
     const hasRemoves = updates.some(({ kind }) => kind === 'remove')
@@ -80,6 +88,6 @@ export function createValueJudge(network: NetworkView, { at, failure }: TableCur
       const interval = presenceAt(value, node, at)
       return interval ? markPresent(node, interval) : markAbsent(node)
     }
-    return { outcome, deviations, updates, findMark }
+    return { outcome, deviations, updates, deadline, findMark }
   }
 }

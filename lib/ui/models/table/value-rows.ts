@@ -7,6 +7,8 @@ export type ValueRows = { pinned: number | undefined; listed: number[]; stride: 
 type RowOptions = {
   count: number
   isFollowing: boolean
+  /** Once playback reaches a failure, the values that it affects matter more than the newest. */
+  hasFailed?: boolean
   /** How many values usually spread at once. */
   concurrency: number
   /** Ranks values that have the same mark, or none. Undefined if the run has no latencies. */
@@ -16,10 +18,14 @@ type RowOptions = {
 /** Picks the newest values, or those around the selected one. */
 export function pickValueRows(
   model: PropagationModel,
-  { count, isFollowing, concurrency, getLatency }: RowOptions,
+  { count, isFollowing, hasFailed, concurrency, getLatency }: RowOptions,
 ): ValueRows {
   const { writtenColumns, focusColumn, columns, noun } = model
   const followsNewest = isFollowing && noun === 'value'
+  if (followsNewest && hasFailed && model.marked.some(({ mark }) => mark !== 'late')) {
+    const ranked = new Set([...model.marked.map(({ column }) => column), ...writtenColumns.toReversed()])
+    return { pinned: undefined, listed: [...ranked].slice(0, count).sort((a, b) => a - b), stride: 1 }
+  }
   const selected = followsNewest || columns.length === 0 ? [] : [focusColumn]
   const all = [...new Set([...writtenColumns, ...selected])].sort((a, b) => a - b)
   // Under load, the newest few values have barely left their origin. A sample of them shows every stage of the spread.

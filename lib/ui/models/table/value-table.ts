@@ -25,7 +25,8 @@ const maxLabelWidth = 20
 /** For broadcasts and sets: one column per value. */
 export function buildValueModel(network: NetworkView, cursor: TableCursor): ReplicaTable {
   const { at, value: selected } = cursor
-  const { nodes, values } = network.propagation
+  const { nodes } = network.propagation
+  const values = network.propagation.values.slice(0, cursor.valueCount)
   const judgments = values.map(createValueJudge(network, cursor))
   const getJudgment = (column: number) => judgments[column] as ValueJudgment
   const visible = new Set(valuesAt(network.propagation, at))
@@ -71,7 +72,7 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     if (interval && (mark === undefined || mark === 'late'))
       return getPresentCell(value, interval, mark, isUpToDate(node, column))
     if (mark === 'missing' && isForeseen(node, column))
-      return { state: mark, text: 'never gets it', shortText: 'never' }
+      return { state: mark, text: 'stays missing', shortText: mark }
     if (mark) {
       const text = mark === 'wrong' ? 'present' : mark
       return { state: mark, text, shortText: text }
@@ -104,7 +105,7 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
   }
 
   function describeExpected(column: number): string {
-    const { outcome, updates } = getJudgment(column)
+    const { outcome, updates, deadline } = getJudgment(column)
     const { maxMs, from = 0 } = network.trace.plan.expects?.latency ?? {}
     const isTimed = maxMs !== undefined && (updates[0]?.arrival.at ?? 0) >= from
     if (outcome === 'present' && isTimed) return `in ${formatShortTime(maxMs)}`
@@ -112,6 +113,8 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     const isNamed = failure?.result.value === getValue(column).value
     if (isNamed && failure.result.nodes?.some((node) => getJudgment(column).findMark(node) === 'late'))
       return `by ${formatShortTime(failure.at)}`
+    if (outcome === 'present' && failure && deadline === failure.at && at < deadline)
+      return `by ${formatExactTime(deadline)}`
     if (outcome === 'unwritten') return listHolders(getValue(column), at).length > 0 ? 'absent' : ''
     return outcome
   }
@@ -119,7 +122,7 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
   function describeMark({ column, mark, nodes: marked }: MarkedColumn, where: string): string {
     const label = `Value ${truncateStart(formatValueLabel(getValue(column)), maxLabelWidth, '...')}`
     if (mark === 'missing' && marked.every((node) => isForeseen(node, column)))
-      return `${label} never reaches ${where}`
+      return `${label} doesn't reach ${where} in this run`
     if (mark !== 'wrong')
       return `${label} ${mark === 'lost' || mark === 'resurrected' ? 'was' : 'is'} ${mark} on ${where}`
     return getJudgment(column).outcome === 'unwritten'
@@ -144,8 +147,10 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
       return 'Every write was rejected'
     // This counts values, because in steady traffic every node lacks the newest one.
     const complete = written.filter((column) => running.every((node) => isUpToDate(node, column)))
+    if (complete.length === cursor.valueCount && running.length === nodes.length)
+      return `The first ${pluralize(complete.length, 'value')} reached all nodes`
     const isSpreading = complete.length < values.length && at < (network.propagation.changeTimes.at(-1) ?? 0)
-    const total = pluralize(written.length, 'value')
+    const total = `${cursor.valueCount === undefined ? '' : 'the first '}${pluralize(written.length, 'value')}`
     const count = `${running.length === 0 ? 0 : formatNumber(complete.length)} of ${total}${hasRemoves ? ' as expected' : ''}`
     return `${count} on ${running.length < nodes.length ? 'all running' : 'all'} nodes${isSpreading ? ' so far' : ''}`
   }

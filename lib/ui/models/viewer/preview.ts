@@ -2,6 +2,7 @@ import type { CheckResult } from '../../../grading/report/report.ts'
 import { createCutoffEnd } from '../../../simulator/trace/event.ts'
 import { observesReplicas } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { NetworkView } from '../cluster/network-view.ts'
 import { buildValueFlow } from '../cluster/value-flow.ts'
 import { positionToTime, type Timeline } from '../playback/timeline.ts'
 import { getLatencyScale, hasLatencies } from '../table/latency.ts'
@@ -17,6 +18,7 @@ const holdMs = { passing: 600, failing: 1200 }
 export const maxLiveEvents = 20_000
 /** About as many values as the table has rows. */
 const shownValues = 12
+const minFollowedValues = 5
 /** The most nodes that fit across 80 columns. */
 const maxVisibleNodes = 50
 const maxStoreNodes = 6
@@ -41,10 +43,18 @@ export function createPreview(source: Trace, check?: CheckResult): RunPreview {
 }
 
 export function toPreview(viewer: RunViewerState, source = viewer.network.trace): RunPreview {
-  const timeline = buildPreviewTimeline(viewer)
+  const followed = viewer.explanation ? undefined : pickFollowedValues(viewer.network, source)
+  const timeline = buildPreviewTimeline(viewer, followed?.completedAt)
   // A passing run isn't about any one value.
   const flow = viewer.explanation ? viewer.flow : buildValueFlow(viewer.network, undefined)
-  return advancePreview({ source, viewer: { ...viewer, flow, timeline, step: undefined }, elapsedMs: 0 }, 0)
+  return advancePreview(
+    {
+      source,
+      viewer: { ...viewer, flow, timeline, valueCount: followed?.count, step: undefined },
+      elapsedMs: 0,
+    },
+    0,
+  )
 }
 
 export function advancePreview(preview: RunPreview, ms: number): RunPreview {
@@ -69,24 +79,53 @@ function truncateTrace(trace: Trace): Trace {
   return { ...trace, events, end: createCutoffEnd('work', maxLiveEvents, events.at(-1)?.at ?? 0) }
 }
 
+/** How many values a preview has time for. */
+function countPlayableValues(network: NetworkView): number {
+  return hasLatencies(network)
+    ? Math.ceil(2 * (shownValues + getLatencyScale(network).concurrency))
+    : Infinity
+}
+
+/**
+ * Steady traffic always has values in flight, which would look like a failure in the last frame. So the preview of a
+ * long run that passed follows its first values until every node has them.
+ */
+function pickFollowedValues(
+  network: NetworkView,
+  source: Trace,
+): { count: number; completedAt: number } | undefined {
+  const { values, nodes, end } = network.propagation
+  const playable = values.slice(0, countPlayableValues(network))
+  if (!hasLatencies(network) || (network.trace === source && playable.length === values.length))
+    return undefined
+  const completions = playable.map(({ presence }) =>
+    Math.max(...nodes.map((node) => presence.get(node)?.[0]?.from ?? Infinity)),
+  )
+  const unfinished = completions.findIndex((at) => at > end)
+  const count = unfinished === -1 ? playable.length : unfinished
+  return count < minFollowedValues
+    ? undefined
+    : { count, completedAt: Math.max(...completions.slice(0, count)) }
+}
+
 /**
  * Spaces the changes evenly, so that every frame shows one. Under load, it covers a screenful or two of values: the first
  * ones, or those around the value that failed.
  */
-function buildPreviewTimeline({ network, explanation }: RunViewerState): Timeline {
+function buildPreviewTimeline(
+  { network, explanation }: RunViewerState,
+  endsAt: number | undefined,
+): Timeline {
   const { changeTimes, values, end } = network.propagation
-  const valueCount = hasLatencies(network)
-    ? Math.ceil(2 * (shownValues + getLatencyScale(network).concurrency))
-    : Infinity
+  const valueCount = countPlayableValues(network)
   const failureTimes = explanation ? [explanation.violation.at, ...explanation.steps.map(({ at }) => at)] : []
   const failed = explanation?.value ? values.indexOf(explanation.value) : 0
   const first = failed < valueCount ? 0 : failed - Math.floor(valueCount / 3)
   const from = first === 0 ? 0 : (values[first]?.written?.at ?? 0)
   // The replicas may recover later, and the last frame should show the failure.
-  const until = Math.min(
-    values[first + valueCount]?.written?.at ?? end,
-    explanation ? Math.max(...failureTimes) : end,
-  )
+  const until =
+    endsAt ??
+    Math.min(values[first + valueCount]?.written?.at ?? end, explanation ? Math.max(...failureTimes) : end)
   const times = [
     ...new Set([...changeTimes.filter((at) => from <= at && at <= until), ...failureTimes]),
   ].sort((a, b) => a - b)

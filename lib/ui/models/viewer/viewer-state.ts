@@ -67,6 +67,8 @@ export type RunViewerState = {
   variable?: string | undefined
   /** In a live run, the selected value and the chart's subject follow the clock until the user picks one. */
   isFollowing?: boolean
+  /** Set if a preview follows only this many of the run's first values. */
+  valueCount?: number | undefined
   /** If false, the diagram is filtered to the selected value. */
   showsAllMessages: boolean
   /** Set if this run repeats an earlier failure, and the learner's edit changed it. */
@@ -165,6 +167,8 @@ export function getTableCursor(viewer: RunViewerState): TableCursor {
     value: flow.value,
     member: chart?.subject,
     isFollowing,
+    valueCount: viewer.valueCount,
+    comparison: viewer.explanation?.check.steps?.[viewer.step ?? -1]?.comparison,
     // During playback, a cell that turned red before its deadline would look like a false alarm.
     failure: isPlaying && at < (viewer.explanation?.violation.at ?? 0) ? undefined : getTableFailure(viewer),
   }

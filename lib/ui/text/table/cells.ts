@@ -2,7 +2,7 @@ import type { Paint, Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { makeNonBreaking, truncate, truncateStart, wrap } from '../../format/text.ts'
-import type { CellState, PropagationCell } from '../../models/table/table-model.ts'
+import { type CellState, isMark, type PropagationCell } from '../../models/table/table-model.ts'
 
 /** From widest to narrowest. `short` omits the longer names of states, and `glyph` omits all text. */
 export type CellDensity = 'text' | 'short' | 'glyph'
@@ -70,6 +70,11 @@ export function styleCell(
   // Stored values tend to differ at the end. Wide characters can make that too long as well.
   const ending = truncateStart(density === 'text' ? text : shortText, width - 2, symbols.ellipsis)
   return { glyph: glyph(symbols), label: truncate(ending, width - 2, symbols.ellipsis), tone }
+}
+
+/** Whether the cell's full text makes a legend entry redundant. */
+export function namesItsState({ state, text }: PropagationCell): boolean {
+  return isMark(state) || (text === undefined && ['origin', 'down', 'removed'].includes(state))
 }
 
 /** Explains only the glyphs that these cells use, and then adds the `extra` entries. */

@@ -35,14 +35,15 @@ export function chooseLayout(
     density,
     labelWidth,
     columns: measureColumns(model, density, nodes, maxColumnWidth),
-    counters: shown,
+    // A lone node has no traffic to count.
+    counters: nodes.length === 1 ? shown.slice(0, 1) : shown,
   })
   const short = create('short', counters)
   // A membership matrix is worth seeing whole, even without its row totals.
   const counterCounts = model.noun === 'member' ? [2, 1, 0] : [3, 2, 1]
   const complete = [
     create('text', listCounters(model, 'duplicates')),
-    ...counterCounts.map((count) => ({ ...short, counters: counters.slice(0, count) })),
+    ...counterCounts.map((count) => ({ ...short, counters: short.counters.slice(0, count) })),
   ].find((layout) => measureTable(layout) <= width)
   if (complete) return complete
 

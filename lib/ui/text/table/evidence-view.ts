@@ -8,6 +8,7 @@ import { formatOverflow, type PropagationView, sliceAround } from './table-view.
 
 const gap = 2
 const barWidth = 14
+const minTextWidth = 18
 const minWidthForBars = 60
 /** A marked row wraps, because its end may be the part that's wrong. */
 const maxWrappedRows = 4
@@ -22,7 +23,7 @@ export function buildEvidenceView(evidence: EvidenceTable, canvas: Canvas): Prop
     1,
     Number.isFinite(height) ? height - 2 - gauge.length - notes.length : maxPrintedRows,
   )
-  const hasBars = evidence.kind === 'traffic' && width >= minWidthForBars
+  const hasBars = evidence.rows[0]?.share !== undefined && width >= minWidthForBars
   const toCells = ({ cells: [first = '', ...rest], depth = 0, share = 0, isWrong }: EvidenceRow) => [
     isWrong ? symbols.failed : '',
     depth === 0 ? first : `${' '.repeat(depth - 1)}${symbols.axis.corner}${first}`,
@@ -37,7 +38,12 @@ export function buildEvidenceView(evidence: EvidenceTable, canvas: Canvas): Prop
   const focus =
     evidence.focusRow === -1 && evidence.kind === 'messages' ? evidence.rows.length : evidence.focusRow
   const candidates = sliceAround(evidence.rows, focus, capacity).visible
-  const columns = fitColumns(headings, candidates.map(toCells), width)
+  const columns = fitColumns(
+    headings,
+    candidates.map(toCells),
+    candidates.filter(({ tone }) => tone !== 'quiet').map(toCells),
+    width,
+  )
 
   function renderRow(row: EvidenceRow, maxLines: number): string[][] {
     const cells = toCells(row).map((cell, index) => {
@@ -46,8 +52,9 @@ export function buildEvidenceView(evidence: EvidenceTable, canvas: Canvas): Prop
       const last = lines.splice(Math.min(maxLines, capacity) - 1).join(' ')
       return [...lines, ...(last ? [last] : [])].map((line) => truncate(line, cellWidth, symbols.ellipsis))
     })
+    const tone = row.isWrong ? 'bad' : row.tone
     return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
-      cells.map((lines) => (row.isWrong ? paint('bad', lines[line] ?? '') : (lines[line] ?? ''))),
+      cells.map((lines) => (tone ? paint(tone, lines[line] ?? '') : (lines[line] ?? ''))),
     )
   }
   const wrappedRows = sum(
@@ -65,27 +72,31 @@ export function buildEvidenceView(evidence: EvidenceTable, canvas: Canvas): Prop
     if (!row.isWrong) freeRows -= lines.length - 1
     rows.unshift(...lines)
   }
-  const hasNodeRows = evidence.kind === 'traffic' || evidence.kind === 'tree'
   return {
     summary: evidence.caption,
-    // The other tables list only the latest events, as their captions say.
-    overflow: hasNodeRows
-      ? formatOverflow('node', [symbols.arrows.up, before.length], [symbols.arrows.down, after.length])
+    overflow: evidence.rowNoun
+      ? formatOverflow(
+          evidence.rowNoun,
+          [symbols.arrows.up, before.length],
+          [symbols.arrows.down, after.length],
+        )
       : '',
     caption: [],
     table: { columns, rows, gap },
-    notes: [...notes, ...gauge],
+    notes: [...notes, ...(gauge.length > 0 && freeRows > 1 ? [''] : []), ...gauge],
   }
 }
 
-/** Narrows the widest columns until the table fits. */
-function fitColumns(headings: TableColumn[], rows: string[][], width: number) {
-  const columns = headings.map((column, index) => ({
-    ...column,
-    width: Math.max(1, column.heading.length, ...rows.map((cells) => measureWidth(cells[index] ?? ''))),
-  }))
+/** Narrows the widest columns until the table fits. It starts with the space that the `important` rows don't need. */
+function fitColumns(headings: TableColumn[], rows: string[][], important: string[][], width: number) {
+  const columns = headings.map((column, index) => {
+    const measure = (some: string[][]) =>
+      Math.max(1, column.heading.length, ...some.map((cells) => measureWidth(cells[index] ?? '')))
+    return { ...column, width: measure(rows), neededWidth: Math.max(minTextWidth, measure(important)) }
+  })
   for (let excess = sum(columns.map((column) => column.width + gap)) - gap - width; excess > 0; excess--) {
-    const widest = maxBy(columns, (column) => column.width)
+    const roomy = columns.filter((column) => column.width > column.neededWidth)
+    const widest = maxBy(roomy.length > 0 ? roomy : columns, (column) => column.width)
     if (widest && widest.width > 1) widest.width--
   }
   return columns.map((column) => ({ ...column, heading: column.heading.slice(0, column.width) }))

@@ -25,7 +25,7 @@ export function renderLatencyBar(
 ): string {
   const limitMs = network.trace.plan.expects?.latency?.maxMs
   const length = countBarCells(network, ms, width)
-  if (limitMs === undefined) return paint('accent', symbols.span.repeat(length))
+  if (limitMs === undefined) return paint(isLate ? 'bad' : 'accent', symbols.span.repeat(length))
   const limit = countBarCells(network, limitMs, width)
   const within = paint('accent', symbols.span.repeat(Math.min(length, limit)).padEnd(limit))
   if (ms <= limitMs) return within + symbols.axis.vertical

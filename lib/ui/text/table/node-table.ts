@@ -150,7 +150,8 @@ function formatColumnTotals({ network, model, layout, cursor, paint, symbols }: 
       const bar = symbols.levels[Math.floor((count / nodes.length) * (symbols.levels.length - 1))] ?? ''
       return (count === 0 ? '' : bar).padEnd(width)
     }
-    if (!model.writtenColumns.includes(index)) return ''
+    if (!model.writtenColumns.includes(index))
+      return width > ' unwritten'.length && model.noun === 'value' ? paint('quiet', ' unwritten') : ''
     if (model.isUndecided?.(index)) return paint('quiet', width > ' undecided'.length ? ' undecided' : '')
     const hasSpace = ` ${nodes.length}/${nodes.length}`.length <= width
     return paint('strong', hasSpace ? ` ${count}/${nodes.length}` : ` ${count}`)

@@ -3,10 +3,12 @@ import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { sanitize, truncate, wrap } from '../../format/text.ts'
 import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import { hasReplicaState, type NetworkView } from '../../models/cluster/network-view.ts'
+import type { FailureExplanation } from '../../models/playback/explanation.ts'
 import { hasValueRows } from '../../models/table/node-rows.ts'
 import type { TableCursor } from '../../models/table/table-model.ts'
 import { getEvidence, getEvidenceKind, type TableMode } from '../../models/viewer/table-subject.ts'
 import { getTableCursor, type RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { renderComparison } from '../report/check-text.ts'
 import { buildEvidenceView } from './evidence-view.ts'
 import { buildRoundsView } from './rounds-view.ts'
 import {
@@ -38,52 +40,67 @@ export function buildReplicaView(network: NetworkView, cursor: TableCursor, canv
   return (hasValueRows(network) ? buildValueRowsView : buildPropagationView)(network, cursor, canvas)
 }
 
-/** The failed check may take one row in this many. */
-const rowsPerFailureRow = 4
+/** The failed check's message may take one row in this many. */
+const rowsPerMessageRow = 5
 
 /**
- * The table and the check that failed. A propagation table has its own headline, so the check goes below it. During
- * playback, the check is a single line above the table.
+ * What happened, then the table that shows it, and then the check that it broke. A propagation table has its own
+ * headline, so the check's message goes last. During playback, the check is a single line above that table.
  */
 export function renderTableWithFailure(viewer: RunViewerState, mode: TableMode, canvas: Canvas): string[] {
-  const maxRows = Math.floor(canvas.height / rowsPerFailureRow)
-  const isBelow = mode !== 'overview' || getEvidenceKind(viewer) === 'replicas'
-  const failure = renderFailedCheck(
-    viewer,
-    isBelow && viewer.isPlaying ? Math.min(1, maxRows) : maxRows,
+  const { explanation, isPlaying } = viewer
+  const maxRows = Math.floor(canvas.height / rowsPerMessageRow)
+  if (explanation === undefined || maxRows < 1) return renderRunTable(viewer, mode, canvas)
+  const { paint, symbols } = canvas
+  const { message, required } = explanation.check
+  const heading = formatCheckHeading(viewer, explanation, canvas)
+  const hasHeadline = mode !== 'overview' || getEvidenceKind(viewer) === 'replicas'
+  if (hasHeadline && (isPlaying || maxRows === 1))
+    return [
+      renderRule(heading, canvas),
+      ...renderRunTable(viewer, mode, { ...canvas, height: canvas.height - 1 }),
+    ]
+
+  const headingLines = wrapToRows(heading, Math.max(1, maxRows - 1), canvas)
+  const check = headingLines.with(-1, renderRule(headingLines.at(-1) ?? '', canvas))
+  const headline = wrapToRows(
+    `${required ? symbols.failed : symbols.noStar} ${sanitize(message)}`,
+    maxRows,
     canvas,
   )
-  const height = canvas.height - failure.length
+  const above = hasHeadline
+    ? []
+    : headline.map((line) => paint('strong', paint(required ? 'bad' : 'star', line)))
+  const below = hasHeadline ? [...check, ...wrapToRows(sanitize(message), maxRows, canvas)] : check
+  const height = canvas.height - above.length - below.length
   const table = renderRunTable(viewer, mode, { ...canvas, height })
+  if (!hasHeadline) {
+    const { comparison } = getTableCursor(viewer)
+    const details = comparison ? ['', ...renderComparison(comparison, canvas)] : []
+    if (table.length + details.length <= height) table.push(...details)
+    if (table.length < height) table.unshift('')
+  }
   const padding = Array<string>(Math.max(0, height - table.length)).fill('')
-  if (failure.length === 0) return table
-  if (!isBelow) return [...failure, ...padding.slice(0, 1), ...table]
-  return viewer.isPlaying ? [...failure, ...table] : [...table, ...padding, ...failure]
+  return [...above, ...table, ...padding, ...below]
 }
 
-/** The check's name and message, in at most `maxRows` lines. If the clock is before the failure, it says when that is. */
-function renderFailedCheck(
-  { explanation, at, isPlaying }: RunViewerState,
-  maxRows: number,
-  style: RenderOptions,
-): string[] {
-  if (explanation === undefined || maxRows < 1) return []
-  const { width, paint, symbols } = style
-  const { required, name, message } = explanation.check
-  const failsAt = explanation.violation.at
-  const verdict = at < failsAt && !isPlaying ? `Fails at ${formatExactTime(failsAt)}` : 'Failed'
-  const label = required
+/** If the clock is before the failure, this says when that is. */
+function formatCheckHeading(
+  { at, isPlaying }: RunViewerState,
+  { check, violation }: FailureExplanation,
+  { paint, symbols }: RenderOptions,
+): string {
+  const verdict = at < violation.at && !isPlaying ? `Fails at ${formatExactTime(violation.at)}` : 'Failed'
+  const label = check.required
     ? paint('bad', `${symbols.failed} ${verdict}:`)
     : paint('star', `${symbols.noStar} Missed:`)
-  const heading = `${label} ${paint('strong', sanitize(name))}`
-  const lines = wrap(sanitize(message), width)
-  const wrapped = wrap(heading, width)
-  if (wrapped.length > 1 && wrapped.length + lines.length <= maxRows)
-    return [...wrapped.slice(0, -1), renderRule(wrapped.at(-1) ?? '', style), ...lines]
-  const title = renderRule(heading, style)
-  if (maxRows === 1) return [title]
-  const rest = lines.splice(maxRows - 2).join(' ')
-  return [title, ...lines, ...(rest ? [truncate(rest, width, symbols.ellipsis)] : [])]
+  return `${label} ${paint('strong', sanitize(check.name))}`
+}
+
+function wrapToRows(text: string, maxRows: number, { width, symbols }: RenderOptions): string[] {
+  const lines = wrap(text, width)
+  const rest = lines.splice(maxRows - 1).join(' ')
+  return rest ? [...lines, truncate(rest, width, symbols.ellipsis)] : lines
 }
 
 /** The Table tab in words, for screen readers. */

@@ -8,7 +8,8 @@ import { buildPropagationModel, describeCells } from '../../models/table/build-t
 import { listEventsUntil } from '../../models/table/column-history.ts'
 import { listNodeRows } from '../../models/table/node-rows.ts'
 import type { ColumnEvent, PropagationModel, TableCursor } from '../../models/table/table-model.ts'
-import { renderLegend } from './cells.ts'
+import { renderComparison } from '../report/check-text.ts'
+import { namesItsState, renderLegend } from './cells.ts'
 import { chooseLayout, listHiddenCounters } from './column-layout.ts'
 import { buildNodeTable, expectedHeading } from './node-table.ts'
 
@@ -57,7 +58,8 @@ export function buildPropagationView(
   const legendRows = width < maxLegendWidth ? 2 : 1
   const summary = formatSummary(model, canvas)
   // A live table shares its row with the network, and has a tab of its own for the counters.
-  const hiddenCounters = network.isLive || isPlaying ? '' : formatHidden(listHiddenCounters(model, layout))
+  const hiddenCounters =
+    network.isLive || isPlaying || rows.length === 1 ? '' : formatHidden(listHiddenCounters(model, layout))
   const join = (...parts: string[]) => parts.filter(Boolean).join('  ')
   // A pane's title says what the cells are, so it needs a caption only for the counts of hidden parts.
   const isPrinted = !Number.isFinite(height)
@@ -80,7 +82,8 @@ export function buildPropagationView(
   const cells = visible.flatMap((row) =>
     typeof row === 'string' ? layout.columns.map(({ index }) => model.getCell(row, index)) : [],
   )
-  const legend = renderLegend(cells, cursor.since, canvas)
+  const unnamed = cells.filter((cell) => layout.density !== 'text' || !namesItsState(cell))
+  const legend = unnamed.length > 0 ? renderLegend(unnamed, cursor.since, canvas) : ['']
   const freeRows = bodyHeight - visible.length + legendRows - legend.length
 
   const { up, down, left, right } = symbols.arrows
@@ -111,9 +114,25 @@ export function buildPropagationView(
     caption: hasCaption ? [truncate(caption, width, symbols.ellipsis)] : [],
     table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
     notes: hasNotes
-      ? [...legend, ...appendHistory(selection, model, cursor, { ...canvas, height: freeRows })]
+      ? [...legend, ...renderDetails(selection, model, cursor, { ...canvas, height: freeRows })]
       : [],
   }
+}
+
+/** On a step that broke a merge rule, its comparison says more than the selected cell. `canvas` excludes the selection. */
+function renderDetails(
+  selection: string[],
+  model: PropagationModel,
+  cursor: TableCursor,
+  canvas: Canvas,
+): string[] {
+  // Printed output has the comparison among the failure's steps.
+  if (cursor.comparison && Number.isFinite(canvas.height)) {
+    const lines = renderComparison(cursor.comparison, canvas)
+    const height = canvas.height + selection.length - lines.length
+    if (height >= 0) return appendHistory(lines, model, cursor, { ...canvas, height })
+  }
+  return appendHistory(selection, model, cursor, canvas)
 }
 
 export function formatSummary({ summary, marked }: PropagationModel, { paint, symbols }: Canvas): string {

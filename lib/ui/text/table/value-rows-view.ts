@@ -79,6 +79,7 @@ export function buildValueRowsView(
   const picked = pickValueRows(model, {
     count,
     isFollowing,
+    hasFailed: cursor.failure !== undefined,
     concurrency: spreads ? getLatencyScale(network).concurrency : 0,
     getLatency: spreads && ((column) => spreads[column]?.ms ?? 0),
   })
@@ -107,7 +108,7 @@ export function buildValueRowsView(
     canvas,
     [
       ...(allCells.some(showsDigit)
-        ? [`${paint('good', '1-9')} latency (1: 0-${formatDuration(getLatencyScale(network).unitMs)})`]
+        ? [`${paint('good', '1-9')} latency in ${formatDuration(getLatencyScale(network).unitMs)} steps`]
         : []),
       ...(picked.pinned === undefined ? [] : [`${pinGlyph} worst`]),
     ],
@@ -306,7 +307,9 @@ function formatHiddenParts(
 ): string {
   const hidden = model.writtenColumns.length - shownCount
   const values =
-    stride > 1 ? 'sampled' : `${symbols.arrows.up}${symbols.arrows.down} ${formatNumber(hidden)} more`
+    stride > 1
+      ? `sample of ${shownCount}`
+      : `${symbols.arrows.up}${symbols.arrows.down} ${formatNumber(hidden)} more`
   const nodes = formatOverflow(
     'node',
     [symbols.arrows.left, strip.hiddenBefore],

@@ -52,6 +52,20 @@ describe('a broadcast that a partition drops', () => {
     expect([2000, 3999, 4000].map((at) => listMarks(trace, at))).toEqual([[], [], [['missing', 'n3']]])
   })
 
+  it.each([
+    [4000, [7, 8]],
+    [3900, [7]],
+  ])('shares a failure at %d ms with other values only if that is their deadline', (at, values) => {
+    // The last write moves the run's own deadline to 4,500 ms.
+    const writes = [broadcast(100, 'n1', 7), broadcast(200, 'n1', 8), broadcast(3500, 'n1', 9)]
+    const trace = floodTrace(line(3), writes, { faults, expects: { convergeWithinMs: 1000 }, until: 4200 })
+    const network = buildNetworkView(trace)
+    const result = createCheck('convergence', 'Converges', { value: 7, nodes: ['n3'] })
+    const failure = { at, node: 'n3', missing: undefined, result }
+    const { marked } = buildPropagationModel(network, { at, since: at, failure })
+    expect(marked.map(({ column }) => network.propagation.values[column]?.value)).toEqual(values)
+  })
+
   it("isn't marked if the task doesn't promise delivery", () => {
     expect(buildPropagationModel(buildNetworkView(flood({})), { at: 9000, since: 9000 }).marked).toEqual([])
   })

@@ -91,7 +91,7 @@ function expectMarked(trace: Trace, check: CheckResult): void {
   if (stateChecks.includes(check.id)) expect(evidence?.kind).toBeUndefined()
   if (evidence === undefined)
     expect(buildPropagationModel(viewer.network, getTableCursor(viewer)).marked).not.toEqual([])
-  else if (evidence.kind === 'traffic') expect(evidence.rows[0]?.share).toBe(1)
+  else if (evidence.kind === 'traffic' && evidence.rowNoun === 'node') expect(evidence.rows[0]?.share).toBe(1)
   else expect(evidence.rows.some(({ isWrong }) => isWrong)).toBe(true)
 
   for (const [width, height] of [

@@ -15,7 +15,7 @@ import { ChecksPane } from './checks.tsx'
 import { CodePanes } from './code.tsx'
 import { DebriefView } from './debrief.tsx'
 import { DetailsPane, SolutionPanes } from './overlays.tsx'
-import { formatStatus, RerunLine, RunStrip } from './status.tsx'
+import { formatStatus, PreviewLine, RerunLine, RunStrip } from './status.tsx'
 import { WhyPane } from './why.tsx'
 
 /** From this width, Why stays on the left and the other tabs share the right. */
@@ -60,7 +60,7 @@ export function RunScreen({ state }: { state: AppState }) {
     return (
       <Screen title={title} status={status}>
         {tabBar}
-        <RerunLine run={run} />
+        {run.rerun ? <RerunLine run={run} /> : <PreviewLine run={run} />}
         <TablePane viewer={preview.viewer} mode="overview" />
         {rows >= minTimelineRows && <PlaybackBar viewer={preview.viewer} isPreview />}
       </Screen>

@@ -9,6 +9,7 @@ import {
   getVerdictBadge,
   stageLabels,
 } from '../../../models/report/verdict-wording.ts'
+import { describeConditions } from '../../../models/viewer/run-conditions.ts'
 import { formatProblemProgram } from '../../../text/course/task-overview.ts'
 import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { type Theme, useTheme } from '../../hooks/use-theme.ts'
@@ -53,7 +54,7 @@ function describeWork(run: RunState, columns: number): string {
   return run.preview ? 'shrinking' : 'shrinking (any key skips)'
 }
 
-/** One glyph per run. If they don't all fit, each glyph stands for several runs and shows the worst result. */
+/** One glyph per run. If they don't all fit, it's a progress bar that marks the parts with a failure. */
 export function RunStrip({
   run: { completed, plannedRuns, hasStoppedEarly, viewer, preview, outcome },
 }: {
@@ -69,12 +70,16 @@ export function RunStrip({
     const runs = completed.slice(start, end)
     const finished = runs.some(({ outcome }) => outcome === 'inconclusive')
       ? paint('warn', noVerdictGlyph)
-      : paint('good', symbols.passed)
+      : paint('good', length < plannedRuns ? symbols.span : symbols.passed)
     const result = end > completed.length ? paint('quiet', symbols.empty) : finished
     const glyph = runs.some(hasFailed) ? paint('bad', symbols.failed) : result
     return start <= shown && shown < end ? paint('selected', glyph) : glyph
   })
   if (plannedRuns === 0) return null
+  const legend = `${noVerdictGlyph} undecided `
+  const hasLegend =
+    completed.some((run) => run.outcome === 'inconclusive' && !hasFailed(run)) &&
+    length + legend.length <= width
   const describe = () => {
     if (preview && outcome.kind === 'running') return `${completed.length}/${plannedRuns} done`
     if (preview && hasStoppedEarly) return `stopped after ${pluralize(plannedRuns, 'run')}`
@@ -84,9 +89,25 @@ export function RunStrip({
   return (
     <Box flexGrow={1} flexBasis={0} paddingRight={1} columnGap={1}>
       <Box ref={ref} flexGrow={1} flexBasis={0} justifyContent="flex-end">
-        <Text wrap="truncate">{glyphs.join('')}</Text>
+        <Text wrap="truncate">{(hasLegend ? paint('quiet', legend) : '') + glyphs.join('')}</Text>
       </Box>
       <Text wrap="truncate">{describe()}</Text>
+    </Box>
+  )
+}
+
+/** Playback lags behind grading, so this says which run is playing, and how it ended. */
+export function PreviewLine({ run: { preview, completed } }: { run: RunState }) {
+  const { paint } = useTheme()
+  const position = completed.findIndex((run) => isSameRun(run, preview?.source.plan))
+  const run = completed[position]
+  if (!preview || !run) return null
+  const conditions = describeConditions(preview.source.plan)
+  const passed = run.outcome === 'holds' ? `, which ${paint('good', 'passed')}` : ''
+  const result = hasFailed(run) ? `, which ${paint('bad', 'failed')}` : passed
+  return (
+    <Box flexShrink={0} paddingX={1}>
+      <Text wrap="truncate">{`${preview.isRepeat ? 'Repeating' : 'Playing'} run ${position + 1}${result}: ${conditions}`}</Text>
     </Box>
   )
 }

@@ -1,0 +1,25 @@
+import { assert, expect, it } from 'vitest'
+import { step } from '../../../../lib/grading/checks/steps.ts'
+import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { buildEvidence } from '../../../../lib/ui/models/evidence/build-evidence.ts'
+import { classifyForward } from '../../../../lib/ui/models/evidence/forwards.ts'
+import { broadcast, floodTrace, line, ring } from '../../flood.ts'
+import { createCheck } from '../../reports.ts'
+
+it('counts only the first of two simultaneous copies as new, and neither before it arrives', () => {
+  const { index, propagation } = buildNetworkView(floodTrace(ring(4), [broadcast(100, 'n1', 7)]))
+  const [value] = propagation.values
+  const copies = index.serverMessages.filter(({ event, isReply }) => !isReply && event.dest === 'n3')
+  assert(value && copies[0])
+  const classify = (at: number) => copies.map((copy) => classifyForward(copy, value, at))
+  expect(classify(copies[0].event.at)).toEqual(['in flight', 'in flight'])
+  expect(classify(Infinity)).toEqual(['new', 'redundant'])
+})
+
+it("shows a node's set as it was before each request of one instant", () => {
+  const network = buildNetworkView(floodTrace(line(2), [broadcast(100, 'n1', 7), broadcast(100, 'n1', 8)]))
+  const writes = network.index.operations.filter(({ request }) => request.type === 'broadcast')
+  const check = createCheck('replies', 'Replies', { steps: writes.map((write) => step.replied(write)) })
+  const { rows } = buildEvidence('requests', network, check, { at: 100, since: 100 })
+  expect(rows.map(({ cells }) => cells[2])).toEqual(['{}', '{7}'])
+})
