@@ -18,7 +18,7 @@ export const mistakes: Mistake[] = [
     title: 'The running timer keeps its old interval',
     cause:
       'The "configure" handler stores the new interval in a variable, but the running timer still uses the interval it was created with.',
-    fix: 'Cancel the running timer and set a new one: timer.cancel(), then timer = node.every(gossip_interval_ms, round).',
+    fix: 'Replace the timer with one that has the new interval: timer.cancel(), then timer = node.every(gossip_interval_ms, round).',
     reasons: ['early-round', 'late-round', 'missing-round'],
     /**
      * After every change, rounds continued at an earlier interval. At least one ignored change must be an increase, to
