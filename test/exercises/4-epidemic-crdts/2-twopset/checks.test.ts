@@ -93,6 +93,28 @@ describe('removal checks', () => {
     })
   })
 
+  it.each([
+    { when: 'at the deadline if the element is still present', addAt: 500, at: 6010 },
+    { when: 'when the element is stored, if that is after the deadline', addAt: 7000, at: 7000 },
+  ])('fail $when', ({ addAt, at }) => {
+    const operations = [
+      request(10, 'add', 5000),
+      request(1010, 'remove', 5000),
+      request(addAt, 'add', 5000, 'n2'),
+    ]
+    const ignoresGossip = (node: Node) => {
+      createTwoPhaseSet()(node)
+      node.on('merge', () => {})
+    }
+    const run = simulateProgram(ignoresGossip, { operations, contract: {}, observe, until: 8000 })
+    expect(applyRule(removalsConverge, run)).toMatchObject({
+      reason: 'removal-not-propagated',
+      at,
+      value: 5000,
+      nodes: ['n2'],
+    })
+  })
+
   it('explain a removal that overtook its add', () => {
     const operationBasedSet = (node: Node) => {
       const elements = new Set<Value>()

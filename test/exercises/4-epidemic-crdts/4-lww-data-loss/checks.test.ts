@@ -222,6 +222,7 @@ describe('lww mode with skewed clocks', () => {
   it('rejects an overwritten value that wins by its clock', () => {
     const finding = expectFailure(applyRule(converges, runWrites(losesToSkew, overwrite)))
     expect(finding.message).toContain('"item 2" overwrote "item 1" on n2')
+    expect(finding.winners).toBeUndefined()
   })
 
   it('rejects replicas that pick different winners, although either could win', () => {
@@ -230,7 +231,13 @@ describe('lww mode with skewed clocks', () => {
       if (node.id !== 'n1') node.after(490, () => node.on('state', () => {}))
     }
     const run = runWrites(ignoresLateGossip, [...overwrite, [500, 'n3']], { skew: { n1: 900, n3: 1 } })
-    expect(expectFailure(applyRule(converges, run)).message).toContain('every node must pick the same one')
+    const finding = expectFailure(applyRule(converges, run))
+    expect(finding.message).toContain('Either write may win, but every node must pick the same one')
+    // Both overwrote "item 1", so it can't win.
+    expect(finding).toMatchObject({
+      reason: 'missing-version',
+      winners: [entryId('item 2'), entryId('item 3')],
+    })
   })
 
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])('accepts a correct store on random writes (seed %i)', (seed) => {
