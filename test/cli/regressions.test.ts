@@ -49,6 +49,7 @@ it.each([
   '2.5-counts-fanout-as-sent',
   '3.2-acks-after-first-copy',
   '3.2-each-write-resets-fallback',
+  '3.2-timeout-fits-small-trees',
   '3.3-repaired-values-not-passed-on',
   '4.2-omits-early-tombstones',
   '4.2-silent-while-set-is-empty',
@@ -73,8 +74,11 @@ it.each([
 
 it.each([
   ['1.5-one-cursor-for-all-peers', 'value-missing', 2],
+  ['2.3-resyncs-once-per-set', 'not-converged-after-restart', 1],
+  ['2.4-answers-each-digest-once', 'value-missing', 1],
   ['4.1-accepts-delta-after-gap', 'value-missing', 1],
   ['4.1-digest-by-join', 'value-missing', 1],
+  ['4.4-ambiguous-counter-ids', 'wrong-vector', 1],
   ['4.4-compares-only-its-own-keys', 'missing-sibling', 1],
   ['5.1-dropped-beats-any-incarnation', 'restarted-member-missing', 1],
   ['5.1-late-probe-revives-dropped-node', 'crashed-member-reappeared', 1],

@@ -33,6 +33,24 @@ it.each([
   expect(result?.findings.some(isRequiredFailure)).toBe(true)
 })
 
+it('3.2 withholds a star from a program that takes a second restart for a duplicate', async () => {
+  const { gradeMutant } = await loadTask('3.2')
+  const [result] = await gradeMutant(
+    'solution.ts',
+    "node.on('catch_up', () => ({ type: 'catch_up_ok', messages: [...seen] }))",
+    `const served = new Set()
+    node.on('catch_up', (_, { src }) => {
+      const id = [src, seen.size].join()
+      const messages = served.has(id) ? [] : [...seen]
+      served.add(id)
+      return { type: 'catch_up_ok', messages }
+    })`,
+    'second-restart',
+  )
+  const failures = result?.findings.filter(({ finding }) => finding.kind === 'fails')
+  expect(failures?.map(({ check }) => check.id)).toEqual(['catch-up'])
+})
+
 // The task allows gossip that never stops, so it doesn't limit traffic after a heal.
 it('1.5 accepts a program that forwards duplicates forever, at one batch per link per second', async () => {
   const { gradeMutant } = await loadTask('1.5')

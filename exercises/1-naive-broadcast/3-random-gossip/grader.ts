@@ -18,7 +18,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { idleScenarios, problem, scenarios } from './scenarios.ts'
 
-const restartScenarios = ['restart', 'generated-restarts']
+const restartScenarios = ['restart', 'second-restart', 'generated-restarts']
 
 /** The deadline starts with the last write, or with a node's restart if that's later. */
 const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, convergenceMs, 'restarted')

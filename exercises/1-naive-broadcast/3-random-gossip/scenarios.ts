@@ -26,7 +26,7 @@ import {
   restartingCluster,
   toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
-import { messageLossGoal } from '../../shared/scenarios.ts'
+import { messageLossGoal, secondRestartScenario } from '../../shared/scenarios.ts'
 import { convergenceMs, idleTraffic } from './checks.ts'
 
 /** The scenarios that last long enough to measure idle traffic, and end with all nodes up. */
@@ -120,6 +120,9 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  secondRestartScenario(convergenceMs, (setup) =>
+    plan({ ...setup, topology: fullMeshTopology(setup.nodes.length) }),
+  ),
   {
     name: 'after-idle',
     title: 'Three nodes in a ring; a burst at one node, and two more values after 30 s without writes.',

@@ -18,7 +18,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { problem, scenarios } from './scenarios.ts'
 
-const restarts = ['late-join', 'restart', 'generated-restarts']
+const restarts = ['late-join', 'restart', 'second-restart', 'generated-restarts']
 const convergence = 'Converges within 5 s despite 30% message loss, and after partitions'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, deadlineMs)

@@ -22,7 +22,7 @@ import {
   sortByTime,
   toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
-import { messageLossGoal } from '../../shared/scenarios.ts'
+import { messageLossGoal, secondRestartScenario } from '../../shared/scenarios.ts'
 import { deadlineMs, pullDeadlineMs } from './checks.ts'
 
 export const loss = 0.3
@@ -87,6 +87,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  secondRestartScenario(deadlineMs, plan),
   {
     name: 'reconfigured',
     title: 'Six nodes converge. Then clients change fanouts and intervals.',

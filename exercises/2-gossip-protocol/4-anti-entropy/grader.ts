@@ -19,7 +19,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
-const restarts = ['restart', 'generated-restarts']
+const restarts = ['restart', 'second-restart', 'generated-restarts']
 const pushPull = 'An exchange repairs both nodes, not just one'
 const convergence = 'Converges within 5 s of a write, a partition healing or a restart'
 const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, deadlineMs)

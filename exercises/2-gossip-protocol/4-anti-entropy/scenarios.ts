@@ -10,6 +10,7 @@ import {
   nodeIds,
   partition,
   partitionInHalf,
+  partitionOneWay,
   pickRandom,
   type ReplySchemas,
   type Rng,
@@ -28,7 +29,7 @@ import {
   restartingCluster,
   sortByTime,
 } from '../../shared/generated-broadcasts.ts'
-import { divergenceGoal } from '../../shared/scenarios.ts'
+import { divergenceGoal, secondRestartScenario } from '../../shared/scenarios.ts'
 import { deadlineMs, idle, sizeOf } from './checks.ts'
 
 const { topology: _request, ...baseContract } = broadcastContract
@@ -174,6 +175,26 @@ export const scenarios: Scenario[] = [
     },
   },
   {
+    // Exchanges start but can't finish, so after the heal, the nodes must act on digests that they have seen before.
+    name: 'lost-replies',
+    title: 'Two nodes diverge. Then a partition blocks each direction of their link in turn.',
+    plan(rng) {
+      const nodes = nodeIds(2)
+      const [left = '', right = ''] = toShuffled(rng, nodes)
+      const healAt = 3600
+      const faults = [
+        isolateAll(nodes, 100, 600),
+        partition('one way', 600, 2100, partitionOneWay([left], [right])),
+        partition('the other way', 2100, healAt, partitionOneWay([right], [left])),
+      ]
+      const requests = [
+        ...distribute(nodes, randomDistinctValues(rng, 2), 200),
+        ...readDigestsAndValues(afterDeadline(healAt), nodes),
+      ]
+      return plan({ nodes, requests, faults })
+    },
+  },
+  {
     name: 'restart',
     title: 'Three nodes converge. Then one crashes, and restarts with an empty set.',
     plan(rng) {
@@ -188,6 +209,7 @@ export const scenarios: Scenario[] = [
       return plan({ nodes, requests, faults: [{ kind: 'crash', node: restarted, at, restartAt }] })
     },
   },
+  secondRestartScenario(deadlineMs, plan),
   {
     name: 'large-set',
     title: 'Ten nodes share 2,000 values. Much later, five of them receive three more.',

@@ -8,7 +8,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
-const faultFree = ['fault-free', 'generated-fault-free']
+const faultFree = ['fault-free', 'fault-free-100', 'generated-fault-free']
 
 /** 3.1's tree, plus acks and a fallback for nodes that crash, restart with no state, or pause. */
 export default defineGrader({

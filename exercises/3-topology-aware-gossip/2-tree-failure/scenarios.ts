@@ -21,6 +21,7 @@ import {
 } from '#scenarios'
 import type { Contract, Fault, Value } from '#trace'
 import { routeRepeatsToOrigin } from '../../shared/repeated-values.ts'
+import { secondRestartScenario } from '../../shared/scenarios.ts'
 import { deliveryDeadlineMs, describeOutages } from './checks.ts'
 
 export const contract: Contract = { ...broadcastContract, tree_info: {} }
@@ -210,6 +211,23 @@ export const scenarios: Scenario[] = [
         faults: [{ kind: 'crash', node: victim, at: 2205, restartAt: 4205 }],
       }
     }),
+  },
+  secondRestartScenario(deliveryDeadlineMs, ({ nodes, requests, faults, readAt }, rng) => {
+    const broadcasts = requests.map(({ at, node, body }): Broadcast => [at, node, body.message as Value])
+    return planFailure(rng, nodes, { broadcasts, faults, faultsEndAt: readAt - deliveryDeadlineMs })
+  }),
+  {
+    // Acks take longest in the largest tree, so a timeout that suits a small cluster can fire here.
+    name: 'fault-free-100',
+    title: '100 nodes and no faults, with broadcasts from five.',
+    plan(rng) {
+      const nodes = nodeIds(100)
+      const origins = toShuffled(rng, nodes)
+      const broadcasts = randomDistinctValues(rng, 5).map(
+        (value, index): Broadcast => [1100 + 100 * index, origins[index], value],
+      )
+      return planFailure(rng, nodes, { broadcasts })
+    },
   },
   generatedScenario({
     seeds: 10,

@@ -89,6 +89,24 @@ function planScript(mode: ConflictMode) {
   return plan({ ...workload.setup, latency: { kind: 'constant', ms: 10 }, lingerMs: 6000 })
 }
 
+/** Different writes get the same name in a program that joins a client to a key or a count without a separator. */
+function planAmbiguousNames() {
+  // A report shows the smallest failing run, and the three-node race explains an ordinary merge bug better.
+  const workload = new VersionedWorkload(nodeIds(4))
+  let at = 0
+  const write = (client: string, key: string, value: string) => {
+    at += 40
+    workload.write({ at, node: 'n1', client, key, value })
+  }
+  // "c1" + "1x" equals "c11" + "x".
+  write('c1', '1x', 'milk')
+  write('c11', 'x', 'bread')
+  // "c1" + 11 equals "c11" + 1.
+  for (let count = 1; count <= 11; count++) write('c1', 'x', `draft ${count}`)
+  workload.readAll(at + readDelayMs)
+  return plan({ ...workload.setup, lingerMs: replyWithinMs })
+}
+
 /** The same plan in both modes. Even seeds produce a tie. On odd seeds, the first write has the later timestamp. */
 function planRace(mode: ConflictMode, seed: number) {
   const rng = createRng(seed, 'race')
@@ -266,6 +284,11 @@ export const scenarios: Scenario[] = [
     for (const key of keys) for (const node of nodes) workload.read(lastAt + readDelayMs, node, key)
     return plan({ ...workload.setup, observe: observeVersions(keys) })
   }),
+  {
+    name: 'ambiguous-names-vv',
+    title: 'Four nodes in vv mode; clients c1 and c11 write to the keys "1x" and "x".',
+    plan: planAmbiguousNames,
+  },
   generatedScenario({ name: 'generated-vv', seeds: 10, faultModel, workload: planGenerated('vv') }),
   generatedScenario({ name: 'generated-lww', seeds: 20, faultModel, workload: planGenerated('lww') }),
   searchScenario(schedules),
