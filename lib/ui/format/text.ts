@@ -128,3 +128,11 @@ export function justify(left: string, right: string, width: number, ellipsis: st
   if (available < 1) return truncate(right, width, ellipsis)
   return `${padEnd(truncate(left, available, ellipsis), available)} ${right}`
 }
+
+/** Wraps to at most `maxRows` lines, and truncates the last one. */
+export function wrapWithin(text: string, width: number, maxRows: number, ellipsis: string): string[] {
+  if (text === '' || maxRows < 1) return []
+  const lines = wrap(text, width)
+  const rest = lines.splice(maxRows - 1).join(' ')
+  return rest ? [...lines, truncate(rest, width, ellipsis)] : lines
+}

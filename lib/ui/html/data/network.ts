@@ -52,6 +52,7 @@ export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefine
     radius: Math.round(Math.max(7, Math.min(22, gap * (shape.kind === 'grid' ? 0.28 : 0.38)))),
     nodes: points.map((point) => ({ ...point, states: getStates(point.id), path: samplePath(point.id) })),
     edges: isFullMesh(shape) ? [] : edges,
+    invalidEdges: shape.invalidEdges,
     isFullMesh: isFullMesh(shape),
     deliveries: listFirstDeliveries(value),
     history: buildPageHistory(viewer),
@@ -92,8 +93,9 @@ function buildNodeMarkers(viewer: RunViewerState): NodeMarkers {
   }
 
   function getState(node: string, at: number): PageNodeState {
-    const { marker, mark } = getStatus(node, at)
+    const { marker, mark, isBlamed } = getStatus(node, at)
     if (mark) return mark
+    if (isBlamed) return 'blamed'
     if (value || marker !== 'pending') return marker as PageNodeState
     const state = membershipEntryAt(history, node, at)?.state
     if (state === undefined) return 'up'

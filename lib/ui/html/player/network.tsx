@@ -144,17 +144,18 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
 const hasSides = (rows: NodeRow[]) =>
   typeof rows[0] === 'string' && rows.some((row) => typeof row !== 'string')
 
-/** The links to draw. `cutMark` has a slash for each blocked direction. */
-function listLinks({ partitions }: RunData, { edges }: PageNetwork, at: number) {
+/** The links to draw. `cutMark` has a slash for each blocked direction, or is a cross on an invalid edge. */
+function listLinks({ partitions }: RunData, { edges, invalidEdges = [] }: PageNetwork, at: number) {
   const cuts = new Set(partitions.flatMap(({ from, to, links }) => (from <= at && at < to ? links : [])))
   const links = new Map(edges.map((edge) => [edge.toSorted().join(), edge]))
   for (const cut of cuts.size <= maxExtraCuts && edges.length === 0 ? cuts : []) {
     const edge = cut.split('>') as [string, string]
     links.set(edge.toSorted().join(), edge)
   }
+  const invalid = new Set(invalidEdges.map(({ from, to }) => [from, to].sort().join()))
   return [...links].map(([key, [a, b]]) => {
     const directions = Number(cuts.has(`${a}>${b}`)) + Number(cuts.has(`${b}>${a}`))
-    return { key, a, b, cutMark: '/'.repeat(directions) }
+    return { key, a, b, cutMark: invalid.has(key) ? '✗' : '/'.repeat(directions) }
   })
 }
 
@@ -170,6 +171,7 @@ function listSymbols(run: RunData, network: PageNetwork): string[] {
     run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '× dropped',
     network.deliveries.length > 0 && '─▶ first delivery',
     network.isFullMesh && 'Full mesh: idle links not drawn',
+    (network.invalidEdges ?? []).length > 0 && '✗ on a link: invalid edge',
     cutMarks.has('//') && '// cut link',
     cutMarks.has('/') && '/ cut one way',
     run.rows.some(([, rows]) => hasSides(rows)) && 'A, B: sides of the partition',

@@ -64,7 +64,7 @@ export type PageEvent = Pick<DiagramEvent, 'at' | 'kind' | 'text'> & {
   sentAt?: number | undefined
 }
 
-export type PageNodeState = Exclude<NodeMarker, 'fresh'> | CellMark | 'up' | 'alive' | 'suspect'
+export type PageNodeState = Exclude<NodeMarker, 'fresh'> | CellMark | 'blamed' | 'up' | 'alive' | 'suspect'
 
 export type PageNetwork = {
   caption: string
@@ -75,6 +75,8 @@ export type PageNetwork = {
   nodes: { id: string; x: number; y: number; states: TimeSeries<PageNodeState>; path: TimeSeries<string[]> }[]
   /** The topology. Empty for a full mesh, where only the links that were used are drawn. */
   edges: [string, string][]
+  /** Set if `edges` are the overlay that the nodes report. */
+  invalidEdges?: { from: string; to: string }[] | undefined
   /** The link on which each node first got the followed value, and when. */
   deliveries: { from: string; to: string; at: number }[]
   /** One link's latest events, up to the time that the page opens on. */

@@ -11,6 +11,7 @@ import {
   listDuplicates,
   type ValueFlow,
   type ValueTransmission,
+  wasAttempted,
 } from './value-flow.ts'
 
 /** From least to most prominent. A `carried` link had a message that wasn't a first delivery. */
@@ -100,7 +101,7 @@ export function listLinkStates(
     const marks = [
       ...createMarks('invalid', invalid, 0.5),
       ...directions.filter(isMissing).flatMap((direction) => {
-        const wasSent = latest.some(({ from }) => from === direction.from)
+        const wasSent = wasAttempted(flow, direction, at)
         return createMarks(wasSent ? 'notResent' : 'unsent', [direction], 0.5)
       }),
       ...createMarks('partition', cuts.slice(0, 1), 0.5),

@@ -166,6 +166,20 @@ export function isUnsent({ links, value }: ValueFlow, from: string, to: string, 
   return presenceAt(value, from, at) !== undefined
 }
 
+/** Whether `from` sent `to` the value by time `at`. Once `from` has removed it, the earlier copies don't count. */
+export function wasAttempted(
+  { links, value, removedAt }: ValueFlow,
+  { from, to }: { from: string; to: string },
+  at: number,
+): boolean {
+  const hasRemoved = (time: number) =>
+    value !== undefined && removedAt <= time && !presenceAt(value, from, time)
+  const sent = links.get(`${from} ${to}`) ?? []
+  return sent.some(
+    ({ sentAt, isEviction }) => sentAt <= at && !isEviction && hasRemoved(sentAt) === hasRemoved(at),
+  )
+}
+
 /** The number of edges in a full mesh of six nodes. */
 export const maxExtraEdges = 15
 
@@ -173,12 +187,12 @@ export function countInFlight({ transmissions }: ValueFlow, at: number): number 
   return transmissions.filter(({ sentAt, endsAt }) => sentAt <= at && at < endsAt).length
 }
 
-/** The forwards sent by time `at` whose receiver already has the value when they arrive. Replies don't count. */
+/** The forwards that arrived by time `at` at a node that already had the value. Replies don't count. */
 export function listDuplicates({ value, transmissions }: ValueFlow, at: number): ValueTransmission[] {
   if (value === undefined) return []
   const reached = new Set<PresenceInterval>()
-  return transmissions.filter(({ from, to, sentAt, endsAt, outcome, isReply }) => {
-    const presence = sentAt <= at && outcome === 'arrives' ? presenceAt(value, to, endsAt) : undefined
+  return transmissions.filter(({ from, to, endsAt, outcome, isReply }) => {
+    const presence = endsAt <= at && outcome === 'arrives' ? presenceAt(value, to, endsAt) : undefined
     if (presence === undefined) return false
     const isFirst = presence.from === endsAt && presence.source === from && !reached.has(presence)
     if (isFirst) reached.add(presence)

@@ -32,9 +32,11 @@ export type LinkEvent = { at: number } & (
   | { kind: 'sends'; lastAt: number; count: number; types: string[]; outcome: SendOutcome }
   /** One message, in either direction, and the request that it answers. `at` is when it arrived. */
   | { kind: 'received'; message: SentMessage; request: SentMessage | undefined }
-  /** No message on the link names the value between `at` and `until`, which is Infinity if none ever does again. */
-  | { kind: 'silence'; until: number; otherMessages: number }
+  | LinkSilence
 )
+
+/** No message on the link names the value between `at` and `until`, which is Infinity if the run ends first. */
+export type LinkSilence = { kind: 'silence'; at: number; until: number; otherMessages: number }
 
 export type LinkHistory = DirectedLink & {
   /** Undefined for a counter, whose history has all of the link's messages. */
@@ -65,11 +67,7 @@ export function buildLinkHistory(
   const isBlamed = focus?.unsent && focus.from === link.from && focus.to === link.to
   const endsAtDelivery = delivery?.source === link.from && isRoutine && !isBlamed
   const at = endsAtDelivery ? delivery.from : cursor.at
-  const requests = listRequests(network, value, link, at)
-  const start = Math.min(requests[0]?.at ?? Infinity, value ? getFirstAppearance(value) : Infinity)
-  const context = [...listFaults(network, link, start), ...requests, ...listChanges(value, link)]
-    .filter((event) => event.at <= at)
-    .sort(byTime)
+  const context = listContext(network, value, link, at)
 
   function getOutcome({ from, to, sentAt, endsAt, outcome }: ValueTransmission): SendOutcome {
     if (endsAt > cursor.at) return 'in-flight'
@@ -81,8 +79,23 @@ export function buildLinkHistory(
   const sent = listCopies(flow, link).filter(({ sentAt, endsAt }) => (endsAtDelivery ? endsAt : sentAt) <= at)
   const quoted = isBlamed || mark ? listFirstArrivals(network, link, context, at) : []
   const events = [...context, ...groupSends(sent, context, getOutcome), ...quoted].sort(byTime)
-  if (isBlamed || mark) events.push(...findSilence(network, flow, link, context, at))
+  const silence = (isBlamed || mark) && findSilence(network, flow, link, at)
+  if (silence) events.push(silence)
   return { ...link, value, events, endsAtDelivery }
+}
+
+/** The faults, requests and state changes at the link's ends by time `at`, oldest first. */
+function listContext(
+  network: NetworkView,
+  value: PropagatedValue | undefined,
+  link: DirectedLink,
+  at: number,
+): LinkEvent[] {
+  const requests = listRequests(network, value, link, at)
+  const start = Math.min(requests[0]?.at ?? Infinity, value ? getFirstAppearance(value) : Infinity)
+  return [...listFaults(network, link, start), ...requests, ...listChanges(value, link)]
+    .filter((event) => event.at <= at)
+    .sort(byTime)
 }
 
 const byTime = (a: LinkEvent, b: LinkEvent) => a.at - b.at
@@ -229,38 +242,38 @@ function listFirstArrivals(
   })
 }
 
-/** Empty unless the sender has an update that hasn't crossed the link by time `at`, and isn't retrying it. */
-function findSilence(
+/** Undefined unless the sender has an update that hasn't crossed the link by time `at`, and isn't retrying it. */
+export function findSilence(
   network: NetworkView,
   flow: ValueFlow,
   link: DirectedLink,
-  context: LinkEvent[],
   at: number,
-): LinkEvent[] {
+): LinkSilence | undefined {
+  const context = listContext(network, flow.value, link, at)
   const update = context.findLast((event) => isUpdateAt(link.from, event))
-  if (update === undefined) return []
+  if (update === undefined) return undefined
   // If the value crosses the link without any message naming it, the program encodes it.
   const isDelivered = flow.value?.presence.get(link.to)?.some(({ source }) => source === link.from)
-  if (isDelivered && listCopies(flow, link).length === 0) return []
+  if (isDelivered && listCopies(flow, link).length === 0) return undefined
   const crash = context.findLast(
     (event) => event.kind === 'health' && event.node === link.to && event.state === 'down',
   )
   const neededAt = Math.max(update.at, crash?.at ?? 0)
   const copies = listCopies(flow, link).filter(({ sentAt }) => sentAt >= neededAt)
   const attempts = copies.filter(({ sentAt }) => sentAt <= at)
-  if (attempts.some(({ outcome }) => outcome === 'arrives')) return []
+  if (attempts.some(({ outcome }) => outcome === 'arrives')) return undefined
   const since = attempts.at(-1)?.sentAt ?? neededAt
   const until = copies[attempts.length]?.sentAt ?? Infinity
   // The gap between two regular retries isn't news.
   const lastGap = since - (attempts.at(-2)?.sentAt ?? neededAt)
-  if (until - since < 2 * lastGap) return []
+  if (until - since < 2 * lastGap) return undefined
   const others = listInbound(network, link.to, until, since).filter(
     ({ event }) => event.src === link.from && since < event.at && event.at < until,
   )
   // The flow misses a value that a program sends as an object's key or inside a string.
   const payload = flow.value && String(toPayloadValue(flow.value))
-  if (payload && others.some(({ event }) => JSON.stringify(event.body).includes(payload))) return []
-  return [{ kind: 'silence', at: since, until, otherMessages: others.length }]
+  if (payload && others.some(({ event }) => JSON.stringify(event.body).includes(payload))) return undefined
+  return { kind: 'silence', at: since, until, otherMessages: others.length }
 }
 
 function isUpdateAt(node: string, event: LinkEvent): boolean {

@@ -8,10 +8,8 @@ import type { LinkEvent, LinkHistory, SendOutcome } from './link-history.ts'
 /** `isProblem` is set if the value failed to cross the link. */
 export type LinkHistoryRow = { time: string; text: string; isProblem: boolean }
 
-export function formatHistoryTitle({ from, to, endsAtDelivery, events }: LinkHistory): string {
-  if (endsAtDelivery) return `How ${to} got it`
-  const isLocal = events.every(({ kind }) => ['request', 'stored', 'discarded', 'health'].includes(kind))
-  return isLocal ? `Events at ${from} and ${to}` : `Link from ${from} to ${to}`
+export function formatHistoryTitle({ from, to, endsAtDelivery }: LinkHistory): string {
+  return endsAtDelivery ? `How ${to} got it` : `Events at ${from} and ${to}`
 }
 
 /** One sentence for each event. */
@@ -30,7 +28,9 @@ function isProblem(event: LinkEvent): boolean {
 
 function formatEventTime(event: LinkEvent): string {
   const start = formatExactTime(event.at)
-  if (event.kind === 'silence') return `after ${start}`
+  // A silence is the last row, so it's listed under its end.
+  if (event.kind === 'silence')
+    return Number.isFinite(event.until) ? `until ${formatExactTime(event.until)}` : 'to end of run'
   const end = event.kind === 'sends' ? formatExactTime(event.lastAt) : start
   return end === start ? start : `${start}-${end}`
 }
@@ -68,11 +68,11 @@ function describeEvent(event: LinkEvent, { from, to, value }: LinkHistory): stri
       const answered = event.request ? `, a reply to ${quoteBody(event.request.event.body)}` : ''
       return `${dest} got ${quoteBody(body)} from ${src}${answered}`
     }
-    case 'silence':
-      if (Number.isFinite(event.until))
-        return `${from} doesn't send ${label ?? 'anything'} to ${to} until ${formatExactTime(event.until)}`
-      if (event.otherMessages === 0) return `${from} sends ${to} nothing for the rest of the run`
-      return `${from} sends ${to} ${pluralize(event.otherMessages, 'more message')}, but never ${label}`
+    case 'silence': {
+      const since = `after ${formatExactTime(event.at)}`
+      if (event.otherMessages === 0) return `${from} sends ${to} nothing ${since}`
+      return `${from} sends ${to} ${pluralize(event.otherMessages, 'message')} ${since}, without ${label}`
+    }
   }
 }
 

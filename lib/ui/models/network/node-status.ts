@@ -1,7 +1,7 @@
-import { formatExactTime } from '../../../common/format.ts'
 import { isCounter, type NetworkView } from '../cluster/network-view.ts'
 import { getNodeMarker, type NetworkCursor, type NodeMarker } from '../cluster/node-marker.ts'
 import { formatStored, formatValueLabel, presenceAt } from '../cluster/propagation.ts'
+import type { DirectedLink } from '../cluster/route.ts'
 import type { ValueFlow } from '../cluster/value-flow.ts'
 import { listWrongTreeNodes } from '../evidence/tree.ts'
 import { buildCounterModel } from '../table/counter-table.ts'
@@ -11,8 +11,10 @@ import { createValueJudge } from '../table/value-marks.ts'
 
 export type PictureCursor = NetworkCursor &
   Pick<TableCursor, 'failure'> & {
-    /** The node whose reply or message failed the check. */
+    /** The node whose reply or message failed the check. It's marked only once `failure` is set. */
     blamedNode?: string | undefined
+    /** The link of the step that caused the failure. It's set even before the clock gets there. */
+    failedLink?: DirectedLink | undefined
   }
 
 export type NodeStatus = {
@@ -23,8 +25,12 @@ export type NodeStatus = {
   isBlamed?: boolean
   /** For a key, the stored value that `mark` is about, which needn't be the selected one. */
   markedValue?: string | undefined
-  /** What the node holds, or when it got the selected value. May be empty. */
-  note: string
+  /** What the node has or reads, if the marker doesn't say. */
+  holding?: string | undefined
+  /** When the node got the selected value, if it has it. */
+  storedAt?: number | undefined
+  /** How many messages that carried the value to the node were dropped, if it lacks the value. */
+  drops?: number
   /** The time from the client's write until the node stored the value. Unset for the origin. */
   latencyMs?: number | undefined
 }
@@ -39,14 +45,14 @@ export function judgeNodes(
   const statuses = new Map(
     network.propagation.nodes.map((node): [string, NodeStatus] => {
       const marker = getNodeMarker(network, flow, node, cursor)
-      const status = { marker, note: describeArrival(flow, node, cursor.at) }
+      const status = { marker, ...findArrival(flow, node, cursor.at) }
       return [node, marker === 'down' ? status : judge(node, status)]
     }),
   )
   // `never` and `missing` share a glyph, so without color, a node that still has time would look like one that failed.
   if ([...statuses.values()].some(({ mark }) => mark === 'missing'))
     for (const status of statuses.values()) if (status.marker === 'never') status.marker = 'pending'
-  const blamed = statuses.get(cursor.blamedNode ?? '')
+  const blamed = cursor.failure && statuses.get(cursor.blamedNode ?? '')
   if (blamed && blamed.mark === undefined && blamed.marker !== 'down') blamed.isBlamed = true
   return statuses
 }
@@ -64,14 +70,14 @@ function createNodeJudge(network: NetworkView, { value }: ValueFlow, cursor: Pic
   const { observe } = network.trace.plan
   if (!observe || !('keys' in observe)) {
     const { findMark } = createValueJudge(network, cursor)(value)
-    return (node, { marker, note }) => {
+    return (node, status) => {
       const mark = findMark(node)
       const presence = presenceAt(value, node, at)
       const isUnexpected = mark === 'wrong' || mark === 'resurrected'
       return {
-        marker,
+        ...status,
         mark,
-        note: isUnexpected ? `has ${formatValueLabel(value)}` : note,
+        holding: isUnexpected ? `has ${formatValueLabel(value)}` : undefined,
         latencyMs: presence?.hops && value.written ? presence.from - value.written.at : undefined,
       }
     }
@@ -79,14 +85,14 @@ function createNodeJudge(network: NetworkView, { value }: ValueFlow, cursor: Pic
   const key = String(value.record?.key)
   const writes = network.propagation.values.filter(({ record }) => String(record?.key) === key)
   const { replicas } = judgeKey(network, key, writes, cursor)
-  return (node, { marker, note }) => {
+  return (node, status) => {
     const { held = [], error } = replicas.get(node) ?? {}
     const showsState = held.length > 0 && (error !== undefined || !presenceAt(value, node, at))
     return {
-      marker,
+      ...status,
       mark: error?.mark,
       markedValue: error && formatStored(error.entry),
-      note: showsState ? `has ${held.map(formatStored).join(', ')}` : note,
+      holding: showsState ? `has ${held.map(formatStored).join(', ')}` : undefined,
     }
   }
 }
@@ -100,18 +106,22 @@ function createCounterJudge(network: NetworkView, cursor: PictureCursor): NodeJu
     return {
       marker: status.marker === 'paused' ? 'paused' : marker,
       mark: findMark(node, 0),
-      note: `reads ${reading}`,
+      holding: `reads ${reading}`,
     }
   }
 }
 
 /** When the node got the value, or else how many messages that carried it there were dropped. */
-function describeArrival({ value, transmissions }: ValueFlow, node: string, at: number): string {
-  if (value === undefined) return ''
+function findArrival(
+  { value, transmissions }: ValueFlow,
+  node: string,
+  at: number,
+): Pick<NodeStatus, 'storedAt' | 'drops'> {
+  if (value === undefined) return {}
   const presence = presenceAt(value, node, at)
-  if (presence) return `at ${formatExactTime(presence.from)}`
+  if (presence) return { storedAt: presence.from }
   const drops = transmissions.filter(
     ({ to, endsAt, outcome }) => to === node && endsAt <= at && outcome !== 'arrives',
   )
-  return drops.length > 0 ? `${drops.length} dropped` : ''
+  return { drops: drops.length }
 }

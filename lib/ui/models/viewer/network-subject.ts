@@ -29,7 +29,11 @@ export function getNetworkSubject(viewer: RunViewerState): NetworkSubject {
     // "Never sent" is true only of the step's own value.
     focus: (step?.value ?? flow.value) === flow.value ? step?.focus : undefined,
     failure,
-    blamedNode: failure && findBlamedNode(viewer, failure.result),
+    blamedNode: check && findBlamedNode(viewer, check),
+    failedLink:
+      isCounter(network) || flow.value?.value === explanation?.value?.value
+        ? explanation?.violation.focus
+        : undefined,
     marksDuplicates: getEvidenceKind(viewer) === 'traffic',
   }
   if (check?.shows === 'tree' && check.value === undefined)

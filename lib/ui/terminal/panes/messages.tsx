@@ -34,7 +34,7 @@ export function MessagesPane({ viewer, isFocused }: MessagesPaneProps) {
   }
   const lines = isScreenReader || width === 0 ? sentences : layoutDiagramLines(diagram, style)
   const filter = showsAllMessages ? undefined : flow.value
-  const extra = viewer.explanation ? ' or the steps' : ''
+  const extra = viewer.explanation ? ', and those in the explanation' : ''
   const title = filter ? `Messages about ${formatValueLabel(filter)}${extra}` : 'All messages'
   return (
     <Pane title={title} isFocused={isFocused}>

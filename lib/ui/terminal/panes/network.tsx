@@ -1,10 +1,11 @@
-import { Box } from 'ink'
+import { Box, useIsScreenReaderEnabled } from 'ink'
 import type { PropsWithChildren } from 'react'
 import type { EvidenceKind } from '../../../grading/checks/finding.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { hardWrap } from '../../format/text.ts'
 import { buildNetworkScene } from '../../models/cluster/network-scene.ts'
 import { hasReplicaState } from '../../models/cluster/network-view.ts'
+import { maxBoxedNodes } from '../../models/network/box-arrangement.ts'
 import { describeCells } from '../../models/table/build-table.ts'
 import { hasLatencies } from '../../models/table/latency.ts'
 import { hasValueRows } from '../../models/table/node-rows.ts'
@@ -71,7 +72,7 @@ export function NetworkPane({
   const { symbols } = useTheme()
   const { columns } = useWindowSize()
   const [ref, { width }] = useBoxSize({ width: columns, height: 0 })
-  const name = viewer.chart ? 'Chart' : 'Network'
+  const name = viewer.chart?.plot(viewer.node).title ?? 'Network'
   // The border saves a line, but can't wrap a chart's summary or a playground's list of faults.
   const isInBorder = !viewer.chart && !viewer.network.isLive
   const headline = formatHeadline(
@@ -119,17 +120,23 @@ export function NetworkAndNodePanes({ viewer }: ViewerProps) {
   const theme = useTheme()
   const { rows } = useWindowSize()
   const [ref, size] = useBoxSize()
-  const minNodeHeight = rows < minTallPaneRows ? 4 : 8
+  const isScreenReader = useIsScreenReaderEnabled()
+  // The picture of a small cluster already gives each node's state.
+  const isNodeOptional =
+    hasPlot(viewer) && !isScreenReader && viewer.network.shape.order.length <= maxBoxedNodes
+  const shortNodeHeight = isNodeOptional ? 0 : 4
+  const reservedRows = rows < minTallPaneRows ? shortNodeHeight : 8
   const canvas = {
     ...theme,
     width: size.width - frame.width,
-    height: size.height - frame.height - minNodeHeight,
+    height: size.height - frame.height - reservedRows,
   }
   if (canvas.width <= 0 || canvas.height <= 0) return <Box ref={ref} flexGrow={1} flexBasis={0} />
   // The picture's canvas doesn't depend on the node, so that it stays still during playback.
   const plot = hasPlot(viewer) ? renderCenteredPlot(viewer, canvas, true) : undefined
   const spareRows = plot ? canvas.height - plot.length : Math.floor(canvas.height / 4)
   const neededHeight = renderNodeFields(viewer, canvas).length + frame.height
+  const nodeHeight = Math.min(neededHeight, reservedRows + spareRows)
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
       {plot ? (
@@ -141,10 +148,9 @@ export function NetworkAndNodePanes({ viewer }: ViewerProps) {
       ) : (
         <MessagesPane viewer={viewer} isFocused />
       )}
-      <NodePane
-        viewer={viewer}
-        height={Math.max(minNodeHeight, Math.min(neededHeight, minNodeHeight + spareRows))}
-      />
+      {(nodeHeight > frame.height || !plot || isScreenReader) && (
+        <NodePane viewer={viewer} height={nodeHeight} />
+      )}
     </Box>
   )
 }

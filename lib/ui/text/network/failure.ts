@@ -1,6 +1,6 @@
 import type { CheckResult } from '../../../grading/report/report.ts'
 import type { Canvas } from '../../format/render-options.ts'
-import { makeNonBreaking, pluralize, sanitize, truncate, wrap } from '../../format/text.ts'
+import { makeNonBreaking, pluralize, sanitize, wrapWithin } from '../../format/text.ts'
 import type { InvalidEdge } from '../../models/cluster/invalid-edges.ts'
 import type { EvidenceTable } from '../../models/evidence/evidence-table.ts'
 import { buildEvidenceView } from '../table/evidence-view.ts'
@@ -43,9 +43,5 @@ export function renderInvalidEdges(edges: InvalidEdge[], canvas: Canvas): string
 }
 
 function renderProblem(text: string, maxRows: number, { width, paint, symbols }: Canvas): string[] {
-  if (text === '' || maxRows < 1) return []
-  const lines = wrap(text, width)
-  const rest = lines.splice(maxRows - 1).join(' ')
-  if (rest) lines.push(truncate(rest, width, symbols.ellipsis))
-  return lines.map((line) => paint('bad', line))
+  return wrapWithin(text, width, maxRows, symbols.ellipsis).map((line) => paint('bad', line))
 }

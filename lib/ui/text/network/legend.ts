@@ -71,7 +71,7 @@ export function styleNode(
   return { glyph, tone, label: `${mark} ${truncate(markedValue, maxValueWidth, symbols.ellipsis)}`.trimEnd() }
 }
 
-function styleMarker(marker: NodeMarker | EdgeMarker, { network, failed }: Symbols): MarkerStyle {
+export function styleMarker(marker: NodeMarker | EdgeMarker, { network, failed }: Symbols): MarkerStyle {
   const glyphs = {
     ...network,
     invalid: failed,
@@ -104,7 +104,7 @@ export const countLegendRows = (network: NetworkView, at: number, { width, heigh
 /** In the order of the legend. No node marker is red, because only the table's marks say that a node is wrong. */
 export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: string; tone: Tone } } = {
   invalid: { label: 'invalid edge', tone: 'bad' },
-  never: { label: 'never learns it', tone: 'warn' },
+  never: { label: 'not reached in this run', tone: 'warn' },
   duplicate: { label: 'duplicate', tone: 'bad' },
   unsent: { label: 'needed, not sent', tone: 'bad' },
   notResent: { label: 'not resent', tone: 'bad' },

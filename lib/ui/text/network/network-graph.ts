@@ -14,17 +14,15 @@ import { getPairKey } from '../../models/cluster/route.ts'
 import { isFullMesh } from '../../models/cluster/topology-shape.ts'
 import { countInFlight, type ValueFlow } from '../../models/cluster/value-flow.ts'
 import { judgeNodes, type PictureCursor } from '../../models/network/node-status.ts'
+import { renderBoxDiagram } from './box-diagram.ts'
 import { renderHopChart } from './hop-chart.ts'
 import { renderHopGroups } from './hop-groups.ts'
 import { countLegendRows, listExplainedStatuses, renderNetworkLegend } from './legend.ts'
 import { drawLinks } from './links.ts'
 import { drawNodes, drawNotesInGaps } from './nodes.ts'
 import { Plotter } from './plotter.ts'
-import { renderRowAnnotations } from './row-annotations.ts'
 
-const minAnnotatedHeight = 7
 const minCompactHeight = 7
-const annotationWidth = 19
 const minChartNodes = 9
 const chartGap = 5
 const maxNamedEdges = 3
@@ -45,6 +43,8 @@ export function renderNetwork(
   cursor: PictureCursor,
   { isAnnotated = false, historyRows = 0, ...canvas }: PictureOptions,
 ): NetworkPicture {
+  const boxes = isAnnotated && renderBoxDiagram(network, flow, cursor, canvas, historyRows > 0)
+  if (boxes) return { graph: boxes.graph, legend: boxes.legend, span: [0, boxes.width] }
   const legendRows = isAnnotated ? countLegendRows(network, cursor.at, canvas) : 1
   const bounds = { width: canvas.width, height: canvas.height - legendRows }
   const isSmall = network.propagation.nodes.length < minChartNodes
@@ -86,25 +86,6 @@ export function renderNetwork(
   )
   const span = measureSpan(scene)
   if (!isAnnotated) return { graph: plotter.render(canvas.paint), legend, span }
-  const isSingleRow = nodeRows === 1 && positions.size > 1 && scene.wires.size === 0
-  const hasSpace = canvas.height >= minAnnotatedHeight && canvas.width >= positions.size * annotationWidth
-  if (isSingleRow && hasSpace) {
-    const { partitions, above, below } = renderRowAnnotations(
-      network,
-      flow,
-      statuses,
-      positions,
-      cursor,
-      canvas,
-    )
-    const row = plotter.render(canvas.paint).filter((line) => line !== '')
-    // A history has the partition's times.
-    return {
-      graph: [...(historyRows > 0 ? [] : partitions), ...above, ...row, ...below].slice(-bounds.height),
-      legend,
-      span,
-    }
-  }
   const hasNotes = scene.labels === 'noted' || scene.isTimed
   const isLate = [...statuses.values()].some(({ mark }) => mark === 'late')
   if (!hasNotes && (isSmall || isLate)) drawNotesInGaps(plotter, scene, statuses, canvas.symbols)

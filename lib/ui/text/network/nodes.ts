@@ -1,3 +1,4 @@
+import { formatExactTime } from '../../../common/format.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { truncate } from '../../format/text.ts'
 import { formatShortTime } from '../../models/cluster/delivery.ts'
@@ -24,7 +25,7 @@ export function drawNodes(
     if (node === selected) plotter.reserve({ x: left + gap.length, y }, node, 'selected')
     plotter.reserve({ x, y }, glyph, tone)
     if (labels === 'noted')
-      plotter.write({ x, y: y + 1 }, truncate(status.note, noteWidth, symbols.ellipsis), noteTone)
+      plotter.write({ x, y: y + 1 }, truncate(formatNote(status), noteWidth, symbols.ellipsis), noteTone)
     if (isTimed && status.latencyMs !== undefined)
       plotter.reserve(
         { x: left + gap.length + node.length, y },
@@ -32,6 +33,12 @@ export function drawNodes(
         noteTone,
       )
   }
+}
+
+function formatNote({ holding, storedAt, drops }: NodeStatus): string {
+  if (holding !== undefined) return holding
+  if (storedAt !== undefined) return `at ${formatExactTime(storedAt)}`
+  return drops ? `${drops} dropped` : ''
 }
 
 /** For example, "+880ms". The sign sets it apart from the clock times on the same screen. */
@@ -48,14 +55,14 @@ export function drawNotesInGaps(
 ): void {
   const nodeRows = new Set([...positions.values()].map(({ y }) => y))
   for (const [node, { x, y, labelSide }] of positions) {
-    const { note, mark } = statuses.get(node) as NodeStatus
-    const text = truncate(note, maxLooseNoteWidth, symbols.ellipsis)
+    const status = statuses.get(node) as NodeStatus
+    const text = truncate(formatNote(status), maxLooseNoteWidth, symbols.ellipsis)
     const isLeft = labelSide === 'left'
     const beside = { x: isLeft ? x - node.length - 2 - text.length : x + node.length + 3, y }
     const below = { x: isLeft ? x - 1 - text.length : x + 2, y: y + 1 }
     // On another node's line, the note would seem to be that node's.
     const spots = nodeRows.has(below.y) ? [beside] : [beside, below]
     const spot = spots.find((start) => plotter.isBlank(start, text.length))
-    if (spot) plotter.write(spot, text, mark ? 'bad' : 'quiet')
+    if (spot) plotter.write(spot, text, status.mark ? 'bad' : 'quiet')
   }
 }

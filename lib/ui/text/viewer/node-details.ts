@@ -45,7 +45,7 @@ export function renderSelectedNode(
   const describeMissing = (value: PropagatedValue) =>
     network.isLive || value.presence.has(node)
       ? formatValueLabel(value)
-      : `${formatValueLabel(value)} (never learns it)`
+      : `${formatValueLabel(value)} (for the whole run)`
   const title = formatNodeHeading({ network, node, at }, paint)
   const logs = renderField('logs', formatLastLog(network, node, at))
   if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
@@ -68,10 +68,10 @@ export function renderSelectedNode(
     // The selected value comes first, because a short pane shows only a few lines.
     ...renderField('lacks', reason),
     ...renderField('route', formatRoute(flow, node, at, hasLatencies(network), style)),
-    // Skip this field if the run tracks no values.
-    ...(propagation.values.length === 0
+    // Only reads are observed, so the node may hold more, such as tombstones. A crashed node can't be read.
+    ...(propagation.values.length === 0 || healthAt(propagation, node, at) === 'down'
       ? []
-      : renderField(isStore ? 'holds' : 'knows', joinTruncated(known) || 'nothing')),
+      : renderField('reads', joinTruncated(known) || 'no values')),
     ...renderField('lacks', paint('bad', joinTruncated(lacking.map(describeMissing)))),
     ...renderField('had', joinTruncated(dropped.map((value) => describeDropped(value, node, at)))),
     ...(selected === undefined

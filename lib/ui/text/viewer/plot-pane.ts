@@ -55,8 +55,8 @@ export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas, shows
     const details = renderDetails({ ...canvas, height: countSpareRows() })
     // The legend explains the picture, so it goes above the details.
     const gaps = countSpareRows() - details.length
-    if (gaps >= 1) lines.push('')
-    if (gaps >= 2 && details.length > 0) footer.push('')
+    if (gaps >= 2 && footer.length > 0) lines.push('')
+    if (gaps >= 1 && details.length > 0) footer.push('')
     return [...lines, ...footer, ...details]
   }
   return [...lines, ...createBlankLines(countSpareRows()), ...footer]

@@ -134,7 +134,7 @@ function TabPanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
       return (
         <>
           {network}
-          <NodePane viewer={viewer} height="30%" />
+          <NodePane viewer={viewer} height={viewer.chart.kind === 'membership' ? 4 : '30%'} />
         </>
       )
     case 'Messages':
