@@ -59,6 +59,11 @@ export function isFullMesh({ order, edges, reportedBy }: TopologyShape): boolean
   return order.length > 2 && (edges.length === 0 || edges.length === (order.length * (order.length - 1)) / 2)
 }
 
+export function hasEdge({ edges, reportedBy }: TopologyShape, a: string, b: string): boolean {
+  if (edges.length === 0) return reportedBy === undefined
+  return edges.some((edge) => edge.includes(a) && edge.includes(b))
+}
+
 /** Undirected edges, including those that only one endpoint lists. */
 function listEdges(nodes: string[], topology: Topology): [string, string][] {
   const indexes = new Map(nodes.map((node, index) => [node, index]))

@@ -14,8 +14,13 @@ export type LinkBand = {
   bottom: number
 }
 
-/** In character cells. Without `hasWords`, there's only room for names and glyphs. */
-export type BoxLayout = LayoutBounds & { boxes: NodeBox[]; bands: LinkBand[]; hasWords: boolean }
+/** In character cells. Boxes and arrows that have no room for words get glyphs. */
+export type BoxLayout = LayoutBounds & {
+  boxes: NodeBox[]
+  bands: LinkBand[]
+  hasBoxWords: boolean
+  hasArrowWords: boolean
+}
 
 /** The borders and a space inside each. */
 export const boxMargin = 4
@@ -38,14 +43,16 @@ export function layoutBoxes(
   const { left, middle, right } = arrangement
   const columns = middle.length > 0 ? 3 : 2
   const measureGap = (boxWidth: number) => Math.floor((bounds.width - columns * boxWidth) / (columns - 1))
-  const hasWords = measureGap(textWidth + boxMargin) >= minWordedGap
+  const hasBoxWords = measureGap(textWidth + boxMargin) >= minWordedGap
   const nameWidth = Math.max(...[left, ...middle, right].map((node) => node.length))
-  let boxWidth = (hasWords ? textWidth : nameWidth) + boxMargin
-  while (hasWords && boxWidth < maxBoxWidth && measureGap(boxWidth + 1) >= roomyGap) boxWidth++
+  let boxWidth = (hasBoxWords ? textWidth : nameWidth) + boxMargin
+  while (hasBoxWords && boxWidth < maxBoxWidth && measureGap(boxWidth + 1) >= roomyGap) boxWidth++
   const gap = Math.min(maxGap, measureGap(boxWidth))
   const tall = placeBoxes(arrangement, boxWidth, gap, 5)
   const layout = tall.height <= preferredHeight ? tall : placeBoxes(arrangement, boxWidth, gap, 4)
-  return gap >= minGap && layout.height <= bounds.height ? { ...layout, hasWords } : undefined
+  return gap >= minGap && layout.height <= bounds.height
+    ? { ...layout, hasBoxWords, hasArrowWords: gap >= minWordedGap }
+    : undefined
 }
 
 function placeBoxes(
@@ -53,7 +60,7 @@ function placeBoxes(
   boxWidth: number,
   gap: number,
   boxHeight: number,
-): Omit<BoxLayout, 'hasWords'> {
+): Omit<BoxLayout, 'hasBoxWords' | 'hasArrowWords'> {
   function createBox(node: string, column: number, top: number, height: number): NodeBox {
     const left = column * (boxWidth + gap)
     return { node, left, right: left + boxWidth - 1, top, bottom: top + height - 1 }

@@ -111,6 +111,7 @@ export function drawPlotIfItFits(viewer: RunViewerState, canvas: Canvas): string
 
 /** In a shorter window, the network needs most of the lines. */
 const minTallPaneRows = 32
+const minNodeHeight = 4
 
 /** The rows and columns that a pane's border and padding take. */
 const frame = { height: 2, width: 4 }
@@ -124,7 +125,7 @@ export function NetworkAndNodePanes({ viewer }: ViewerProps) {
   // The picture of a small cluster already gives each node's state.
   const isNodeOptional =
     hasPlot(viewer) && !isScreenReader && viewer.network.shape.order.length <= maxBoxedNodes
-  const shortNodeHeight = isNodeOptional ? 0 : 4
+  const shortNodeHeight = isNodeOptional ? 0 : minNodeHeight
   const reservedRows = rows < minTallPaneRows ? shortNodeHeight : 8
   const canvas = {
     ...theme,
@@ -137,6 +138,7 @@ export function NetworkAndNodePanes({ viewer }: ViewerProps) {
   const spareRows = plot ? canvas.height - plot.length : Math.floor(canvas.height / 4)
   const neededHeight = renderNodeFields(viewer, canvas).length + frame.height
   const nodeHeight = Math.min(neededHeight, reservedRows + spareRows)
+  const isNodeReadable = neededHeight > frame.height && nodeHeight >= Math.min(neededHeight, minNodeHeight)
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
       {plot ? (
@@ -148,9 +150,7 @@ export function NetworkAndNodePanes({ viewer }: ViewerProps) {
       ) : (
         <MessagesPane viewer={viewer} isFocused />
       )}
-      {(nodeHeight > frame.height || !plot || isScreenReader) && (
-        <NodePane viewer={viewer} height={nodeHeight} />
-      )}
+      {(isNodeReadable || !plot || isScreenReader) && <NodePane viewer={viewer} height={nodeHeight} />}
     </Box>
   )
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../../common/collections.ts'
 import { formatExactTime } from '../../../common/format.ts'
 import type { CountedUnit, LinkFact } from '../../models/network/link-summary.ts'
 
@@ -5,7 +6,9 @@ import type { CountedUnit, LinkFact } from '../../models/network/link-summary.ts
 type ArrowLabel = { inline: string; overflow: string }
 
 /** The arrowhead, a piece of the line, and a space on each side of the words. */
-const arrowMargin = 4
+const arrowMargin = 5
+/** The shortest arrows give up some of their line for this. */
+const minInlineWidth = '1 in flight'.length
 
 /** Words the facts for an arrow of `length` columns. An ellipsis stands for the last ones if they don't fit. */
 export function fitArrowLabel(
@@ -18,21 +21,22 @@ export function fitArrowLabel(
   const phrases = facts.map((fact) => describeFact(fact, hasDelivery))
   const long = phrases.map((phrase) => phrase.long)
   const short = phrases.map((phrase) => phrase.short)
-  const wordings = [
-    long,
-    [...long.slice(0, 1), ...short.slice(1)],
-    [...short.slice(0, 1), ...long.slice(1)],
-    short,
-  ]
+  const wordings = [long, [...long.slice(0, 1), ...short.slice(1)], short]
+  const arrivals = sum(facts.map((fact) => (fact.kind === 'arrived' ? fact.count : 0)))
+  const rest = short.filter((_, index) => facts[index]?.kind !== 'arrived')
+  if (arrivals > 0) wordings.push([...rest, `${arrivals} ${hasDelivery ? 'more arrived' : 'arrived'}`])
   for (let count = short.length - 1; count > 0; count--) wordings.push([...short.slice(0, count), ellipsis])
   for (const wording of wordings) {
     for (let split = wording.length; split > 0; split--) {
       const [inline, overflow] = [wording.slice(0, split).join(', '), wording.slice(split).join(', ')]
-      if (inline.length <= length - arrowMargin && overflow.length <= overflowWidth)
+      if (inline.length <= Math.max(minInlineWidth, length - arrowMargin) && overflow.length <= overflowWidth)
         return { inline, overflow }
     }
   }
-  return { inline: ellipsis, overflow: short.find((text) => text.length <= overflowWidth) ?? '' }
+  return {
+    inline: facts.length > 1 ? ellipsis : '',
+    overflow: short.find((text) => text.length <= overflowWidth) ?? '',
+  }
 }
 
 type Phrase = { long: string; short: string }
@@ -55,9 +59,15 @@ function describeFact(fact: LinkFact, hasDelivery: boolean): Phrase {
     case 'inFlight':
       return { long: `${formatCount(fact)} in flight`, short: `${fact.count} in flight` }
     case 'arrived':
-      if (fact.unit === 'duplicate') return { long: formatCount(fact), short: `${fact.count} extra` }
-      if (hasDelivery) return { long: `${fact.count} more arrived`, short: `${fact.count} more` }
-      return { long: `${formatCount(fact)} arrived`, short: `${fact.count} arrived` }
+      if (fact.unit === 'duplicate') return { long: formatCount(fact), short: formatCount(fact) }
+      if (fact.unit === 'message')
+        return { long: `${formatCount(fact)} arrived`, short: `${fact.count} arrived` }
+      if (hasDelivery) return { long: `plus ${formatCount(fact)}`, short: `+${formatCount(fact)}` }
+      return { long: `${formatCount(fact)} arrived`, short: formatCount(fact) }
+    case 'ignored':
+      return { long: 'not stored', short: 'not stored' }
+    case 'redundant':
+      return { long: `${fact.receiver} already has it`, short: 'redundant' }
   }
 }
 
@@ -68,7 +78,9 @@ function describeUnsent({ subject, isRetry, silence }: LinkFact & { kind: 'unsen
     case 'value':
       return { long: `${verb} ${extent}`, short: verb }
     case 'removal':
-      return { long: `removal ${verb} ${extent}`, short: 'no removal' }
+      return { long: `removal ${verb} ${extent}`, short: isRetry ? verb : 'removal unsent' }
+    case 'mention':
+      return { long: `not mentioned since ${formatExactTime(silence.at)}`, short: 'no mention' }
     case 'anything':
       return { long: `nothing sent since ${formatExactTime(silence.at)}`, short: 'now silent' }
   }

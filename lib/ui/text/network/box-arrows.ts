@@ -27,7 +27,6 @@ export function drawArrow(
   const { stroke, tone } = styleArrow(summary)
   const heading = start < end ? 'right' : 'left'
   const cells = plotter.drawLine({ x: start, y }, { x: end, y }, stroke, tone)
-  const isBlocked = hasFact(summary, 'dropped') && !hasFact(summary, 'delivered', 'arrived', 'inFlight')
   plotter.reserve({ x: end - Math.sign(end - start), y }, symbols.network.arrivals[heading], tone)
   const writeCentered = (row: number, text: string) =>
     plotter.reserve({ x: Math.ceil((start + end - text.length) / 2), y: row }, text, tone)
@@ -43,9 +42,8 @@ export function drawArrow(
   if (hasWords) {
     const overflowWidth = overflowY === undefined ? 0 : cells.length
     const { inline, overflow } = fitArrowLabel(facts, cells.length, overflowWidth, symbols.ellipsis)
-    writeCentered(y, ` ${inline} `)
+    if (inline) writeCentered(y, ` ${inline} `)
     if (overflowY !== undefined) writeCentered(overflowY, overflow)
-    if (isBlocked) drawGlyph(symbols.network.lost, 1)
   } else {
     for (const marker of facts.flatMap((fact) => factMarkers[fact.kind] ?? []))
       if (drawGlyph(styleMarker(marker, symbols).glyph, 0.3)) markers.push(marker)

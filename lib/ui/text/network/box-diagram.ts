@@ -1,15 +1,15 @@
 import type { Canvas } from '../../format/render-options.ts'
-import { pluralize } from '../../format/text.ts'
 import { isCounter, type NetworkView } from '../../models/cluster/network-view.ts'
-import { isFullMesh, type TopologyShape } from '../../models/cluster/topology-shape.ts'
+import { hasEdge } from '../../models/cluster/topology-shape.ts'
 import { supportsRemoval } from '../../models/cluster/traffic.ts'
 import type { ValueFlow } from '../../models/cluster/value-flow.ts'
-import { arrangeBoxes } from '../../models/network/box-arrangement.ts'
+import { arrangeBoxes, type BoxArrangement } from '../../models/network/box-arrangement.ts'
 import { type LinkBand, layoutBoxes } from '../../models/network/box-layout.ts'
+import { isAmbiguous } from '../../models/network/link-history.ts'
 import { summarizeLink } from '../../models/network/link-summary.ts'
 import { judgeNodes, type PictureCursor } from '../../models/network/node-status.ts'
 import { type ArrowLane, drawArrow } from './box-arrows.ts'
-import { drawBox, drawBoxState } from './box-nodes.ts'
+import { drawBox, drawBoxState, renderStateLine } from './box-nodes.ts'
 import { type EdgeMarker, listExplainedStatuses, renderNetworkLegend } from './legend.ts'
 import { Plotter } from './plotter.ts'
 
@@ -31,20 +31,21 @@ export function renderBoxDiagram(
   const { shape } = network
   const { symbols } = canvas
   const arrangement = arrangeBoxes(network, flow, cursor)
+  if (arrangement === undefined) return undefined
   const hasLongStates = supportsRemoval(network) || isCounter(network) || flow.value?.record !== undefined
   const textWidth = (hasLongStates ? 'resurrected' : 'lacks it').length
   const bounds = { width: canvas.width, height: canvas.height - 1 }
   const preferredHeight = canvas.height - (hasDetails ? minDetailRows : maxLegendRows)
-  const layout = arrangement && layoutBoxes(arrangement, textWidth, bounds, preferredHeight)
+  const layout = layoutBoxes(arrangement, textWidth, bounds, preferredHeight)
   if (layout === undefined) return undefined
-  const { boxes, bands, hasWords, width, height } = layout
+  const { boxes, bands, hasBoxWords, hasArrowWords, width, height } = layout
   const plotter = new Plotter(width, height, symbols)
   const statuses = judgeNodes(network, flow, cursor)
   const explained = listExplainedStatuses(statuses, flow)
   for (const box of boxes) {
     drawBox(plotter, box, box.node === cursor.node)
     const status = statuses.get(box.node)
-    if (status && explained.includes(status)) drawBoxState(plotter, box, status, hasWords, symbols)
+    if (status && explained.includes(status)) drawBoxState(plotter, box, status, hasBoxWords, symbols)
   }
 
   const markers: EdgeMarker[] = []
@@ -55,7 +56,7 @@ export function renderBoxDiagram(
       summary: summarizeLink(network, flow, cursor, statuses, lane),
     }))
     const isUsed = arrows.some(({ summary }) => summary.facts.length > 0)
-    if (!isUsed && isEdge(shape, band)) {
+    if (!isUsed && hasEdge(shape, band.left.node, band.right.node)) {
       const y = Math.floor((band.rightwardY + band.leftwardY) / 2)
       plotter.drawLine(
         { x: band.left.right, y },
@@ -74,18 +75,23 @@ export function renderBoxDiagram(
       markers.push('partition')
     }
     for (const { lane, summary } of arrows)
-      markers.push(...drawArrow(plotter, lane, summary, hasWords, symbols))
+      markers.push(...drawArrow(plotter, lane, summary, hasArrowWords, symbols))
   }
 
-  const omitted = isFullMesh(shape) ? (boxes.length * (boxes.length - 1)) / 2 - bands.length : 0
+  const listsStates = !hasBoxWords && hasArrowWords && height + boxes.length <= preferredHeight
+  const states = (listsStates ? boxes : []).map(({ node }) => {
+    const status = statuses.get(node)
+    return status && explained.includes(status) ? renderStateLine(node, status, canvas) : ''
+  })
+  const hasStateWords = hasBoxWords || listsStates
   const legend = renderNetworkLegend(
-    hasWords ? [] : explained,
+    hasStateWords ? [] : explained,
     markers,
     canvas,
-    hasWords ? 1 : Math.min(maxLegendRows, canvas.height - height),
-    omitted > 0 ? `${pluralize(omitted, 'other link')} not drawn` : undefined,
+    hasStateWords ? 1 : Math.min(maxLegendRows, canvas.height - height),
+    describeOmissions(arrangement, flow),
   )
-  return { graph: plotter.render(canvas.paint), legend, width }
+  return { graph: plotter.render(canvas.paint), legend: [...states, ...legend], width }
 }
 
 function listLanes({ left, right, top, rightwardY, leftwardY, bottom }: LinkBand): ArrowLane[] {
@@ -96,7 +102,8 @@ function listLanes({ left, right, top, rightwardY, leftwardY, bottom }: LinkBand
   ]
 }
 
-function isEdge({ edges, reportedBy }: TopologyShape, { left, right }: LinkBand): boolean {
-  if (edges.length === 0) return reportedBy === undefined
-  return edges.some((edge) => edge.includes(left.node) && edge.includes(right.node))
+function describeOmissions({ omitted }: BoxArrangement, flow: ValueFlow): string | undefined {
+  const notes = omitted.map(({ from, to }) => `link ${from}-${to} not drawn`)
+  if (isAmbiguous(flow)) notes.push('copies of a small number not counted')
+  return notes.length > 0 ? notes.join(', ') : undefined
 }

@@ -1,6 +1,7 @@
 import { formatExactTime } from '../../../common/format.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import { wrapWithin } from '../../format/text.ts'
+import { truncate, wrapWithin } from '../../format/text.ts'
 import { boxMargin, type NodeBox } from '../../models/network/box-layout.ts'
 import type { NodeStatus } from '../../models/network/node-status.ts'
 import { styleNode } from './legend.ts'
@@ -18,7 +19,8 @@ export function drawBox(
   ]
   plotter.drawWire([start, { x: right, y: top }, end], 'used', 'quiet')
   plotter.drawWire([start, { x: left, y: bottom }, end], 'used', 'quiet')
-  plotter.write({ x: left + 1, y: top }, ` ${node} `, isSelected ? 'selected' : 'strong')
+  plotter.write({ x: left + 1, y: top }, ` ${node} `)
+  plotter.write({ x: left + 2, y: top }, node, isSelected ? 'selected' : 'strong')
 }
 
 /** Writes the node's state in its box, in words or else as a glyph. */
@@ -46,6 +48,17 @@ export function drawBoxState(
   const stateTone = status.mark || status.isBlamed ? 'bad' : tone
   for (const [row, line] of [...state, ...fitText(note, height - state.length)].entries())
     plotter.write({ x, y: top + 1 + row }, line, row < state.length ? stateTone : undefined)
+}
+
+/** The state of a node whose box is too narrow for words. For example, "● n2 has it, at 110 ms". */
+export function renderStateLine(
+  node: string,
+  status: NodeStatus,
+  { width, paint, symbols }: RenderOptions,
+): string {
+  const { glyph, tone, label } = styleNode(status, symbols)
+  const words = [shortenState(status) ?? label, describeHolding(status, width)].filter(Boolean).join(', ')
+  return truncate(`${paint(tone, glyph)} ${paint('strong', node)} ${words}`, width, symbols.ellipsis)
 }
 
 /** Undefined if the legend's label suits a box too. */

@@ -54,9 +54,7 @@ export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas, shows
     while (lines.at(-1)?.trim() === '') lines.pop()
     const details = renderDetails({ ...canvas, height: countSpareRows() })
     // The legend explains the picture, so it goes above the details.
-    const gaps = countSpareRows() - details.length
-    if (gaps >= 2 && footer.length > 0) lines.push('')
-    if (gaps >= 1 && details.length > 0) footer.push('')
+    if (details.length > 0 && details.length < countSpareRows()) footer.push('')
     return [...lines, ...footer, ...details]
   }
   return [...lines, ...createBlankLines(countSpareRows()), ...footer]

@@ -62,9 +62,9 @@ describe.each<[string, Plan['faults']]>([
   it('draws a broken link only until the fault ends', () => {
     const draw = (at: number) =>
       renderRunPlot({ ...viewer, at }, { ...plainStyle(76), height: 12 }, true).join('\n')
-    expect(draw(499)).toContain('╌')
-    expect(draw(500)).toMatch(/n1 ─+×─+/)
-    expect(draw(500)).not.toContain('partitioned')
+    expect(draw(499)).toMatch(/cut one way|░|down/)
+    expect(draw(500)).toContain('1 copy dropped')
+    expect(draw(500)).not.toMatch(/cut one way|░|down/)
   })
 })
 

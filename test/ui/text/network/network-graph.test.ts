@@ -171,7 +171,7 @@ describe('renderNetwork', () => {
     const canvas = { width: 76, isAnnotated: true }
     const tree = draw(treeTopology(15, 2), 900, { canvas }).join('\n')
     expect(tree).toMatch(/n2 \+10ms .*n4 \+20ms .*n8 \+30ms/)
-    expect(draw(ring(4), 900, { canvas }).join('\n')).toContain('n3 at 120 ms')
+    expect(draw(ring(6), 900, { canvas }).join('\n')).toContain('n3 at 120 ms')
   })
 
   it("counts a link's messages, and doesn't call a dropped message unsent", () => {
@@ -180,8 +180,39 @@ describe('renderNetwork', () => {
       cursor: { focus: { from: 'n1', to: 'n2', unsent: true } },
       canvas: { isAnnotated: true },
     }).join('\n')
-    expect(text).toContain('1 sent, 1 dropped →')
-    expect(text).toContain('∅ not resent')
+    expect(text).toContain('1 copy dropped')
+    expect(text).toContain('not resent in this run')
+  })
+
+  it('draws small clusters as boxes that fit and stay still', () => {
+    for (const topology of [
+      line(2),
+      line(4),
+      ring(4),
+      starTopology(4),
+      fullMeshTopology(3),
+      fullMeshTopology(4),
+    ]) {
+      for (const width of [28, 44, 76, 116]) {
+        const frames = [99, 115, 900].map((at) =>
+          draw(topology, at, { canvas: { width, isAnnotated: true } }),
+        )
+        const corners = frames.map((lines) =>
+          lines.map((text) => [...text.matchAll(/╭ n\d/g)].map(({ index }) => index)),
+        )
+        expect(corners[0]?.flat()).toHaveLength(Object.keys(topology).length)
+        expect(corners.slice(1)).toEqual([corners[0], corners[0]])
+        expect(Math.max(...frames.flat().map((text) => stringWidth(text)))).toBeLessThanOrEqual(width)
+      }
+    }
+  })
+
+  it('labels the arrows between boxes, and names the link that it omits', () => {
+    const canvas = { width: 76, isAnnotated: true, symbols: asciiSymbols }
+    const text = draw(fullMeshTopology(4), 900, { canvas }).join('\n')
+    expect(text.match(/first delivery -+>/g)).toHaveLength(3)
+    expect(text).toContain('link n2-n3 not drawn')
+    expect(text).toMatch(/^[ -~\n]*$/)
   })
 
   it('supports ASCII-only output', () => {
