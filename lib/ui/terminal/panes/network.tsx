@@ -5,7 +5,6 @@ import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { hardWrap } from '../../format/text.ts'
 import { buildNetworkScene } from '../../models/cluster/network-scene.ts'
 import { hasReplicaState } from '../../models/cluster/network-view.ts'
-import { maxBoxedNodes } from '../../models/network/box-arrangement.ts'
 import { describeCells } from '../../models/table/build-table.ts'
 import { hasLatencies } from '../../models/table/latency.ts'
 import { hasValueRows } from '../../models/table/node-rows.ts'
@@ -13,7 +12,7 @@ import { getNetworkSubject } from '../../models/viewer/network-subject.ts'
 import { getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { formatNodeHeading, renderSelectedNode } from '../../text/viewer/node-details.ts'
-import { formatHeadline, renderCenteredPlot } from '../../text/viewer/plot-pane.ts'
+import { describesEveryNode, formatHeadline, renderCenteredPlot } from '../../text/viewer/plot-pane.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
@@ -122,9 +121,8 @@ export function NetworkAndNodePanes({ viewer }: ViewerProps) {
   const { rows } = useWindowSize()
   const [ref, size] = useBoxSize()
   const isScreenReader = useIsScreenReaderEnabled()
-  // The picture of a small cluster already gives each node's state.
   const isNodeOptional =
-    hasPlot(viewer) && !isScreenReader && viewer.network.shape.order.length <= maxBoxedNodes
+    hasPlot(viewer) && !isScreenReader && describesEveryNode(viewer, size.width - frame.width)
   const shortNodeHeight = isNodeOptional ? 0 : minNodeHeight
   const reservedRows = rows < minTallPaneRows ? shortNodeHeight : 8
   const canvas = {

@@ -2,6 +2,7 @@ import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { measureWidth } from '../../format/text.ts'
 import { describeActiveFaults } from '../../models/cluster/active-faults.ts'
+import { maxBoxedNodes } from '../../models/network/box-arrangement.ts'
 import { buildLinkHistory } from '../../models/network/link-history.ts'
 import { judgeNodes } from '../../models/network/node-status.ts'
 import { getNetworkSubject, type NetworkSubject } from '../../models/viewer/network-subject.ts'
@@ -58,6 +59,13 @@ export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas, shows
     return [...lines, ...footer, ...details]
   }
   return [...lines, ...createBlankLines(countSpareRows()), ...footer]
+}
+
+/** Whether the picture and its details already give each node's state, in a canvas of `width` columns. */
+export function describesEveryNode(viewer: RunViewerState, width: number): boolean {
+  if (viewer.network.shape.order.length > maxBoxedNodes || width < minHistoryWidth) return false
+  const subject = getNetworkSubject(viewer)
+  return !subject.network.shape.reportedBy && chooseDetails(viewer, subject) !== undefined
 }
 
 /** What goes below the picture: a link's history, unless the failure isn't about how a value traveled. */

@@ -14,7 +14,9 @@ import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { paintPlain } from '../../../../lib/ui/format/paint.ts'
 import { unicodeSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { measureWidth } from '../../../../lib/ui/format/text.ts'
+import { buildPageNetwork } from '../../../../lib/ui/html/data/network.ts'
 import { downsample } from '../../../../lib/ui/html/data/sampling.ts'
+import { sampleAt } from '../../../../lib/ui/html/player/run-data.ts'
 import { buildNetworkView, hasReplicaState } from '../../../../lib/ui/models/cluster/network-view.ts'
 import { judgeNodes } from '../../../../lib/ui/models/network/node-status.ts'
 import { failedChecks } from '../../../../lib/ui/models/report/check-wording.ts'
@@ -73,7 +75,11 @@ function expectNetworkToAgree(viewer: RunViewerState): void {
     for (const [name, { mark, isBlamed = false }] of statuses)
       expect(isBlamed, name).toBe(name === node && !mark)
   }
+  const [blamed] = statuses.find(([, { isBlamed }]) => isBlamed) ?? []
+  const pageNode = blamed && buildPageNetwork(viewer)?.nodes.find(({ id }) => id === blamed)
+  if (pageNode) expect(sampleAt(pageNode.states, viewer.at)).toBe('blamed')
   if (evidence?.kind === 'tree') {
+    expect(buildPageNetwork(viewer)?.invalidEdges).toEqual(network.shape.invalidEdges)
     expect(statuses.filter(([, { mark }]) => mark)).toHaveLength(
       evidence.rows.filter(({ isWrong }) => isWrong).length,
     )
