@@ -18,7 +18,8 @@ export function fitArrowLabel(
   ellipsis: string,
 ): ArrowLabel {
   const hasDelivery = facts.some(({ kind }) => kind === 'delivered')
-  const phrases = facts.map((fact) => describeFact(fact, hasDelivery))
+  const isStalled = facts.some(({ kind }) => kind === 'unsent')
+  const phrases = facts.map((fact) => describeFact(fact, { hasDelivery, isStalled }))
   const long = phrases.map((phrase) => phrase.long)
   const short = phrases.map((phrase) => phrase.short)
   const wordings = [long, [...long.slice(0, 1), ...short.slice(1)], short]
@@ -41,7 +42,10 @@ export function fitArrowLabel(
 
 type Phrase = { long: string; short: string }
 
-function describeFact(fact: LinkFact, hasDelivery: boolean): Phrase {
+function describeFact(
+  fact: LinkFact,
+  { hasDelivery, isStalled }: { hasDelivery: boolean; isStalled: boolean },
+): Phrase {
   switch (fact.kind) {
     case 'invalid':
       if (fact.reason === 'cycle') return { long: 'closes a cycle', short: 'cycle' }
@@ -53,6 +57,7 @@ function describeFact(fact: LinkFact, hasDelivery: boolean): Phrase {
     case 'oneWayCut':
       return { long: 'cut one way', short: 'cut' }
     case 'delivered':
+      if (isStalled) return { long: 'delivered earlier', short: 'had delivered' }
       return { long: fact.isFirst ? 'first delivery' : 'delivered again', short: 'delivered' }
     case 'dropped':
       return { long: `${formatCount(fact)} dropped`, short: `${fact.count} dropped` }
@@ -76,7 +81,7 @@ function describeUnsent({ subject, isRetry, silence }: LinkFact & { kind: 'unsen
   const extent = Number.isFinite(silence.until) ? `until ${formatExactTime(silence.until)}` : 'in this run'
   switch (subject) {
     case 'value':
-      return { long: `${verb} ${extent}`, short: verb }
+      return { long: `${isRetry ? 'no more copies' : verb} ${extent}`, short: verb }
     case 'removal':
       return { long: `removal ${verb} ${extent}`, short: isRetry ? verb : 'removal unsent' }
     case 'mention':

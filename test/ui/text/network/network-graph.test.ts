@@ -181,7 +181,7 @@ describe('renderNetwork', () => {
       canvas: { isAnnotated: true },
     }).join('\n')
     expect(text).toContain('1 copy dropped')
-    expect(text).toContain('not resent in this run')
+    expect(text).toContain('no more copies in this run')
   })
 
   it('draws small clusters as boxes that fit and stay still', () => {
