@@ -1,4 +1,4 @@
-import { Box } from 'ink'
+import { Box, useIsScreenReaderEnabled } from 'ink'
 import type { PropsWithChildren } from 'react'
 import type { EvidenceKind } from '../../../grading/checks/finding.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
@@ -12,7 +12,7 @@ import { getNetworkSubject } from '../../models/viewer/network-subject.ts'
 import { getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { formatNodeHeading, renderSelectedNode } from '../../text/viewer/node-details.ts'
-import { formatHeadline, renderCenteredPlot } from '../../text/viewer/plot-pane.ts'
+import { describesEveryNode, formatHeadline, renderCenteredPlot } from '../../text/viewer/plot-pane.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
@@ -71,7 +71,7 @@ export function NetworkPane({
   const { symbols } = useTheme()
   const { columns } = useWindowSize()
   const [ref, { width }] = useBoxSize({ width: columns, height: 0 })
-  const name = viewer.chart ? 'Chart' : 'Network'
+  const name = viewer.chart?.plot(viewer.node).title ?? 'Network'
   // The border saves a line, but can't wrap a chart's summary or a playground's list of faults.
   const isInBorder = !viewer.chart && !viewer.network.isLive
   const headline = formatHeadline(
@@ -110,6 +110,7 @@ export function drawPlotIfItFits(viewer: RunViewerState, canvas: Canvas): string
 
 /** In a shorter window, the network needs most of the lines. */
 const minTallPaneRows = 32
+const minNodeHeight = 4
 
 /** The rows and columns that a pane's border and padding take. */
 const frame = { height: 2, width: 4 }
@@ -119,17 +120,23 @@ export function NetworkAndNodePanes({ viewer }: ViewerProps) {
   const theme = useTheme()
   const { rows } = useWindowSize()
   const [ref, size] = useBoxSize()
-  const minNodeHeight = rows < minTallPaneRows ? 4 : 8
+  const isScreenReader = useIsScreenReaderEnabled()
+  const isNodeOptional =
+    hasPlot(viewer) && !isScreenReader && describesEveryNode(viewer, size.width - frame.width)
+  const shortNodeHeight = isNodeOptional ? 0 : minNodeHeight
+  const reservedRows = rows < minTallPaneRows ? shortNodeHeight : 8
   const canvas = {
     ...theme,
     width: size.width - frame.width,
-    height: size.height - frame.height - minNodeHeight,
+    height: size.height - frame.height - reservedRows,
   }
   if (canvas.width <= 0 || canvas.height <= 0) return <Box ref={ref} flexGrow={1} flexBasis={0} />
   // The picture's canvas doesn't depend on the node, so that it stays still during playback.
   const plot = hasPlot(viewer) ? renderCenteredPlot(viewer, canvas, true) : undefined
   const spareRows = plot ? canvas.height - plot.length : Math.floor(canvas.height / 4)
   const neededHeight = renderNodeFields(viewer, canvas).length + frame.height
+  const nodeHeight = Math.min(neededHeight, reservedRows + spareRows)
+  const isNodeReadable = neededHeight > frame.height && nodeHeight >= Math.min(neededHeight, minNodeHeight)
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
       {plot ? (
@@ -141,10 +148,7 @@ export function NetworkAndNodePanes({ viewer }: ViewerProps) {
       ) : (
         <MessagesPane viewer={viewer} isFocused />
       )}
-      <NodePane
-        viewer={viewer}
-        height={Math.max(minNodeHeight, Math.min(neededHeight, minNodeHeight + spareRows))}
-      />
+      {(isNodeReadable || !plot || isScreenReader) && <NodePane viewer={viewer} height={nodeHeight} />}
     </Box>
   )
 }
