@@ -1,4 +1,5 @@
 import type { Probe, ProbeControl, ProbeHost } from '../program/probe-api.ts'
+import { createLocalLog } from './locals.ts'
 import { formatValue, isObject, readOwn } from './values.ts'
 import { createVariableTracker } from './variables.ts'
 import { createWriteLog } from './writes.ts'
@@ -18,6 +19,7 @@ type Table<T> = { [index: number]: T }
 export function createProbe(host: ProbeHost): ProbeControl {
   const { isProxy, onLine, onCaught, onEnd } = host
   const writes = createWriteLog()
+  const locals = createLocalLog(host)
   const tracker = createVariableTracker(host, writes)
   const counts: Table<number> = create(null)
   const order: Table<number> = create(null)
@@ -28,6 +30,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
   let passedCount = 0
   let caughtCount = 0
   let lastSite = -1
+  let timerSite = -1
   let hasTrackedWrite = false
   let hasHiddenEffect = false
   let wasChangedByObserver = false
@@ -67,6 +70,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
     },
     ran(site) {
       lastSite = site
+      timerSite = -1
       const count = counts[site] ?? 0
       if (count === 0) order[siteCount++] = site
       counts[site] = count + 1
@@ -78,6 +82,11 @@ export function createProbe(host: ProbeHost): ProbeControl {
       }
       return value
     },
+    scheduling(site, value) {
+      timerSite = site
+      return value
+    },
+    bound: locals.add,
     threw(site, error) {
       probe.passed(site, { type: 'error' })
       return error
@@ -103,6 +112,8 @@ export function createProbe(host: ProbeHost): ProbeControl {
     beginStep() {
       for (let index = 0; index < siteCount; index++) counts[order[index] as number] = 0
       writes.reset()
+      locals.reset()
+      timerSite = -1
       siteCount = 0
       passedCount = 0
       caughtCount = 0
@@ -120,6 +131,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
         const { site, error } = caught[index] as (typeof caught)[number]
         onCaught(site, formatValue(error, isProxy))
       }
+      locals.report()
       const { inspected, isComplete } = tracker.reportChanges()
       onEnd(
         lastSite,
@@ -137,5 +149,10 @@ export function createProbe(host: ProbeHost): ProbeControl {
       return -1
     },
     getLastSite: () => lastSite,
+    takeTimerSite() {
+      const site = timerSite
+      timerSite = -1
+      return site
+    },
   }
 }

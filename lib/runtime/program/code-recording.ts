@@ -25,9 +25,25 @@ export type CodeStep = {
   changes: VariableChange[]
   /** Exceptions that the program caught. `line` is where it caught them. */
   caught: { error: string; line: CodeLine }[]
+  /** In order. Absent if there are none. */
+  timers?: TimerAction[]
+  /**
+   * Parameters, declarations and assignments that had one primitive value throughout the step, formatted for display.
+   * Recorded only with `auditsWrites`, and not in the later part of a very long run.
+   */
+  locals?: { name: string; value: string; line: CodeLine }[]
   /** The last line that ran, and how far `changes` can be trusted. Recorded only with `auditsWrites`. */
   end?: { line: CodeLine; accuracy: ChangeAccuracy }
 }
+
+/**
+ * `id` is unique within a node's incarnation. A repeating timer is set once, and fires many times. A timer that the
+ * runtime set, such as an RPC's timeout, has no `line`. A cancellation's `line` is the last one to start before it.
+ */
+export type TimerAction = { id: number; line?: CodeLine } & (
+  | { kind: 'set'; delayMs: number }
+  | { kind: 'canceled' | 'fired' }
+)
 
 /**
  * - `complete`: the step changed nothing else, and left nothing to finish later.

@@ -1,4 +1,4 @@
-import type { ChangeAccuracy } from './code-recording.ts'
+import type { ChangeAccuracy, TimerAction } from './code-recording.ts'
 
 /** The variable through which instrumented code reaches its `Probe`. */
 export const probeName = '__workbenchProbe'
@@ -13,6 +13,10 @@ export type Probe = {
   ran(site: number): void
   /** Notes a value that may be about to become a message: a returned value, or the second argument of a call. */
   passed<T>(site: number, value: T): T
+  /** Wraps the last argument of a call that may set a timer. */
+  scheduling<T>(site: number, value: T): T
+  /** Follows the binding of a parameter or a variable. Each binding has a site of its own. */
+  bound(site: number, value: unknown): void
   threw<T>(site: number, error: T): T
   caught(site: number, error: unknown): void
   /** Wraps a promise's rejection handler. */
@@ -36,6 +40,7 @@ export type ProbeHost = {
   isProxy(value: unknown): boolean
   onLine(site: number, count: number): void
   onCaught(site: number, error: string): void
+  onLocal(site: number, value: string): void
   /** `path` is a JSON array. `value` is undefined if the entry was removed. `site` wrote it, or is -1. */
   onChange(path: string, value: string | undefined, site: number): void
   onEnd(lastSite: number, accuracy: ChangeAccuracy): void
@@ -52,6 +57,8 @@ export type ProbeControl = {
   findMessageSite(type: string): number
   /** The site that ran last in this step, or -1. */
   getLastSite(): number
+  /** The site of the call that is setting a timer, or -1 if the runtime is setting its own. Call it once per timer. */
+  takeTimerSite(): number
 }
 
 /** The exports of probe/main.ts. */
@@ -67,5 +74,7 @@ export type ProbedStep = {
   sends: [eventId: number, site: number][]
   changes: [path: string, value: string | null, site: number][]
   caught: [site: number, error: string][]
+  timers?: [action: TimerAction, site: number][]
+  locals?: [site: number, value: string][]
   end?: { site: number; accuracy: ChangeAccuracy }
 }

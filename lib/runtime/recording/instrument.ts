@@ -6,6 +6,7 @@ import type { CodeLine } from '../program/code-recording.ts'
 import { probeName as probe } from '../program/probe-api.ts'
 import { nodeJsHeader } from '../program/script.ts'
 import type { Bundle } from '../program/source-location.ts'
+import { listBoundNames } from './bindings.ts'
 import { findEffect } from './effects.ts'
 
 export type InstrumentedProgram = {
@@ -14,6 +15,8 @@ export type InstrumentedProgram = {
   sites: CodeLine[]
   /** For each site that is a counter, the column where its statement starts. */
   counters: { site: number; column: number }[]
+  /** For each site that is a binding, its name. */
+  localNames: Map<number, string>
   sources: { [file: string]: string }
 }
 
@@ -35,6 +38,15 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
     return `${probe}.ran(${site})`
   }
 
+  const localNames = new Map<number, string>()
+  const reportBinding = (id: Identifier) => {
+    const line = sites[findSite(id) ?? -1]
+    if (!auditsWrites || line === undefined) return ''
+    const site = sites.push(line) - 1
+    localNames.set(site, findName(id))
+    return `;${probe}.bound(${site},${id.name});`
+  }
+
   fullAncestor(tree, (node, _state, ancestors) => {
     if (ancestors.some(isModuleGlue)) return
     const depth = ancestors.length
@@ -53,6 +65,7 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
       for (const part of parts.filter(isExecutable)) {
         const site = findSite(part)
         if (site !== undefined) insert(part.start, `${countRun(site, part)};`)
+        for (const id of listBoundNames(part)) insert(part.end, reportBinding(id), -depth)
       }
     }
     const effect = auditsWrites ? findEffect(node, ancestors) : undefined
@@ -79,6 +92,8 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
         const calls = findStateVariables(node, isModule)
           .filter((id) => findSite(id) !== undefined)
           .map((id) => `${probe}.variable(${JSON.stringify(findName(id))},()=>${id.name});`)
+        const owner = ancestors.at(-2)
+        if (owner && 'params' in owner) calls.push(...owner.params.flatMap(listBoundNames).map(reportBinding))
         if (first && calls.length > 0) insert(first.start, calls.join(''))
         return markStatements(node.body)
       }
@@ -113,6 +128,9 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
         if (handler && handler.type !== 'SpreadElement') wrapValue(handler, 'catching', site)
         // `send`, `rpc` and `reply` all take the body second, and may be called under any name.
         else if (second && !/Spread|Literal|Function/.test(second.type)) wrapValue(second, 'passed', site)
+        const last = node.arguments.at(-1)
+        if (last && last.type !== 'SpreadElement' && maySetTimer(name, node))
+          wrapValue(last, 'scheduling', site)
         return
       }
       case 'CatchClause': {
@@ -145,7 +163,13 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
 
   insertions.sort((a, b) => a.at - b.at || a.rank - b.rank)
   const pieces = insertions.map(({ at, text }, index) => text + code.slice(at, insertions[index + 1]?.at))
-  return { code: header + code.slice(0, insertions[0]?.at) + pieces.join(''), sites, counters, sources }
+  return {
+    code: header + code.slice(0, insertions[0]?.at) + pieces.join(''),
+    sites,
+    counters,
+    localNames,
+    sources,
+  }
 }
 
 function createSiteTable({ file: entryFile, sourceMap }: Bundle) {
@@ -207,6 +231,13 @@ function isModuleGlue(node: AnyNode): boolean {
 function describeCallee({ callee }: CallExpression, findSite: (node: AnyNode) => number | undefined) {
   const target = callee.type === 'MemberExpression' && !callee.computed ? callee.property : callee
   return { name: target !== callee && 'name' in target ? target.name : undefined, site: findSite(target) }
+}
+
+function maySetTimer(method: string | undefined, { callee, arguments: args }: CallExpression): boolean {
+  const name = callee.type === 'Identifier' ? callee.name : method
+  // Unlike an array's `every`, the node's takes two arguments.
+  if (name === 'after' || name === 'every') return args.length === 2
+  return name === 'setTimeout' || name === 'setInterval'
 }
 
 /** The variables of a block that may outlive it: all of a module's, and otherwise those that a closure mentions. */

@@ -17,7 +17,7 @@ import { type InstrumentedProgram, instrument } from './instrument.ts'
 
 /**
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each step. A run that threw or
- * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` to the steps, and `line` to their changes.
+ * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` and `locals` to the steps, and `line` to their changes.
  */
 export async function recordCode(
   sandbox: ProgramRunner,
@@ -67,10 +67,14 @@ function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
 }
 
 function resolveSteps(steps: ProbedStep[], program: InstrumentedProgram, auditsWrites: boolean): CodeStep[] {
-  const { sites } = program
+  const { sites, localNames } = program
   const resolveLines = createLineResolver(program)
+  const resolveLocal = ([site, value]: [number, string]) => {
+    const name = localNames.get(site)
+    return name !== undefined && sites[site] ? { name, value, line: sites[site] } : []
+  }
   const valuesByNode = new Map<string, Map<string, string>>()
-  return steps.map(({ end, ...step }) => {
+  return steps.map(({ end, timers, locals, ...step }) => {
     const values = valuesByNode.get(step.node) ?? new Map<string, string>()
     valuesByNode.set(step.node, values)
     const lost = step.activity === startupLabel ? [...values.keys()].reverse() : []
@@ -79,6 +83,10 @@ function resolveSteps(steps: ProbedStep[], program: InstrumentedProgram, auditsW
     return {
       ...step,
       ...(lastLine && { end: { line: lastLine, accuracy: end.accuracy } }),
+      ...(timers && {
+        timers: timers.map(([action, site]) => (sites[site] ? { ...action, line: sites[site] } : action)),
+      }),
+      ...(locals && { locals: locals.flatMap(resolveLocal) }),
       lines: resolveLines(step.lines),
       sends: step.sends.map(([eventId, site]) =>
         sites[site] ? { eventId, line: sites[site] } : { eventId },

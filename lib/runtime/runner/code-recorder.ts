@@ -4,15 +4,18 @@ import probeSource from 'virtual:probe'
 import type { NewEvent, Recorder } from '../../simulator/cluster/recorder.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
+import type { TimerAction } from '../program/code-recording.ts'
 import type { Probe, ProbeControl, ProbedStep, ProbeHost, ProbeModule } from '../program/probe-api.ts'
 import { realmScriptName } from '../program/script-names.ts'
 import { sendToParent } from './streaming-recorder.ts'
 
 const stepsPerBatch = 500
-/** Bounds the parent's memory. A step, line, send or change counts as 1, plus 1 per 100 characters. */
+/** Bounds the parent's memory. A step, line, send, timer or change counts as 1, plus 1 per 100 characters. */
 const maxSize = 1_500_000
 /** Bounds the time spent on comparing variables to a few seconds. */
 const maxInspected = 40_000_000
+/** Locals have their own limit, so that they never make a run too large to record. */
+const maxLocals = 200_000
 
 let probeScript: vm.Script | undefined
 /** Evaluated once per realm, before any instrumented program, so that it captures the original built-ins. */
@@ -30,6 +33,7 @@ export class CodeRecorder implements Recorder {
   #triggerId: number | undefined
   #size = 0
   #inspected = 0
+  #localCount = 0
 
   constructor(next: Recorder, usesStdio: boolean) {
     this.#next = next
@@ -85,6 +89,22 @@ export class CodeRecorder implements Recorder {
     return id
   }
 
+  /** Ignores what the observer's reads do between steps. */
+  recordTimer(action: TimerAction): void {
+    const step = this.#step
+    if (!this.#isRunning || step === undefined || this.#isTooLarge) return
+    step.timers ??= []
+    const control = this.#controls.get(step.node)
+    let site: unknown
+    if (action.kind === 'set') {
+      // A repeating timer sets itself again each time that it fires.
+      if (step.timers[0]?.[0].id === action.id) return
+      this.#size++
+      site = control?.takeTimerSite()
+    } else site = control?.getLastSite()
+    step.timers.push([action, typeof site === 'number' ? site : -1])
+  }
+
   end(end: RunEnd): void {
     this.endStep()
     this.#flush()
@@ -125,6 +145,12 @@ export class CodeRecorder implements Recorder {
     onCaught: (site, error) => {
       if (typeof site === 'number' && typeof error === 'string' && this.#reserve(error.length))
         this.#step?.caught.push([site, error])
+    },
+    onLocal: (site, value) => {
+      if (!this.#step || typeof site !== 'number' || typeof value !== 'string') return
+      if (++this.#localCount > maxLocals) return
+      this.#step.locals ??= []
+      this.#step.locals.push([site, value])
     },
     onEnd: (site, accuracy) => {
       if (this.#step && typeof site === 'number' && typeof accuracy === 'string')

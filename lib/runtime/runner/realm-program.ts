@@ -167,7 +167,9 @@ export class RealmProgram implements NodeProgram {
 
   create(host: NodeHost): ProgramInstance {
     const realm = this.#acquireRealm(host.id)
-    const instance = realm.boot(createBridge(host, realm, this.#env, this.skipStackTraces))
+    const instance = realm.boot(
+      createBridge(host, realm, this.#env, this.skipStackTraces, this.#codeRecorder),
+    )
     return {
       start: () => {
         const [program, shim] = this.#getFactories(realm)
@@ -175,7 +177,10 @@ export class RealmProgram implements NodeProgram {
         return instance.start(probe ? (program(probe) as Script) : program, shim, this.#wasmModule)
       },
       receive: instance.receive,
-      fireTimer: instance.fireTimer,
+      fireTimer: (id) => {
+        this.#codeRecorder?.recordTimer({ kind: 'fired', id })
+        instance.fireTimer(id)
+      },
       query: instance.query,
       captureStack: instance.captureStack,
       drainMicrotasks: () => {
@@ -218,6 +223,7 @@ function createBridge(
   realm: PooledRealm,
   env: Environment,
   skipStackTraces: boolean,
+  codeRecorder: CodeRecorder | undefined,
 ): HostBridge {
   return {
     skipStackTraces,
@@ -230,8 +236,15 @@ function createBridge(
     send: (dest, body, size, msgId, inReplyTo) =>
       catchHostError(() => host.send(dest, body, size, msgId, inReplyTo)),
     reportOversizedMessage: () => catchHostError(host.reportOversizedMessage),
-    setTimer: (timer, ms) => catchHostError(() => host.setTimer(timer, ms)),
-    clearTimer: host.clearTimer,
+    setTimer: (id, delayMs) =>
+      catchHostError(() => {
+        host.setTimer(id, delayMs)
+        codeRecorder?.recordTimer({ kind: 'set', id, delayMs })
+      }),
+    clearTimer: (id) => {
+      host.clearTimer(id)
+      codeRecorder?.recordTimer({ kind: 'canceled', id })
+    },
     now: host.now,
     uptime: host.uptime,
     random: host.random,

@@ -23,7 +23,7 @@ const cards = `
 .cause { padding: .875rem 1rem .5rem; border-radius: .5rem; background: var(--accent-soft); }
 .cause h3 { color: var(--accent); }
 .history table { width: 100%; font-size: .875rem; } .history :is(th, td) { padding: .125rem .75rem .125rem 0; border: 0; color: inherit; text-align: left; vertical-align: baseline; white-space: normal; }
-.history td:first-child { white-space: nowrap; } .history td:last-child { font-family: var(--mono); white-space: pre-line; overflow-wrap: anywhere; }
+.history th, .history td:nth-child(-n + 2) { white-space: nowrap; } .history td:last-child { font-family: var(--mono); white-space: pre-line; overflow-wrap: anywhere; }
 .command { color: var(--text); user-select: all; }
 .frame { margin: .5rem 0; padding: .75rem; border-radius: .5rem; background: var(--background); white-space: pre-wrap; }
 .checks { flex-grow: 4; }

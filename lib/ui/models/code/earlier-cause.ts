@@ -1,3 +1,4 @@
+import type { RecordedEdit } from '../../../grading/explain/variable-edits.ts'
 import type { CodeStep } from '../../../runtime/program/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { timerLabel } from '../../../simulator/trace/event.ts'
@@ -10,6 +11,7 @@ import { listNodeSteps, type RecordedCode } from './code-view.ts'
 import { getFollowedValue, involvesValue, listEdits, removesValue } from './edits.ts'
 import { findDeliveredMessage, listCitedHandlers } from './finding.ts'
 import { createMentionTest, splitSources } from './mentions.ts'
+import { listTimers } from './timers.ts'
 
 // A check fails where a bug shows, which is often in correct code. Each rule here looks back from the selected step of
 // the explanation for an event that led to it.
@@ -30,7 +32,43 @@ export function findExpiry(
   // A timer that also sends is emptying an outbox.
   if (last?.step.activity !== timerLabel || last.step.sends.length > 0) return undefined
   if (edits.some(({ step, edit }) => step === last.step && !removesValue(edit, value))) return undefined
-  return { step: last.step, reason: { kind: 'removed', variable: last.edit.path[0] ?? '' } }
+  return toRemovalTarget(last)
+}
+
+/** The edit must satisfy `removesValue`. */
+export function toRemovalTarget({ step, edit }: RecordedEdit): OpeningTarget {
+  const [variable = ''] = edit.path
+  if (edit.kind !== 'value') return { step, reason: { kind: 'removed', variable, path: edit.path } }
+  if (edit.to !== undefined) return { step, reason: { kind: 'overwritten', variable, path: edit.path } }
+  return { step, reason: { kind: 'removed', variable, path: [variable, ...edit.path.slice(1, -1)] } }
+}
+
+/** An unrelated event canceled a timer that a node set for a missing value, and the node didn't send the value again in time. */
+export function findCanceledTimer(
+  viewer: RunViewerState,
+  recording: RecordedCode,
+): OpeningTarget | undefined {
+  const { network, explanation, flow } = viewer
+  if (!explanation?.value || getFollowedValue(viewer) === undefined) return undefined
+  const deadline = explanation.violation.at
+  const payload = toPayloadValue(explanation.value)
+  const handlesValue = ({ eventId, sends }: CodeStep) =>
+    [findDeliveredMessage(network, eventId), ...sends.map((send) => network.trace.events[send.eventId])].some(
+      (event) => event?.kind === 'send' && containsValue(event.body, payload),
+    )
+  for (const node of explanation.value.presence.keys()) {
+    const lastSend = flow.transmissions.findLast(({ from, sentAt }) => from === node && sentAt <= deadline)
+    for (const { setBy, line, firings, canceled } of listTimers(listNodeSteps(recording, node))) {
+      if (!line || !canceled || firings.length > 0) continue
+      const { step } = canceled
+      if (step.at > deadline || (lastSend && lastSend.sentAt > step.at)) continue
+      // A reply is the usual reason to stop retrying.
+      const isReply = findDeliveredMessage(network, step.eventId)?.body.in_reply_to !== undefined
+      if (!isReply && handlesValue(setBy) && !handlesValue(step))
+        return { step, reason: { kind: 'canceled-timer', setAt: setBy.at, line: canceled.line } }
+    }
+  }
+  return undefined
 }
 
 /** A sender stopped sending to a peer after it changed its entry for that peer, in a variable that its timer reads. */

@@ -2,6 +2,7 @@ import { listWords } from '../../../grading/explain/edit-relevance.ts'
 import { listVariableEdits, type RecordedEdit } from '../../../grading/explain/variable-edits.ts'
 import type { VariableEdit } from '../../../grading/report/variable-history.ts'
 import type { CodeStep } from '../../../runtime/program/code-recording.ts'
+import { isCounter } from '../cluster/network-view.ts'
 import { toPayloadValue } from '../cluster/value-flow.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 
@@ -15,7 +16,9 @@ export function listEdits(steps: CodeStep[]): RecordedEdit[] {
 }
 
 /** The selected value as a program would store it, or the member that a chart follows. */
-export function getFollowedValue({ flow, chart }: RunViewerState): string | undefined {
+export function getFollowedValue({ network, flow, chart }: RunViewerState): string | undefined {
+  // A counter's total is computed, so an equal number in a variable is a coincidence.
+  if (isCounter(network)) return undefined
   return flow.value ? String(toPayloadValue(flow.value)) : chart?.subject
 }
 
@@ -31,10 +34,12 @@ export function involvesValue(edit: VariableEdit, value: string | undefined): bo
   return [...edit.path.slice(1), ...contents].some((text) => mentionsValue(text, value))
 }
 
+/** Whether the edit drops or overwrites the value. Shrinking an entry that is keyed by the value doesn't count. */
 export function removesValue(edit: VariableEdit, value: string | undefined): boolean {
-  if (!involvesValue(edit, value)) return false
-  if (edit.kind !== 'value') return edit.kind === 'removed'
-  return edit.to === undefined || (mentionsValue(edit.from, value) && !mentionsValue(edit.to, value))
+  const mentions = (text: string | undefined) => mentionsValue(text, value)
+  if (edit.kind !== 'value') return edit.kind === 'removed' && edit.members.some(mentions)
+  if (edit.to === undefined && mentions(edit.path.slice(1).at(-1))) return true
+  return mentions(edit.from) && !mentions(edit.to)
 }
 
 /** The selected value's key in a store, or the member that a chart follows. */

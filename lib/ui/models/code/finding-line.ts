@@ -3,7 +3,7 @@ import type { CodeLine, CodeStep, SourceOutlines } from '../../../runtime/progra
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { findStateVariable, getFollowedValue, involvesValue, listEdits } from './edits.ts'
 import { findFunction } from './enclosing-function.ts'
-import type { CodeFinding } from './finding.ts'
+import { type CodeFinding, isMisassigned } from './finding.ts'
 import { findChangingLine, listMutatingLines } from './mentions.ts'
 
 type NodeCode = {
@@ -26,6 +26,9 @@ export function locateFinding(
   const edits = listEdits(steps).filter((recorded) => recorded.step === step)
   const ofValue = edits.findLast(({ edit }) => involvesValue(edit, getFollowedValue(viewer)))
   if (finding.kind === 'wrong-state' && ofValue?.line) return ofValue.line
+  // The write wasn't stored here, so its wrong timestamp or vector shows only in the reply.
+  const reply = isMisassigned(finding) && step.sends.at(-1)?.line
+  if (reply) return reply
   const variable = findStateVariable(viewer, steps)
   if (variable !== undefined && !step.changes.some(({ path }) => path[0] === variable)) {
     const refusal = findRefusal({ sources, outlines, steps }, step, variable)

@@ -11,12 +11,13 @@ import { toPayloadValue } from '../cluster/value-flow.ts'
 import { type FailureExplanation, findTrigger } from '../playback/explanation.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { findTimerLine, splitSources } from './mentions.ts'
+import { type CodeTimer, findPendingTimer } from './timers.ts'
 
 /** A fact from the trace that ties the failure to one call into the code. It doesn't claim that `line` is the bug. */
 export type CodeFinding = { step: CodeStep; line?: CodeLine | undefined } & (
   | { kind: 'wrong-state'; comparison: StateComparison }
-  /** The last message to `to`, or the last one with `value`, was dropped. */
-  | { kind: 'not-resent'; to: string; value: PropagatedValue | undefined }
+  /** The last message to `to`, or the last one with `value`, was dropped. The run ended before `pending` was due. */
+  | { kind: 'not-resent'; to: string; value: PropagatedValue | undefined; pending: CodeTimer | undefined }
   | { kind: 'not-sent'; to: string; value: PropagatedValue }
   | { kind: 'not-stored'; value: PropagatedValue }
   /** The longest wait on a late value's route. The step set a timer when the value arrived, or else ended the wait. */
@@ -46,6 +47,11 @@ export function getFinding(
     findUnstoredValue(evidence)
   findings.set(explanation, { steps, finding })
   return finding
+}
+
+/** Whether the node gave a client's write the wrong timestamp or vector. */
+export function isMisassigned(finding: CodeFinding | undefined): boolean {
+  return finding?.kind === 'wrong-state' && finding.comparison.rows.some(({ role }) => role === 'assigned')
 }
 
 function findWrongState(evidence: Evidence): CodeFinding | undefined {
@@ -90,7 +96,10 @@ function findFinalDrop(evidence: Evidence): CodeFinding | undefined {
     )
     if (last?.event.id !== send.id || last.deliveries.length > 0 || last.drops.length === 0) continue
     const sender = findSender(evidence, send)
-    return sender && { ...sender, kind: 'not-resent', to: send.dest, value: lost }
+    if (sender === undefined) return undefined
+    const steps = evidence.steps.filter(({ node }) => node === send.src)
+    const pending = findPendingTimer(steps, sender.step, network.propagation.end)
+    return { ...sender, kind: 'not-resent', to: send.dest, value: lost, pending }
   }
   return undefined
 }

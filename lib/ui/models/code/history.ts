@@ -10,7 +10,10 @@ import { createMentionTest } from './mentions.ts'
 
 export type CodeHistoryRow =
   | ({ kind: 'edit' } & RecordedEdit)
-  /** Messages about the selected value. One row stands for the `count` events that sent some between two changes. */
+  /**
+   * Messages about the selected value, from code that uses the variable. One row stands for the `count` events that sent
+   * some between two changes.
+   */
   | { kind: 'sends'; step: CodeStep; sends: CodeStep['sends']; count: number }
   /** No timer after the last row sent anything. `step` is the first of them. */
   | { kind: 'idle'; step: CodeStep; count: number }
@@ -55,6 +58,14 @@ export function buildCodeHistory(viewer: RunViewerState, view: CodeView): CodeHi
   const key = hasKey ? failingKey : undefined
   const listed = edits.filter(({ edit }) => key === undefined || (edit.path[1] ?? key) === key)
   const editsByStep = groupBy(listed, ({ step }) => step)
+  const holdsValue = listed.some(({ edit }) => involvesValue(edit, value))
+  const usesVariable = (lines: CodeStep['lines']) =>
+    createMentionTest(view.sources, { lines }, view.outlines)(variable)
+  const listRelatedSends = ({ sends, lines }: CodeStep) => {
+    const ofValue = value === undefined ? [] : sends.filter(({ eventId }) => isSendOfValue(viewer, eventId))
+    if (ofValue.length === 0 || !usesVariable(lines)) return []
+    return holdsValue ? ofValue : ofValue.filter(({ line }) => line && usesVariable([{ ...line, count: 1 }]))
+  }
   const rows: CodeHistoryRow[] = []
   let current = -1
   let lastListed = -1
@@ -62,7 +73,7 @@ export function buildCodeHistory(viewer: RunViewerState, view: CodeView): CodeHi
     const own = editsByStep.get(step) ?? []
     const first = rows.length
     for (const edit of own) rows.push({ kind: 'edit', ...edit })
-    const sends = step.sends.filter(({ eventId }) => isSendOfValue(viewer, eventId))
+    const sends = listRelatedSends(step)
     const previous = rows.at(-1)
     if (sends.length > 0 && previous?.kind === 'sends') {
       previous.count++
@@ -75,7 +86,12 @@ export function buildCodeHistory(viewer: RunViewerState, view: CodeView): CodeHi
   }
   const timers = view.steps.slice(lastListed + 1).filter(({ activity }) => activity === timerLabel)
   const hasPeers = viewer.network.trace.plan.nodes.length > 1
-  if (hasPeers && timers[0] && timers.every(({ sends }) => sends.length === 0))
+  if (
+    hasPeers &&
+    timers[0] &&
+    usesVariable(timers[0].lines) &&
+    timers.every(({ sends }) => sends.length === 0)
+  )
     rows.push({ kind: 'idle', step: timers[0], count: timers.length })
   return { variable, key, rows, current }
 }

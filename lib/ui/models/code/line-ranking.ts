@@ -4,7 +4,7 @@ import { startupLabel, timerLabel } from '../../../simulator/trace/event.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { type CodeView, findLastChange } from './code-view.ts'
 import { findFunction } from './enclosing-function.ts'
-import { listCitedHandlers } from './finding.ts'
+import { isMisassigned, listCitedHandlers } from './finding.ts'
 import { createMentionTest, findChangingLine, isDecision, startsTimer } from './mentions.ts'
 import { listVariables } from './variables.ts'
 
@@ -43,13 +43,10 @@ export function rankLines(viewer: RunViewerState, view: CodeView): CodeLine[][] 
   const decisions = main.filter((line) => isDecision(sources, line))
   const entry = getHeader(step.lines[0] ?? cursor)
   const handler = step.lines.filter((line) => isSameLine(getHeader(line), entry))
-  const isMisassigned =
-    view.finding?.kind === 'wrong-state' &&
-    view.finding.comparison.rows.some(({ role }) => role === 'assigned')
   const singles = [
     cursor,
     // A write's timestamp or vector comes from its handler, not from the comparison that follows.
-    ...(isMisassigned ? handler : []),
+    ...(isMisassigned(view.finding) ? handler : []),
     ...leadUp.slice(-leadUpLines).reverse(),
     // The event's own function decides whether the rest runs at all.
     ...decisions.filter((line) => handler.includes(line)),
@@ -73,18 +70,27 @@ function listTimerSetup(viewer: RunViewerState, { sources, steps, index }: CodeV
   return handler && startsTimer(sources, handler) ? handler.lines : []
 }
 
-/** The lines that last changed the variables that the step's conditions and loops read. */
-export function listInputLines({ sources, steps, index }: CodeView): CodeLine[] {
+/** `changedAt` is in simulated ms. It's absent if the line was found by searching the text, which proves nothing. */
+type InputLine = CodeLine & { variable: string; changedAt?: number }
+
+/** The lines that last changed the variables that the step read. Those for its conditions and loops come first. */
+export function listInputLines({ sources, outlines, steps, index }: CodeView): InputLine[] {
   const step = steps[index]
   if (step === undefined) return []
-  const isRead = createMentionTest(sources, { lines: step.lines.filter((line) => isDecision(sources, line)) })
+  const isRead = createMentionTest(sources, step, outlines)
+  const decides = createMentionTest(sources, {
+    lines: step.lines.filter((line) => isDecision(sources, line)),
+  })
   return listVariables({ sources, steps, index })
     .filter(({ name, changes }) => changes.length === 0 && isRead(name))
-    .flatMap(({ name }) => {
-      const writer = steps[findLastChange({ steps, index }, name)]
+    .sort((a, b) => Number(decides(b.name)) - Number(decides(a.name)))
+    .flatMap(({ name: variable }) => {
+      const writer = steps[findLastChange({ steps, index }, variable)]
       if (writer === undefined) return []
-      const recorded = writer.changes.find(({ path, line }) => path[0] === name && line)
-      return recorded?.line ?? findChangingLine(sources, writer, name) ?? []
+      const recorded = writer.changes.find(({ path, line }) => path[0] === variable && line)?.line
+      if (recorded) return { ...recorded, variable, changedAt: writer.at }
+      const line = findChangingLine(sources, writer, variable)
+      return line ? { ...line, variable } : []
     })
 }
 

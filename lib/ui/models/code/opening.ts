@@ -8,11 +8,13 @@ import { goToStep } from './code-actions.ts'
 import { buildCodeView, listNodeSteps, type RecordedCode } from './code-view.ts'
 import { findReplySource, findUndoneChange } from './data-flow.ts'
 import {
+  findCanceledTimer,
   findExpiry,
   findIgnoredMessage,
   findSilencingChange,
   findWriteArrival,
   type OpeningTarget,
+  toRemovalTarget,
 } from './earlier-cause.ts'
 import { getFollowedValue, involvesValue, listEdits, removesValue } from './edits.ts'
 import { getFinding } from './finding.ts'
@@ -68,6 +70,9 @@ function findCauseTarget(
       findIgnoredMessage(viewer, recording, finding.step) ??
       found
     )
+  const isOverdue = cause?.kind === 'missing' || finding?.kind === 'held'
+  const cancellation = isOverdue && findCanceledTimer(viewer, recording)
+  if (cancellation) return cancellation
   // The explanation of a late value ends at its receiver, which did nothing wrong.
   if (finding?.kind === 'held' || finding?.kind === 'not-stored') return found
   if (current && cause?.comparison) return undefined
@@ -87,7 +92,7 @@ function findCauseTarget(
   if (check?.traffic) return citedCode ?? lastActive
   const removal = ofValue.findLast(({ edit }) => removesValue(edit, value))
   // Discarding a value explains why its sender gave up, but only if the sender discarded it.
-  if (removal && (!finding || finding.step.node === viewer.node)) return toTarget(removal, 'removed')
+  if (removal && (!finding || finding.step.node === viewer.node)) return toRemovalTarget(removal)
   // A later exchange that the explanation cites says more than the line that stored the value.
   const stored = toTarget(ofValue.at(-1), 'latest-mention')
   const isCitedLater =
@@ -124,7 +129,7 @@ function summarizePast(viewer: RunViewerState, steps: CodeStep[]) {
 
 function toTarget(
   recorded: RecordedEdit | undefined,
-  kind: 'changed' | 'first-mention' | 'latest-mention' | 'removed' = 'changed',
+  kind: 'changed' | 'first-mention' | 'latest-mention' = 'changed',
 ): OpeningTarget | undefined {
   return recorded && { step: recorded.step, reason: { kind, variable: recorded.edit.path[0] ?? '' } }
 }
@@ -136,20 +141,22 @@ function isRead({ network }: RunViewerState, { eventId = -1, changes }: CodeStep
   return network.index.sent[event.message]?.event.body.type === network.trace.plan.observe?.request.type
 }
 
-/** The change that the report's history ranks highest. */
-function findReportedChange(
-  { explanation }: RunViewerState,
-  recording: RecordedCode,
-): OpeningTarget | undefined {
+/** The change that the report's history ranks highest. If a value failed, the change must involve it. */
+function findReportedChange(viewer: RunViewerState, recording: RecordedCode): OpeningTarget | undefined {
+  const { explanation } = viewer
   const changes = explanation?.check.history?.flatMap(({ at, node, changes }) =>
     changes.map(({ rank, path }) => ({ at, node, rank, path })),
   )
   const best = maxBy(changes ?? [], ({ rank }) => -rank)
   if (best === undefined) return undefined
   const edits = listEdits(listNodeSteps(recording, best.node))
-  return toTarget(
-    edits.find(({ step, edit }) => step.at === best.at && edit.path.join() === best.path.join()),
+  const reported = edits.find(
+    ({ step, edit }) => step.at === best.at && edit.path.join() === best.path.join(),
   )
+  const value = explanation?.value && getFollowedValue(viewer)
+  return reported && (value === undefined || involvesValue(reported.edit, value))
+    ? toTarget(reported)
+    : undefined
 }
 
 /** The code behind the latest step of the explanation that has any, up to the selected step. */

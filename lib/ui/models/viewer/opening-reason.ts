@@ -1,3 +1,5 @@
+import type { CodeLine } from '../../../runtime/program/code-recording.ts'
+
 /** Why the Code tab opened on an event. Each is a fact about the run, and none claims that the event has the bug. */
 export type OpeningReason =
   /** See `CodeFinding`. */
@@ -7,8 +9,10 @@ export type OpeningReason =
   | { kind: 'changed'; variable: string }
   /** The node's first change that mentions the selected value, or its latest one by the clock. */
   | { kind: 'first-mention' | 'latest-mention'; variable: string }
-  /** After this change, an entry of `variable` no longer mentions the selected value. */
-  | { kind: 'removed'; variable: string }
+  /** The part of `variable` at `path` lost the selected value, or got another in its place. */
+  | { kind: 'removed' | 'overwritten'; variable: string; path: string[] }
+  /** The event canceled a timer that never fired, and that the node set at `setAt` while it handled the selected value. */
+  | { kind: 'canceled-timer'; setAt: number; line: CodeLine | undefined }
   /** After this change, the node sent nothing to `peer` until at least `until`, in simulated ms. */
   | { kind: 'went-silent'; variable: string; peer: string; until: number }
   /** The message carried the selected value, and none of its handler's changes mention the value. */

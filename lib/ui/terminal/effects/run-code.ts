@@ -9,11 +9,19 @@ export async function loadCode(services: TuiServices, { dispatch, getState }: Ap
   if (screen !== 'run' || !run?.viewer || getActiveTab(run) !== 'Code' || getRecording(run)) return
   const { trace } = run.viewer.network
   const file = getReport(run)?.file ?? task?.file ?? ''
-  dispatch({
-    kind: 'code-recording',
-    trace,
-    recording: { kind: 'loading', source: services.readSource(file) },
-  })
+  const source = services.readSource(file)
+  dispatch({ kind: 'code-recording', trace, recording: { kind: 'loading', source } })
+  const colorSource = async () => {
+    const { outlineSource } = await import('../../../runtime/recording/outline-source.ts')
+    if (!source || getState().run?.recordings.get(trace)?.kind !== 'loading') return
+    dispatch({
+      kind: 'code-recording',
+      trace,
+      recording: { kind: 'loading', source, outline: outlineSource(source) },
+    })
+  }
+  // Recording loads the same parser, and reports its errors.
+  colorSource().catch(() => {})
   const recording = await services
     .recordCode(file, trace)
     .catch((error): CodeRecordingState => ({ kind: 'error', message: formatError(error) }))

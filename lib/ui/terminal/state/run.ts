@@ -2,7 +2,7 @@ import type { Debrief } from '../../../grading/grader/lesson.ts'
 import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
 import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-event.ts'
 import type { CheckResult, Report, RunOutcome } from '../../../grading/report/report.ts'
-import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import type { CodeRecording, SourceOutline } from '../../../runtime/program/code-recording.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
 import type { RunPreview } from '../../models/viewer/preview.ts'
@@ -54,7 +54,7 @@ export type RunState = {
 
 export type CodeRecordingState =
   | CodeRecording
-  | { kind: 'loading'; source?: string | undefined }
+  | { kind: 'loading'; source?: string | undefined; outline?: SourceOutline | undefined }
   | { kind: 'error'; message: string }
 
 export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }

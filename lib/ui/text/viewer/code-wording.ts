@@ -1,13 +1,15 @@
+import { basename } from 'node:path'
 import { groupBy } from '../../../common/collections.ts'
 import { formatExactTime } from '../../../common/format.ts'
 import type { VariableEdit } from '../../../grading/report/variable-history.ts'
 import type { CodeStep } from '../../../runtime/program/code-recording.ts'
 import { timerLabel } from '../../../simulator/trace/event.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import { sanitize, truncate } from '../../format/text.ts'
+import { measureWidth, sanitize, truncate } from '../../format/text.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import type { CodeView } from '../../models/code/code-view.ts'
 import { getFollowedValue, listEdits, mentionsValue } from '../../models/code/edits.ts'
+import { findFiredTimer } from '../../models/code/timers.ts'
 import { summarizeBody } from '../../models/playback/message-events.ts'
 import { describeChange } from '../../models/report/history-rows.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
@@ -23,12 +25,37 @@ export function describeTrigger(network: NetworkView, step: CodeStep): string {
   return step.activity === timerLabel ? 'timer' : toOneLine(step.activity)
 }
 
+/** The source pane's title, within `width` columns if possible. `hasBody` is set if it quotes the handled message. */
+export function describeTitle(
+  { node, network }: RunViewerState,
+  view: CodeView,
+  { separator }: Symbols,
+  width: number,
+) {
+  const step = view.steps[view.index]
+  if (step === undefined) return { title: node, hasBody: false }
+  const parts = [node, formatExactTime(step.at)]
+  const fits = (...more: string[]) => measureWidth([...parts, ...more].join(separator)) <= width
+  const message = getHandledMessage(network, step)
+  const quoted = message && toOneLine(`${summarizeBody(message.body)} from ${message.src}`)
+  const hasBody = quoted !== undefined && fits(quoted)
+  const timerLine = findFiredTimer(view.steps, step)?.line
+  if (hasBody) parts.push(quoted)
+  else if (timerLine && timerLine.file === view.line?.file) parts.push(`timer from line ${timerLine.line}`)
+  else parts.push(describeTrigger(network, step))
+  const position = `event ${view.index + 1}/${view.steps.length}`
+  const location = view.line && sanitize(`${basename(view.line.file)}:${view.line.line}`)
+  if (location && fits(location, position)) parts.push(location)
+  if (fits(position)) parts.push(position)
+  return { title: parts.join(separator), hasBody }
+}
+
 /** What the pane's title leaves out about the step on display. May be empty. A long message is cut to `rowWidth` columns. */
 export function describeCodeStep(
   viewer: RunViewerState,
   view: CodeView,
   symbols: Symbols,
-  rowWidth = Infinity,
+  { rowWidth, isBodyInTitle }: { rowWidth: number; isBodyInTitle: boolean },
 ): string {
   const { node, at, network } = viewer
   const step = view.steps[view.index]
@@ -45,7 +72,7 @@ export function describeCodeStep(
   const shorten = (text: string) =>
     text.length > 1.5 * rowWidth ? truncate(sanitize(text), rowWidth, symbols.ellipsis) : text
   const sentences = [
-    message && body !== message.body.type && shorten(`${node} received from ${message.src}: ${body}.`),
+    message && !isBodyInTitle && body !== message.body.type && shorten(`Received ${body}.`),
     step.lines.length === 0 && 'None of your lines ran.',
     isLatest && `${node} has run no code since ${formatExactTime(step.at)}.`,
     health && health.state !== 'up' && `${node} is ${health.state} now.`,

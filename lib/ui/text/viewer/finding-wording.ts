@@ -3,7 +3,8 @@ import type { StateComparison, StateRow } from '../../../grading/checks/state-co
 import { formatValueLabel } from '../../models/cluster/propagation.ts'
 import { toPayloadValue } from '../../models/cluster/value-flow.ts'
 import type { CodeView } from '../../models/code/code-view.ts'
-import type { CodeFinding } from '../../models/code/finding.ts'
+import { type CodeFinding, isMisassigned } from '../../models/code/finding.ts'
+import { getDueTime } from '../../models/code/timers.ts'
 import { tabulateComparison } from '../../models/report/state-comparison.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 
@@ -11,16 +12,37 @@ export function describeFinding(finding: CodeFinding): string {
   const { node } = finding.step
   switch (finding.kind) {
     case 'wrong-state':
-      return describeComparison(finding.comparison)
-    case 'not-resent':
-      return `${node} never sent ${finding.value ? formatValueLabel(finding.value) : 'anything'} to ${finding.to} again`
+      return isMisassigned(finding)
+        ? describeAssignment(finding.comparison)
+        : describeComparison(finding.comparison)
+    case 'not-resent': {
+      const { value, to, pending } = finding
+      const silence = `${node} didn't send ${value ? formatValueLabel(value) : 'anything'} to ${to} again in this run`
+      if (pending === undefined) return silence
+      return `${silence}; the ${formatTime(pending.delayMs)} timer that it set at ${formatExactTime(pending.setBy.at)} isn't due until ${formatExactTime(getDueTime(pending))}`
+    }
     case 'not-sent':
       return `the handler ended without sending ${formatValueLabel(finding.value)} to ${finding.to}`
     case 'not-stored':
-      return `${node} received ${formatValueLabel(finding.value)}, but its reads never include it`
+      return `${node} received ${formatValueLabel(finding.value)}, but none of its reads in this run include it`
     case 'held':
       return `${node} had ${formatValueLabel(finding.value)} for ${formatTime(finding.waitMs)} before the message that took it to ${finding.to}`
   }
+}
+
+/** Names only the write's timestamp or vector, because the node may not have stored the write. */
+function describeAssignment(comparison: StateComparison): string {
+  const { head, rows } = tabulateComparison(comparison)
+  const getCells = (role: StateRow['role']) =>
+    rows[comparison.rows.findIndex((row) => row.role === role)]?.cells ?? []
+  const assigned = getCells('assigned')
+  const expected = getCells('expected')
+  // The first two columns are the role and the value.
+  const listFields = (cells: string[]) =>
+    cells.flatMap((cell, column) => (cell && column >= 2 ? `${head[column]} ${cell}` : [])).join(', ')
+  const clauses = [`this write got ${listFields(assigned)}`]
+  if (listFields(expected)) clauses.push(`expected ${listFields(expected)}`)
+  return clauses.join('; ')
 }
 
 function describeComparison(comparison: StateComparison): string {
@@ -39,11 +61,7 @@ function describeComparison(comparison: StateComparison): string {
       `${label} ${versions.map(({ cells }) => describeVersion(cells, role)).join(' and ')}`
     )
   }
-  const clauses = [
-    describeRole('has', isSet ? 'is' : 'has'),
-    describeRole('assigned', 'was assigned'),
-    describeRole('expected', 'expected'),
-  ]
+  const clauses = [describeRole('has', isSet ? 'is' : 'has'), describeRole('expected', 'expected')]
   return `${formatValue(comparison.subject)} ${clauses.filter(Boolean).join('; ')}`
 }
 
@@ -67,14 +85,18 @@ export function describeOpening(viewer: RunViewerState, view: CodeView): string 
       return quoteStep(reason.step)
     case 'changed':
       return explanation
-        ? `This change to \`${reason.variable}\` may be related to the failure at ${formatExactTime(explanation.violation.at)}.`
+        ? `${node} changed \`${reason.variable}\` here. The check failed at ${formatExactTime(explanation.violation.at)}.`
         : `This is ${node}'s last change to a variable by ${formatExactTime(openedFrom.at)}.`
     case 'first-mention':
-      return `This is ${node}'s first change involving ${value}.`
+      return `This is ${node}'s first change that mentions ${value}.`
     case 'latest-mention':
-      return `This is ${node}'s last change involving ${value} by ${formatExactTime(openedFrom.at)}.`
+      return `This is ${node}'s last change that mentions ${value} by ${formatExactTime(openedFrom.at)}.`
     case 'removed':
-      return `This is where ${node} removed ${value} from \`${reason.variable}\`.`
+      return `This is where ${node} removed ${value} from \`${reason.path.join('.')}\`.`
+    case 'overwritten':
+      return `This is where ${node} overwrote ${value} in \`${reason.path.join('.')}\`.`
+    case 'canceled-timer':
+      return `This cancels the timer that ${node} set at ${formatExactTime(reason.setAt)}, when it handled ${value}.`
     case 'went-silent':
       return `After this change to \`${reason.variable}\`, ${node} sent ${reason.peer} nothing through ${formatExactTime(reason.until)}.`
     case 'ignored':
@@ -88,6 +110,6 @@ export function describeOpening(viewer: RunViewerState, view: CodeView): string 
     case 'write-arrived':
       return `A write to ${formatValue(reason.key)} reached ${node} here, before the failing read at ${formatExactTime(openedFrom.at)}.`
     case 'last-active':
-      return `This is ${node}'s last activity by ${formatExactTime(openedFrom.at)}.`
+      return `This is ${node}'s last event by ${formatExactTime(openedFrom.at)}, apart from idle ones.`
   }
 }

@@ -36,10 +36,10 @@ function describeRow(row: CodeHistoryRow, viewer: RunViewerState, { symbols }: R
       const text = describeSends(row.sends, viewer, { summarize: ({ type }) => type }).join('; ')
       return {
         line: others.length === 0 ? line : undefined,
-        text: row.count > 1 ? `${text} (+${pluralize(row.count - 1, 'event')})` : text,
+        text: row.count > 1 ? `${text} (1 of ${row.count} events)` : text,
       }
     }
     case 'idle':
-      return { text: `then ${pluralize(row.count, 'timer')} sent nothing` }
+      return { text: `then ${pluralize(row.count, 'timer event')} sent nothing` }
   }
 }

@@ -8,6 +8,8 @@ import type { SourceNote } from './source-notes.ts'
 export type AnnotatedLine = {
   number: number
   text: string
+  /** How many columns of indentation to omit. */
+  dedent?: number
   tokens: SyntaxToken[]
   count: number
   /** The parts that didn't run, of a line that did. */
@@ -28,12 +30,15 @@ const syntaxTones: Record<SyntaxToken['kind'], Tone> = {
 
 export const formatCount = (count: number) => (count > 1 ? ` ${count}x` : '')
 
+export const measureIndent = (text: string) => text.length - text.trimStart().length
+
 /** The screen rows of one source line and its notes. */
 export function renderSourceLine(line: AnnotatedLine, gutter: GutterWidths, style: RenderOptions): string[] {
   const { paint, symbols, width } = style
   const text = sanitize(line.text)
   const margin = ' '.repeat(1 + gutter.number + gutter.count)
-  const indent = ' '.repeat(Math.min(text.length - text.trimStart().length, width / 4))
+  const depth = Math.max(0, measureIndent(text) - (line.dedent ?? 0))
+  const indent = ' '.repeat(Math.min(depth, width / 4))
   const available = width - margin.length - 2 - indent.length
   const number = ((line.isCursor && symbols.pointer) || ' ') + String(line.number).padStart(gutter.number)
   const label =
@@ -50,22 +55,37 @@ export function renderSourceLine(line: AnnotatedLine, gutter: GutterWidths, styl
   })
 
   const last = rows.pop() ?? ''
-  let values = ''
-  const effects: SourceNote[] = []
-  for (const note of line.notes)
-    if (note.kind !== 'effect' && measureWidth(last + values + note.text) + 2 <= width)
-      values += `  ${paint(note.tone, note.text)}`
-    else if (note.kind !== 'value') effects.push(note)
-  rows.push(values ? padEnd(last, width - measureWidth(values)) + values : last)
+  const { beside, below } = placeNotes(line.notes, width - measureWidth(last) - 2, style)
+  const notes = joinNotes(beside, style)
+  rows.push(notes ? padEnd(last, width - measureWidth(notes)) + notes : last)
 
-  return [...rows, ...renderEffects(effects, available, style).map((row) => `${margin}  ${indent}${row}`)]
+  return [...rows, ...renderEffects(below, available, style).map((row) => `${margin}  ${indent}${row}`)]
+}
+
+/** `room` is the number of free columns beside the line. */
+function placeNotes(notes: SourceNote[], room: number, style: RenderOptions) {
+  const beside: SourceNote[] = []
+  const below: SourceNote[] = []
+  const isOptional = ({ kind }: SourceNote) => kind === 'value'
+  for (const note of notes.toSorted((a, b) => Number(isOptional(a)) - Number(isOptional(b)))) {
+    // An effect may continue the previous one, as in "and 2 more changes".
+    const isInOrder = note.kind !== 'effect' || below.length === 0
+    if (isInOrder && measureWidth(joinNotes([...beside, note], style)) <= room) beside.push(note)
+    else if (!isOptional(note)) below.push(note)
+  }
+  return { beside, below }
+}
+
+function joinNotes(notes: SourceNote[], { paint, symbols }: RenderOptions): string {
+  return notes.map(({ tone, text }) => paint(tone, text)).join(paint('quiet', symbols.separator))
 }
 
 /** The effects share a row if they fit, which leaves more rows for the code. */
-function renderEffects(effects: SourceNote[], width: number, { paint, symbols }: RenderOptions): string[] {
+function renderEffects(effects: SourceNote[], width: number, style: RenderOptions): string[] {
+  const { paint, symbols } = style
   if (effects.length === 0) return []
   const corner = paint('accent', symbols.axis.corner)
-  const joined = `${corner} ${effects.map(({ tone, text }) => paint(tone, text)).join(symbols.separator)}`
+  const joined = `${corner} ${joinNotes(effects, style)}`
   if (measureWidth(joined) <= width) return [joined]
   return effects.flatMap(({ tone, text }) =>
     wrapPlain(text, width - 2).map((part, row) => `${row === 0 ? corner : ' '} ${paint(tone, part)}`),
@@ -101,4 +121,14 @@ function paintSyntax(
     position = to
   }
   return painted + clean.slice(position, end)
+}
+
+/** Explains the gutter. `count` is a repeat count to use as the example, or 1 if no line repeated. */
+export function renderGutterLegend(count: number, { paint, symbols }: RenderOptions): string {
+  const entries: [string, string][] = [
+    [symbols.executed, 'ran'],
+    [symbols.partlyExecuted, 'partly ran'],
+  ]
+  if (count > 1) entries.push([formatCount(count).trim(), `ran ${count} times`])
+  return entries.map(([mark, meaning]) => `${paint('accent', mark)} ${paint('quiet', meaning)}`).join('  ')
 }

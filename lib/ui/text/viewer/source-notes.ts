@@ -1,4 +1,5 @@
 import { groupBy } from '../../../common/collections.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
 import { startupLabel } from '../../../simulator/trace/event.ts'
 import type { Tone } from '../../format/paint.ts'
@@ -14,16 +15,18 @@ import {
   removesValue,
 } from '../../models/code/edits.ts'
 import { getFollowedVariable, isSendOfValue } from '../../models/code/history.ts'
+import { listInputLines } from '../../models/code/line-ranking.ts'
 import { findChangingLine, findMention, isDecision } from '../../models/code/mentions.ts'
 import { listVariables } from '../../models/code/variables.ts'
 import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { describeEdit, describeSends, toOneLine } from './code-wording.ts'
 import { describeFinding } from './finding-wording.ts'
+import { describeTimers } from './timer-notes.ts'
 import { formatTree } from './variables-pane.ts'
 
 /**
- * An `effect` goes below its line. A `value` is shown only if there's room beside the line. An `input` is a value that a
- * condition or a loop read, and goes below if there isn't.
+ * A note goes beside its line if there's room. Otherwise, a `value` is omitted, and the others go below. An `input` is a
+ * value that a condition or a loop read.
  */
 export type SourceNote = {
   kind: 'effect' | 'value' | 'input'
@@ -61,9 +64,35 @@ export function listSourceNotes(viewer: RunViewerState, view: CodeView, symbols:
   for (const [line, caught] of groupByLine(step.caught))
     for (const error of new Set(caught.map(({ error }) => error)))
       add(line, 'warn', toOneLine(`caught ${error}`))
+  for (const [line, [first, ...others]] of groupByLine(describeTimers(view.steps, step))) {
+    if (first) add(line, 'accent', first.text)
+    if (others.length > 0) add(line, 'accent', `and ${pluralize(others.length, 'more timer')}`)
+  }
   if (view.finding)
     add(view.finding.line, 'bad', toOneLine(`${symbols.failed} ${describeFinding(view.finding)}`).trim())
-  return [...notes, ...listValues(viewer, view, step)]
+  return [...notes, ...listLocals(view, step), ...listValues(viewer, view, step), ...listEarlierChanges(view)]
+}
+
+function listLocals(view: CodeView, { locals = [] }: CodeStep): SourceNote[] {
+  // The node's variables have notes of their own.
+  const variables = new Set(listVariables(view).map(({ name }) => name))
+  return locals
+    .filter(({ name, value }) => !variables.has(name) && value.length <= maxValueLength)
+    .map(({ name, value, line }) => ({
+      kind: 'value',
+      line,
+      tone: 'quiet',
+      text: toOneLine(`${name} = ${value}`),
+    }))
+}
+
+/** Explains why a line that didn't run in this step is on display. */
+function listEarlierChanges(view: CodeView): SourceNote[] {
+  return listInputLines(view).flatMap(({ variable, changedAt, ...line }): SourceNote | [] => {
+    if (changedAt === undefined) return []
+    const text = toOneLine(`changed ${variable} at ${formatExactTime(changedAt)}`)
+    return { kind: 'value', line, tone: 'quiet', text }
+  })
 }
 
 /** A long list would push the code off the screen, so it unfolds only when the learner moves the cursor. */
@@ -114,7 +143,8 @@ function listValues(viewer: RunViewerState, view: CodeView, step: CodeStep): Sou
     const isInEdit = changes.some(({ path }) => path.length === 2 && path[1] === key)
     if (entry?.parts.size && !isInEdit) {
       const entryText = toOneLine(`${name}.${key} = ${formatTree(entry)}`)
-      if (entryText.length <= maxEntryLength) return { kind: 'effect', line, tone: 'quiet', text: entryText }
+      if (entryText.length <= maxEntryLength)
+        return { kind: changes.length > 0 ? 'value' : 'input', line, tone: 'quiet', text: entryText }
     }
     if (text === undefined || text === 'Object') return []
     return {

@@ -1,19 +1,14 @@
 import { basename } from 'node:path'
 import { sum } from '../../../common/collections.ts'
 import type { CodeLine } from '../../../runtime/program/code-recording.ts'
-import type { Canvas } from '../../format/render-options.ts'
+import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { pluralize, sanitize } from '../../format/text.ts'
 import type { CodeView } from '../../models/code/code-view.ts'
 import { findFunction } from '../../models/code/enclosing-function.ts'
 import { listInputLines, rankLines } from '../../models/code/line-ranking.ts'
-import { listSkippedRanges } from '../../models/code/skipped-code.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { type AnnotatedLine, formatCount, renderSourceLine } from './source-line.ts'
-import { listSourceNotes, type SourceNote } from './source-notes.ts'
+import { renderSourceFiles, type SourceBlock, type SourceFile } from './source-blocks.ts'
 
-/** One source line and its notes. `isActive` is set throughout a function that ran. */
-type SourceBlock = { rows: string[]; rowsWithoutNotes: string[]; isActive: boolean; isCursor: boolean }
-type SourceFile = { file: string; blocks: SourceBlock[] }
 /** A source line, a fold or a file name. `lineCount` is the number of source lines that it stands for. */
 type Section = { rows: string[]; lineCount: number; block?: SourceBlock }
 
@@ -22,20 +17,18 @@ type Section = { rows: string[]; lineCount: number; block?: SourceBlock }
  * while the learner moves the cursor. `focusRow` is the row to center if the rows don't fit. `lineCounts` has the
  * number of source lines that start on each row.
  */
-export function layoutSource(viewer: RunViewerState, view: CodeView, canvas: Canvas) {
-  const notes = listSourceNotes(viewer, view, canvas.symbols)
-  const files = Object.keys(view.sources).map((file) => ({
-    file,
-    blocks: renderFile(file, view, notes, canvas),
-  }))
+export function layoutSource(
+  viewer: RunViewerState,
+  view: CodeView,
+  canvas: Canvas,
+  files = renderSourceFiles(viewer, view, canvas),
+) {
   const blocks = files.flatMap((file) => file.blocks)
   const canFold = viewer.code?.line === undefined && view.line !== undefined
   const shown = canFold ? chooseBlocks(viewer, view, files, canvas) : new Set(blocks)
   const sections = foldBlocks(files, shown, canvas)
   const rows = sections.flatMap((section) => section.rows)
-  const lineCounts = sections.flatMap(({ rows, lineCount }) =>
-    rows.map((_, row) => (row === 0 ? lineCount : 0)),
-  )
+  const lineCounts = countLinesByRow(sections)
   const cursor = Math.max(
     0,
     sections.findIndex(({ block }) => block?.isCursor),
@@ -48,11 +41,36 @@ export function layoutSource(viewer: RunViewerState, view: CodeView, canvas: Can
   return { rows, lineCounts, focusRow: firstRow + Math.floor(canvas.height / 2) }
 }
 
+/** An omitted blank line counts toward the next row. */
+function countLinesByRow(sections: Section[]): number[] {
+  const counts = Array<number>(countRows(sections)).fill(0)
+  let row = 0
+  for (const { rows, lineCount } of sections) {
+    counts[row] = (counts[row] ?? 0) + lineCount
+    row += rows.length
+  }
+  return counts
+}
+
 const countRows = (sections: Section[]) => sum(sections.map(({ rows }) => rows.length))
 
+/** The rows that it takes to show the whole of every function that ran. */
+export function countActiveRows(files: SourceFile[], style: RenderOptions): number {
+  const active = files.flatMap(({ blocks }) => blocks.filter(({ hasRun, isBlank }) => hasRun && !isBlank))
+  return countShownRows(files, new Set(active), style)
+}
+
+function countShownRows(files: SourceFile[], shown: Set<SourceBlock>, style: RenderOptions): number {
+  const sections = foldBlocks(files, shown, style)
+  if (files.length > 1) return countRows(sections)
+  const isChosen = ({ block }: Section) => block !== undefined && shown.has(block)
+  // A fold at either end may scroll out of view, because the overflow marker then counts its lines.
+  return countRows(sections.slice(sections.findIndex(isChosen), sections.findLastIndex(isChosen) + 1))
+}
+
 /**
- * Takes each group of ranked lines that fits, then the rest of their functions, and then context. The cursor's line is
- * shown even if it doesn't fit.
+ * Takes what fits of the following, in order: the cursor's whole function, each group of ranked lines, the rest of their
+ * functions, the code that wrote the step's inputs, and context. The cursor's line is shown even if it doesn't fit.
  */
 function chooseBlocks(
   viewer: RunViewerState,
@@ -62,44 +80,55 @@ function chooseBlocks(
 ): Set<SourceBlock> {
   const toBlocks = (lines: CodeLine[]) =>
     lines.flatMap(({ file, line }) => files.find((other) => other.file === file)?.blocks[line - 1] ?? [])
-  const blocks = files.flatMap((file) => file.blocks)
-  let shown = new Set(blocks.filter(({ isCursor }) => isCursor))
+  const listFunctionBlocks = ({ file, line }: CodeLine) => {
+    const { first, last } = findFunction(view, file, line)
+    const lines = files.find((other) => other.file === file)?.blocks.slice(first - 1, last) ?? []
+    return lines.filter(({ isBlank }) => !isBlank)
+  }
+  const allBlocks = files.flatMap((file) => file.blocks)
+  const blocks = allBlocks.filter(({ isBlank }) => !isBlank)
+  let shown = new Set(allBlocks.filter(({ isCursor }) => isCursor))
   const showIfFits = (group: SourceBlock[]) => {
     const larger = new Set([...shown, ...group])
-    if (larger.size === shown.size) return
-    const sections = foldBlocks(files, larger, canvas)
-    const isChosen = ({ block }: Section) => block !== undefined && larger.has(block)
-    // A fold at either end may scroll out of view, because the overflow marker then counts its lines.
-    const inner = sections.slice(sections.findIndex(isChosen), sections.findLastIndex(isChosen) + 1)
-    if (countRows(files.length > 1 ? sections : inner) <= canvas.height) shown = larger
+    if (larger.size > shown.size && countShownRows(files, larger, canvas) <= canvas.height) shown = larger
   }
-  const widen = (canShow: (block: SourceBlock) => boolean) => {
+  const widen = (canShow: (block: SourceBlock) => boolean, among = blocks) => {
     const before = shown
-    const isShown = blocks.map((block) => shown.has(block))
-    for (const [index, block] of blocks.entries())
+    const isShown = among.map((block) => shown.has(block))
+    for (const [index, block] of among.entries())
       if (canShow(block) && (isShown[index - 1] || isShown[index + 1])) showIfFits([block])
-    if (shown !== before) widen(canShow)
+    if (shown !== before) widen(canShow, among)
   }
+  showIfFits(blocks.filter(({ hasRun }) => hasRun))
+  if (view.line) showIfFits(listFunctionBlocks(view.line))
   for (const lines of rankLines(viewer, view)) showIfFits(toBlocks(lines))
-  widen(({ isActive }) => isActive)
-  if (viewer.explanation) for (const line of listInputLines(view)) showIfFits(toBlocks([line]))
-  widen(() => true)
+  widen(({ hasRun }) => hasRun)
+  const inputs = viewer.explanation ? listInputLines(view) : []
+  for (const line of inputs) showIfFits(toBlocks([line]))
+  const writers = new Set(
+    inputs.filter(({ changedAt }) => changedAt !== undefined).flatMap(listFunctionBlocks),
+  )
+  widen((block) => writers.has(block))
+  widen(() => true, allBlocks)
   return shown
 }
 
-function foldBlocks(files: SourceFile[], shown: Set<SourceBlock>, { paint, symbols }: Canvas): Section[] {
+function foldBlocks(
+  files: SourceFile[],
+  shown: Set<SourceBlock>,
+  { paint, symbols }: RenderOptions,
+): Section[] {
   const sections: Section[] = []
   const addLine = (block: SourceBlock) => sections.push({ rows: block.rows, lineCount: 1, block })
   for (const { file, blocks } of files) {
     if (files.length > 1) sections.push({ rows: [paint('title', sanitize(basename(file)))], lineCount: 0 })
     let folded: SourceBlock[] = []
     const endFold = () => {
-      const [first] = folded
       const label = `   ${symbols.ellipsis} ${pluralize(folded.length, 'line')}`
-      // Folding a single row would save nothing.
-      if (folded.length === 1 && first?.rowsWithoutNotes.length === 1)
-        addLine({ ...first, rows: first.rowsWithoutNotes })
-      else if (first) sections.push({ rows: [paint('quiet', label)], lineCount: folded.length })
+      // A fold takes a row, so it never stands for a single line of code. Blank lines need no marker.
+      if (folded.filter(({ isBlank }) => !isBlank).length > 1)
+        sections.push({ rows: [paint('quiet', label)], lineCount: folded.length })
+      else for (const block of folded) addLine(block.isBlank ? { ...block, rows: [] } : block)
       folded = []
     }
     for (const block of blocks) {
@@ -113,41 +142,4 @@ function foldBlocks(files: SourceFile[], shown: Set<SourceBlock>, { paint, symbo
     endFold()
   }
   return sections
-}
-
-function renderFile(file: string, view: CodeView, allNotes: SourceNote[], canvas: Canvas): SourceBlock[] {
-  const source = view.sources[file] ?? []
-  const outline = view.outlines?.[file]
-  const notes = allNotes.filter(({ line }) => line?.file === file)
-  const counts = new Map<number, number>()
-  // A line that resumed after an `await` has effects, but no count.
-  for (const { line } of notes) if (line) counts.set(line.line, 1)
-  const executed = view.steps[view.index]?.lines.filter((ran) => ran.file === file) ?? []
-  for (const ran of executed) counts.set(ran.line, ran.count)
-  const skipped = new Map(executed.map((ran) => [ran.line, listSkippedRanges(ran, outline)]))
-  const cursor = view.line?.file === file ? view.line.line : undefined
-  const active = Array.from(counts.keys(), (line) => findFunction(view, file, line))
-  const cursorFunction = cursor === undefined ? undefined : findFunction(view, file, cursor)
-  if (cursorFunction) active.push(cursorFunction)
-  const gutter = {
-    number: Math.max(3, String(source.length).length),
-    count: formatCount(Math.max(...counts.values())).length,
-  }
-  return source.map((text, index) => {
-    const number = index + 1
-    const line: AnnotatedLine = {
-      number,
-      text,
-      tokens: outline?.tokens[number] ?? [],
-      count: counts.get(number) ?? 0,
-      skipped: skipped.get(number) ?? [],
-      isActive: active.some(({ first, last }) => first <= number && number <= last),
-      isCursor: number === cursor,
-      notes: notes.filter((note) => note.line?.line === number),
-    }
-    const rows = renderSourceLine(line, gutter, canvas)
-    const rowsWithoutNotes =
-      line.notes.length > 0 ? renderSourceLine({ ...line, notes: [] }, gutter, canvas) : rows
-    return { rows, rowsWithoutNotes, isActive: line.isActive, isCursor: line.isCursor }
-  })
 }

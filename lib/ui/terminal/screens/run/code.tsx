@@ -1,16 +1,18 @@
-import { basename } from 'node:path'
 import { Box, Text } from 'ink'
 import { formatExactTime } from '../../../../common/format.ts'
 import { paintCodeSpans } from '../../../format/paint.ts'
-import { sanitize, truncate } from '../../../format/text.ts'
+import { measureWidth, sanitize, truncate } from '../../../format/text.ts'
 import { type CodeView, findLastChange } from '../../../models/code/code-view.ts'
 import { buildCodeHistory, type CodeHistory } from '../../../models/code/history.ts'
 import { listVariables } from '../../../models/code/variables.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
-import { describeCodeStep, describeTrigger, toOneLine } from '../../../text/viewer/code-wording.ts'
+import { describeCodeStep, describeTitle, toOneLine } from '../../../text/viewer/code-wording.ts'
 import { describeOpening } from '../../../text/viewer/finding-wording.ts'
 import { renderCodeHistory } from '../../../text/viewer/history-pane.ts'
-import { layoutSource } from '../../../text/viewer/source-pane.ts'
+import { renderProgram } from '../../../text/viewer/program-listing.ts'
+import { renderSourceFiles } from '../../../text/viewer/source-blocks.ts'
+import { renderGutterLegend } from '../../../text/viewer/source-line.ts'
+import { countActiveRows, layoutSource } from '../../../text/viewer/source-pane.ts'
 import { layoutVariables } from '../../../text/viewer/variables-pane.ts'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollText, ScrollView } from '../../components/scroll-view.tsx'
@@ -28,33 +30,22 @@ const minStackedRows = 20
 /** A shorter window shows the variables in place of the history, while one is selected. */
 const minThreePaneRows = 32
 const shortHistoryRows = 2
+/** The columns that the source's overflow marker may take at the right of a border. */
+const markerWidth = 27
 
 export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
   const { rows } = useWindowSize()
   const view = getCodeView(run)
   if (view === undefined) return <MissingCodePane run={run} />
-  if (rows < minStackedRows)
-    return viewer.variable === undefined ? (
-      <SourcePane viewer={viewer} view={view} />
-    ) : (
-      <VariablesPane viewer={viewer} view={view} />
-    )
-  const hasThreePanes = rows >= minThreePaneRows
-  const history = hasThreePanes || viewer.variable === undefined ? buildCodeHistory(viewer, view) : undefined
-  const height = Math.floor(rows / 6)
-  const historyHeight = hasThreePanes ? height : shortHistoryRows
-  // The notes in the source already show this event's rows.
-  const showsHistory =
-    history?.rows.some(({ step }) => hasThreePanes || step !== view.steps[view.index]) ?? false
-  const showsVariables = hasThreePanes || viewer.variable !== undefined || view.line === undefined
+  const hasVariable = viewer.variable !== undefined
+  if (rows < minStackedRows && hasVariable) return <VariablesPane viewer={viewer} view={view} />
+  const showsVariables =
+    rows >= minThreePaneRows || (rows >= minStackedRows && (hasVariable || view.line === undefined))
   return (
     <>
-      <SourcePane viewer={viewer} view={view} joinsNext={showsHistory} />
-      {history && showsHistory && (
-        <HistoryPane viewer={viewer} view={view} history={history} height={historyHeight} />
-      )}
+      <SourceAndHistory viewer={viewer} view={view} />
       {showsVariables && (
-        <Box height={height + 2} flexShrink={0}>
+        <Box height={getLowerPaneRows(rows) + 2} flexShrink={0}>
           <VariablesPane viewer={viewer} view={view} />
         </Box>
       )}
@@ -62,75 +53,94 @@ export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerSta
   )
 }
 
-/** While a run is recorded, the source is there to read. It's dimmed so that it doesn't pass for the result. */
+const getLowerPaneRows = (windowRows: number) => Math.floor(windowRows / 6)
+
+/** While a run is recorded, the source is there to read. */
 function MissingCodePane({ run }: { run: RunState }) {
-  const { paint, symbols } = useTheme()
+  const { symbols } = useTheme()
   const recording = getRecording(run)
-  const isLoading = recording === undefined || recording.kind === 'loading'
-  const source = recording?.kind === 'loading' ? recording.source : undefined
-  const lines = source ? source.trimEnd().split('\n') : []
   const message = sanitize(describeMissingCode(run))
-  const loadingTitle = `${symbols.spinner[0]} Loading${symbols.ellipsis}`.trim()
+  if (recording && recording.kind !== 'loading')
+    return (
+      <Pane title="Code" isFocused>
+        <ScrollView>
+          <Paragraph>{message}</Paragraph>
+        </ScrollView>
+      </Pane>
+    )
+  const listing = { text: recording?.source ?? '', outline: recording?.outline }
   return (
-    <Pane title={isLoading ? loadingTitle : 'Code'} isFocused>
-      <ScrollView>
-        <Paragraph>{isLoading ? paint('strong', message) : message}</Paragraph>
-        <Lines
-          lines={lines.map((text, index) =>
-            paint('quiet', `${String(index + 1).padStart(4)}  ${sanitize(text)}`),
-          )}
-        />
-      </ScrollView>
+    <Pane title={`${symbols.spinner[0]} ${message}${symbols.ellipsis}`.trim()} isFocused>
+      <ScrollText render={(style) => renderProgram(listing, style)} hasMarkerInBorder />
     </Pane>
   )
 }
 
-function SourcePane({ viewer, view, joinsNext = false }: CodeProps & { joinsNext?: boolean }) {
+function SourceAndHistory({ viewer, view }: CodeProps) {
   const theme = useTheme()
-  const { separator, ellipsis } = theme.symbols
-  const [ref, size] = useBoxSize()
-  const width = size.width || 80
-  // A divider has the history's title, so the overflow marker needs a row of its own.
-  const height = joinsNext ? size.height - 1 : size.height
-  const { rows, lineCounts, focusRow } = layoutSource(viewer, view, { ...theme, height, width })
-  const step = view.steps[view.index]
-  const title = [viewer.node]
-  if (step) title.push(formatExactTime(step.at), describeTrigger(viewer.network, step))
-  const location = view.line && sanitize(`${basename(view.line.file)}:${view.line.line}`)
-  for (const part of [location, `event ${view.index + 1}/${view.steps.length}`])
-    if (part && [...title, part].join(separator).length + 2 <= width) title.push(part)
   const { rows: windowRows } = useWindowSize()
-  const rowWidth = windowRows < minThreePaneRows ? width : undefined
-  const description = describeCodeStep(viewer, view, theme.symbols, rowWidth)
+  const [ref, size] = useBoxSize()
+  const [headlineRef, headlineSize] = useBoxSize()
+  const width = headlineSize.width || 80
+  const style = { ...theme, width }
+
+  const { title, hasBody } = describeTitle(viewer, view, theme.symbols, width - 2)
+  const rowWidth = windowRows < minThreePaneRows ? width : Infinity
+  const description = describeCodeStep(viewer, view, theme.symbols, { rowWidth, isBodyInTitle: hasBody })
   const opening = windowRows >= minStackedRows && describeOpening(viewer, view)
+  // A message's body can be long enough to fill the pane.
+  const shorten = (text: string) => truncate(text, 2 * width - 10, theme.symbols.ellipsis)
+
+  const files = renderSourceFiles(viewer, view, style)
+  // The borders take two rows, and the history's divider takes one.
+  const freeRows = size.height - 2 - headlineSize.height
+  const history = fitHistory({ viewer, view }, windowRows, freeRows - 1 - countActiveRows(files, style))
+  const height = history ? freeRows - 1 - history.height : freeRows
+  const { rows, lineCounts, focusRow } = layoutSource(viewer, view, { ...style, height }, files)
+
+  const counts = view.steps[view.index]?.lines.map(({ count }) => count) ?? []
+  const legend = renderGutterLegend(Math.max(1, ...counts), style)
   const isFocused = viewer.variable === undefined
   return (
-    <Pane title={title.join(separator)} isFocused={isFocused} joinsNext={joinsNext}>
-      {opening && (
-        <Box flexShrink={0}>
-          <Paragraph>
-            {paintCodeSpans(truncate(toOneLine(opening), 2 * width - 10, ellipsis), theme.paint, 'strong')}
-          </Paragraph>
+    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
+      <Pane title={title} isFocused={isFocused} joinsNext={history !== undefined}>
+        <Box ref={headlineRef} flexDirection="column" flexShrink={0}>
+          {opening && (
+            <Paragraph>{paintCodeSpans(shorten(toOneLine(opening)), theme.paint, 'strong')}</Paragraph>
+          )}
+          {description && <Paragraph>{shorten(description)}</Paragraph>}
         </Box>
-      )}
-      {description && (
-        <Box flexShrink={0}>
-          {/* A message's body can be long enough to fill the pane. */}
-          <Paragraph>{truncate(description, 2 * width - 10, ellipsis)}</Paragraph>
-        </Box>
-      )}
-      <Box ref={ref} flexGrow={1} flexBasis={0}>
         <ScrollText
           render={() => rows}
           isActive={isFocused}
           focusRow={focusRow}
           lineCounts={lineCounts}
-          hasMarkerInBorder={!joinsNext}
+          hasMarkerInBorder
           resetKey={`${viewer.node} ${view.index}`}
         />
-      </Box>
-    </Pane>
+      </Pane>
+      {history && <HistoryPane viewer={viewer} view={view} {...history} />}
+      {counts.length > 0 && measureWidth(legend) + 2 + markerWidth <= width && (
+        // A screen reader gets words in the gutter itself.
+        <Box aria-hidden marginTop={-1} marginLeft={2} flexShrink={0}>
+          <Text> {legend} </Text>
+        </Box>
+      )}
+    </Box>
   )
+}
+
+/** The history and its height, if it's worth showing. `spareRows` are left over by the functions that ran. */
+function fitHistory({ viewer, view }: CodeProps, windowRows: number, spareRows: number) {
+  const isTall = windowRows >= minThreePaneRows
+  if (windowRows < minStackedRows || (!isTall && viewer.variable !== undefined)) return undefined
+  const isFollowingVariable = viewer.code?.changed !== undefined && viewer.code.reason === undefined
+  if (spareRows < shortHistoryRows && !isTall && !isFollowingVariable) return undefined
+  const history = buildCodeHistory(viewer, view)
+  // The notes in the source already show this event's rows.
+  if (!history?.rows.some(({ step }) => isTall || step !== view.steps[view.index])) return undefined
+  const maxRows = isTall ? Math.min(spareRows, getLowerPaneRows(windowRows)) : shortHistoryRows
+  return { history, height: Math.min(history.rows.length, Math.max(shortHistoryRows, maxRows)) }
 }
 
 /** Shows `height` rows around the step on display. Stepping scrolls them, so the title says which they are. */
@@ -149,7 +159,7 @@ function HistoryPane({
   const position = `${theme.symbols.separator}${first + 1}-${first + visible.length} of ${rows.length}`
   const title = truncate(
     visible.length < rows.length ? name + position : name,
-    (width || 80) - 2,
+    Math.max(1, (width || 80) - 2 - markerWidth),
     theme.symbols.ellipsis,
   )
   const lines = renderCodeHistory(visible, view.steps[view.index], viewer, { ...theme, width: width || 80 })
