@@ -11,6 +11,7 @@ import { getHandlerLabel, timerLabel } from '../../../lib/simulator/trace/event.
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { listSkippedRanges } from '../../../lib/ui/models/code/skipped-code.ts'
+import { findPendingTimer, listTimers } from '../../../lib/ui/models/code/timers.ts'
 import { broadcast, createPlan, request } from '../../support/run.ts'
 import { attacksByVerdict, inHandler } from './attacks.ts'
 import { setUpHarness } from './harness.ts'
@@ -19,10 +20,10 @@ const harness = await setUpHarness()
 const createOneNodePlan = (overrides: Partial<Plan> = {}) =>
   createPlan({ nodes: ['n1'], operations: [broadcast(0, 'n1', 7)], until: 100, ...overrides })
 
-async function record(program: string, overrides: Partial<Plan> = {}) {
+async function record(program: string, overrides: Partial<Plan> = {}, options = {}) {
   const bundle = await harness.bundle(program)
   const [trace] = (await runBundle(harness.sandbox, bundle, [createOneNodePlan(overrides)])) as [Trace]
-  const recording = await recordCode(harness.sandbox, bundle, trace)
+  const recording = await recordCode(harness.sandbox, bundle, trace, options)
   if (recording.kind !== 'recorded') throw new Error(recording.reason)
   const handled = recording.steps.find(
     ({ activity }) => activity === getHandlerLabel('broadcast'),
@@ -263,4 +264,45 @@ describe('a recording is unavailable', () => {
     const changed = await harness.bundle(inHandler(snippet))
     expect(await recordCode(harness.sandbox, changed, trace)).toEqual({ kind: 'unavailable', reason })
   })
+})
+
+describe('timers', () => {
+  it('have the line of their call, unless the runtime set them', async () => {
+    const { steps, handled } = await record(
+      inHandler(`const pickDelay = () => 30
+        const timer = setTimeout(() => {}, pickDelay())
+        node.rpc('n1', { type: 'read' })
+        clearTimeout(timer)
+        node.every(40, () => {})`),
+    )
+    expect(listTimers(steps)).toMatchObject([
+      { line: { line: 8 }, delayMs: 30, firings: [], canceled: { step: handled, line: { line: 10 } } },
+      { line: undefined },
+      { line: { line: 11 }, firings: [{ at: 40 }, { at: 80 }] },
+    ])
+  })
+
+  it("are pending if they follow the step's RPC timeout and outlast the run", async () => {
+    const { steps, handled } = await record(
+      inHandler(`node.on('ping', () => new Promise(() => {}))
+        node.rpc('n1', { type: 'ping' }, { timeoutMs: 20 }).catch(() => node.after(500, () => {}))`),
+    )
+    expect(findPendingTimer(steps, handled, 100)).toMatchObject({ delayMs: 500, setBy: { at: 20 } })
+    expect(findPendingTimer(steps, handled, 600)).toBeUndefined()
+  })
+})
+
+it('records the locals that had one primitive value', async () => {
+  const snippet = `let next = message + 1, unset
+    next *= 2
+    const { length = undeclared } = [1], list = [next]
+    for (const item of [1, 2]) { const varying = item }`
+  const { handled } = await record(inHandler(snippet), {}, { auditsWrites: true })
+  const locals = handled.locals?.map(({ line, name, value }) => [line.line, name, value])
+  expect(locals?.sort()).toEqual([
+    [5, 'message', '7'],
+    [7, 'next', '8'],
+    [8, 'next', '16'],
+    [9, 'length', '1'],
+  ])
 })

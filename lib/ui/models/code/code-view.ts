@@ -84,9 +84,9 @@ export function buildCodeView(viewer: RunViewerState, recording: RecordedCode): 
   }
 }
 
-/** The line that canceled the timer, or that stored the message's contents or declined to. */
+/** The line that the reason names, or else the one that stored the message's contents or declined to. */
 function locateReason(reason: OpeningReason, step: CodeStep, edits: RecordedEdit[]): CodeLine | undefined {
-  if (reason.kind === 'canceled-timer') return reason.line
+  if (reason.kind === 'canceled-timer' || reason.kind === 'omitted') return reason.line
   // A line that stored the message's other values is the one that passed over this value.
   if (reason.kind === 'ignored') return edits.at(-1)?.line ?? findDecliningLine(step) ?? step.end?.line
   if (reason.kind !== 'write-arrived') return undefined

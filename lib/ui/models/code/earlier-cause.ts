@@ -3,12 +3,13 @@ import type { CodeStep } from '../../../runtime/program/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { timerLabel } from '../../../simulator/trace/event.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
+import { presenceAt } from '../cluster/propagation.ts'
 import { toPayloadValue } from '../cluster/value-flow.ts'
 import { findTrigger } from '../playback/explanation.ts'
 import type { OpeningReason } from '../viewer/opening-reason.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { listNodeSteps, type RecordedCode } from './code-view.ts'
-import { getFollowedValue, involvesValue, listEdits, removesValue } from './edits.ts'
+import { getFollowedValue, involvesValue, listEdits, mentionsValue, removesValue } from './edits.ts'
 import { findDeliveredMessage, listCitedHandlers } from './finding.ts'
 import { createMentionTest, splitSources } from './mentions.ts'
 import { listTimers } from './timers.ts'
@@ -43,7 +44,7 @@ export function toRemovalTarget({ step, edit }: RecordedEdit): OpeningTarget {
   return { step, reason: { kind: 'removed', variable, path: [variable, ...edit.path.slice(1, -1)] } }
 }
 
-/** An unrelated event canceled a timer that a node set for a missing value, and the node didn't send the value again in time. */
+/** An unrelated event canceled a timer that a node set for the value, and the node didn't resend the value in time. */
 export function findCanceledTimer(
   viewer: RunViewerState,
   recording: RecordedCode,
@@ -69,6 +70,35 @@ export function findCanceledTimer(
     }
   }
   return undefined
+}
+
+/**
+ * The node had the value, but its last message to the peer before the deadline left it out, although the sending code
+ * uses a variable that held it.
+ */
+export function findOmission(viewer: RunViewerState, recording: RecordedCode): OpeningTarget | undefined {
+  const { network, explanation, node } = viewer
+  const cause = listCitedSteps(viewer).at(-1)
+  if (!explanation?.value || cause?.kind !== 'missing') return undefined
+  const { value, violation } = explanation
+  const steps = listNodeSteps(recording, node)
+  const followed = getFollowedValue(viewer)
+  const stored = listEdits(steps).filter(({ edit }) => involvesValue(edit, followed))
+  const variables = [...new Set(stored.map(({ edit }) => edit.path[0] ?? ''))]
+  const send = network.index.serverMessages.findLast(
+    ({ event: { src, dest, at }, isReply }) =>
+      !isReply && src === node && dest === (cause.link?.to ?? violation.node) && at <= violation.at,
+  )?.event
+  if (!send || containsValue(send.body, toPayloadValue(value))) return undefined
+  // The value may be inside a string or a field name.
+  if (mentionsValue(JSON.stringify(send.body), followed)) return undefined
+  const held = presenceAt(value, node, send.at)
+  if (!held || held.startId > send.id || presenceAt(value, send.dest, send.at)) return undefined
+  const isSend = ({ eventId }: { eventId: number }) => eventId === send.id
+  const step = steps.find(({ sends }) => sends.some(isSend))
+  const variable = variables.find(createMentionTest(splitSources(recording), step, recording.outlines))
+  if (!step || variable === undefined) return undefined
+  return { step, reason: { kind: 'omitted', variable, peer: send.dest, line: step.sends.find(isSend)?.line } }
 }
 
 /** A sender stopped sending to a peer after it changed its entry for that peer, in a variable that its timer reads. */

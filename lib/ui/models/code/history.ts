@@ -1,17 +1,17 @@
 import { groupBy } from '../../../common/collections.ts'
 import type { RecordedEdit } from '../../../grading/explain/variable-edits.ts'
-import type { CodeStep } from '../../../runtime/program/code-recording.ts'
+import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { timerLabel } from '../../../simulator/trace/event.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import type { CodeView } from './code-view.ts'
 import { findStateVariable, getFollowedKey, getFollowedValue, involvesValue, listEdits } from './edits.ts'
-import { createMentionTest } from './mentions.ts'
+import { createMentionTest, readsContents } from './mentions.ts'
 
 export type CodeHistoryRow =
   | ({ kind: 'edit' } & RecordedEdit)
   /**
-   * Messages about the selected value, from code that uses the variable. One row stands for the `count` events that sent
+   * Messages about the selected value, from code that reads the variable. One row stands for the `count` events that sent
    * some between two changes.
    */
   | { kind: 'sends'; step: CodeStep; sends: CodeStep['sends']; count: number }
@@ -59,12 +59,11 @@ export function buildCodeHistory(viewer: RunViewerState, view: CodeView): CodeHi
   const listed = edits.filter(({ edit }) => key === undefined || (edit.path[1] ?? key) === key)
   const editsByStep = groupBy(listed, ({ step }) => step)
   const holdsValue = listed.some(({ edit }) => involvesValue(edit, value))
-  const usesVariable = (lines: CodeStep['lines']) =>
-    createMentionTest(view.sources, { lines }, view.outlines)(variable)
+  const readsVariable = (lines: CodeLine[]) => readsContents(view.sources, lines, variable, view.outlines)
   const listRelatedSends = ({ sends, lines }: CodeStep) => {
     const ofValue = value === undefined ? [] : sends.filter(({ eventId }) => isSendOfValue(viewer, eventId))
-    if (ofValue.length === 0 || !usesVariable(lines)) return []
-    return holdsValue ? ofValue : ofValue.filter(({ line }) => line && usesVariable([{ ...line, count: 1 }]))
+    if (ofValue.length === 0 || !readsVariable(lines)) return []
+    return holdsValue ? ofValue : ofValue.filter(({ line }) => line && readsVariable([line]))
   }
   const rows: CodeHistoryRow[] = []
   let current = -1
@@ -85,13 +84,9 @@ export function buildCodeHistory(viewer: RunViewerState, view: CodeView): CodeHi
     current = Math.min(first + Math.max(0, offset), rows.length - 1)
   }
   const timers = view.steps.slice(lastListed + 1).filter(({ activity }) => activity === timerLabel)
+  const isUsedByTimer = createMentionTest(view.sources, timers[0], view.outlines)(variable)
   const hasPeers = viewer.network.trace.plan.nodes.length > 1
-  if (
-    hasPeers &&
-    timers[0] &&
-    usesVariable(timers[0].lines) &&
-    timers.every(({ sends }) => sends.length === 0)
-  )
+  if (hasPeers && timers[0] && isUsedByTimer && timers.every(({ sends }) => sends.length === 0))
     rows.push({ kind: 'idle', step: timers[0], count: timers.length })
   return { variable, key, rows, current }
 }

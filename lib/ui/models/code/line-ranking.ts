@@ -1,11 +1,13 @@
 import { groupBy } from '../../../common/collections.ts'
-import type { CodeLine, ExecutedLine } from '../../../runtime/program/code-recording.ts'
+import type { CodeLine, CodeStep, ExecutedLine } from '../../../runtime/program/code-recording.ts'
 import { startupLabel, timerLabel } from '../../../simulator/trace/event.ts'
+import type { OpeningReason } from '../viewer/opening-reason.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { type CodeView, findLastChange } from './code-view.ts'
 import { findFunction } from './enclosing-function.ts'
 import { isMisassigned, listCitedHandlers } from './finding.ts'
 import { createMentionTest, findChangingLine, isDecision, startsTimer } from './mentions.ts'
+import { findFiredTimer } from './timers.ts'
 import { listVariables } from './variables.ts'
 
 /** A helper that ran no more lines than this is usually a comparison, and so part of its caller's decision. */
@@ -43,6 +45,7 @@ export function rankLines(viewer: RunViewerState, view: CodeView): CodeLine[][] 
   const decisions = main.filter((line) => isDecision(sources, line))
   const entry = getHeader(step.lines[0] ?? cursor)
   const handler = step.lines.filter((line) => isSameLine(getHeader(line), entry))
+  const timer = findFiredTimer(view.steps, step)
   const singles = [
     cursor,
     // A write's timestamp or vector comes from its handler, not from the comparison that follows.
@@ -58,6 +61,8 @@ export function rankLines(viewer: RunViewerState, view: CodeView): CodeLine[][] 
   ]
   return [
     ...singles.map((line) => [line]),
+    // Most timers are set at startup, which says nothing about this event.
+    timer?.line && timer.setBy.activity !== startupLabel ? [timer.line] : [],
     listTimerSetup(viewer, view).flatMap((line) => [getHeader(line), line]),
     ...helpers.map((lines) => lines.flatMap((line) => [getHeader(line), line])),
   ]
@@ -70,28 +75,37 @@ function listTimerSetup(viewer: RunViewerState, { sources, steps, index }: CodeV
   return handler && startsTimer(sources, handler) ? handler.lines : []
 }
 
-/** `changedAt` is in simulated ms. It's absent if the line was found by searching the text, which proves nothing. */
-type InputLine = CodeLine & { variable: string; changedAt?: number }
+/** `writer` made the change. It's absent if the line was found by searching the text, which proves nothing. */
+type InputLine = CodeLine & { variable: string; writer?: CodeStep }
 
-/** The lines that last changed the variables that the step read. Those for its conditions and loops come first. */
-export function listInputLines({ sources, outlines, steps, index }: CodeView): InputLine[] {
+/**
+ * The lines that last changed the variables that the step read. Those for its conditions and loops come first. If a
+ * later reply repeated the step's result, changes up to that reply count, because they may have made the result stale.
+ */
+export function listInputLines(
+  { sources, outlines, steps, index }: CodeView,
+  reason?: OpeningReason,
+): InputLine[] {
   const step = steps[index]
   if (step === undefined) return []
   const isRead = createMentionTest(sources, step, outlines)
   const decides = createMentionTest(sources, {
     lines: step.lines.filter((line) => isDecision(sources, line)),
   })
+  const end =
+    reason?.kind === 'reply-source' ? steps.findLastIndex(({ at }) => at <= reason.repliedAt) : index
   return listVariables({ sources, steps, index })
-    .filter(({ name, changes }) => changes.length === 0 && isRead(name))
+    .filter(({ name }) => isRead(name))
     .sort((a, b) => Number(decides(b.name)) - Number(decides(a.name)))
     .flatMap(({ name: variable }) => {
-      const writer = steps[findLastChange({ steps, index }, variable)]
-      if (writer === undefined) return []
+      const writer = steps[findLastChange({ steps, index: end }, variable)]
+      if (writer === undefined || writer === step) return []
       const recorded = writer.changes.find(({ path, line }) => path[0] === variable && line)?.line
-      if (recorded) return { ...recorded, variable, changedAt: writer.at }
+      if (recorded) return { ...recorded, variable, writer }
       const line = findChangingLine(sources, writer, variable)
       return line ? { ...line, variable } : []
     })
+    .filter((input) => !step.lines.some((line) => isSameLine(line, input)))
 }
 
 const isSameLine = (a: CodeLine, b: CodeLine) => a.file === b.file && a.line === b.line

@@ -46,6 +46,22 @@ export function createMentionTest(
   step: Pick<CodeStep, 'lines'> | undefined,
   outlines?: SourceOutlines,
 ): (name: string) => boolean {
+  const text = readStatements(sources, step?.lines ?? [], outlines)
+  return (name) => new RegExp(matchVariable(name)).test(text)
+}
+
+/** Whether the lines may copy data out of a variable. Adding to it or testing it for a member doesn't. */
+export function readsContents(
+  sources: Sources,
+  lines: CodeLine[],
+  name: string,
+  outlines?: SourceOutlines,
+): boolean {
+  const otherUse = String.raw`${assignment}|\??\.(?:has|includes|add|set|push|delete|clear|size|length)\b`
+  return new RegExp(`${matchVariable(name)}(?!${otherUse})`).test(readStatements(sources, lines, outlines))
+}
+
+function readStatements(sources: Sources, lines: CodeLine[], outlines: SourceOutlines | undefined): string {
   const readStatement = ({ file, line }: CodeLine) => {
     const statements = outlines?.[file]?.statements ?? []
     if (!statements.some((other) => other.line === line && other.to === Infinity))
@@ -56,8 +72,7 @@ export function createMentionTest(
       .join('\n')
       .replace(stringsAndComments, '')
   }
-  const text = step?.lines.map(readStatement).join('\n') ?? ''
-  return (name) => new RegExp(matchVariable(name)).test(text)
+  return lines.map(readStatement).join('\n')
 }
 
 /** The first line that ran in `step` and mentions a variable. */

@@ -11,6 +11,7 @@ import {
   findCanceledTimer,
   findExpiry,
   findIgnoredMessage,
+  findOmission,
   findSilencingChange,
   findWriteArrival,
   type OpeningTarget,
@@ -90,7 +91,8 @@ function findCauseTarget(
   const citedCode = findCitedCode(viewer, recording)
   // A traffic rule is about what the nodes sent, not about their state.
   if (check?.traffic) return citedCode ?? lastActive
-  const removal = ofValue.findLast(({ edit }) => removesValue(edit, value))
+  // A member's ID, unlike a value, passes through probe queues all the time.
+  const removal = viewer.flow.value && ofValue.findLast(({ edit }) => removesValue(edit, value))
   // Discarding a value explains why its sender gave up, but only if the sender discarded it.
   if (removal && (!finding || finding.step.node === viewer.node)) return toRemovalTarget(removal)
   // A later exchange that the explanation cites says more than the line that stored the value.
@@ -108,6 +110,7 @@ function findCauseTarget(
     found ??
     (isAtRead ? (findWriteArrival(viewer, recording) ?? declined) : undefined) ??
     (citedCode && findUndoneChange(viewer, recording, citedCode.step)) ??
+    findOmission(viewer, recording) ??
     findReportedChange(viewer, recording) ??
     (isCitedLater ? citedCode : stored) ??
     citedCode ??

@@ -15,6 +15,8 @@ export type OpeningReason =
   | { kind: 'canceled-timer'; setAt: number; line: CodeLine | undefined }
   /** After this change, the node sent nothing to `peer` until at least `until`, in simulated ms. */
   | { kind: 'went-silent'; variable: string; peer: string; until: number }
+  /** The node had the selected value and `peer` didn't, but the message that `line` sent there doesn't contain it. */
+  | { kind: 'omitted'; variable: string; peer: string; line: CodeLine | undefined }
   /** The message carried the selected value, and none of its handler's changes mention the value. */
   | { kind: 'ignored' }
   /** The event brought the node a write to `key`, before the reply that failed the check. */

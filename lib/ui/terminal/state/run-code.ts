@@ -36,7 +36,7 @@ export function describeMissingCode(run: RunState): string {
   if (recording?.kind === 'unavailable') return unavailableMessages[recording.reason]
   if (recording?.kind === 'error') return `Recording your code failed. ${recording.message}`
   const events = pluralize(run.viewer?.network.trace.events.length ?? 0, 'event')
-  return `Replaying ${events} to mark the lines that ran`
+  return `Loading: replaying ${events} to mark the lines that ran`
 }
 
 const unavailableMessages: Record<Extract<CodeRecording, { kind: 'unavailable' }>['reason'], string> = {

@@ -97,6 +97,8 @@ export function describeOpening(viewer: RunViewerState, view: CodeView): string 
       return `This is where ${node} overwrote ${value} in \`${reason.path.join('.')}\`.`
     case 'canceled-timer':
       return `This cancels the timer that ${node} set at ${formatExactTime(reason.setAt)}, when it handled ${value}.`
+    case 'omitted':
+      return `${node} has ${value} and ${reason.peer} doesn't, but this message to ${reason.peer} omits it.`
     case 'went-silent':
       return `After this change to \`${reason.variable}\`, ${node} sent ${reason.peer} nothing through ${formatExactTime(reason.until)}.`
     case 'ignored':

@@ -9,8 +9,16 @@ import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { type AnnotatedLine, formatCount, measureIndent, renderSourceLine } from './source-line.ts'
 import { listSourceNotes, type SourceNote } from './source-notes.ts'
 
-/** One source line and its notes. `hasRun` is set throughout a function that ran. */
-export type SourceBlock = { rows: string[]; hasRun: boolean; isCursor: boolean; isBlank: boolean }
+/** One source line and its notes. */
+export type SourceBlock = {
+  rows: string[]
+  /** Set throughout a function that ran. */
+  hasRun: boolean
+  isCursor: boolean
+  isInFunction: boolean
+  /** A `closer` has only the brackets that end a function. */
+  content: 'code' | 'closer' | 'blank'
+}
 export type SourceFile = { file: string; blocks: SourceBlock[] }
 
 /** Renders every line of the program for the step on display. */
@@ -61,8 +69,19 @@ function renderFile(
       notes: notes.filter((note) => note.line?.line === number),
     }
     const rows = renderSourceLine(line, gutter, style)
-    return { rows, hasRun, isCursor: line.isCursor, isBlank: text.trim() === '' }
+    const isInFunction = outline?.functions.some((range) => contains(range, number)) ?? false
+    return { rows, hasRun, isInFunction, isCursor: line.isCursor, content: classifyLine(line, outline) }
   })
+}
+
+function classifyLine(
+  { text, number, dedent = 0 }: AnnotatedLine,
+  outline: SourceOutline | undefined,
+): SourceBlock['content'] {
+  if (text.trim() === '') return 'blank'
+  const isOutermost = measureIndent(sanitize(text)) <= dedent
+  const endsFunction = outline?.functions.some(({ last }) => last === number)
+  return isOutermost && endsFunction && /^[\s});]+$/.test(text) ? 'closer' : 'code'
 }
 
 type LineRange = { first: number; last: number }

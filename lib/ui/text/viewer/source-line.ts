@@ -123,12 +123,11 @@ function paintSyntax(
   return painted + clean.slice(position, end)
 }
 
-/** Explains the gutter. `count` is a repeat count to use as the example, or 1 if no line repeated. */
-export function renderGutterLegend(count: number, { paint, symbols }: RenderOptions): string {
-  const entries: [string, string][] = [
+export function renderGutterLegend({ paint, symbols }: RenderOptions): string {
+  const entries = [
     [symbols.executed, 'ran'],
     [symbols.partlyExecuted, 'partly ran'],
-  ]
-  if (count > 1) entries.push([formatCount(count).trim(), `ran ${count} times`])
+    ['2x', 'ran twice'],
+  ] as const
   return entries.map(([mark, meaning]) => `${paint('accent', mark)} ${paint('quiet', meaning)}`).join('  ')
 }

@@ -70,7 +70,12 @@ export function listSourceNotes(viewer: RunViewerState, view: CodeView, symbols:
   }
   if (view.finding)
     add(view.finding.line, 'bad', toOneLine(`${symbols.failed} ${describeFinding(view.finding)}`).trim())
-  return [...notes, ...listLocals(view, step), ...listValues(viewer, view, step), ...listEarlierChanges(view)]
+  return [
+    ...notes,
+    ...listLocals(view, step),
+    ...listValues(viewer, view, step),
+    ...listOtherChanges(viewer, view, step),
+  ]
 }
 
 function listLocals(view: CodeView, { locals = [] }: CodeStep): SourceNote[] {
@@ -87,11 +92,12 @@ function listLocals(view: CodeView, { locals = [] }: CodeStep): SourceNote[] {
 }
 
 /** Explains why a line that didn't run in this step is on display. */
-function listEarlierChanges(view: CodeView): SourceNote[] {
-  return listInputLines(view).flatMap(({ variable, changedAt, ...line }): SourceNote | [] => {
-    if (changedAt === undefined) return []
-    const text = toOneLine(`changed ${variable} at ${formatExactTime(changedAt)}`)
-    return { kind: 'value', line, tone: 'quiet', text }
+function listOtherChanges({ code }: RunViewerState, view: CodeView, step: CodeStep): SourceNote[] {
+  return listInputLines(view, code?.reason).flatMap(({ variable, writer, ...line }): SourceNote | [] => {
+    if (writer === undefined) return []
+    const isLater = writer.at > step.at
+    const text = toOneLine(`changed ${variable} ${isLater ? 'later, ' : ''}at ${formatExactTime(writer.at)}`)
+    return { kind: isLater ? 'input' : 'value', line, tone: 'quiet', text }
   })
 }
 
@@ -131,6 +137,12 @@ function listValues(viewer: RunViewerState, view: CodeView, step: CodeStep): Sou
     const line = changes.length > 0 ? changingLine : findMention(view.sources, step, name)
     // A reused name may mean a local variable on this line.
     if (!tree || !line || view.outlines?.[line.file]?.reusedNames.includes(name)) return []
+    // The change's own note already ends with the new value.
+    if (
+      changes.some(({ path, from }) => path.length === 1 && from !== undefined) &&
+      step.activity !== startupLabel
+    )
+      return []
     const contents = tree.parts.size < maxValueLength ? formatTree(tree) : undefined
     const text = contents && contents.length <= maxValueLength ? contents : tree.value
     // A size such as Map(1) hides the fields that decided a conflict, so the entry at stake gets a row of its own.

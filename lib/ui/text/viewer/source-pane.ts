@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import { sum } from '../../../common/collections.ts'
 import type { CodeLine } from '../../../runtime/program/code-recording.ts'
+import { startupLabel } from '../../../simulator/trace/event.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { pluralize, sanitize } from '../../format/text.ts'
 import type { CodeView } from '../../models/code/code-view.ts'
@@ -41,7 +42,7 @@ export function layoutSource(
   return { rows, lineCounts, focusRow: firstRow + Math.floor(canvas.height / 2) }
 }
 
-/** An omitted blank line counts toward the next row. */
+/** A line that is omitted without a fold counts toward the next row. */
 function countLinesByRow(sections: Section[]): number[] {
   const counts = Array<number>(countRows(sections)).fill(0)
   let row = 0
@@ -54,10 +55,36 @@ function countLinesByRow(sections: Section[]): number[] {
 
 const countRows = (sections: Section[]) => sum(sections.map(({ rows }) => rows.length))
 
-/** The rows that it takes to show the whole of every function that ran. */
-export function countActiveRows(files: SourceFile[], style: RenderOptions): number {
-  const active = files.flatMap(({ blocks }) => blocks.filter(({ hasRun, isBlank }) => hasRun && !isBlank))
-  return countShownRows(files, new Set(active), style)
+const isCode = ({ content }: SourceBlock) => content === 'code'
+
+/** The rows that it takes to show every function that ran, and the lines that changed what those functions read. */
+export function countNeededRows(
+  viewer: RunViewerState,
+  view: CodeView,
+  files: SourceFile[],
+  style: RenderOptions,
+): number {
+  const active = files.flatMap(({ blocks }) =>
+    blocks.filter(({ hasRun, content }) => hasRun && content !== 'blank'),
+  )
+  return countShownRows(
+    files,
+    new Set([...active, ...toBlocks(files, listInputs(viewer, view).changes)]),
+    style,
+  )
+}
+
+/** Only a failure calls for code from other events. `others` are mostly declarations. */
+function listInputs({ explanation, code }: RunViewerState, view: CodeView) {
+  const inputs = explanation ? listInputLines(view, code?.reason) : []
+  return {
+    changes: inputs.filter(({ writer }) => writer !== undefined),
+    others: inputs.filter(({ writer }) => writer === undefined),
+  }
+}
+
+function toBlocks(files: SourceFile[], lines: CodeLine[]): SourceBlock[] {
+  return lines.flatMap(({ file, line }) => files.find((other) => other.file === file)?.blocks[line - 1] ?? [])
 }
 
 function countShownRows(files: SourceFile[], shown: Set<SourceBlock>, style: RenderOptions): number {
@@ -78,15 +105,13 @@ function chooseBlocks(
   files: SourceFile[],
   canvas: Canvas,
 ): Set<SourceBlock> {
-  const toBlocks = (lines: CodeLine[]) =>
-    lines.flatMap(({ file, line }) => files.find((other) => other.file === file)?.blocks[line - 1] ?? [])
   const listFunctionBlocks = ({ file, line }: CodeLine) => {
     const { first, last } = findFunction(view, file, line)
     const lines = files.find((other) => other.file === file)?.blocks.slice(first - 1, last) ?? []
-    return lines.filter(({ isBlank }) => !isBlank)
+    return lines.filter(isCode)
   }
   const allBlocks = files.flatMap((file) => file.blocks)
-  const blocks = allBlocks.filter(({ isBlank }) => !isBlank)
+  const blocks = allBlocks.filter(isCode)
   let shown = new Set(allBlocks.filter(({ isCursor }) => isCursor))
   const showIfFits = (group: SourceBlock[]) => {
     const larger = new Set([...shown, ...group])
@@ -99,16 +124,26 @@ function chooseBlocks(
       if (canShow(block) && (isShown[index - 1] || isShown[index + 1])) showIfFits([block])
     if (shown !== before) widen(canShow, among)
   }
-  showIfFits(blocks.filter(({ hasRun }) => hasRun))
   if (view.line) showIfFits(listFunctionBlocks(view.line))
-  for (const lines of rankLines(viewer, view)) showIfFits(toBlocks(lines))
+  for (const lines of rankLines(viewer, view)) showIfFits(toBlocks(files, lines))
+  showIfFits(blocks.filter(({ hasRun }) => hasRun))
   widen(({ hasRun }) => hasRun)
-  const inputs = viewer.explanation ? listInputLines(view) : []
-  for (const line of inputs) showIfFits(toBlocks([line]))
-  const writers = new Set(
-    inputs.filter(({ changedAt }) => changedAt !== undefined).flatMap(listFunctionBlocks),
-  )
+  const { changes, others } = listInputs(viewer, view)
+  for (const block of toBlocks(files, changes)) showIfFits([block])
+  widen(({ content }) => content === 'closer', allBlocks)
+  const writers = new Set(changes.flatMap(listFunctionBlocks))
   widen((block) => writers.has(block))
+  // A helper often computes what its caller stores.
+  const helpers = changes.flatMap(({ writer }) =>
+    writer && writer.activity !== startupLabel ? writer.lines : [],
+  )
+  for (const line of helpers) showIfFits(listFunctionBlocks(line))
+  for (const block of toBlocks(files, others)) showIfFits([block])
+  // Next to a fold, a fragment of another function distracts, so it comes last, along with the imports.
+  const isShown = (block: SourceBlock) => shown.has(block)
+  const inner = new Set(blocks.slice(blocks.findIndex(isShown), blocks.findLastIndex(isShown)))
+  showIfFits([...inner])
+  widen((block) => !inner.has(block) && block.isInFunction, allBlocks)
   widen(() => true, allBlocks)
   return shown
 }
@@ -125,10 +160,11 @@ function foldBlocks(
     let folded: SourceBlock[] = []
     const endFold = () => {
       const label = `   ${symbols.ellipsis} ${pluralize(folded.length, 'line')}`
-      // A fold takes a row, so it never stands for a single line of code. Blank lines need no marker.
-      if (folded.filter(({ isBlank }) => !isBlank).length > 1)
+      const isAtEdge = folded[0] === blocks[0] || folded.at(-1) === blocks.at(-1)
+      // A fold takes a row, so it never stands for a single line of code. The line numbers show smaller gaps.
+      if (folded.filter(isCode).length > 1)
         sections.push({ rows: [paint('quiet', label)], lineCount: folded.length })
-      else for (const block of folded) addLine(block.isBlank ? { ...block, rows: [] } : block)
+      else for (const block of folded) addLine(isAtEdge || isCode(block) ? block : { ...block, rows: [] })
       folded = []
     }
     for (const block of blocks) {

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest'
+import { partition } from '#scenarios'
 import { type Step, step } from '../../../../lib/grading/checks/steps.ts'
 import type { CheckResult } from '../../../../lib/grading/report/report.ts'
 import type { CodeStep, VariableChange } from '../../../../lib/runtime/program/code-recording.ts'
 import { type EventOf, timerLabel } from '../../../../lib/simulator/trace/event.ts'
 import type { RecordedCode } from '../../../../lib/ui/models/code/code-view.ts'
-import { findExpiry, findIgnoredMessage } from '../../../../lib/ui/models/code/earlier-cause.ts'
+import { findExpiry, findIgnoredMessage, findOmission } from '../../../../lib/ui/models/code/earlier-cause.ts'
 import { openCode } from '../../../../lib/ui/models/code/opening.ts'
 import { createViewer } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
@@ -63,4 +64,19 @@ it('calls a message ignored only if the recording saw everything that its handle
       record({ ...timer(delivery.at), node: 'n2', eventId: delivery.id, end: { line: place, accuracy } }),
     )
   expect([find('complete')?.step.at, find('partial')]).toEqual([delivery.at, undefined])
+})
+
+it('finds the message that omitted a value, if its sender uses the variable that holds the value', () => {
+  const faults = [partition('halves', 50, 200, [{ from: ['n1'], to: ['n2'] }])]
+  const lossy = floodTrace(line(2), [broadcast(100, 'n1', 42), broadcast(300, 'n1', 43)], { faults })
+  const viewer = createViewer(lossy, { ...failed, at: 600, steps: [missing] })
+  const sends = viewer.network.index.serverMessages
+    .filter(({ event }) => event.at === 300)
+    .map(({ event }) => ({ eventId: event.id }))
+  const find = (variable: string) =>
+    findOmission(
+      viewer,
+      record(timer(0), timer(100, { path: [variable], to: '42' }), { ...timer(300), sends }),
+    )?.step.at
+  expect([find('acked'), find('other')]).toEqual([300, undefined])
 })

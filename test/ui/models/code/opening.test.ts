@@ -60,13 +60,15 @@ it('stops at only the first of several identical idle timers', () => {
 
 it('keeps a function whole, and folds only as much as it must', () => {
   const layout = (height: number) => layoutSource(opened, view, { ...plainStyle(80), height }).rows
-  expect(layout(4).join('\n')).toMatch(/20 lines.*function sync.*box = Set\(0\).*removed 42 from box.*}/s)
+  expect(layout(4).join('\n')).toMatch(
+    /20 lines.*function sync.*\/\/ a.*\/\/ b.*removed 42 from box.*box = Set\(0\).*}/s,
+  )
   // The leading fold is one more row, which scrolls out of view.
-  expect([layout(15).length, layout(40).length]).toEqual([16, 26])
+  expect([layout(15).length, layout(40).length]).toEqual([16, 25])
 })
 
 it('counts each source line once, whether it is folded or has notes', () => {
-  const { lineCounts } = layoutSource(opened, view, { ...plainStyle(80), height: 4 })
+  const { lineCounts } = layoutSource(opened, view, { ...plainStyle(40), height: 4 })
   expect(lineCounts).toEqual([20, 1, 2, 1, 0, 1])
 })
 

@@ -7,7 +7,12 @@ import { outlineSource } from '../../../../lib/runtime/recording/outline-source.
 import { timerLabel } from '../../../../lib/simulator/trace/event.ts'
 import { buildCodeView, type RecordedCode } from '../../../../lib/ui/models/code/code-view.ts'
 import { findReplySource, findUndoneChange } from '../../../../lib/ui/models/code/data-flow.ts'
-import { findIgnoredMessage, findWriteArrival } from '../../../../lib/ui/models/code/earlier-cause.ts'
+import {
+  findCanceledTimer,
+  findIgnoredMessage,
+  findWriteArrival,
+} from '../../../../lib/ui/models/code/earlier-cause.ts'
+import { getFollowedValue, removesValue } from '../../../../lib/ui/models/code/edits.ts'
 import { getFinding } from '../../../../lib/ui/models/code/finding.ts'
 import { findRefusal } from '../../../../lib/ui/models/code/finding-line.ts'
 import { buildCodeHistory } from '../../../../lib/ui/models/code/history.ts'
@@ -199,7 +204,9 @@ node.every(100, round)`
 
 it('limits the history to the failing key, and gives repeated sends one row', () => {
   const store = (...path: string[]) => run(100, [], { changes: [{ path, to: 'Object' }] })
-  const sends = [300, 400, 500].map((at) => run(at, [1], { sends: [{ eventId: relay.send.id }] }))
+  const sends = [300, 400, 500].map((at) =>
+    run(at, [1], { sends: [{ eventId: relay.send.id, line: { file: 'f', line: 1 } }] }),
+  )
   const recording = record(
     'send(table)',
     store('table'),
@@ -222,4 +229,48 @@ it("doesn't call a message dropped while it's in flight", () => {
   const sends = viewer.network.index.serverMessages.map(({ event }) => ({ eventId: event.id }))
   expect(describeSends(sends, { ...viewer, at: 100 })[0]).toContain('(dropped later)')
   expect(describeSends(sends, { ...viewer, at: 200 })[0]).toContain('(dropped)')
+})
+
+it("omits from a variable's history the sends of code that doesn't read its contents", () => {
+  const sender = run(300, [2], { sends: [{ eventId: relay.send.id }] })
+  const recording = record(
+    'count = 42\nif (count.has(42)) send()',
+    run(0, []),
+    run(100, [1], setCount(0, 42)),
+    sender,
+  )
+  const viewer = explainRequest()
+  expect(buildCodeHistory(viewer, buildCodeView(viewer, recording))?.rows).toMatchObject([{ kind: 'edit' }])
+})
+
+it("finds the unrelated event that canceled a value's timer, unless the node sent the value anyway", () => {
+  const setter = run(100, [], {
+    eventId: request.delivery.id,
+    timers: [{ kind: 'set', id: 1, delayMs: 900, line: { file: 'f', line: 1 } }],
+  })
+  const find = (at: number, sends: CodeStep['sends'] = []) => {
+    const canceler = run(at, [], { sends, timers: [{ kind: 'canceled', id: 1 }] })
+    return findCanceledTimer(explainRequest(), record('', setter, canceler))?.step.at
+  }
+  expect([find(400), find(200), find(300, [{ eventId: relay.send.id }])]).toEqual([400, undefined, undefined])
+})
+
+it("doesn't say that a value was removed when its entry only shrank", () => {
+  expect(removesValue({ kind: 'removed', path: ['waiting', '42'], members: ['"n2"'], count: 1 }, '42')).toBe(
+    false,
+  )
+  expect(removesValue({ kind: 'value', path: ['waiting', '42'], from: '[]' }, '42')).toBe(true)
+})
+
+it("doesn't look for a counter's total in the variables", () => {
+  const viewer = explainRequest()
+  const observe = {
+    request: { type: 'read' },
+    reply: 'read_ok',
+    field: 'value',
+    keys: ['value'],
+    isSingle: true as const,
+  }
+  const network = { ...viewer.network, trace: { ...trace, plan: { ...trace.plan, observe } } }
+  expect([getFollowedValue(viewer), getFollowedValue({ ...viewer, network })]).toEqual(['42', undefined])
 })

@@ -12,7 +12,7 @@ import { renderCodeHistory } from '../../../text/viewer/history-pane.ts'
 import { renderProgram } from '../../../text/viewer/program-listing.ts'
 import { renderSourceFiles } from '../../../text/viewer/source-blocks.ts'
 import { renderGutterLegend } from '../../../text/viewer/source-line.ts'
-import { countActiveRows, layoutSource } from '../../../text/viewer/source-pane.ts'
+import { countNeededRows, layoutSource } from '../../../text/viewer/source-pane.ts'
 import { layoutVariables } from '../../../text/viewer/variables-pane.ts'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollText, ScrollView } from '../../components/scroll-view.tsx'
@@ -41,11 +41,14 @@ export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerSta
   if (rows < minStackedRows && hasVariable) return <VariablesPane viewer={viewer} view={view} />
   const showsVariables =
     rows >= minThreePaneRows || (rows >= minStackedRows && (hasVariable || view.line === undefined))
+  // Unless it's selected, a variable takes one row, and one more for its changes.
+  const neededRows = hasVariable ? Infinity : Math.max(1, 2 * listVariables(view).length)
+  const variableRows = Math.min(neededRows, getLowerPaneRows(rows))
   return (
     <>
       <SourceAndHistory viewer={viewer} view={view} />
       {showsVariables && (
-        <Box height={getLowerPaneRows(rows) + 2} flexShrink={0}>
+        <Box height={variableRows + 2} flexShrink={0}>
           <VariablesPane viewer={viewer} view={view} />
         </Box>
       )}
@@ -94,12 +97,15 @@ function SourceAndHistory({ viewer, view }: CodeProps) {
   const files = renderSourceFiles(viewer, view, style)
   // The borders take two rows, and the history's divider takes one.
   const freeRows = size.height - 2 - headlineSize.height
-  const history = fitHistory({ viewer, view }, windowRows, freeRows - 1 - countActiveRows(files, style))
+  const history = fitHistory(
+    { viewer, view },
+    windowRows,
+    freeRows - 1 - countNeededRows(viewer, view, files, style),
+  )
   const height = history ? freeRows - 1 - history.height : freeRows
   const { rows, lineCounts, focusRow } = layoutSource(viewer, view, { ...style, height }, files)
 
-  const counts = view.steps[view.index]?.lines.map(({ count }) => count) ?? []
-  const legend = renderGutterLegend(Math.max(1, ...counts), style)
+  const legend = renderGutterLegend(style)
   const isFocused = viewer.variable === undefined
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
@@ -120,7 +126,7 @@ function SourceAndHistory({ viewer, view }: CodeProps) {
         />
       </Pane>
       {history && <HistoryPane viewer={viewer} view={view} {...history} />}
-      {counts.length > 0 && measureWidth(legend) + 2 + markerWidth <= width && (
+      {view.line && measureWidth(legend) + 2 + markerWidth <= width && (
         // A screen reader gets words in the gutter itself.
         <Box aria-hidden marginTop={-1} marginLeft={2} flexShrink={0}>
           <Text> {legend} </Text>

@@ -164,12 +164,14 @@ describe('the Code tab', () => {
   it('marks the executed lines of every file, and folds the rest', async () => {
     const frame = await (await render()).press(':step 1', ':code')
     expect(frame).toMatch(/Why {2}Table {2}Network {2}Messages \[Code] Checks/)
-    expect(frame).toMatch(/n1 received from c\d: broadcast 42.*… \d+ lines.*42▌ seen.add.*forward.ts/s)
+    expect(frame).toMatch(/broadcast 42 from c\d.*… \d+ lines.*42▌ seen.add.*forward.ts/s)
     expect(frame).toMatch(/▸ {2}2 2x▌ +node.send\(peer, body\).*sent \w+ 42 to n., n./s)
   })
 
   it("shows a variable's history", async () => {
-    expect(await (await render()).press(':code', 'left')).toMatch(/History of seen at n3.*▸ +510 ms/s)
+    expect(await (await render()).press(':code')).toMatch(/History of seen at n3.*510 ms +added 43/s)
+    const { press } = await render({ columns: 120, rows: 40 })
+    expect(await press(':code', 'left')).toMatch(/History of seen at n3.*▸ +510 ms/s)
   })
 
   it('says why it moved the clock', async () => {

@@ -162,7 +162,9 @@ function readPanes(frame: string): string[] {
       const right = line.indexOf(isHistory ? '┤' : '╮', left)
       const bottom = lines.findIndex((other, row) => row > top && other[left] !== '│')
       const rows = lines.slice(top + 1, bottom + 1).map((row) => row.slice(left, right + 1).join(''))
-      expect(rows.pop(), frame).toMatch(/^╰─+(↓ \d+ more─|( [↑↓] (\d+ lines?|more) )+─)?╯$|^├─ History .*─┤$/)
+      expect(rows.pop(), frame).toMatch(
+        /^╰(─ ▌ ran .* twice )?─+(↓ \d+ more─|( [↑↓] (\d+ lines?|more) )+─)?╯$|^├─ History .*─┤$/,
+      )
       for (const row of rows) expect(row, frame).toMatch(/^│ .* │$/)
       return compact(rows.map((row) => row.slice(1, -1)).join(''))
     }),
