@@ -56,17 +56,17 @@ function compare(path: string[], before: Snapshot | undefined, after: Snapshot |
   const changed: string[] = []
   for (const [key, part] of before.parts) if (part !== after.parts.get(key)) changed.push(key)
   for (const key of newKeys) changed.push(key)
-  // If many indexes changed, the elements probably moved.
-  const isInPlace =
-    newKeys.length === 0 && before.parts.size === after.parts.size && (kind === 'Set' || changed.length === 1)
-  if (kind === 'Array' && isInPlace && formatSnapshot(after).length <= maxWholeLength)
-    return replace(path, before, after)
-  if (kind === 'record' || isInPlace)
-    return changed.flatMap((key) => compare([...path, key], before.parts.get(key), after.parts.get(key)))
+  const compareParts = () =>
+    changed.flatMap((key) => compare([...path, key], before.parts.get(key), after.parts.get(key)))
+  const hasSameKeys = newKeys.length === 0 && before.parts.size === after.parts.size
+  if (kind === 'record' || (kind === 'Set' && hasSameKeys)) return compareParts()
   const [old, current] = [before, after].map(({ parts }) =>
     changed.flatMap((key) => parts.get(key) ?? []).map(formatSnapshot),
   ) as [string[], string[]]
   const [removed, added] = [subtract(old, current), subtract(current, old)]
+  // An array was edited in place, unless an old element turns up at another index.
+  if (hasSameKeys && removed.length === old.length)
+    return formatSnapshot(after).length <= maxWholeLength ? replace(path, before, after) : compareParts()
   const edits: VariableEdit[] = [
     { kind: 'removed', path, members: removed, count: removed.length },
     { kind: 'added', path, members: added, count: added.length },

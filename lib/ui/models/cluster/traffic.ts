@@ -5,7 +5,7 @@ import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from './network-view.ts'
 import { type PropagatedValue, presenceAt } from './propagation.ts'
-import { toPayloadValue } from './value-flow.ts'
+import { isAck, toPayloadValue } from './value-flow.ts'
 
 /** Counts the messages that a node sent to peers, and the forwards it received that held only known values. */
 export function countTraffic(network: NetworkView, node: string, at: number) {
@@ -89,14 +89,11 @@ const indexDuplicates = memoizeFold(({ trace, index }) => {
     }
     if (event.kind !== 'deliver' || isClient(event.src) || isClient(event.dest)) return
     const message = index.sent[event.message]
-    if (message && !isAck(message) && isDuplicate(message.event.body as Json, event.dest))
+    if (message && !isAck(message.event.body) && isDuplicate(message.event.body as Json, event.dest))
       byNode.get(event.dest)?.push(event)
   }
   return { append, read: () => byNode }
 })
-
-/** An ack names a value without being a copy of it. One that isn't a reply can only be recognized by its type. */
-const isAck = ({ isReply, event }: SentMessage) => isReply || /(^|_)(ack|ok)$/.test(event.body.type)
 
 function containsAny(json: Json | undefined, matches: (value: Value) => boolean): boolean {
   if (typeof json === 'string' || typeof json === 'number') return matches(json)

@@ -1,5 +1,5 @@
 import { areNeighbors } from '../../../grading/checks/network/edges.ts'
-import { isClient, type Value } from '../../../simulator/protocol/message.ts'
+import { type Body, isClient, type Value } from '../../../simulator/protocol/message.ts'
 import type { DropReason, EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
@@ -23,10 +23,14 @@ export type ValueTransmission = {
   endsAt: number
   outcome: 'arrives' | DropReason
   type: string
+  /** Includes an ack that was sent as a message of its own. */
   isReply: boolean
   /** The message made its receiver drop the value, but doesn't contain it. */
   isEviction?: true
 }
+
+/** An ack names a value without being a copy of it. One that isn't a reply can only be recognized by its type. */
+export const isAck = (body: Body) => body.in_reply_to !== undefined || /(^|_)(ack|ok)$/.test(body.type)
 
 type FlowMessages = {
   /** Message numbers, including client traffic. Undefined means all messages. */
@@ -53,7 +57,7 @@ function foldFlowMessages(value: PropagatedValue | undefined, from: number): Tra
       endsAt: Infinity,
       outcome: 'arrives',
       type: body.type,
-      isReply: body.in_reply_to !== undefined,
+      isReply: isAck(body),
     }
     const onLink = flow.links.get(`${src} ${dest}`) ?? []
     if (onLink.length === 0) flow.links.set(`${src} ${dest}`, onLink)

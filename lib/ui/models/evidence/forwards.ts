@@ -7,15 +7,17 @@ import { sanitize } from '../../format/text.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { formatValueLabel, type PropagatedValue, presenceAtEvent } from '../cluster/propagation.ts'
 import { deliveryStatusAt } from '../cluster/traffic.ts'
+import { isAck } from '../cluster/value-flow.ts'
 import type { EvidenceRow, EvidenceTable } from './evidence-table.ts'
 import { findCitedMessage } from './messages.ts'
 
 /** What a copy of a value did for its receiver. A copy is `new` if the receiver lacked the value when it arrived. */
-type ForwardEffect = 'new' | 'redundant' | 'dropped' | 'in flight'
+type ForwardEffect = 'new' | 'redundant' | 'ack' | 'dropped' | 'in flight'
 
 export function classifyForward(message: SentMessage, value: PropagatedValue, at: number): ForwardEffect {
   const status = deliveryStatusAt(message, at)
   if (status !== 'delivered') return status
+  if (isAck(message.event.body)) return 'ack'
   return findEarlierCopy(message, value) ? 'redundant' : 'new'
 }
 
@@ -48,13 +50,15 @@ export function buildForwardList(
     }
   })
   const byEffect = groupBy(forwards, (message) => classifyForward(message, value, at))
-  const counts = [...byEffect].map(([effect, { length }]) => `${length} ${effect}`)
-  const total = `${pluralize(forwards.length, 'forward')} of ${formatValueLabel(value)}`
-  const extent = Number.isFinite(at) ? 'so far' : 'in this run'
+  const counts = [...byEffect].map(([effect, { length }]) =>
+    effect === 'ack' ? pluralize(length, effect) : `${length} ${effect}`,
+  )
+  const total = `${pluralize(forwards.length, 'message')} with ${formatValueLabel(value)}`
+  const extent = Number.isFinite(at) ? ' so far' : ''
   return {
     kind: 'traffic',
-    caption: `${total} ${extent}${counts.length > 0 ? `: ${formatList(counts)}` : ''}`,
-    rowNoun: 'forward',
+    caption: `${total}${extent}, besides replies${counts.length > 0 ? `: ${formatList(counts)}` : ''}`,
+    rowNoun: 'message',
     columns: [
       { heading: '#', align: 'right' },
       { heading: 'sent', align: 'right' },
@@ -76,6 +80,7 @@ function describeEffect(effect: ForwardEffect, message: SentMessage, value: Prop
       const source = findEarlierCopy(message, value)?.source
       return `redundant: ${dest} had it${source ? ` from ${source}` : ''}`
     }
+    case 'ack':
     case 'dropped':
     case 'in flight':
       return effect

@@ -34,7 +34,9 @@ export function buildMessageEvidence(
   const all = trace.events.filter(isListed)
   const isAtFailure = wrong?.at === at
   const past = countPrefix(all, (event) => event.at <= at)
-  const events = all.slice(0, past + (isAtFailure ? rowsAfterFailure : 0))
+  const byViolation = countPrefix(all, (event) => event.at <= Math.max(at, check.at ?? at))
+  const ahead = Math.min(byViolation - past + rowsAfterFailure, maxListedRows / 2)
+  const events = all.slice(0, isAtFailure ? past + ahead : past)
   const isNonReplySend = (event: TraceEvent) => event.kind === 'send' && !index.sent[event.message]?.isReply
   const describeGap = (send: TraceEvent) => {
     const previous = events.findLast((event) => event.id < send.id && isNonReplySend(event))

@@ -57,7 +57,7 @@ export function buildTrafficEvidence(
   const subject =
     check.value === undefined
       ? `${pluralize(count(all), 'message')} between nodes`
-      : `${pluralize(count(all), 'forward')} of ${sanitize(formatValue(check.value))} (no replies)`
+      : `${pluralize(count(all), 'message')} with ${sanitize(formatValue(check.value))} (no replies)`
   return {
     kind: 'traffic',
     caption: `${subject} ${failure ? 'in the whole run' : `until ${formatExactTime(at)}`}, by sender`,

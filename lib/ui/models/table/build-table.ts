@@ -39,7 +39,9 @@ export function buildPropagationModel(network: NetworkView, cursor: TableCursor)
 
 /** For example, "3 values missing, 5 late". */
 function countMarks(marked: MarkedColumn[], noun: string): string {
-  return [...groupBy(marked, ({ mark }) => mark)]
+  const byMark = groupBy(marked, ({ mark }) => mark)
+  if (byMark.size === 1) return `${pluralize(marked.length, noun)} affected`
+  return [...byMark]
     .map(([mark, { length }], index) => `${index === 0 ? pluralize(length, noun) : length} ${mark}`)
     .join(', ')
 }

@@ -75,7 +75,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
   )
   // A request that changed nothing may be the bug.
   const requests = (supportsRemoval(network) ? network.index.operations : []).flatMap(
-    ({ request, client, node, sent }) => {
+    ({ request, reply, client, node, sent }) => {
       const { at, id } = sent.deliveries[0] ?? sent.event
       const isRemoval = removesElement(request, value)
       const isIgnoredAdd =
@@ -84,11 +84,12 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
         !value.presence.get(node)?.some(({ source }) => source === client)
       if (!isRemoval && !isIgnoredAdd) return []
       const contents = request.type === 'merge' ? ', with its tombstone' : ''
+      const outcome = reply?.body.type === 'error' && reply.at === at ? ', and rejected' : ''
       return createEvent(
         { at, eventId: id },
         'accent',
         request.type,
-        `sent to ${node} by ${client}${contents}`,
+        `sent to ${node} by ${client}${contents}${outcome}`,
       )
     },
   )

@@ -39,6 +39,8 @@ export function renderInvalidEdges(edges: InvalidEdge[], canvas: Canvas): string
     sentences.push(`${pluralize(oneSided.length, 'edge')} listed by only one end: ${oneSided.join(', ')}.`)
   if (cycles.length > 0)
     sentences.push(`${pluralize(cycles.length, 'edge')} closing a cycle: ${cycles.join(', ')}.`)
+  const loops = edges.filter(({ kind }) => kind === 'self').map(({ from }) => from)
+  if (loops.length > 0) sentences.push(`Listed as its own neighbor: ${loops.join(', ')}.`)
   return renderProblem(sentences.join(' '), Math.floor(canvas.height / 4), canvas)
 }
 

@@ -1,6 +1,6 @@
 import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
-import { sanitize, truncate, wrap } from '../../format/text.ts'
+import { sanitize, wrapWithin } from '../../format/text.ts'
 import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import { hasReplicaState, type NetworkView } from '../../models/cluster/network-view.ts'
 import type { FailureExplanation } from '../../models/playback/explanation.ts'
@@ -61,17 +61,14 @@ export function renderTableWithFailure(viewer: RunViewerState, mode: TableMode, 
       ...renderRunTable(viewer, mode, { ...canvas, height: canvas.height - 1 }),
     ]
 
-  const headingLines = wrapToRows(heading, Math.max(1, maxRows - 1), canvas)
+  const wrapToRows = (text: string, rows: number) => wrapWithin(text, canvas.width, rows, symbols.ellipsis)
+  const headingLines = wrapToRows(heading, Math.max(1, maxRows - 1))
   const check = headingLines.with(-1, renderRule(headingLines.at(-1) ?? '', canvas))
-  const headline = wrapToRows(
-    `${required ? symbols.failed : symbols.noStar} ${sanitize(message)}`,
-    maxRows,
-    canvas,
-  )
+  const headline = wrapToRows(`${required ? symbols.failed : symbols.noStar} ${sanitize(message)}`, maxRows)
   const above = hasHeadline
     ? []
     : headline.map((line) => paint('strong', paint(required ? 'bad' : 'star', line)))
-  const below = hasHeadline ? [...check, ...wrapToRows(sanitize(message), maxRows, canvas)] : check
+  const below = hasHeadline ? [...check, ...wrapToRows(sanitize(message), maxRows)] : check
   const height = canvas.height - above.length - below.length
   const table = renderRunTable(viewer, mode, { ...canvas, height })
   if (!hasHeadline) {
@@ -95,12 +92,6 @@ function formatCheckHeading(
     ? paint('bad', `${symbols.failed} ${verdict}:`)
     : paint('star', `${symbols.noStar} Missed:`)
   return `${label} ${paint('strong', sanitize(check.name))}`
-}
-
-function wrapToRows(text: string, maxRows: number, { width, symbols }: RenderOptions): string[] {
-  const lines = wrap(text, width)
-  const rest = lines.splice(maxRows - 1).join(' ')
-  return rest ? [...lines, truncate(rest, width, symbols.ellipsis)] : lines
 }
 
 /** The Table tab in words, for screen readers. */
