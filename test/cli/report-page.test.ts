@@ -114,7 +114,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page } = await open(failure, { javaScriptEnabled: false })
     expect([await readStep(page), await readCells(page)]).toEqual([
       ['3'],
-      ['present', '◆ origin', '! stays missing'],
+      ['by 16.73 s', '◆ origin', '! stays missing'],
     ])
     expect(await page.getByRole('heading', { name: 'Likely cause: No retries' }).isVisible()).toBe(true)
     await page.emulateMedia({ media: 'print' })

@@ -50,6 +50,7 @@ describe('an edit', () => {
 
   it.each([
     ['const s = [1, 2, 1]', 's.shift()', { kind: 'removed', path: ['s'], members: ['1'], count: 1 }],
+    ['const s = [0, 0]', 's.fill(4)', { kind: 'value', path: ['s'], from: '[0, 0]', to: '[4, 4]' }],
     ['const s = [0, 0]', 's[1] = 4', { kind: 'value', path: ['s'], from: '[0, 0]', to: '[0, 4]' }],
     [
       'const s = new Map()',

@@ -15,3 +15,7 @@ it('reports the edge that closes a cycle once', () => {
     { kind: 'cycle', from: 'n2', to: 'n3' },
   ])
 })
+
+it('finds a node that lists itself', () => {
+  expect(find({ n1: ['n1', 'n2'], n2: ['n1'] })).toEqual([{ kind: 'self', from: 'n1', to: 'n1' }])
+})

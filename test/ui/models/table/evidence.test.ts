@@ -1,8 +1,10 @@
 import { assert, expect, it } from 'vitest'
 import { step } from '../../../../lib/grading/checks/steps.ts'
 import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { buildValueFlow, listDuplicates } from '../../../../lib/ui/models/cluster/value-flow.ts'
 import { buildEvidence } from '../../../../lib/ui/models/evidence/build-evidence.ts'
 import { classifyForward } from '../../../../lib/ui/models/evidence/forwards.ts'
+import { simulateProgram } from '../../../support/run.ts'
 import { broadcast, floodTrace, line, ring } from '../../flood.ts'
 import { createCheck } from '../../reports.ts'
 
@@ -22,4 +24,33 @@ it("shows a node's set as it was before each request of one instant", () => {
   const check = createCheck('replies', 'Replies', { steps: writes.map((write) => step.replied(write)) })
   const { rows } = buildEvidence('requests', network, check, { at: 100, since: 100 })
   expect(rows.map(({ cells }) => cells[2])).toEqual(['{}', '{7}'])
+})
+
+it("doesn't take an ack that names the value for a duplicate", () => {
+  const { trace } = simulateProgram(
+    (node) => {
+      const messages: number[] = []
+      node.on('topology', () => ({ type: 'topology_ok' }))
+      node.on('read', () => ({ type: 'read_ok', messages }))
+      node.on('broadcast', () => {
+        messages.push(7)
+        node.send('n2', { type: 'copy', value: 7 })
+        return { type: 'broadcast_ok' }
+      })
+      node.on('copy', () => {
+        messages.push(7)
+        node.send('n1', { type: 'copy_ack', value: 7 })
+      })
+      node.on('copy_ack', () => {})
+    },
+    { topology: line(2), operations: [broadcast(100, 'n1', 7)] },
+  )
+  const network = buildNetworkView(trace)
+  const [value] = network.propagation.values
+  assert(value)
+  expect(network.index.serverMessages.map((sent) => classifyForward(sent, value, Infinity))).toEqual([
+    'new',
+    'ack',
+  ])
+  expect(listDuplicates(buildValueFlow(network, value), Infinity)).toEqual([])
 })
