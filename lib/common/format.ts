@@ -29,6 +29,8 @@ export function formatFixedSeconds(ms: number, decimals: number): string {
 
 /** More precise than `formatDuration` above one second, to distinguish nearby events. */
 export function formatExactTime(ms: number): string {
+  // Smaller offsets only order the events of one instant.
+  if (Math.abs(ms) < 0.001) return formatDuration(0)
   return ms < 1000 ? formatDuration(ms) : formatFixedSeconds(ms, ms < 10_000 ? 3 : 2)
 }
 

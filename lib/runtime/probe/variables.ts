@@ -46,6 +46,8 @@ type Entry = {
   path: string
   depth: number
   value: unknown
+  /** The object that `value` replaced in the last scan. The new one may be a copy that has its latest changes. */
+  replaced: unknown
   kind: Kind
   /** The class name of an object. */
   name: string
@@ -89,6 +91,7 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
     }
     entry.scan = scan
     const isReplaced = entry.text === undefined || !is(entry.value, value)
+    entry.replaced = isReplaced ? entry.value : undefined
     if (isReplaced) classify(entry, value)
     else if (entry.kind === 'leaf') return
     const text = describe(entry)
@@ -104,9 +107,9 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
   }
 
   function findWriteSite(parent: Entry, key: unknown): number | undefined {
-    return parent.kind === 'leaf'
-      ? parent.site
-      : combineSites(parent.site, writes.findSite(parent.value, key))
+    if (parent.kind === 'leaf') return parent.site
+    const site = combineSites(parent.site, writes.findSite(parent.value, key))
+    return isObject(parent.replaced) ? combineSites(site, writes.findSite(parent.replaced, key)) : site
   }
 
   function classify(entry: Entry, value: unknown): void {
@@ -215,6 +218,7 @@ function createEntry(parent: Entry | undefined, label: string): Entry {
     path: parent === undefined ? '' : `${parent.path}${parent.depth === 0 ? '' : ','}${stringify(label)}`,
     depth: parent === undefined ? 0 : parent.depth + 1,
     value: undefined,
+    replaced: undefined,
     kind: 'object',
     name: '',
     text: undefined,

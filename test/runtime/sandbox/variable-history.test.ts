@@ -41,6 +41,7 @@ describe('an edit', () => {
     ['let a = 0', ['a = 1', 'a = Math.max(a, 0)'], [unknown]],
     ['const s = [1]', ['s.push(2)', 's.sort()'], [unknown]],
     ['let s = [1, 2]', ['s = []', 's.push(3)'], [unknown, unknown]],
+    ['let s = [1, 2]', ['s.splice(0, 1)', 's = [...s]'], [unknown]],
     ['const s = { a: 0 }', ['s.a = 0', 'Object.assign(s, { a: 1 })'], [unknown]],
     ['let a = 0', ['a = 0', '[a] = [1]'], [unknown]],
   ])('has a line only if one line wrote there: `%s; %s`', async (declarations, statements, lines) => {

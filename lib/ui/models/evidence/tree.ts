@@ -74,7 +74,7 @@ export function listWrongTreeNodes(
 }
 
 function describeInvalidEdges(node: string, invalid: InvalidEdge[]): string {
-  const labels = { 'one-sided': 'not listed by', cycle: 'cycle through', self: 'lists itself:' }
+  const labels = { 'one-sided': 'not listed by', cycle: 'cycle through', self: 'loop to' }
   const byKind = groupBy(
     invalid.filter(({ from }) => from === node),
     ({ kind }) => kind,

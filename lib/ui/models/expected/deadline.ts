@@ -1,11 +1,11 @@
 import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { Fault } from '../../../simulator/trace/plan.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import type { PropagatedValue } from '../cluster/propagation.ts'
 import { supportsRemoval } from '../cluster/traffic.ts'
-import type { TableFailure } from '../table/table-model.ts'
 
 /**
  * Returns a function that says when all replicas must hold the expected state of a value or key, given the last time that
@@ -28,7 +28,7 @@ export function createDeadline(network: NetworkView, at: number): (getChangedAt:
  */
 export function createSharedDeadline(
   network: NetworkView,
-  failure: TableFailure | undefined,
+  failure: { at: number; result: CheckResult } | undefined,
 ): (value: PropagatedValue) => boolean {
   if (failure?.result.nodes === undefined || network.isLive || supportsRemoval(network)) return () => false
   const deadlines = getValueDeadlines(network)

@@ -30,6 +30,9 @@ export function pickFeaturedLink(
     ...neighbors.map((to) => ({ from: node, to })),
   ]
   const candidates: DirectedLink[] = []
+  // If a node stopped asking for the value, the value is missing from the opposite direction.
+  if (focus?.unsent && focus.from === node && isWrong(node) && !isUpToDate(node) && isUpToDate(focus.to))
+    candidates.push({ from: focus.to, to: node })
   if (focus?.from === node || focus?.to === node) candidates.push(focus)
   if (!isWrong(node) && value?.presence.get(node)?.[0]?.hops === 0)
     candidates.push(...outbound.filter(({ to }) => isWrong(to)), ...outbound)

@@ -10,7 +10,7 @@ import {
   presenceAt,
 } from '../cluster/propagation.ts'
 import type { DirectedLink } from '../cluster/route.ts'
-import { isSmallNumber, listInbound, supportsRemoval } from '../cluster/traffic.ts'
+import { deliveryStatusAt, isSmallNumber, listInbound, supportsRemoval } from '../cluster/traffic.ts'
 import { toPayloadValue, type ValueFlow, type ValueTransmission } from '../cluster/value-flow.ts'
 import { expectElement } from '../expected/elements.ts'
 import { pickFeaturedLink } from './featured-link.ts'
@@ -36,7 +36,14 @@ export type LinkEvent = { at: number } & (
 )
 
 /** No message on the link names the value between `at` and `until`, which is Infinity if the run ends first. */
-export type LinkSilence = { kind: 'silence'; at: number; until: number; otherMessages: number }
+export type LinkSilence = {
+  kind: 'silence'
+  at: number
+  until: number
+  otherMessages: number
+  /** The link's last message by `at`, if it was dropped. */
+  lastDrop?: SentMessage | undefined
+}
 
 export type LinkHistory = DirectedLink & {
   /** Undefined for a counter, whose history has all of the link's messages. */
@@ -273,7 +280,9 @@ export function findSilence(
   // The flow misses a value that a program sends as an object's key or inside a string.
   const payload = flow.value && String(toPayloadValue(flow.value))
   if (payload && others.some(({ event }) => JSON.stringify(event.body).includes(payload))) return undefined
-  return { kind: 'silence', at: since, until, otherMessages: others.length }
+  const last = listInbound(network, link.to, since).findLast(({ event }) => event.src === link.from)
+  const lastDrop = last && deliveryStatusAt(last, at) === 'dropped' ? last : undefined
+  return { kind: 'silence', at: since, until, otherMessages: others.length, lastDrop }
 }
 
 function isUpdateAt(node: string, event: LinkEvent): boolean {

@@ -18,7 +18,7 @@ import { findSilence, isAmbiguous, type LinkSilence, listCopies } from './link-h
 import type { NodeStatus, PictureCursor } from './node-status.ts'
 
 /** A `mention` names the value, but may not be a copy: it could be a tombstone, a request or a reply. */
-export type CountedUnit = 'message' | 'copy' | 'duplicate' | 'reply' | 'mention'
+export type CountedUnit = 'message' | 'copy' | 'duplicate' | 'ack' | 'reply' | 'mention'
 
 export type LinkFact =
   | { kind: 'invalid'; reason: InvalidEdge['kind'] }
@@ -64,9 +64,12 @@ export function summarizeLink(
   const isBlamed = (failure !== undefined && isThisLink(failedLink)) || (isThisLink(focus) && !!focus?.unsent)
   const mark = statuses.get(to)?.mark
   const isReceiverWrong = mark !== undefined && mark !== 'late'
-  // If the failure names no link, any link that could have corrected the receiver explains it.
+  // If the failure names no link, or the receiver's own request, a link that could have corrected the receiver explains it.
+  const isReversed = failedLink?.from === to && failedLink.to === from
   const isSuspect =
-    failedLink === undefined && isReceiverWrong && canCorrect(network, flow, statuses, link, at)
+    (failedLink === undefined || isReversed) &&
+    isReceiverWrong &&
+    canCorrect(network, flow, statuses, link, at)
   const isSkippedEdge =
     !isFullMesh(network.shape) && hasEdge(network.shape, from, to) && isUnsent(flow, from, to, at)
   const isNeeded = isSuspect || isSkippedEdge || (isBlamed && (isReceiverWrong || focus?.unsent))
@@ -142,6 +145,7 @@ function countMessages(
 
   function getUnit(messages: ValueTransmission[]): CountedUnit {
     if (value === undefined) return 'message'
+    if (messages.every(({ isReply, type }) => isReply && type.endsWith('ack'))) return 'ack'
     if (messages.every(({ isReply }) => isReply)) return 'reply'
     if (messages.some(({ isReply, sentAt }) => isReply || !presenceAt(value, link.from, sentAt)))
       return 'mention'

@@ -70,6 +70,9 @@ function describeEvent(event: LinkEvent, { from, to, value }: LinkHistory): stri
     }
     case 'silence': {
       const since = `after ${formatExactTime(event.at)}`
+      const dropped = event.lastDrop?.event
+      if (event.otherMessages === 0 && dropped)
+        return `${from} sends ${to} nothing after its dropped "${dropped.body.type}" at ${formatExactTime(dropped.at)}`
       if (event.otherMessages === 0) return `${from} sends ${to} nothing ${since}`
       return `${from} sends ${to} ${pluralize(event.otherMessages, 'message')} ${since}, without ${label}`
     }

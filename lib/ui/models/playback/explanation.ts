@@ -92,11 +92,14 @@ function findCarriedValue(
   const event = trace.events[eventId]
   if (event === undefined || !('message' in event)) return undefined
   const body = index.sent[event.message]?.event.body
-  return propagation.values.find(({ value }) => {
+  const isCarried = ({ value }: PropagatedValue) => {
     // Messages carry a store entry's value, not its ID.
     const payload = index.replicaState.get(valueKey(value))?.record?.value ?? value
     return (typeof payload === 'string' || typeof payload === 'number') && containsValue(body, payload)
-  })
+  }
+  const first = propagation.values.find(isCarried)
+  // A wrong read isn't about whichever value it lists first.
+  return isClient(event.dest) && first !== propagation.values.findLast(isCarried) ? undefined : first
 }
 
 /** A simulated time in ms, optionally narrowed to a message on one link. */

@@ -22,6 +22,10 @@ export function getNetworkSubject(viewer: RunViewerState): NetworkSubject {
   const check = explanation?.check
   const step = explanation?.steps[getStepIndex(viewer) ?? -1]
   const failure = getTableFailure(viewer)
+  const isAboutValue = check?.value !== undefined || (step?.value !== undefined && step.focus !== undefined)
+  // The steps of such a failure have nothing to do with the value that happens to be selected.
+  const isAboutMessages = viewer.step !== undefined && !isAboutValue && getEvidenceKind(viewer) === 'messages'
+  const showsAllMessages = isCounter(network) || isAboutMessages
   const cursor = {
     at,
     since: getHighlightStart(viewer),
@@ -31,14 +35,14 @@ export function getNetworkSubject(viewer: RunViewerState): NetworkSubject {
     failure,
     blamedNode: check && findBlamedNode(viewer, check),
     failedLink:
-      isCounter(network) || flow.value?.value === explanation?.value?.value
+      showsAllMessages || flow.value?.value === explanation?.value?.value
         ? explanation?.violation.focus
         : undefined,
     marksDuplicates: getEvidenceKind(viewer) === 'traffic',
   }
   if (check?.shows === 'tree' && check.value === undefined)
     return { network: { ...network, shape: getReportedShape(network) }, flow: emptyFlow, cursor }
-  return { network, flow: isCounter(network) ? buildValueFlow(network, undefined) : flow, cursor }
+  return { network, flow: showsAllMessages ? buildValueFlow(network, undefined) : flow, cursor }
 }
 
 /** The node of the row that a table of requests or messages marks. */

@@ -130,5 +130,12 @@ function buildPreviewTimeline(
     ...new Set([...changeTimes.filter((at) => from <= at && at <= until), ...failureTimes]),
   ].sort((a, b) => a - b)
   if (times.length <= 1) return [{ at: times[0] ?? end, position: 1 }]
-  return times.map((at, index) => ({ at, position: index / (times.length - 1) }))
+  // The quiet interval before a missed deadline is part of the failure, so it gets a share of the playback too.
+  const clockWeight = explanation ? 0.5 : 0
+  const [start = 0, finish = 0] = [times[0], times.at(-1)]
+  return times.map((at, index) => ({
+    at,
+    position:
+      (1 - clockWeight) * (index / (times.length - 1)) + clockWeight * ((at - start) / (finish - start)),
+  }))
 }

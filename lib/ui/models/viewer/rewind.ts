@@ -20,9 +20,11 @@ export function rewindToStep(viewer: RunViewerState): RunViewerState {
   // A handler's changes are observed after it returns, so they belong to the event that caused them.
   const isLater = (event: TraceEvent) =>
     event.at === at && ((isChange(event) ? event.cause : undefined) ?? event.id) > lastId
+  const isAboutAnyValue = explanation.value === undefined && !viewer.chart
   const isVisible = (event: TraceEvent) =>
     (event.kind === 'crash' ||
-      (isChange(event) && explanation.steps.some(({ value }) => value?.value === event.value))) &&
+      (isChange(event) &&
+        (isAboutAnyValue || explanation.steps.some(({ value }) => value?.value === event.value)))) &&
     event.node === node
   if (!trace.events.some((event) => isLater(event) && isVisible(event))) return viewer
   const events = trace.events.map((event) => (isLater(event) ? { ...event, at: at + instantMs } : event))

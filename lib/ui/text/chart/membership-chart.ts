@@ -39,7 +39,7 @@ export function renderMembershipChart(
   const legend = [
     ...(visibleNodes.length < nodes.length ? [`${visibleNodes.length} of ${nodes.length} rows`] : []),
     ...memberStates.map((state) => `${getStateBadge(state, canvas).glyph} ${formatMemberState(state)}`),
-    ...(hasCrashed ? [`${symbols.network.replaced} stale`] : []),
+    ...(hasCrashed ? ['(red if up)', `${symbols.network.replaced} stale`] : []),
     ...(healthStates.has('down') ? [`${symbols.network.down} down`] : []),
     ...(healthStates.has('paused') ? [`${symbols.network.paused} paused`] : []),
     '1-9 incarnation',

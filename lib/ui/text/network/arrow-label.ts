@@ -95,6 +95,7 @@ const nouns: Record<CountedUnit, [singular: string, plural: string]> = {
   message: ['message', 'messages'],
   copy: ['copy', 'copies'],
   duplicate: ['duplicate', 'duplicates'],
+  ack: ['ack', 'acks'],
   reply: ['reply', 'replies'],
   mention: ['mention', 'mentions'],
 }

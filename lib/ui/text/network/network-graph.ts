@@ -148,6 +148,9 @@ function describeOmittedLinks(
   const count = isFullMesh(shape) ? (size * (size - 1)) / 2 - drawn.size : undrawn.length
   if (count === 0) return undefined
   if (!shape.reportedBy)
-    return pluralize(count, links.some(({ role }) => role === 'idle') ? 'other link' : 'unused link')
+    return pluralize(
+      count,
+      flow.value || links.some(({ role }) => role === 'idle') ? 'other link' : 'unused link',
+    )
   return count <= maxNamedEdges ? undrawn.map((edge) => edge.join('-')).join(', ') : pluralize(count, 'edge')
 }

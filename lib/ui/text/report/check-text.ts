@@ -1,4 +1,3 @@
-import type { StateComparison } from '../../../grading/checks/state-comparison.ts'
 import type { Step } from '../../../grading/checks/steps.ts'
 import { formatStepTime } from '../../../grading/report/failure-details.ts'
 import type { CheckResult } from '../../../grading/report/report.ts'
@@ -6,12 +5,11 @@ import { paintPlain } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { unicodeSymbols } from '../../format/symbols.ts'
-import { formatTable } from '../../format/table.ts'
-import { measureWidth, padEnd, sanitize, truncate, wrap, wrapIndented } from '../../format/text.ts'
+import { measureWidth, padEnd, sanitize, wrap, wrapIndented } from '../../format/text.ts'
 import { describeRun, getCheckBadge } from '../../models/report/check-wording.ts'
 import { formatReplayCommand } from '../../models/report/commands.ts'
-import { tabulateComparison } from '../../models/report/state-comparison.ts'
 import { describeOutcome } from '../../models/report/step-outcome.ts'
+import { renderComparison } from '../table/comparison-view.ts'
 
 /** `fileArg` is the user's --file argument, which replay commands must repeat. */
 export type ReportRenderOptions = RenderOptions & { fileArg?: string | undefined }
@@ -75,31 +73,4 @@ function renderReproduction(check: CheckResult, style: ReportRenderOptions): str
     ...lines,
     ...renderSuggestedCommand('Replay it:', formatReplayCommand(check.replay, style.fileArg), style),
   ]
-}
-
-const minValueWidth = 12
-
-/** In a narrow pane, values are shortened and notes move below their rows, so that the deciding fields stay visible. */
-export function renderComparison(comparison: StateComparison, style: RenderOptions): string[] {
-  const { paint, symbols, width } = style
-  const { head, rows } = tabulateComparison(comparison)
-  const widths = head.map((heading, column) =>
-    Math.max(measureWidth(heading), ...rows.map(({ cells }) => measureWidth(cells[column] ?? ''))),
-  )
-  const excess = widths.reduce((sum, column) => sum + column + 2, 0) - width
-  const valueWidth = Math.max(minValueWidth, (widths[1] ?? 0) - excess)
-  const [header = '', ...lines] = formatTable(
-    {
-      columns: head.map((heading) => ({ heading })),
-      rows: rows.map(({ cells }) => cells.with(1, truncate(cells[1] ?? '', valueWidth, symbols.ellipsis))),
-    },
-    style,
-  )
-  const body = rows.flatMap(({ note, isWrong }, index) => {
-    const line = isWrong ? paint('bad', `${symbols.failed} ${lines[index]}`) : `  ${lines[index]}`
-    if (note === '') return line
-    if (measureWidth(`${line}  ${note}`) <= width) return `${line}  ${paint('accent', note)}`
-    return [line, ...wrapIndented(' '.repeat((widths[0] ?? 0) + 4), paint('accent', note), width)]
-  })
-  return [`  ${header}`, ...body].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
 }

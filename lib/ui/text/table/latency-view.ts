@@ -25,7 +25,9 @@ export function renderLatencyBar(
 ): string {
   const limitMs = network.trace.plan.expects?.latency?.maxMs
   const length = countBarCells(network, ms, width)
-  if (limitMs === undefined) return paint(isLate ? 'bad' : 'accent', symbols.span.repeat(length))
+  // The scale only covers arrivals, so a value that stops spreading outgrows it.
+  const tip = ms > getLatencyScale(network).maxMs ? symbols.network.arrivals.right : ''
+  if (limitMs === undefined) return paint(isLate ? 'bad' : 'accent', symbols.span.repeat(length) + tip)
   const limit = countBarCells(network, limitMs, width)
   const within = paint('accent', symbols.span.repeat(Math.min(length, limit)).padEnd(limit))
   if (ms <= limitMs) return within + symbols.axis.vertical

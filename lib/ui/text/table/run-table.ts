@@ -4,11 +4,12 @@ import { sanitize, wrapWithin } from '../../format/text.ts'
 import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import { hasReplicaState, type NetworkView } from '../../models/cluster/network-view.ts'
 import type { FailureExplanation } from '../../models/playback/explanation.ts'
+import { getFailureTime } from '../../models/report/failure-time.ts'
 import { hasValueRows } from '../../models/table/node-rows.ts'
 import type { TableCursor } from '../../models/table/table-model.ts'
 import { getEvidence, getEvidenceKind, type TableMode } from '../../models/viewer/table-subject.ts'
 import { getTableCursor, type RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { renderComparison } from '../report/check-text.ts'
+import { renderComparison } from './comparison-view.ts'
 import { buildEvidenceView } from './evidence-view.ts'
 import { buildRoundsView } from './rounds-view.ts'
 import {
@@ -87,7 +88,9 @@ function formatCheckHeading(
   { check, violation }: FailureExplanation,
   { paint, symbols }: RenderOptions,
 ): string {
-  const verdict = at < violation.at && !isPlaying ? `Fails at ${formatExactTime(violation.at)}` : 'Failed'
+  // `rewindToStep` postpones the violation by an instant.
+  const failsAt = getFailureTime(check.at ?? violation.at, check.steps ?? [])
+  const verdict = at < failsAt && !isPlaying ? `Fails at ${formatExactTime(failsAt)}` : 'Failed'
   const label = check.required
     ? paint('bad', `${symbols.failed} ${verdict}:`)
     : paint('star', `${symbols.noStar} Missed:`)

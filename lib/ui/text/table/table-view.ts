@@ -8,9 +8,9 @@ import { buildPropagationModel, describeCells } from '../../models/table/build-t
 import { listEventsUntil } from '../../models/table/column-history.ts'
 import { listNodeRows } from '../../models/table/node-rows.ts'
 import type { ColumnEvent, PropagationModel, TableCursor } from '../../models/table/table-model.ts'
-import { renderComparison } from '../report/check-text.ts'
 import { namesItsState, renderLegend } from './cells.ts'
 import { chooseLayout, listHiddenCounters } from './column-layout.ts'
+import { renderComparison } from './comparison-view.ts'
 import { buildNodeTable, expectedHeading } from './node-table.ts'
 
 /** The part of a table that fits a canvas. The terminal UI and `replay` both draw it. */

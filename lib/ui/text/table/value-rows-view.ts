@@ -1,5 +1,5 @@
 import { maxBy, sum } from '../../../common/collections.ts'
-import { formatDuration, formatNumber } from '../../../common/format.ts'
+import { formatDuration, formatExactTime, formatNumber } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import type { TableColumn } from '../../format/table.ts'
 import { measureWidth, padEnd, pluralize, truncate } from '../../format/text.ts'
@@ -293,7 +293,13 @@ function renderPartition(context: Context): string[] {
   const { network, cursor, strip, paint } = context
   const rows = listNodeRows(network, cursor.at)
   const divider = rows.find((row) => typeof row !== 'string')?.divider
-  if (divider === undefined) return network.partitions.length > 0 ? [''] : []
+  if (network.partitions.length === 0) return []
+  if (divider === undefined) {
+    const heals = network.partitions.map(({ to }) => to).filter((at) => at <= cursor.at)
+    return [
+      heals.length > 0 ? paint('warn', ` partition healed at ${formatExactTime(Math.max(...heals))}`) : '',
+    ]
+  }
   const sides = shadeSides(rows, context)
   if (sides.size === 0) return [paint('warn', ` ${divider}`)]
   const cells = renderStrip(strip, (node) => ({ text: sides.get(node) ?? ' ', tone: 'warn' }), context)

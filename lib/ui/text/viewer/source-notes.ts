@@ -96,7 +96,8 @@ function listOtherChanges({ code }: RunViewerState, view: CodeView, step: CodeSt
   return listInputLines(view, code?.reason).flatMap(({ variable, writer, ...line }): SourceNote | [] => {
     if (writer === undefined) return []
     const isLater = writer.at > step.at
-    const text = toOneLine(`changed ${variable} ${isLater ? 'later, ' : ''}at ${formatExactTime(writer.at)}`)
+    const when = writer.at === step.at ? 'in another event' : `at ${formatExactTime(writer.at)}`
+    const text = toOneLine(`changed ${variable} ${isLater ? 'later, ' : ''}${when}`)
     return { kind: isLater ? 'input' : 'value', line, tone: 'quiet', text }
   })
 }
