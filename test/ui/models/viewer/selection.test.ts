@@ -42,6 +42,7 @@ afterAll(() => sandbox.close())
 const sample = [
   '1.1 never-forwards',
   '1.5 fire-and-forget',
+  '2.4 stale-digest',
   '2.5 evicts-peers',
   '2.5 excessive-hop-delay',
   '3.2 premature-ack',
@@ -233,7 +234,9 @@ describe.each(programs)('$name', ({ task, file }) => {
       const states = (view ?? page).network?.nodes.find(({ id }) => id === viewer.node)?.states
       const { network, flow, cursor } = getNetworkSubject(viewer)
       const status = judgeNodes(network, flow, { ...cursor, since: step.at }).get(viewer.node)
-      expect(sampleAt(states ?? [], step.at), step.text).toBe(status?.mark ?? status?.marker)
+      expect(sampleAt(states ?? [], step.at), step.text).toBe(
+        status?.isBlamed ? 'blamed' : (status?.mark ?? status?.marker),
+      )
     }
   })
 
