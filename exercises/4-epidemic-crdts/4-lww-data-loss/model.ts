@@ -126,7 +126,10 @@ export function explainDeviation(run: Run, write: Write, node: string, until: nu
   const reason = isClientWrite && isLwwMode(run) ? { reason: 'client-write' as const } : {}
   const [had, has] = [before.map(toVersion), after.map(toVersion)]
   const received = incoming.map(toVersion).map((version) => ({ ...version, ...reason }))
-  const states = { had, received, expected: expected.map(toVersion), has }
+  // A client's write may need a timestamp ahead of its clock.
+  const toExpected = (write: Write) =>
+    isClientWrite && isLwwMode(run) ? { value: write.value } : toVersion(write)
+  const states = { had, received, expected: expected.map(toExpected), has }
   return describeDeviation(run, trigger, write.key, states, write.entryId)
 }
 

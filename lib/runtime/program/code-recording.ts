@@ -4,8 +4,8 @@ export type CodeLine = { file: string; line: number }
 export type ExecutedLine = CodeLine & {
   /** How often the line's most frequent statement ran. */
   count: number
-  /** The line's statements and arrow function bodies, by first column. Absent if the step started all of them. */
-  statements?: { column: number; hasStarted: boolean }[]
+  /** The line's statements, arrow bodies and short-circuited calls (operands), by first column. Absent if all started. */
+  statements?: { column: number; hasStarted: boolean; isOperand?: boolean }[]
 }
 
 /** One call into one node's code. A timer that sends nothing has a step, although it has no trace event. */
@@ -81,7 +81,7 @@ export type SyntaxToken = ColumnRange & { kind: 'keyword' | 'literal' | 'comment
 export type SourceOutline = {
   tokens: { [line: number]: SyntaxToken[] }
   functions: { first: number; last: number }[]
-  /** Statements and arrow function bodies, each on its first line. One that `canResume` has an `await` or a `yield`. */
+  /** Statements, arrow bodies and operands, each on its first line. One that `canResume` has an `await` or a `yield`. */
   statements: (ColumnRange & { line: number; canResume: boolean })[]
   reusedNames: string[]
 }

@@ -9,12 +9,15 @@ import type { Bundle } from '../program/source-location.ts'
 import { listBoundNames } from './bindings.ts'
 import { findEffect } from './effects.ts'
 
+/** A `callback` is an arrow function's expression, and an `operand` is a call that `&&`, `||` or `??` may skip. */
+type CounterKind = 'statement' | 'callback' | 'operand'
+
 export type InstrumentedProgram = {
   code: string
   /** Each probe's line. A line can have several entries, because each `ran` call has its own counter. */
   sites: CodeLine[]
   /** For each site that is a counter, the column where its statement starts. */
-  counters: { site: number; column: number }[]
+  counters: { site: number; column: number; kind: CounterKind }[]
   /** For each site that is a binding, its name. */
   localNames: Map<number, string>
   sources: { [file: string]: string }
@@ -31,10 +34,10 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
 
   let writeCount = 0
   const counters: InstrumentedProgram['counters'] = []
-  const countRun = (lineSite: number, part: AnyNode) => {
+  const countRun = (lineSite: number, part: AnyNode, kind: CounterKind = 'statement') => {
     const site = sites.push(sites[lineSite] as CodeLine) - 1
     const origin = findOrigin(part)
-    if (origin) counters.push({ site, column: origin.originalColumn })
+    if (origin) counters.push({ site, column: origin.originalColumn, kind })
     return `${probe}.ran(${site})`
   }
 
@@ -119,7 +122,15 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
         return wrapValue(node.argument, 'threw')
       case 'ArrowFunctionExpression':
         if (node.expression)
-          wrap(node.body, (site) => `(${countRun(site, node.body)},${probe}.passed(${site},(`, ')))')
+          wrap(
+            node.body,
+            (site) => `(${countRun(site, node.body, 'callback')},${probe}.passed(${site},(`,
+            ')))',
+          )
+        return
+      case 'LogicalExpression':
+        if (node.right.type === 'CallExpression')
+          wrap(node.right, (site) => `(${countRun(site, node.right, 'operand')},`, ')')
         return
       case 'CallExpression': {
         const { name, site } = describeCallee(node, findSite)

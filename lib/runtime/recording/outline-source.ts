@@ -55,7 +55,11 @@ function listStatements(nodes: BabelNode[]): SourceOutline['statements'] {
     .filter(({ type }) => type === 'ArrowFunctionExpression')
     .map(({ body }) => body as BabelNode)
   const statements = nodes.filter(({ type }) => /(Statement|Declaration)$/.test(type))
-  return [...statements, ...arrowBodies]
+  const operands = nodes
+    .filter(({ type }) => type === 'LogicalExpression')
+    .map(({ right }) => right as BabelNode)
+    .filter(({ type }) => type === 'CallExpression')
+  return [...statements, ...arrowBodies, ...operands]
     .filter(({ type }) => type !== 'BlockStatement')
     .map((node) => {
       const { start, end } = node.loc

@@ -107,18 +107,27 @@ function createLineResolver({ sites, counters }: InstrumentedProgram) {
   const countersByLine = groupBy(counters, ({ site }) => sites[site])
   return (probed: ProbedStep['lines']): ExecutedLine[] => {
     const counts = new Map<CodeLine, number>()
-    const ranSites = new Set<number>()
+    const ranSites = new Map<number, number>()
     for (let index = 0; index < probed.length; index += 2) {
       const site = probed[index] as number
       const line = sites[site]
       if (line) counts.set(line, Math.max(counts.get(line) ?? 0, probed[index + 1] as number))
-      ranSites.add(site)
+      ranSites.set(site, probed[index + 1] as number)
     }
-    return Array.from(counts, ([place, count]) => {
+    return Array.from(counts, ([place, maxCount]) => {
       const { file, line } = place
       const own = countersByLine.get(place) ?? []
+      // A statement runs once, however often it calls its callback.
+      const statementCounts = own
+        .filter(({ kind }) => kind === 'statement')
+        .flatMap(({ site }) => ranSites.get(site) ?? [])
+      const count = statementCounts.length > 0 ? Math.max(...statementCounts) : maxCount
       if (own.every(({ site }) => ranSites.has(site))) return { file, line, count }
-      const statements = own.map(({ site, column }) => ({ column, hasStarted: ranSites.has(site) }))
+      const statements = own.map(({ site, column, kind }) => ({
+        column,
+        hasStarted: ranSites.has(site),
+        ...(kind === 'operand' && { isOperand: true }),
+      }))
       return { file, line, count, statements }
     })
   }

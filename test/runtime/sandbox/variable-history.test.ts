@@ -113,3 +113,24 @@ describe('a history', () => {
     expect(await select('const acked = { n2: 0 }', ['setTimeout(() => acked.n2++, 600)'])).toEqual([])
   })
 })
+
+describe('an executed line', () => {
+  async function recordLine(statement: string) {
+    const { steps } = await record('const s = [1, 2, 3]', [statement])
+    return steps.flatMap(({ lines }) => lines).find(({ line }) => line === 3)
+  }
+
+  it("doesn't count the calls of its callback", async () => {
+    expect((await recordLine('s.map((n) => n + 1)'))?.count).toBe(1)
+    expect((await recordLine('for (const n of s) node.log(n)'))?.count).toBe(3)
+  })
+
+  it('ran only in part if an operator skipped a call', async () => {
+    expect((await recordLine('s.pop() || s.push(1)'))?.statements).toContainEqual({
+      column: 15,
+      hasStarted: false,
+      isOperand: true,
+    })
+    expect((await recordLine('s.pop() && s.push(1)'))?.statements).toBeUndefined()
+  })
+})

@@ -26,11 +26,12 @@ export function findTreeInfos({ index }: Run): TreeInfo[] {
   })
 }
 
-/** The tree neighbors in each node's first reply. Omits nodes that weren't queried. */
-export function getReportedNeighbors(run: Run): Map<string, string[]> {
+/** The tree neighbors in each node's first reply, or in a later one by time `until`. Omits nodes that weren't queried. */
+export function getReportedNeighbors(run: Run, until = -Infinity): Map<string, string[]> {
   const reported = new Map<string, string[]>()
-  for (const { node, neighbors } of findTreeInfos(run)) {
-    if (!reported.has(node) && Array.isArray(neighbors)) reported.set(node, neighbors.map(String))
+  for (const { node, neighbors, at } of findTreeInfos(run)) {
+    if ((!reported.has(node) || at <= until) && Array.isArray(neighbors))
+      reported.set(node, neighbors.map(String))
   }
   return reported
 }

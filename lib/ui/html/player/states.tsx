@@ -21,6 +21,7 @@ export const appearances: Record<State, { glyph: string; tone: string; label?: s
   lost: wrong,
   resurrected: wrong,
   'wrongly alive': wrong,
+  'still listed': wrong,
   'wrongly removed': wrong,
   'wrongly suspected': wrong,
   wrong,

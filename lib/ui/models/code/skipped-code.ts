@@ -10,7 +10,9 @@ export function findDecliningLine({ lines, end }: CodeStep): ExecutedLine | unde
   const declining = lines.filter(({ statements = [] }) =>
     statements.some(
       (skipped) =>
-        !skipped.hasStarted && statements.some((other) => other.hasStarted && other.column < skipped.column),
+        !skipped.hasStarted &&
+        !skipped.isOperand &&
+        statements.some((other) => other.hasStarted && other.column < skipped.column),
     ),
   )
   // Lines are in order of first execution, so a loop can end on an earlier one.

@@ -8,12 +8,13 @@ import type { EvidenceTable } from './evidence-table.ts'
 import { buildMessageEvidence } from './messages.ts'
 import { buildRequestEvidence, findFailedRequest } from './requests.ts'
 import { buildTrafficEvidence } from './traffic.ts'
-import { buildTreeEvidence } from './tree.ts'
+import { buildTreeEvidence, hasChangingTree } from './tree.ts'
 
 type Moment = { network: NetworkView; cursor: TableCursor }
 
 /** Picks the table that shows a failure. `moments` are the run at its cause and at the time that it broke the rule. */
 export function chooseEvidence(network: NetworkView, check: CheckResult, moments: Moment[]): EvidenceKind {
+  if (hasChangingTree(check)) return 'requests'
   if (check.shows) return check.shows
   if (check.traffic) return 'traffic'
   if (check.id === crashCheckId) return network.trace.end.kind === 'capped' ? 'traffic' : 'messages'

@@ -13,7 +13,7 @@ import { findCitedMessage, formatBody, maxListedRows } from './messages.ts'
 export function buildRequestEvidence(
   network: NetworkView,
   check: CheckResult,
-  { at, failure }: TableCursor,
+  { at, failure, isFollowing }: TableCursor,
 ): EvidenceTable {
   const failed = findFailedRequest(network, check)
   const cited = new Set(check.steps?.map((step) => findCitedRequest(network, step)))
@@ -44,10 +44,10 @@ export function buildRequestEvidence(
         node,
         ...(showsSets ? [describeSet(values, operation)] : []),
         formatBody(request),
-        describeReply(operation, isWrong ? Infinity : until),
+        describeReply(operation, isWrong && !isFollowing ? Infinity : until),
       ],
       isWrong,
-      tone: failure && !cited.has(operation) ? 'quiet' : undefined,
+      tone: failure && !isFollowing && !cited.has(operation) ? 'quiet' : undefined,
     }
   })
   return {
@@ -93,7 +93,8 @@ function findCitedRequest(network: NetworkView, step: Step): Operation | undefin
 function describeReply({ sent, request, invokedAt, unmatchedReply }: Operation, at: number): string {
   const reply = sent.reply?.event
   if (unmatchedReply && unmatchedReply.at <= at) return `ignored: ${formatBody(unmatchedReply.body)}`
-  if (reply === undefined || reply.at > at) return 'none'
+  if (reply === undefined) return 'none'
+  if (reply.at > at) return 'waiting'
   const delay = reply.at > invokedAt ? `after ${formatExactTime(reply.at - invokedAt)}: ` : ''
   return delay + formatBody(reply.body, `${request.type}_ok`)
 }

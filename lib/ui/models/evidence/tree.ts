@@ -70,6 +70,8 @@ export function listWrongTreeNodes(
   { result, node }: NonNullable<TableCursor['failure']>,
   invalid: InvalidEdge[],
 ): string[] {
+  // The other end of a changed edge did nothing wrong.
+  if (hasChangingTree(result)) return [node]
   return [...(result.nodes ?? [node]), ...invalid.map(({ from }) => from)]
 }
 
@@ -90,3 +92,6 @@ function findReceivers({ presence }: PropagatedValue, at: number): Map<string, s
       receivers.set(first.source, [...(receivers.get(first.source) ?? []), node])
   return receivers
 }
+
+/** No single tree shows this failure, because a node's replies disagree. */
+export const hasChangingTree = ({ reason }: CheckResult) => reason === 'tree-changed'

@@ -259,6 +259,8 @@ export function findSilence(
   const context = listContext(network, flow.value, link, at)
   const update = context.findLast((event) => isUpdateAt(link.from, event))
   if (update === undefined) return undefined
+  // The update may be another write to the key, and a node can't send one that it never stored.
+  if (flow.value?.record && !flow.value.presence.has(link.from)) return undefined
   // If the value crosses the link without any message naming it, the program encodes it.
   const isDelivered = flow.value?.presence.get(link.to)?.some(({ source }) => source === link.from)
   if (isDelivered && listCopies(flow, link).length === 0) return undefined

@@ -104,7 +104,7 @@ export function buildCounterModel(network: NetworkView, { at, failure }: TableCu
       if (change === undefined) return 'no value.'
       const reading = `${change.text}, since ${formatExactTime(change.from)}.`
       const lastAdd = adds.at(-1)
-      if (isUpToDate(node) || lastAdd === undefined) return reading
+      if (isUpToDate(node) || lastAdd === undefined || network.propagation.nodes.length === 1) return reading
       return `${reading} Since the last add, ${describeInbound(network, node, lastAdd.invokedAt, at)}.`
     },
   }

@@ -40,8 +40,11 @@ export function buildMemberModel(
     const outageAt = findOutage(member)
     // A node that restarts gets as long to catch up as the others had.
     const since = Math.max(outageAt ?? 0, findOutage(node) ?? 0)
-    if (isDown(member))
-      return (isNamed && state === 'alive') || at >= since + dropWithinMs ? 'wrongly alive' : undefined
+    if (isDown(member)) {
+      const isOverdue = at >= since + dropWithinMs
+      if (state === 'alive') return isNamed || isOverdue ? 'wrongly alive' : undefined
+      return isOverdue ? 'still listed' : undefined
+    }
     if (state !== 'dropped') return isNamed ? 'wrongly suspected' : undefined
     return outageAt === undefined || (node !== member && at >= since + rejoinWithinMs)
       ? 'wrongly removed'
@@ -49,7 +52,8 @@ export function buildMemberModel(
   }
 
   function describeMark({ column, mark }: MarkedColumn, where: string): string {
-    if (mark === 'wrongly alive') return `${nodes[column]} crashed, but is still listed by ${where}`
+    if (mark === 'wrongly alive' || mark === 'still listed')
+      return `${nodes[column]} crashed, but is still listed by ${where}`
     return `${nodes[column]} is alive, but ${mark === 'wrongly removed' ? "isn't listed" : 'is suspected'} by ${where}`
   }
 

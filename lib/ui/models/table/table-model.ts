@@ -28,6 +28,7 @@ export const cellMarks = [
   'lost',
   'resurrected',
   'wrongly alive',
+  'still listed',
   'wrongly removed',
   'wrongly suspected',
   'wrong',

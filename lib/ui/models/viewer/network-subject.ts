@@ -7,6 +7,7 @@ import { isCounter, type NetworkView } from '../cluster/network-view.ts'
 import { detectReportedShape } from '../cluster/topology-shape.ts'
 import { buildValueFlow, emptyFlow, type ValueFlow } from '../cluster/value-flow.ts'
 import { findFailedRequest } from '../evidence/requests.ts'
+import { hasChangingTree } from '../evidence/tree.ts'
 import type { PictureCursor } from '../network/node-status.ts'
 import { getEvidenceKind } from './table-subject.ts'
 import { getHighlightStart, getStepIndex, getTableFailure, type RunViewerState } from './viewer-state.ts'
@@ -40,8 +41,10 @@ export function getNetworkSubject(viewer: RunViewerState): NetworkSubject {
         : undefined,
     marksDuplicates: getEvidenceKind(viewer) === 'traffic',
   }
-  if (check?.shows === 'tree' && check.value === undefined)
-    return { network: { ...network, shape: getReportedShape(network) }, flow: emptyFlow, cursor }
+  if (check?.shows === 'tree' && check.value === undefined) {
+    const shape = hasChangingTree(check) ? buildReportedShape(network, at) : getFirstReportedShape(network)
+    return { network: { ...network, shape }, flow: emptyFlow, cursor }
+  }
   return { network, flow: showsAllMessages ? buildValueFlow(network, undefined) : flow, cursor }
 }
 
@@ -52,7 +55,9 @@ function findBlamedNode(viewer: RunViewerState, check: CheckResult): string | un
   return kind === 'messages' ? findCauseStep(check.steps ?? [])?.node : undefined
 }
 
-const getReportedShape = memoizePerRun(({ trace, index }: NetworkView) => {
-  const neighbors = getReportedNeighbors(new Run(trace, index))
+const getFirstReportedShape = memoizePerRun((network: NetworkView) => buildReportedShape(network))
+
+function buildReportedShape({ trace, index }: NetworkView, until?: number) {
+  const neighbors = getReportedNeighbors(new Run(trace, index), until)
   return detectReportedShape(trace.plan.nodes, Object.fromEntries(neighbors))
-})
+}

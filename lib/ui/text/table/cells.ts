@@ -16,6 +16,7 @@ const appearances: Record<CellState | 'new', Appearance> = {
   lost: wrong,
   resurrected: wrong,
   'wrongly alive': wrong,
+  'still listed': wrong,
   'wrongly removed': wrong,
   'wrongly suspected': wrong,
   wrong,

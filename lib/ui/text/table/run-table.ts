@@ -84,13 +84,13 @@ export function renderTableWithFailure(viewer: RunViewerState, mode: TableMode, 
 
 /** If the clock is before the failure, this says when that is. */
 function formatCheckHeading(
-  { at, isPlaying }: RunViewerState,
+  { at }: RunViewerState,
   { check, violation }: FailureExplanation,
   { paint, symbols }: RenderOptions,
 ): string {
   // `rewindToStep` postpones the violation by an instant.
   const failsAt = getFailureTime(check.at ?? violation.at, check.steps ?? [])
-  const verdict = at < failsAt && !isPlaying ? `Fails at ${formatExactTime(failsAt)}` : 'Failed'
+  const verdict = at < failsAt ? `Fails at ${formatExactTime(failsAt)}` : 'Failed'
   const label = check.required
     ? paint('bad', `${symbols.failed} ${verdict}:`)
     : paint('star', `${symbols.noStar} Missed:`)

@@ -90,7 +90,8 @@ export function describeOpening(viewer: RunViewerState, view: CodeView): string 
     case 'first-mention':
       return `This is ${node}'s first change that mentions ${value}.`
     case 'latest-mention':
-      return `This is ${node}'s last change that mentions ${value} by ${formatExactTime(openedFrom.at)}.`
+      if (viewer.at === openedFrom.at) return `This change at ${node} mentions ${value}.`
+      return `What ${node} stores about ${value} looks the same from here until ${formatExactTime(openedFrom.at)}.`
     case 'removed':
       return `This is where ${node} removed ${value} from \`${reason.path.join('.')}\`.`
     case 'overwritten':

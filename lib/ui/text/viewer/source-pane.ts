@@ -164,7 +164,9 @@ function foldBlocks(
       // A fold takes a row, so it never stands for a single line of code. The line numbers show smaller gaps.
       if (folded.filter(isCode).length > 1)
         sections.push({ rows: [paint('quiet', label)], lineCount: folded.length })
-      else for (const block of folded) addLine(isAtEdge || isCode(block) ? block : { ...block, rows: [] })
+      else
+        for (const block of folded)
+          addLine(isAtEdge || block.content !== 'blank' ? block : { ...block, rows: [] })
       folded = []
     }
     for (const block of blocks) {

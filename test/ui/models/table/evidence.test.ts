@@ -4,6 +4,8 @@ import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view
 import { buildValueFlow, listDuplicates } from '../../../../lib/ui/models/cluster/value-flow.ts'
 import { buildEvidence } from '../../../../lib/ui/models/evidence/build-evidence.ts'
 import { classifyForward } from '../../../../lib/ui/models/evidence/forwards.ts'
+import { getNetworkSubject } from '../../../../lib/ui/models/viewer/network-subject.ts'
+import { createViewer, seek } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { broadcast, floodTrace, line, ring } from '../../flood.ts'
 import { createCheck } from '../../reports.ts'
@@ -53,4 +55,25 @@ it("doesn't take an ack that names the value for a duplicate", () => {
     'ack',
   ])
   expect(listDuplicates(buildValueFlow(network, value), Infinity)).toEqual([])
+})
+
+it('shows a tree that changes as it was at the clock', () => {
+  const operations = [100, 200].map((at) => ({ at, node: 'n1', client: 'c1', body: { type: 'tree_info' } }))
+  const { trace } = simulateProgram(
+    (node) => {
+      const neighbors = ['n2']
+      node.on('topology', () => ({ type: 'topology_ok' }))
+      node.on('read', () => ({ type: 'read_ok', messages: [] }))
+      node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: neighbors.splice(0) }))
+    },
+    { topology: line(2), operations },
+  )
+  const viewer = createViewer(
+    trace,
+    createCheck('tree', 'One tree', { shows: 'tree', reason: 'tree-changed' }),
+  )
+  expect([150, 200].map((at) => getNetworkSubject(seek(viewer, at)).network.shape.edges)).toEqual([
+    [['n1', 'n2']],
+    [],
+  ])
 })
