@@ -22,6 +22,7 @@ import { WhyPane } from './why.tsx'
 const minSplitColumns = 120
 /** Leaves 60 columns inside the border. */
 const minWhyColumns = 64
+const standardRows = 24
 const minTimelineRows = 18
 /** The rows that the screen needs, besides two per node, to fit the network below the table. */
 const minStackedRows = 30
@@ -121,10 +122,16 @@ function TabPanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
       )
     case 'Table': {
       const hasSpace = rows >= minStackedRows + 2 * viewer.network.propagation.nodes.length
+      // The table keeps at least the rows that it has in a standard window.
+      const networkRows = Math.min(rows - standardRows, Math.round(rows * 0.4))
       return (
         <>
           <TablePane viewer={viewer} mode={run.tableMode} />
-          {hasSpace && !viewer.chart && network}
+          {hasSpace && !viewer.chart && network && (
+            <Box flexDirection="column" flexShrink={0} height={networkRows}>
+              {network}
+            </Box>
+          )}
         </>
       )
     }
