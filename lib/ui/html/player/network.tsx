@@ -171,7 +171,7 @@ function listSymbols(run: RunData, network: PageNetwork): string[] {
     run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '× dropped',
     network.deliveries.length > 0 && '─▶ first delivery',
     network.isFullMesh && 'Full mesh: idle links not drawn',
-    cutMarks.has('✗') && '✗ on a link: invalid edge',
+    (network.invalidEdges ?? []).some(({ from, to }) => from !== to) && '✗ on a link: invalid edge',
     cutMarks.has('//') && '// cut link',
     cutMarks.has('/') && '/ cut one way',
     run.rows.some(([, rows]) => hasSides(rows)) && 'A, B: sides of the partition',
