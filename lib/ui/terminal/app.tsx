@@ -5,7 +5,7 @@ import { SessionContext, useSessionState } from './hooks/use-session.ts'
 import { type Theme, ThemeContext } from './hooks/use-theme.ts'
 import { useWindowSize } from './hooks/use-window-size.ts'
 import { getKeymap } from './keys/current-keymap.ts'
-import { listKeyHints } from './keys/keymap.ts'
+import { listOffered } from './keys/keymap.ts'
 import { ActionListScreen } from './screens/actions.tsx'
 import { EndingScreen } from './screens/ending.tsx'
 import { FanoutScreen } from './screens/fanout.tsx'
@@ -13,37 +13,51 @@ import { HelpScreen } from './screens/help.tsx'
 import { HintsScreen } from './screens/hints.tsx'
 import { LwwScreen } from './screens/lww.tsx'
 import { PlayScreen } from './screens/play/screen.tsx'
+import { SolutionScreen } from './screens/run/overlays.tsx'
 import { RunScreen } from './screens/run/screen.tsx'
 import { StudyScreen } from './screens/study.tsx'
 import { TaskScreen } from './screens/task.tsx'
 import { TrackScreen } from './screens/track.tsx'
 import type { TuiSession } from './session.ts'
-import type { AppState } from './state/app.ts'
-
-const screens = {
-  track: TrackScreen,
-  task: TaskScreen,
-  run: RunScreen,
-  play: PlayScreen,
-  fanout: FanoutScreen,
-  lww: LwwScreen,
-  study: StudyScreen,
-  ending: EndingScreen,
-} satisfies Record<AppState['screen'], unknown>
+import { type AppState, getScreen } from './state/app.ts'
 
 const minSize = { columns: 40, rows: 12 }
 
-function pickScreen({ isHelpOpen, actionList, hintLevel, screen }: AppState) {
-  if (isHelpOpen) return HelpScreen
-  if (actionList) return ActionListScreen
-  return hintLevel === undefined ? screens[screen] : HintsScreen
+function CurrentScreen({ state }: { state: AppState }) {
+  const screen = getScreen(state)
+  switch (screen.kind) {
+    case 'track':
+      return <TrackScreen screen={screen} state={state} />
+    case 'task':
+      return <TaskScreen screen={screen} state={state} />
+    case 'result':
+    case 'run':
+      return <RunScreen screen={screen} state={state} />
+    case 'hints':
+      return <HintsScreen screen={screen} state={state} />
+    case 'solution':
+      return <SolutionScreen screen={screen} state={state} />
+    case 'play':
+      return <PlayScreen screen={screen} state={state} />
+    case 'fanout':
+      return <FanoutScreen screen={screen} state={state} />
+    case 'lww':
+      return <LwwScreen screen={screen} state={state} />
+    case 'study':
+      return <StudyScreen screen={screen} state={state} />
+    case 'ending':
+      return <EndingScreen screen={screen} state={state} />
+    case 'help':
+      return <HelpScreen screen={screen} state={state} />
+    case 'actions':
+      return <ActionListScreen screen={screen} state={state} />
+  }
 }
 
 export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
   const state = useSessionState(session)
   const { columns, rows } = useWindowSize()
   useKeys(session.press, session.paste)
-  const CurrentScreen = pickScreen(state)
   return (
     <SessionContext value={session}>
       <ThemeContext value={theme}>
@@ -63,7 +77,7 @@ export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
                   <Text>{theme.paint('warn', state.notice)}</Text>
                 </Box>
               )}
-              <Footer hints={listKeyHints(getKeymap(state), state)} />
+              <Footer bindings={listOffered(getKeymap(state))} />
             </>
           )}
         </Box>

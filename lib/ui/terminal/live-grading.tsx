@@ -17,7 +17,7 @@ import { Field } from './components/text.tsx'
 import { type Theme, ThemeContext, useTheme } from './hooks/use-theme.ts'
 import { useWindowSize } from './hooks/use-window-size.ts'
 import { PropagationTable } from './panes/propagation-table.tsx'
-import { preserveScrollback } from './terminal.ts'
+import { adaptForInk } from './terminal.ts'
 
 export type GradingSnapshot = { status: string; failure?: CheckResult | undefined; trace?: Trace | undefined }
 
@@ -26,7 +26,7 @@ const maxHeight = 20
 
 /** Draws the progress of `workbench grade` below the prompt. `clear` erases it, and `show` can be called again. */
 export function createLiveGrading(output: NodeJS.WriteStream, theme: Theme) {
-  const stdout = preserveScrollback(output)
+  const stdout = adaptForInk(output)
   let ink: Instance | undefined
   return {
     show(snapshot: GradingSnapshot) {

@@ -13,10 +13,10 @@ import { createSession, type LeaveRequest, sigintExitCode, type TuiSession } fro
 import type { PlaygroundSetup } from './state/play.ts'
 import type { LastGradingResult } from './state/run.ts'
 import {
+  adaptForInk,
   createTerminal,
   getTerminalSize,
   listenForJobControl,
-  preserveScrollback,
   stopReading,
   type TerminalStreams,
 } from './terminal.ts'
@@ -79,7 +79,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
       const ink = render(createElement(App, { session, theme }), {
         stdin,
         stderr,
-        stdout: preserveScrollback(stdout, terminal.isEntered),
+        stdout: adaptForInk(stdout, terminal.isEntered),
         exitOnCtrlC: false,
         isScreenReaderEnabled: isScreenReader,
         // useSessionState already limits the frame rate.
@@ -111,12 +111,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
 
 async function edit(session: TuiSession, services: TuiServices, file: string, line?: number) {
   try {
-    const isChanged = await services.openEditor(file, line)
-    // The playground watches the file itself.
-    if (session.state.play) return
-    if (!isChanged) session.notify('The file is unchanged. Press g to grade it.')
-    // In watch mode, saving the file has already started grading.
-    else if (!session.state.task?.watching) session.grade()
+    session.finishEditing(await services.openEditor(file, line))
   } catch (error) {
     session.notify(formatError(error))
   }

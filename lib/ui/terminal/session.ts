@@ -2,34 +2,39 @@ import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/course/track-text.ts'
-import { createChallengeDriver } from './effects/challenge.ts'
-import { createEndingLoader } from './effects/ending.ts'
 import { createGrading } from './effects/grading.ts'
-import { revealHint, showHint } from './effects/hints.ts'
 import { createRaceLoader } from './effects/lww.ts'
-import { createPlayDriver } from './effects/play.ts'
+import { createOpener } from './effects/open.ts'
+import { createPlayDriver, createWinRecorder, loadPlayground, savePlan } from './effects/play.ts'
 import { loadCode } from './effects/run-code.ts'
 import { loadSavedResult } from './effects/saved-result.ts'
 import type { TuiServices } from './effects/services.ts'
-import { formatError } from './effects/store.ts'
-import { createComparisonLoader, showStudy } from './effects/study.ts'
-import { acceptStartingPoint, loadProblem, refreshStartingPoint } from './effects/task.ts'
+import { createEffect, formatError, stopOnAbort } from './effects/store.ts'
+import { createComparisonLoader, createEndingLoader } from './effects/study.ts'
+import { acceptStartingPoint, createProblemLoader, openTask, showHint } from './effects/task.ts'
 import type { SessionView } from './hooks/use-session.ts'
-import { listActions } from './keys/actions.ts'
-import { getKeymap, getScreenKeymap } from './keys/current-keymap.ts'
+import { getKeymap } from './keys/current-keymap.ts'
 import type { KeyName } from './keys/key-table.ts'
-import { findBinding, getDisabledReason, type Intent, type KeyBinding } from './keys/keymap.ts'
-import { type AppState, initialState, type TerminalSize } from './state/app.ts'
-import { getErrorLine, type PlaygroundSetup } from './state/play.ts'
-import { type AppAction, reduce } from './state/reduce.ts'
-import { getDebrief, getReport, isProblemRun, type LastGradingResult } from './state/run.ts'
-import { getCodeLine } from './state/run-code.ts'
+import { findBinding, type Intent, type KeyBinding } from './keys/keymap.ts'
+import {
+  type AppState,
+  findScreen,
+  getRun,
+  getScreen,
+  openTrack,
+  showsRun,
+  type TerminalSize,
+} from './state/app.ts'
+import type { PlaygroundSetup } from './state/play.ts'
+import { type AppAction, reduce, restoreRun } from './state/reduce.ts'
+import type { LastGradingResult } from './state/run.ts'
 import { isAnimating, isShrinking } from './state/run-reduce.ts'
-import { getOpenItem } from './state/study-open.ts'
-import { getSelectedEntry } from './state/track.ts'
+import { openStudy } from './state/study.ts'
 
 /** Asks the app to release the terminal, either to quit or to run the editor. */
-export type LeaveRequest = { kind: 'quit'; exitCode: number } | { kind: 'edit'; file: string; line?: number }
+export type LeaveRequest =
+  | { kind: 'quit'; exitCode: number }
+  | { kind: 'edit'; file: string; line?: number | undefined }
 
 export type TuiSession = ReturnType<typeof createSession>
 
@@ -48,46 +53,51 @@ export function createSession(
   services: TuiServices,
   { size, isScreenReader, only, playground, onLeave, onSuspend }: SessionOptions,
 ) {
+  const { clock, editorError, base: baseFolder } = services
   const events: SessionView['events'] = new EventEmitter()
   const savedScroll = new Map<string, number>()
-  const environment = { size, isScreenReader, editorError: services.editorError, baseFolder: services.base }
-  let state = initialState(environment, services.track.subtracks, [])
-  let unwatch: (() => void) | undefined
-  let stopTicking: (() => void) | undefined
+  let state: AppState = { stack: [], closed: {}, notice: '', size, isScreenReader, editorError, baseFolder }
+  let isClosed = false
   const dispatch = (...actions: AppAction[]) => {
+    if (isClosed) return
     for (const action of actions) state = reduce(state, action)
-    const isCovered = state.isHelpOpen || state.actionList !== undefined
-    setTicking(
-      (isAnimating(state.run) || state.lww?.shownSince !== undefined) && !isScreenReader && !isCovered,
-    )
-    if (actions.some(({ kind }) => kind === 'grade')) savedScroll.clear()
     events.emit('change')
-    playDriver.sync()
-    challenges.sync()
+    if (state.stack.length === 0) return
+    for (const effect of effects) effect.sync()
     void loadRace()
     void loadCode(services, store)
-    void comparisons.sync()
-    void ending.sync()
   }
   const notify = (text: string) => dispatch({ kind: 'notice', text })
   const store = { dispatch, notify, getState: () => state }
-  const grade = () => state.task && !state.play && grading.start(state.task.task)
   const grading = createGrading(services, store, refreshProgress)
   const loadRace = createRaceLoader(services, store)
-  const comparisons = createComparisonLoader(services, store)
-  const ending = createEndingLoader(services, store)
-  const playDriver = createPlayDriver(services, store, () => events.emit('input'))
-  const challenges = createChallengeDriver(services, store, refreshProgress)
+  const opener = createOpener(store)
+  const effects = [
+    opener,
+    createEffect(isMoving, (_, signal) =>
+      stopOnAbort(
+        signal,
+        clock.every(tickMs, () => dispatch({ kind: 'tick', now: clock.now() })),
+      ),
+    ),
+    createEffect(() => findScreen(state, 'task')?.watching && findScreen(state, 'task')?.file, watch),
+    createProblemLoader(services, store),
+    createComparisonLoader(services, store),
+    createEndingLoader(services, store),
+    createPlayDriver(services, store, () => events.emit('input')),
+    createWinRecorder(services, store, refreshProgress),
+  ]
   const unwatchRecord = services.watchRecord(() => {
-    const knownAttempts = state.task?.progress.attempts
+    const countAttempts = () => findScreen(state, 'task')?.progress.attempts
+    const knownAttempts = countAttempts()
     refreshProgress()
     // This session's own attempt is already counted, and a large result takes long enough to load to delay a key.
-    if (state.task?.progress.attempts !== knownAttempts && attempt(() => loadSavedResult(services, store)))
+    if (countAttempts() !== knownAttempts && attempt(() => loadSavedResult(services, store)))
       notify('Your program was graded in another terminal.')
   })
-  if (only) state = reduce({ ...state, screen: 'run' }, { kind: 'result', result: only, at: 0 })
-  else if (playground) dispatch({ kind: 'playground-open', setup: playground })
-  else state = initialState(environment, services.track.subtracks, attempt(loadEntries) ?? [])
+  if (only) dispatch({ kind: 'push', screen: { kind: 'run', run: restoreRun(only, 0) } })
+  else if (playground) dispatch({ kind: 'playground-opened', setup: playground })
+  else dispatch({ kind: 'push', screen: openTrack(services.track.subtracks, attempt(loadEntries) ?? []) })
 
   /** Shows a service's error as a notice instead of crashing the UI. */
   function attempt<Result>(run: () => Result): Result | undefined {
@@ -99,16 +109,25 @@ export function createSession(
     }
   }
 
-  /** Ticks only while something on screen moves, so that an idle screen renders no frames. */
-  function setTicking(on: boolean): void {
-    if (on)
-      stopTicking ??= services.clock.every(tickMs, () =>
-        dispatch({ kind: 'tick', now: services.clock.now() }),
-      )
-    else {
-      stopTicking?.()
-      stopTicking = undefined
-    }
+  /** The clock ticks only while something on screen moves, so that an idle screen renders no frames. */
+  function isMoving(): boolean {
+    const screen = getScreen(state)
+    if (isScreenReader) return false
+    return screen.kind === 'lww'
+      ? screen.shownSince !== undefined
+      : showsRun(state) && isAnimating(getRun(state))
+  }
+
+  function watch(file: string, signal: AbortSignal): void {
+    const stop = attempt(() => services.watch(file, gradeSavedFile))
+    if (stop) stopOnAbort(signal, stop)
+    else dispatch({ kind: 'task-changed', changes: { watching: false } })
+  }
+
+  /** The playground reloads the file itself, and closing it would lose the learner's plan. */
+  function gradeSavedFile(): void {
+    const task = findScreen(state, 'task')?.task
+    if (task && !findScreen(state, 'play')) handleIntent({ kind: 'grade', task })
   }
 
   function loadEntries(): TrackEntry[] {
@@ -116,148 +135,107 @@ export function createSession(
   }
 
   function refreshProgress(): void {
-    const task = state.task?.task
-    attempt(() =>
-      dispatch({ kind: 'progress', entries: loadEntries(), task: task && services.getProgress(task) }),
-    )
-    attempt(() => refreshStartingPoint(services, store))
-  }
-
-  function open(task: Task): void {
+    const task = findScreen(state, 'task')?.task
     attempt(() => {
-      const content = {
-        file: services.getFile(task),
-        text: services.readTask(task),
-        hints: services.readHints(task),
-      }
-      const progress = services.getProgress(task)
-      const page = progress.attempts === 0 ? 'Problem' : 'Goal'
-      dispatch({ kind: 'open', task: { task, ...content, progress, page, watching: false } })
+      dispatch({ kind: 'progress', entries: loadEntries() })
+      if (task === undefined) return
+      dispatch({ kind: 'task-changed', changes: { progress: services.getProgress(task) } })
+      dispatch({ kind: 'task-changed', changes: { startingPoint: services.findStartingPoint(task) } })
     })
-    attempt(() => loadSavedResult(services, store))
-    attempt(() => refreshStartingPoint(services, store))
-    void loadProblem(services, store)
-  }
-
-  function openSelectedTask(): void {
-    const entry = getSelectedEntry(state.track)
-    if (entry) open(entry.task)
   }
 
   function back() {
-    const wasProblem = isProblemRun(state.run)
-    const isDebriefing = state.run?.stage === 'debriefing'
-    if (state.screen === 'run' && grading.stop()) {
-      notify(isDebriefing ? 'Passed. The debrief was skipped.' : 'Grading stopped.')
-      refreshProgress()
-    }
-    if (state.screen === 'task' && unwatch) handleIntent({ kind: 'watch' })
-    dispatch({ kind: 'back' })
+    const screen = getScreen(state)
+    if (state.stack.length === 1) return onLeave({ kind: 'quit', exitCode: 0 })
+    const isDebriefing = getRun(state)?.stage === 'debriefing'
+    const hasStopped = showsRun(state) && grading.stop()
+    if (hasStopped) notify(isDebriefing ? 'Passed. The debrief was skipped.' : 'Grading stopped.')
+    if (screen.kind === 'task' && screen.watching) notify(describeWatching(false))
+    dispatch({ kind: 'pop' })
     // A task may have been graded in another terminal.
-    if (state.screen === 'track') refreshProgress()
-    if (wasProblem) attempt(() => loadSavedResult(services, store))
-  }
-
-  function openNextTask() {
-    const next = allTasks(services.track).find(({ number }) => number === getDebrief(state.run)?.next?.number)
-    if (next === undefined) return
-    setWatching(false)
-    grading.stop()
-    open(next)
-    dispatch({ kind: 'track-select-task', task: next.number })
-  }
-
-  function edit() {
-    const { play } = state
-    if (play?.ownFile) {
-      dispatch({ kind: 'play-clock', isPlaying: false })
-      return onLeave({ kind: 'edit', file: play.ownFile, ...getErrorLine(play) })
-    }
-    if (state.screen === 'track') openSelectedTask()
-    const line = getReport(state.run)?.line
-    if (state.task !== undefined)
-      onLeave({ kind: 'edit', file: state.task.file, ...(line && { line }), ...getCodeLine(state) })
-  }
-
-  function setWatching(on: boolean): void {
-    unwatch?.()
-    unwatch = on ? attempt(() => state.task && services.watch(state.task.file, grade)) : undefined
-    dispatch({ kind: 'watching', on: unwatch !== undefined })
+    if (hasStopped || screen.kind === 'task') refreshProgress()
   }
 
   function handleIntent(intent: Intent): unknown {
     switch (intent.kind) {
       case 'scroll':
-        return void events.emit('scroll', intent)
-      case 'open':
-        return openSelectedTask()
-      case 'lww-play':
-        return dispatch({ kind: 'lww-play', now: services.clock.now() })
-      case 'study':
-        return void showStudy(services, store)
-      case 'read-about':
-        return void showStudy(services, store, intent.tab)
-      case 'solution': {
-        const sources = attempt(() => state.task && services.revealSolution(state.task.task))
-        return sources && dispatch({ kind: 'run-overlay', overlay: { kind: 'solution', sources } })
-      }
-      case 'next-task':
-        return openNextTask()
-      case 'example': {
-        const item = getOpenItem(state)
-        return item && 'program' in item && grading.start(item.task, item)
-      }
-      case 'grade':
-        return grade()
-      case 'compare':
-        return void showStudy(services, store, 'comparisons')
-      case 'playground':
-        return void playDriver.open()
-      case 'challenge':
-        return void challenges.open()
-      case 'playground-save':
-        return void playDriver.save()
-      case 'run-action': {
-        const action = listActions(getScreenKeymap(state), state)[state.actionList?.index ?? 0]
-        dispatch({ kind: 'actions', list: undefined })
-        return action && trigger(action, 'enter')
-      }
-      case 'hint':
-        return showHint(services, store)
-      case 'hint-reveal':
-        return revealHint(services, store)
-      case 'edit':
-        return edit()
-      case 'start-from':
-        return attempt(() => acceptStartingPoint(services, store))
-      case 'watch':
-        notify(unwatch ? 'Watch mode is off.' : 'Watch mode is on. Every save grades your program.')
-        return setWatching(!unwatch)
+        return events.emit('scroll', intent)
       case 'back':
         return back()
       case 'quit':
         return onLeave({ kind: 'quit', exitCode: 0 })
+      case 'run-action':
+        dispatch({ kind: 'pop' })
+        return trigger(intent.binding, 'enter')
+      case 'open-task':
+        openTask(intent.task, services, store)
+        refreshProgress()
+        return loadSavedResult(services, store)
+      case 'edit-task':
+        handleIntent({ kind: 'open-task', task: intent.task })
+        return press('e')
+      case 'edit':
+        dispatch({ kind: 'play-clock', isPlaying: false })
+        return onLeave(intent)
+      case 'grade':
+        savedScroll.clear()
+        return grading.start(intent.task)
+      case 'example':
+        return grading.start(intent.mistake.task, intent.mistake)
+      case 'watch':
+        return dispatch(
+          { kind: 'notice', text: describeWatching(intent.isOn) },
+          { kind: 'task-changed', changes: { watching: intent.isOn } },
+        )
+      case 'start-from':
+        return acceptStartingPoint(intent.task, services, store)
+      case 'hint':
+        return showHint(intent, services, store)
+      case 'solution':
+        return dispatch({
+          kind: 'push',
+          screen: { kind: 'solution', sources: services.revealSolution(intent.task) },
+        })
+      case 'study':
+        return opener.open('Loading the study material.', async () => {
+          const last = state.closed.study
+          const texts = last?.texts ?? (await services.studyTexts())
+          return { kind: 'push', screen: { kind: 'study', ...openStudy(texts, intent, last) } }
+        })
+      case 'playground':
+        return opener.open('', () => loadPlayground(intent, services))
+      case 'challenge':
+        return opener.open('Looking for a way to break the program...', async (signal) => {
+          const { task, slug, ownFile } = intent
+          return {
+            kind: 'playground-opened',
+            setup: await services.playground.loadChallenge(task, { slug, ownFile, signal }),
+          }
+        })
+      case 'playground-save':
+        return savePlan(intent.play, services, store)
+      case 'lww-play':
+        return dispatch({ kind: 'lww-play', now: clock.now() })
       default:
         return dispatch(intent)
     }
   }
 
-  function trigger(binding: KeyBinding, key: KeyName): unknown {
-    const reason = getDisabledReason(binding, state)
-    if (reason !== undefined) return notify(reason)
-    return handleIntent(typeof binding.intent === 'function' ? binding.intent(key) : binding.intent)
+  function trigger({ intent }: KeyBinding, key: KeyName): void {
+    attempt(() => handleIntent(typeof intent === 'function' ? intent(key) : intent))
   }
 
-  function press(key: KeyName) {
+  function press(key: KeyName): unknown {
     savedScroll.clear()
     events.emit('input')
     if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
     if (key === 'ctrl-z') return onSuspend?.()
-    if (isShrinking(state.run)) grading.stopShrinking()
+    const run = getRun(state)
+    if (isShrinking(run)) grading.stopShrinking()
     const keymap = getKeymap(state)
     const binding = findBinding(keymap, key)
     // Keys act on the result, so the preview has to uncover it.
-    if (state.run?.preview) dispatch({ kind: 'skip-preview' })
+    if (run?.preview) dispatch({ kind: 'skip-preview' })
     if (state.notice !== '') notify('')
     if (binding !== undefined) return trigger(binding, key)
     const character = key === 'space' ? ' ' : key
@@ -276,7 +254,13 @@ export function createSession(
       return report && (attempt(() => services.lastResult({ number: report.task }))?.report ?? report)
     },
     previewTask: (task: Task) => attempt(() => services.readTask(task)),
-    grade,
+    /** Call it when the editor exits. */
+    finishEditing(isChanged: boolean) {
+      if (findScreen(state, 'play')) return
+      if (!isChanged) notify('The file is unchanged. Press g to grade it.')
+      // In watch mode, saving the file has already started grading.
+      else if (!findScreen(state, 'task')?.watching) gradeSavedFile()
+    },
     press,
     /** Types into the focused text field. Pasted text never triggers key bindings. */
     paste(text: string) {
@@ -290,17 +274,16 @@ export function createSession(
     resize: (newSize: TerminalSize) => dispatch({ kind: 'resize', size: newSize }),
     notify,
     async close() {
-      unwatch?.()
+      isClosed = true
       unwatchRecord()
-      setTicking(false)
-      comparisons.close()
-      ending.close()
-      playDriver.close()
-      challenges.close()
+      for (const effect of effects) effect.close()
       await grading.close()
     },
   }
 }
+
+const describeWatching = (isOn: boolean) =>
+  isOn ? 'Watch mode is on. Every save grades your program.' : 'Watch mode is off.'
 
 export const sigintExitCode = 130
 const tickMs = 66

@@ -89,15 +89,17 @@ export async function stopReading(stdin: NodeJS.ReadStream): Promise<void> {
 }
 
 /**
- * When the window gets shorter than the last frame, Ink 6.8 clears the screen and also erases the user's scrollback.
- * This also drops Ink's output while `canDraw` is false, so that it can't draw over the shell.
+ * The stream that Ink draws on. It gives a terminal that reports 0×0 the default size, and drops Ink's output while
+ * `canDraw` is false, so that it can't draw over the shell. It also keeps the user's scrollback, which Ink 6.8 erases
+ * when the window gets shorter than the last frame.
  */
-export function preserveScrollback(stdout: NodeJS.WriteStream, canDraw = () => true): NodeJS.WriteStream {
+export function adaptForInk(stdout: NodeJS.WriteStream, canDraw = () => true): NodeJS.WriteStream {
   const write = (text: string, onWritten?: () => void) =>
     stdout.write(canDraw() ? text.replace(eraseScrollback, '') : '', onWritten)
   return new Proxy(stdout, {
     get(target, name) {
       if (name === 'write') return write
+      if (name === 'columns' || name === 'rows') return getTerminalSize(target)[name]
       const value: unknown = Reflect.get(target, name, target)
       return typeof value === 'function' ? value.bind(target) : value
     },

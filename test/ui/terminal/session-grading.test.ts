@@ -1,10 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { UserError } from '../../../lib/common/user-error.ts'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
-import { getSelectedEntry } from '../../../lib/ui/terminal/state/track.ts'
+import { getSelectedEntry, type TrackState } from '../../../lib/ui/terminal/state/track.ts'
 import { passedReport, violatedReport } from '../reports.ts'
 import { debriefedReport, gradeAs, gradeEvents, gradeImmediately, manualClock } from './fakes.ts'
-import { deferGrading, flushPromises, getOutcome, startGraded, startSession } from './start-session.ts'
+import {
+  deferGrading,
+  flushPromises,
+  getOutcome,
+  inspect,
+  startGraded,
+  startSession,
+} from './start-session.ts'
 
 describe('grading', () => {
   it('stores the result and refreshes progress', async () => {
@@ -15,8 +22,8 @@ describe('grading', () => {
     await flushPromises()
     expect(getOutcome(session)).toBe('graded')
     expect(session.lastReport).toEqual(passedReport)
-    expect(session.state.task?.progress.status).toBe('passed')
-    expect(getSelectedEntry(session.state.track)?.status).toBe('passed')
+    expect(inspect(session).task?.progress.status).toBe('passed')
+    expect(getSelectedEntry(inspect(session).track as TrackState)?.status).toBe('passed')
   })
 
   it('reports an internal error and can be retried', async () => {
@@ -27,7 +34,7 @@ describe('grading', () => {
         return gradeImmediately(passedReport, onEvent)
       },
     })
-    expect(session.state.run?.outcome).toEqual({
+    expect(inspect(session).run?.outcome).toEqual({
       kind: 'error',
       message: 'Internal error: no more processes',
       isInternal: true,
@@ -43,7 +50,7 @@ describe('grading', () => {
         throw new UserError('no-file', 'Your file is gone; `npx workbench reset 1.1` brings it back.')
       },
     })
-    expect(session.state.run?.outcome).toMatchObject({
+    expect(inspect(session).run?.outcome).toMatchObject({
       isInternal: false,
       message: expect.stringContaining('reset 1.1'),
     })
@@ -56,7 +63,10 @@ describe('grading', () => {
         throw new UserError('disk-full', 'The disk is full.')
       },
     })
-    expect(session.state).toMatchObject({ notice: 'The disk is full.', run: { outcome: { kind: 'graded' } } })
+    expect(inspect(session)).toMatchObject({
+      notice: 'The disk is full.',
+      run: { outcome: { kind: 'graded' } },
+    })
     expect(session.lastReport).toBe(passedReport)
   })
 
@@ -67,7 +77,7 @@ describe('grading', () => {
     gradings[0]?.emit(gradeEvents(violatedReport)[0] as GradeEvent)
     press('esc')
     expect(gradings[0]?.signal.aborted).toBe(true)
-    expect(session.state).toMatchObject({ screen: 'task', notice: 'Grading stopped.' })
+    expect(inspect(session)).toMatchObject({ screen: 'task', notice: 'Grading stopped.' })
     for (const event of gradeEvents(violatedReport)) gradings[0]?.emit(event)
     gradings[0]?.finish(violatedReport)
     await flushPromises()
@@ -83,7 +93,7 @@ describe('grading', () => {
         return gradeImmediately(violatedReport, onEvent)
       },
     })
-    const shown = session.state.run?.viewer?.network.trace.plan.seed
+    const shown = inspect(session).run?.viewer?.network.trace.plan.seed
     press('g')
     await flushPromises()
     expect(plans).toEqual([undefined, shown])
@@ -131,9 +141,9 @@ describe('grading', () => {
     press('g')
     expect(clock.timerCount).toBe(1)
     for (const event of gradeEvents(passedReport)) gradings[0]?.emit(event)
-    expect(session.state.run?.viewer?.isPlaying).toBe(true)
+    expect(inspect(session).run?.viewer?.isPlaying).toBe(true)
     clock.advance(10_000)
-    expect(session.state.run?.viewer?.isPlaying).toBe(false)
+    expect(inspect(session).run?.viewer?.isPlaying).toBe(false)
     expect(clock.timerCount).toBe(0)
     press('space')
     expect(clock.timerCount).toBe(1)
@@ -156,9 +166,9 @@ describe('grading', () => {
     const clock = manualClock()
     const { session, press } = await startGraded({ clock }, { isScreenReader: true })
     expect(clock.timerCount).toBe(0)
-    expect(session.state.run?.viewer?.isPlaying).toBe(false)
+    expect(inspect(session).run?.viewer?.isPlaying).toBe(false)
     press('space')
-    expect(session.state.notice).toContain('screen reader')
+    expect(inspect(session).notice).toContain('screen reader')
   })
 })
 
@@ -166,34 +176,34 @@ describe('after a result', () => {
   it("opens the debrief's next task once this one is passed", async () => {
     const { session, press } = await startGraded({ grade: gradeAs(debriefedReport) })
     press('n')
-    expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '1.3' } } })
+    expect(inspect(session)).toMatchObject({ screen: 'task', task: { task: { number: '1.3' } } })
     press('esc')
-    expect(session.state).toMatchObject({ screen: 'track', track: { selected: '1.3' } })
+    expect(inspect(session)).toMatchObject({ screen: 'track', track: { selected: '1.3' } })
     const failing = await startGraded({ grade: gradeAs(violatedReport) })
     failing.press('n')
-    expect(failing.session.state.screen).toBe('run')
+    expect(inspect(failing.session).screen).toBe('result')
   })
 
   it('keeps the result only while the same task is reopened', async () => {
     const { session, press } = await startGraded()
     press('esc', 'esc')
-    expect(session.state).toMatchObject({ screen: 'track', task: undefined })
+    expect(inspect(session)).toMatchObject({ screen: 'track', task: undefined })
     press('enter', 'enter')
-    expect([session.state.screen, getOutcome(session)]).toEqual(['run', 'graded'])
+    expect([inspect(session).screen, getOutcome(session)]).toEqual(['result', 'graded'])
     press('esc', 'esc', 'down', 'enter')
-    expect(session.state.run).toBeUndefined()
+    expect(inspect(session).run).toBeUndefined()
   })
 
   it('opens the detected mistake, then returns to the result', async () => {
     const { session, press } = await startGraded({ grade: gradeAs(violatedReport) })
     press('s')
     await flushPromises()
-    const { study } = session.state
+    const { study } = inspect(session)
     expect(study?.selected.mistakes).toMatchObject({ slug: 'no-dedup' })
-    expect(session.state).toMatchObject({ screen: 'study', study: { tab: 'mistakes', task: '1.1' } })
+    expect(inspect(session)).toMatchObject({ screen: 'study', study: { tab: 'mistakes', task: '1.1' } })
     press('esc')
-    expect(session.state.screen).toBe('run')
+    expect(inspect(session).screen).toBe('result')
     press(':interview')
-    expect(session.state.study).toMatchObject({ tab: 'interview' })
+    expect(inspect(session).study).toMatchObject({ tab: 'interview' })
   })
 })

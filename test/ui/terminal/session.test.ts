@@ -1,16 +1,16 @@
 import { describe, expect, it, vi } from 'vitest'
 import { UserError } from '../../../lib/common/user-error.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { getSelectedEntry } from '../../../lib/ui/terminal/state/track.ts'
+import { getSelectedEntry, type TrackState } from '../../../lib/ui/terminal/state/track.ts'
 import { brokenReport, passedReport, violatedReport } from '../reports.ts'
 import { gradeAs, gradeImmediately, manualClock, ringTrace } from './fakes.ts'
-import { deferGrading, flushPromises, startGraded, startSession } from './start-session.ts'
+import { deferGrading, flushPromises, inspect, startGraded, startSession } from './start-session.ts'
 
 describe('opening a task', () => {
   it('opens the selected task with its file', () => {
     const { session, press } = startSession()
     press('end', 'enter')
-    expect(session.state).toMatchObject({
+    expect(inspect(session)).toMatchObject({
       screen: 'task',
       task: { task: { number: '4.5' }, file: passedReport.file },
     })
@@ -20,7 +20,7 @@ describe('opening a task', () => {
     const { session, press, leaveRequests } = startSession({ getFile: ({ number }) => `${number}.ts` })
     press('down', 'e')
     expect(leaveRequests).toEqual([{ kind: 'edit', file: '1.2.ts' }])
-    expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '1.2' } } })
+    expect(inspect(session)).toMatchObject({ screen: 'task', task: { task: { number: '1.2' } } })
   })
 
   it('reports a read error and stays usable', () => {
@@ -30,12 +30,12 @@ describe('opening a task', () => {
       },
     })
     press('enter')
-    expect(session.state).toMatchObject({
+    expect(inspect(session)).toMatchObject({
       screen: 'track',
       notice: 'The text of 1.1 is gone; install again.',
     })
     press('down')
-    expect(session.state).toMatchObject({ notice: '', track: { selected: '1.2' } })
+    expect(inspect(session)).toMatchObject({ notice: '', track: { selected: '1.2' } })
   })
 })
 
@@ -43,17 +43,17 @@ describe('searching', () => {
   it('treats bound keys as text', () => {
     const { session, press } = startSession()
     press('/', 'q', 'space', 'j', 'backspace')
-    expect(session.state.track).toMatchObject({ searching: true, query: 'q ' })
+    expect(inspect(session).track as TrackState).toMatchObject({ searching: true, query: 'q ' })
     press('esc')
-    expect(session.state.track).toMatchObject({ searching: false, query: '' })
+    expect(inspect(session).track as TrackState).toMatchObject({ searching: false, query: '' })
   })
 
   it('keeps the query after returning from a task', () => {
     const { session, press } = startSession()
     press('/', ...'2p-set', 'enter')
-    expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '4.2' } } })
+    expect(inspect(session)).toMatchObject({ screen: 'task', task: { task: { number: '4.2' } } })
     press('esc', 'q')
-    expect(session.state).toMatchObject({ screen: 'track', track: { searching: false, query: '2p-set' } })
+    expect(inspect(session)).toMatchObject({ screen: 'track', track: { searching: false, query: '2p-set' } })
   })
 })
 
@@ -61,10 +61,10 @@ describe('pasted text', () => {
   it('goes to the search field and never triggers bindings', () => {
     const { session, press } = startSession()
     session.paste('q\rg')
-    expect(session.state).toMatchObject({ screen: 'track', notice: 'Pasted text does nothing here.' })
+    expect(inspect(session)).toMatchObject({ screen: 'track', notice: 'Pasted text does nothing here.' })
     press('/')
     session.paste('tree\r')
-    expect(session.state.track).toMatchObject({ searching: true, query: 'tree' })
+    expect(inspect(session).track as TrackState).toMatchObject({ searching: true, query: 'tree' })
   })
 })
 
@@ -94,8 +94,8 @@ describe('a grading in another terminal', () => {
   it('updates the track, the result and the final report', async () => {
     const { session, pass } = await passElsewhere()
     pass()
-    expect(getSelectedEntry(session.state.track)?.status).toBe('passed')
-    expect(session.state).toMatchObject({
+    expect(getSelectedEntry(inspect(session).track as TrackState)?.status).toBe('passed')
+    expect(inspect(session)).toMatchObject({
       run: { outcome: { kind: 'graded', report: { verdict: 'passed', durationMs: 99 } } },
       notice: 'Your program was graded in another terminal.',
     })
@@ -104,16 +104,16 @@ describe('a grading in another terminal', () => {
 
   it("isn't confused with this session's own result", async () => {
     const { session, emitOwnResult } = await passElsewhere()
-    const { run } = session.state
+    const { run } = inspect(session)
     emitOwnResult()
-    expect(session.state.run).toBe(run)
-    expect(session.state.notice).toBe('')
+    expect(inspect(session).run).toBe(run)
+    expect(inspect(session).notice).toBe('')
   })
 
   it('is loaded when the task opens', () => {
     const { session, press } = startSession({ lastResult: () => ({ report: violatedReport }) })
     press('enter', 'enter')
-    expect(session.state).toMatchObject({ screen: 'run', run: { outcome: { report: violatedReport } } })
+    expect(inspect(session)).toMatchObject({ screen: 'result', run: { outcome: { report: violatedReport } } })
   })
 })
 
@@ -133,20 +133,20 @@ describe("a saved result's run", () => {
   it('appears once it has been reproduced', async () => {
     const { session } = openSavedResult(trace)
     await flushPromises()
-    expect(session.state.run?.viewer?.network.trace).toBe(trace)
+    expect(inspect(session).run?.viewer?.network.trace).toBe(trace)
   })
 
   it("is replaced by a notice if it can't be reproduced", async () => {
     const { session } = openSavedResult(undefined)
     await flushPromises()
-    expect(session.state.notice).toContain('Grade again')
+    expect(inspect(session).notice).toContain('Grade again')
   })
 
   it("doesn't appear in a task that was opened in the meantime", async () => {
     const { session, press } = openSavedResult(trace)
     press('esc', 'down', 'enter')
     await flushPromises()
-    expect(session.state).toMatchObject({ task: { task: { number: '1.2' } }, run: undefined, notice: '' })
+    expect(inspect(session)).toMatchObject({ task: { task: { number: '1.2' } }, run: undefined, notice: '' })
   })
 })
 
@@ -163,13 +163,13 @@ describe('watching', () => {
       },
     })
     press('enter', ':watch')
-    expect(session.state.task?.watching).toBe(true)
+    expect(inspect(session).task?.watching).toBe(true)
     change()
     change()
     expect(gradings.map(({ signal }) => signal.aborted)).toEqual([true, false])
     press(':watch')
     expect(stop).toHaveBeenCalledOnce()
-    expect(session.state.task?.watching).toBe(false)
+    expect(inspect(session).task?.watching).toBe(false)
   })
 
   it('ends when the task is left', () => {
@@ -177,7 +177,7 @@ describe('watching', () => {
     const { session, press } = startSession({ watch: () => stop })
     press('enter', ':watch', 'esc')
     expect(stop).toHaveBeenCalledOnce()
-    expect(session.state).toMatchObject({ screen: 'track', notice: 'Watch mode is off.' })
+    expect(inspect(session)).toMatchObject({ screen: 'track', notice: 'Watch mode is off.' })
   })
 })
 

@@ -2,6 +2,7 @@ import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import type { Report } from '../../../lib/grading/report/report.ts'
 import type { TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
 import { createSession, type LeaveRequest, type TuiSession } from '../../../lib/ui/terminal/session.ts'
+import { type AppState, getRun, getScreen } from '../../../lib/ui/terminal/state/app.ts'
 import { fakeServices } from './fakes.ts'
 
 /** Expands ":undo" to the keys that search the action list for "undo" and run the first match. */
@@ -44,4 +45,16 @@ export function deferGrading() {
 
 export const flushPromises = () => new Promise((resolve) => setImmediate(resolve))
 
-export const getOutcome = ({ state }: TuiSession) => state.run?.outcome.kind
+/** The open screens by kind, the one on display and its run, for assertions. */
+export function inspect({ state }: Pick<TuiSession, 'state'>) {
+  const screens = Object.fromEntries(state.stack.map((screen) => [screen.kind, screen])) as AppState['closed']
+  return {
+    ...screens,
+    task: screens.task,
+    screen: getScreen(state).kind,
+    run: getRun(state),
+    notice: state.notice,
+  }
+}
+
+export const getOutcome = (session: TuiSession) => inspect(session).run?.outcome.kind

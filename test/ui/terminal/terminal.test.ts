@@ -116,6 +116,13 @@ describe('on exit', () => {
 })
 
 describe('resizing', () => {
+  it.skipIf(isWindows)('draws at 80×24 in a terminal that reports 0×0', async () => {
+    const script = 'stty rows 0 cols 0 && exec "$0" "$1"'
+    const terminal = startInTerminal('sh', ['-c', script, process.execPath, harness], medium, {})
+    await terminal.waitForText(/^╭─ Tasks ─{70}╮$/m)
+    await terminal.waitForText('? help')
+  })
+
   it('asks for a larger window while it is too small, then restores the screen', async () => {
     const terminal = await start('violated')
     await gradeTask(terminal)

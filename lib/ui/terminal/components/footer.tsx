@@ -1,24 +1,25 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
-import { formatKeys, getKeys, type KeyHint } from '../keys/keymap.ts'
+import { formatKeys, getKeys, type KeyBinding } from '../keys/keymap.ts'
 
 /** A narrower footer has room to pin only the help, which names the action list's key. */
 const minActionsColumns = 60
 
 /** The available keys, most important first. Those that don't fit are hidden, except those that list the rest. */
-export function Footer({ hints }: { hints: KeyHint[] }) {
+export function Footer({ bindings }: { bindings: KeyBinding[] }) {
   const { paint, symbols } = useTheme()
   const { columns } = useWindowSize()
-  const isPinned = ({ binding: { meaning } }: KeyHint) =>
+  const isPinned = ({ meaning }: KeyBinding) =>
     meaning === 'help' || (meaning === 'actions' && columns >= minActionsColumns)
-  const format = ({ binding, label }: KeyHint) => {
+  const format = (binding: KeyBinding) => {
+    const { label } = binding
     if (binding.meaning === undefined) return paint('title', `:${label}`)
     const keys = getKeys(binding).filter((key) => key !== 'shift-tab')
     return `${paint('title', formatKeys(keys, symbols))} ${label}`
   }
-  const labels = hints.filter((hint) => !isPinned(hint)).map(format)
-  const pinned = hints.filter(isPinned).map(format)
+  const labels = bindings.filter((binding) => !isPinned(binding)).map(format)
+  const pinned = bindings.filter(isPinned).map(format)
   if (useIsScreenReaderEnabled()) return <Text>Keys: {[...labels, ...pinned].join(', ')}</Text>
   return (
     <Box height={1} flexShrink={0} paddingX={1} columnGap={2} overflowY="hidden">

@@ -3,7 +3,9 @@ import type { Task } from '../../../course/track/task.ts'
 import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
+import { getRun } from '../state/app.ts'
 import type { AppAction } from '../state/reduce.ts'
+import { startRun } from '../state/run-reduce.ts'
 import type { TuiServices } from './services.ts'
 import { type AppStore, formatError } from './store.ts'
 
@@ -13,8 +15,13 @@ export function createGrading(services: TuiServices, { dispatch, getState }: App
   let current: { grading: AbortController; shrinking: AbortController; settled: Promise<void> } | undefined
   let lastReport: Report | undefined
 
-  async function grade(task: Task, signal: AbortSignal, shrinkSignal: AbortSignal): Promise<void> {
-    const { example, run } = getState()
+  async function grade(
+    task: Task,
+    example: KnownMistake | undefined,
+    signal: AbortSignal,
+    shrinkSignal: AbortSignal,
+  ): Promise<void> {
+    const run = getRun(getState())
     const send = (action: AppAction) => {
       if (!signal.aborted) dispatch(action)
     }
@@ -25,14 +32,14 @@ export function createGrading(services: TuiServices, { dispatch, getState }: App
     try {
       const rerunPlan = run?.previous?.network.trace.plan
       const report = example
-        ? await services.gradeExample(example.mistake, onEvent, signal, shrinkSignal)
+        ? await services.gradeExample(example, onEvent, signal, shrinkSignal)
         : await services.grade(task, onEvent, signal, shrinkSignal, rerunPlan)
       send({ kind: 'ended', outcome: { kind: 'graded', report } })
     } catch (error) {
       const message = formatError(error)
       const isInternal = !(error instanceof UserError)
       // Keep the report if only a later step failed, such as saving it.
-      if (getState().run?.outcome.kind === 'graded') send({ kind: 'notice', text: message })
+      if (getRun(getState())?.outcome.kind === 'graded') send({ kind: 'notice', text: message })
       else send({ kind: 'ended', outcome: { kind: 'error', message, isInternal } })
     }
     if (!signal.aborted) onFinish()
@@ -48,12 +55,16 @@ export function createGrading(services: TuiServices, { dispatch, getState }: App
       const grading = new AbortController()
       const shrinking = new AbortController()
       const at = services.clock.now()
-      dispatch(mistake ? { kind: 'example-start', mistake, at } : { kind: 'grade', at })
-      current = { grading, shrinking, settled: grade(task, grading.signal, shrinking.signal) }
+      dispatch(
+        mistake
+          ? { kind: 'push', screen: { kind: 'run', run: startRun(task.number, at), example: mistake } }
+          : { kind: 'grading-started', at },
+      )
+      current = { grading, shrinking, settled: grade(task, mistake, grading.signal, shrinking.signal) }
     },
     /** Returns whether grading was in progress. */
     stop() {
-      if (current === undefined || getState().run?.outcome.kind !== 'running') return false
+      if (current === undefined || getRun(getState())?.outcome.kind !== 'running') return false
       current.grading.abort()
       dispatch({ kind: 'ended', outcome: { kind: 'stopped' } })
       return true

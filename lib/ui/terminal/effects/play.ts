@@ -1,12 +1,14 @@
+import type { Task } from '../../../course/track/task.ts'
 import { truncatePlan } from '../../../grading/scenarios/live-plan.ts'
 import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { findScreen, getScreen } from '../state/app.ts'
 import { getProgramFile, isClockRunning, isTraceCurrent, type PlayState } from '../state/play.ts'
-import { getSelectedEntry } from '../state/track.ts'
+import type { AppAction } from '../state/reduce.ts'
 import type { TuiServices } from './services.ts'
-import { type AppStore, formatError } from './store.ts'
+import { type AppStore, createEffect, formatError } from './store.ts'
 
 const tickMs = 100
 
@@ -19,9 +21,11 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
   let session: { run?: LiveRun | undefined; revision: number; isBusy: boolean; unwatch(): void } | undefined
   let challengeBundle: Bundle | undefined
   let stopTicking: (() => void) | undefined
+  const getPlay = () => findScreen(store.getState(), 'play')
 
   function sync(): void {
-    const { play, isScreenReader, isHelpOpen, actionList } = store.getState()
+    const state = store.getState()
+    const play = getPlay()
     if (!play) {
       close()
       return
@@ -29,7 +33,7 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     // One challenge can lead straight to another.
     if (play.challenge?.bundle !== challengeBundle) close()
     challengeBundle = play.challenge?.bundle
-    setTicking(isClockRunning(play) && !isScreenReader && !isHelpOpen && !actionList)
+    setTicking(isClockRunning(play) && !state.isScreenReader && getScreen(state) === play)
     session ??= { revision: -1, isBusy: false, unwatch: watch(play) }
     if (!session.isBusy && !play.error && !isTraceCurrent(play)) void simulate(session, play)
   }
@@ -37,7 +41,7 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
   function watch({ ownFile, challenge }: PlayState): () => void {
     if (ownFile === undefined || challenge) return () => {}
     return services.watch(ownFile, () => {
-      if (store.getState().play?.isReference)
+      if (getPlay()?.isReference)
         store.notify('Your file changed, but the reference solution is running. Type :switch to run yours.')
       else store.dispatch({ kind: 'play-reload' })
     })
@@ -46,7 +50,7 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
   async function simulate(current: NonNullable<typeof session>, play: PlayState): Promise<void> {
     const { plan, revision } = play
     const fail = (error: PlayState['error']) => {
-      if (session === current && store.getState().play?.revision === revision)
+      if (session === current && getPlay()?.revision === revision)
         store.dispatch({ kind: 'play-error', error })
     }
     current.isBusy = true
@@ -89,42 +93,50 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     session = undefined
   }
 
-  /** Opens the selected task, at the point on screen if the run screen shows a run. */
-  async function open(): Promise<void> {
-    const { track, task, run, screen } = store.getState()
-    const selected = screen === 'track' ? getSelectedEntry(track) : task
-    if (!selected || (screen !== 'track' && screen !== 'task' && screen !== 'run')) return
-    const viewer = screen === 'run' ? run?.viewer : undefined
-    try {
-      const setup = await services.playground.load(
-        selected.task,
-        viewer && { plan: trimIdleTime(viewer.network.trace), at: viewer.at },
-      )
-      if (store.getState().screen === screen) store.dispatch({ kind: 'playground-open', setup, from: screen })
-    } catch (error) {
-      store.notify(formatError(error))
-    }
-  }
+  return { sync, close }
+}
 
-  async function save(): Promise<void> {
-    const { play } = store.getState()
-    if (!play) return
-    const { task, isReference, plan, reached } = play
-    try {
-      const saved = await services.playground.save({
-        task,
-        plan: reached < plan.until ? truncatePlan(plan, Math.floor(reached) + 1) : plan,
-        file: getProgramFile(play),
-        // Only `replay` judges a challenge, whichever program it ran on.
-        isReference: isReference && !play.challenge,
-      })
-      store.dispatch({ kind: 'play-feedback', feedback: { kind: 'saved', ...saved } })
-    } catch (error) {
-      store.dispatch({ kind: 'play-feedback', feedback: { kind: 'rejected', message: formatError(error) } })
-    }
-  }
+/** Records each win of a challenge once. */
+export function createWinRecorder({ playground }: TuiServices, store: AppStore, onRecorded: () => void) {
+  const getPlay = () => findScreen(store.getState(), 'play')
+  return createEffect(
+    () => getPlay()?.challenge?.result,
+    ({ verdict }) => {
+      const { task, challenge } = getPlay() ?? {}
+      if (!task || !challenge || challenge.isDemo || verdict.kind !== 'won') return
+      try {
+        playground.recordWin(task, challenge.spec.slug)
+        onRecorded()
+      } catch (error) {
+        store.notify(formatError(error))
+      }
+    },
+  )
+}
 
-  return { sync, open, save, close }
+/** Opens a new cluster, or else a point in a run. */
+export async function loadPlayground(
+  { task, run }: { task: Task; run?: { trace: Trace; at: number } | undefined },
+  services: TuiServices,
+): Promise<AppAction> {
+  const setup = await services.playground.load(task, run && { plan: trimIdleTime(run.trace), at: run.at })
+  return { kind: 'playground-opened', setup }
+}
+
+export async function savePlan(play: PlayState, services: TuiServices, store: AppStore): Promise<void> {
+  const { task, isReference, plan, reached } = play
+  try {
+    const saved = await services.playground.save({
+      task,
+      plan: reached < plan.until ? truncatePlan(plan, Math.floor(reached) + 1) : plan,
+      file: getProgramFile(play),
+      // Only `replay` judges a challenge, whichever program it ran on.
+      isReference: isReference && !play.challenge,
+    })
+    store.dispatch({ kind: 'play-feedback', feedback: { kind: 'saved', ...saved } })
+  } catch (error) {
+    store.dispatch({ kind: 'play-feedback', feedback: { kind: 'rejected', message: formatError(error) } })
+  }
 }
 
 /** A graded plan allows far more time than most runs need, and the run screen doesn't show the rest. */

@@ -1,33 +1,46 @@
-import type { ActionListState, AppState } from '../state/app.ts'
-import { bind, getDisabledReason, type Intent, type KeyBinding, type Keymap } from './keymap.ts'
+import type { ScreenOf } from '../state/app.ts'
+import { bind, type Intent, type KeyBinding, type Keymap, unavailable } from './keymap.ts'
 import { bindSelection } from './shared-bindings.ts'
 
-/** Each word of the query must start a word of the action. Available actions come first, led by those without a key. */
-export function listActions({ bindings }: Keymap, state: AppState): KeyBinding[] {
-  const words = state.actionList?.query.toLowerCase().split(/\s+/) ?? []
-  const rank = (binding: KeyBinding) =>
-    getDisabledReason(binding, state) === undefined ? Number(binding.meaning !== undefined) : 2
+/**
+ * Each word of the query must start a word of the action. An action whose name is the query comes first, even if it's
+ * unavailable, so that a name never runs another action. Then come the available ones, led by those without a key.
+ */
+export function listActions({ bindings }: Keymap, query: string): KeyBinding[] {
+  const words = query.toLowerCase().trim().split(/\s+/)
+  const name = words.join(' ')
+  const rank = ({ label, description = '', isUnavailable, meaning }: KeyBinding) => {
+    if (label === name) return 0
+    if (isUnavailable) return 5
+    return (description.toLowerCase().startsWith(name) ? 1 : 3) + Number(meaning !== undefined)
+  }
+  const matches = ({ label = '', description }: KeyBinding) =>
+    words.every((word) => ` ${label} ${description}`.toLowerCase().includes(` ${word}`))
   return bindings
-    .filter(({ intent, meaning }) => typeof intent !== 'function' && meaning !== 'actions')
-    .filter(({ description }) => words.every((word) => ` ${description}`.toLowerCase().includes(` ${word}`)))
+    .filter((binding) => binding.description && binding.meaning !== 'actions' && matches(binding))
     .sort((a, b) => rank(a) - rank(b))
 }
 
-export function getActionListKeymap({ query, index }: ActionListState, count: number): Keymap {
-  const search = (text: string): Intent => ({ kind: 'actions', list: { query: text, index: 0 } })
+/** `covered` is the keymap of the screen that opened the list. */
+export function getActionListKeymap({ query, index }: ScreenOf<'actions'>, covered: Keymap): Keymap {
+  const actions = listActions(covered, query)
+  const binding = actions[index]
+  const show = (text: string, selected = 0): Intent => ({
+    kind: 'replace',
+    screen: { kind: 'actions', query: text, index: selected },
+  })
   return {
     bindings: [
-      bind('open', 'run-action', 'Run the action', {
-        label: 'run',
-        enabled: () => index < count || 'No action is selected.',
-      }),
-      bind('back', { kind: 'actions', list: undefined }, 'Close the list', { label: 'close' }),
-      bind('erase', search(query.replace(/.$/u, '')), 'Delete the last character'),
-      ...bindSelection((by) => ({
-        kind: 'actions',
-        list: { query, index: Math.max(0, Math.min(count - 1, index + by)) },
-      })),
+      bind(
+        'open',
+        binding ? { kind: 'run-action', binding } : unavailable('No action is selected.'),
+        'Run the action',
+        'run',
+      ),
+      bind('back', 'pop', 'Close the list', 'close'),
+      bind('erase', show(query.replace(/.$/u, '')), 'Delete the last character'),
+      ...bindSelection((by) => show(query, Math.max(0, Math.min(actions.length - 1, index + by)))),
     ],
-    typed: (character) => search(query + character),
+    typed: (character) => show(query + character),
   }
 }

@@ -1,38 +1,51 @@
-import type { AppState } from '../state/app.ts'
-import { getActionListKeymap, listActions } from './actions.ts'
+import { type AppState, getOpenTask, getScreen, uncover } from '../state/app.ts'
+import { getGrading } from '../state/task.ts'
+import { getActionListKeymap } from './actions.ts'
 import { endingKeys } from './ending.ts'
 import { getFanoutKeymap } from './fanout.ts'
-import { hintKeys } from './hints.ts'
-import { bind, type Keymap } from './keymap.ts'
-import { lwwKeys } from './lww.ts'
+import { getHintKeymap } from './hints.ts'
+import { bind, hide, type Keymap } from './keymap.ts'
+import { getLwwKeymap } from './lww.ts'
 import { getPlayKeymap } from './play.ts'
-import { getRunKeymap } from './run.ts'
+import { getRunKeymap, getSolutionKeymap } from './run.ts'
 import { scrolling } from './shared-bindings.ts'
 import { getStudyKeymap } from './study.ts'
 import { getTaskKeymap } from './task.ts'
-import { searchKeys, trackKeys } from './track.ts'
+import { getTrackKeymap } from './track.ts'
 
-const closeHelp = bind('back', { kind: 'help', open: false }, 'Close the help', { label: 'close' })
-const helpKeys: Keymap = { bindings: [closeHelp, { ...closeHelp, meaning: 'quit', label: '' }, ...scrolling] }
+const closeHelp = bind('back', 'pop', 'Close the help', 'close')
 
-const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
-  track: ({ track }) => (track.searching ? searchKeys : trackKeys),
-  task: getTaskKeymap,
-  run: getRunKeymap,
-  play: getPlayKeymap,
-  fanout: getFanoutKeymap,
-  lww: () => lwwKeys,
-  study: getStudyKeymap,
-  ending: () => endingKeys,
-}
-
+/** Everything that the learner can do on the screen on display. */
 export function getKeymap(state: AppState): Keymap {
-  if (state.isHelpOpen) return helpKeys
-  const keymap = getScreenKeymap(state)
-  return state.actionList ? getActionListKeymap(state.actionList, listActions(keymap, state).length) : keymap
-}
-
-/** Ignores the help and the action list, which show these bindings. */
-export function getScreenKeymap(state: AppState): Keymap {
-  return state.hintLevel === undefined ? screenKeymaps[state.screen](state) : hintKeys
+  const screen = getScreen(state)
+  switch (screen.kind) {
+    case 'track':
+      return getTrackKeymap(screen, state)
+    case 'task':
+      return getTaskKeymap(screen, state)
+    case 'result': {
+      const task = getOpenTask(state)
+      return getRunKeymap(getGrading(task), state, task)
+    }
+    case 'run':
+      return getRunKeymap(screen.run, state)
+    case 'hints':
+      return getHintKeymap(screen.level, getOpenTask(state), state)
+    case 'solution':
+      return getSolutionKeymap(getOpenTask(state), state)
+    case 'play':
+      return getPlayKeymap(screen, state)
+    case 'fanout':
+      return getFanoutKeymap(screen)
+    case 'lww':
+      return getLwwKeymap(screen, state)
+    case 'study':
+      return getStudyKeymap(screen)
+    case 'ending':
+      return endingKeys
+    case 'help':
+      return { bindings: [closeHelp, hide({ ...closeHelp, meaning: 'quit' }), ...scrolling] }
+    case 'actions':
+      return getActionListKeymap(screen, getKeymap(uncover(state)))
+  }
 }

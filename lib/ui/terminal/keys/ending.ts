@@ -1,10 +1,19 @@
-import { bind, bindPair, type Keymap } from './keymap.ts'
+import { type AppState, findScreen } from '../state/app.ts'
+import { openEnding } from '../state/ending.ts'
+import { bind, bindPair, type KeyBinding, type Keymap } from './keymap.ts'
 import { appKeys, back, scrolling } from './shared-bindings.ts'
 
-export const showEnding = bind('design', 'ending', 'Which design should I use? Compare your own programs', {
-  label: 'which design?',
-})
+export function bindEnding(state: AppState): KeyBinding {
+  const entries = findScreen(state, 'track')?.entries ?? []
+  const screen = { kind: 'ending', ...openEnding(entries) } as const
+  return bind(
+    'design',
+    { kind: 'push', screen },
+    'Which design should I use? Compare your own programs',
+    'which design?',
+  )
+}
 
 export const endingKeys: Keymap = {
-  bindings: [bindPair('tab', 'ending-tab', { label: 'section' }), back, ...appKeys, ...scrolling],
+  bindings: [bindPair('tab', 'ending-tab', 'section'), back, ...appKeys, ...scrolling],
 }

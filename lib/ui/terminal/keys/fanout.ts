@@ -1,20 +1,20 @@
-import type { AppState } from '../state/app.ts'
+import type { FanoutState } from '../state/fanout.ts'
 import { type NumberField, parseInput } from '../state/fanout-inputs.ts'
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from './keymap.ts'
 import { appKeys, back, scrolling, scrollPages } from './shared-bindings.ts'
 
-const common: KeyBinding[] = [bindPair('tab', 'fanout-tab', { label: 'view' }), back, ...appKeys]
+const common: KeyBinding[] = [bindPair('tab', 'fanout-tab', 'view'), back, ...appKeys]
 
 const calculator: KeyBinding[] = [
-  bindPair('move', 'fanout-field', { label: 'select' }),
-  bindPair('step', 'fanout-adjust', { label: 'change' }),
+  bindPair('move', 'fanout-field', 'select'),
+  bindPair('step', 'fanout-adjust', 'change'),
   scrollPages,
 ]
 
 const setDraft = (draft: string): Intent => ({ kind: 'fanout-draft', draft })
 
-export function getFanoutKeymap({ fanout }: AppState): Keymap {
-  if (fanout?.tab !== 'Calculator') return { bindings: [...common, ...scrolling] }
+export function getFanoutKeymap(fanout: FanoutState): Keymap {
+  if (fanout.tab !== 'Calculator') return { bindings: [...common, ...scrolling] }
   const { field, draft } = fanout
   const bindings = [...calculator, ...common]
   if (field === 'model')
@@ -35,8 +35,8 @@ function getDraftKeymap(field: NumberField, draft: string): Keymap {
       : { kind: 'notice', text: input.message }
   return {
     bindings: [
-      bind('open', apply, 'Apply the number', { label: 'apply' }),
-      bind('back', setDraft(''), 'Keep the previous value', { label: 'cancel' }),
+      bind('open', apply, 'Apply the number', 'apply'),
+      bind('back', setDraft(''), 'Keep the previous value', 'cancel'),
       bind('erase', setDraft(draft.replace(/.$/u, '')), 'Delete the last character'),
     ],
     typed: (character) => setDraft((draft + character).slice(0, maxDraftLength)),

@@ -1,26 +1,38 @@
-import { isHintRevealed } from '../state/hints.ts'
-import { bind, bindPair, type Keymap } from './keymap.ts'
+import type { AppState } from '../state/app.ts'
+import { getNextHint, listHints } from '../state/hints.ts'
+import type { TaskState } from '../state/task.ts'
+import { bind, bindPair, type Keymap, unavailable, unless } from './keymap.ts'
 import { appKeys, scrolling } from './shared-bindings.ts'
-import { edit, grade } from './task.ts'
+import { bindEdit, bindGrade, showHint } from './task.ts'
 
-export const hintKeys: Keymap = {
-  bindings: [
-    bind('open', 'hint-reveal', 'Reveal this hint', {
-      label: 'show it',
-      enabled: (state) => !isHintRevealed(state) || 'This hint is already revealed.',
-    }),
-    bind('hint', 'hint', 'Show another hint (hints for failed checks come first)', {
-      label: 'next hint',
-      enabled: (state) => {
-        if (!isHintRevealed(state)) return 'Press enter to reveal this hint.'
-        return state.task?.progress.hints.length !== state.task?.hints.length || "You've seen every hint."
-      },
-    }),
-    bind('back', { kind: 'hint-select', level: undefined }, 'Close the hints', { label: 'close' }),
-    bindPair('step', 'hint-step', { label: 'browse' }),
-    edit,
-    grade,
-    ...scrolling,
-    ...appKeys,
-  ],
+export function getHintKeymap(level: number, task: TaskState, state: AppState): Keymap {
+  const isRevealed = task.progress.hints.includes(level)
+  const next = getNextHint(task)
+  const levels = listHints(task).map((hint) => hint.level)
+  const browse = (by: number) => levels[levels.indexOf(level) + by] ?? level
+  return {
+    bindings: [
+      unless(
+        isRevealed && 'This hint is already revealed.',
+        bind('open', { kind: 'hint', task, level, reveals: true }, 'Reveal this hint', 'show it'),
+      ),
+      unless(
+        !isRevealed && 'Press enter to reveal this hint.',
+        bind(
+          'hint',
+          next && !task.progress.hints.includes(next.level)
+            ? showHint(task, next)
+            : unavailable("You've seen every hint."),
+          'Show another hint (hints for failed checks come first)',
+          'next hint',
+        ),
+      ),
+      bind('back', 'pop', 'Close the hints', 'close'),
+      bindPair('step', (by) => ({ kind: 'hint', task, level: browse(by), reveals: false }), 'browse'),
+      bindEdit(task, state),
+      bindGrade(task),
+      ...scrolling,
+      ...appKeys,
+    ],
+  }
 }

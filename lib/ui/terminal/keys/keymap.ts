@@ -1,6 +1,11 @@
+import type { Task } from '../../../course/track/task.ts'
+import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import type { AppState } from '../state/app.ts'
+import type { PlayState } from '../state/play.ts'
 import type { AppAction } from '../state/reduce.ts'
+import type { StudyTab } from '../state/study-items.ts'
+import type { TaskState } from '../state/task.ts'
 import { type KeyMeaning, type KeyName, keyTable } from './key-table.ts'
 
 /** Either a plain reducer action, or a command that needs the session's services. */
@@ -8,49 +13,61 @@ export type Intent = SessionCommand | Exclude<AppAction, { kind: SessionCommand[
 
 export type ScrollCommand = { kind: 'scroll'; rows?: number; pages?: number }
 
+/** A command carries everything that it acts on, so the session has no precondition of its own that could fail. */
 type SessionCommand =
   | ScrollCommand
-  | { kind: 'open' | 'back' | 'quit' | 'grade' | 'hint' | 'hint-reveal' | 'edit' | 'watch' }
+  | { kind: 'back' | 'quit' | 'lww-play' }
+  | { kind: 'open-task' | 'edit-task' | 'grade' | 'solution'; task: Task }
+  | { kind: 'edit'; file: string; line?: number | undefined }
+  | { kind: 'watch'; isOn: boolean }
   /** Replaces an untouched stub with the learner's code for an earlier task. */
-  | { kind: 'start-from' }
-  | { kind: 'lww-play' | 'study' | 'example' | 'next-task' | 'solution' | 'compare' }
-  | { kind: 'playground' | 'playground-save' }
-  /** Closes the action list and runs its selection. */
-  | { kind: 'run-action' }
-  | { kind: 'challenge' }
-  /** Opens the study material for the current task. */
-  | { kind: 'read-about'; tab: 'interview' | 'mistakes' | 'concepts' }
+  | { kind: 'start-from'; task: Task }
+  | { kind: 'hint'; task: TaskState; level: number; reveals: boolean }
+  /** With a task, shows only the material about it. */
+  | { kind: 'study'; tab: StudyTab; task?: TaskState }
+  | { kind: 'example'; mistake: KnownMistake }
+  | { kind: 'playground'; task: Task; run?: { trace: Trace; at: number } | undefined }
+  | { kind: 'playground-save'; play: PlayState }
+  | { kind: 'challenge'; task: Task; slug?: string | undefined; ownFile?: string | undefined }
+  /** Closes the action list first. */
+  | { kind: 'run-action'; binding: KeyBinding }
 
+/** One row of a screen's keymap. The footer, the help, the action list and the key handler all read these rows. */
 export type KeyBinding = {
   /** A binding without a meaning has no key, and is reached through the action list. */
   meaning?: KeyMeaning | undefined
-  /** The footer label. Without a key, it's what to type in the action list, so it must match `description`. */
-  label?: string | ((state: AppState) => string)
+  /** A short name. The footer shows it, and typing it in the action list selects this binding. */
+  label?: string | undefined
+  /** Where the label appears. Defaults to the footer. */
+  place?: 'above-footer' | 'hidden'
   /** The row in the action list, without a final period. */
   description?: string
   /** Use a function if the intent depends on which key was pressed. */
   intent: Intent | ((key: KeyName) => Intent)
-  /** Returns true, or the reason that the binding is disabled. An empty reason ignores the key silently. */
-  enabled?(state: AppState): true | string
+  /** An unavailable binding leaves the footer. Its intent is a notice that gives the reason. */
+  isUnavailable?: boolean
 }
-
-type BindingOptions = Pick<KeyBinding, 'label' | 'enabled'>
 
 /** `typed` handles unbound characters, for text fields. */
 export type Keymap = { bindings: KeyBinding[]; typed?(character: string): Intent }
 
 /** An intent without a payload can be written as its kind alone. */
 type BareKind<T = Intent> = T extends Intent ? (keyof T extends 'kind' ? T['kind'] : never) : never
-type IntentSpec = BareKind | KeyBinding['intent']
+type IntentSpec = BareKind | KeyBinding['intent'] | Unavailable
+type Unavailable = { kind: 'unavailable'; reason: string }
 
-export function bind(meaning: KeyMeaning, spec: IntentSpec, description: string, options?: BindingOptions) {
-  return { ...bindAction(spec, description, options), meaning }
+/** Takes the place of an intent that can't be carried out now. An empty reason shows no notice. */
+export const unavailable = (reason: string): Unavailable => ({ kind: 'unavailable', reason })
+
+export function bind(meaning: KeyMeaning, spec: IntentSpec, description: string, label?: string): KeyBinding {
+  return { ...bindAction(spec, description, label), meaning }
 }
 
 /** Adds a row to the action list, without a key. */
-export function bindAction(spec: IntentSpec, description: string, options?: BindingOptions): KeyBinding {
-  const intent = typeof spec === 'string' ? ({ kind: spec } as Intent) : spec
-  return { intent, description, ...options }
+export function bindAction(spec: IntentSpec, description: string, label?: string): KeyBinding {
+  if (typeof spec === 'string') return { intent: { kind: spec } as Intent, description, label }
+  if (typeof spec === 'function' || spec.kind !== 'unavailable') return { intent: spec, description, label }
+  return { intent: { kind: 'notice', text: spec.reason }, isUnavailable: true, description, label }
 }
 
 export type StepKind = Extract<Intent, { by: number }>['kind']
@@ -59,16 +76,24 @@ export type StepKind = Extract<Intent, { by: number }>['kind']
 export function bindPair(
   meaning: 'tab' | 'move' | 'step' | 'page' | 'ends',
   toIntent: StepKind | ((by: 1 | -1) => Intent),
-  options?: BindingOptions,
+  label?: string,
 ): KeyBinding {
   const intent = (key: KeyName) => {
     const by = key === keyTable[meaning].keys[0] ? -1 : 1
     return typeof toIntent === 'function' ? toIntent(by) : ({ kind: toIntent, by } as Intent)
   }
-  return { meaning, intent, ...options }
+  return { meaning, intent, label }
 }
 
-export const withoutKey = (binding: KeyBinding): KeyBinding => ({ ...binding, meaning: undefined, label: '' })
+/** Makes a binding unavailable if there's a reason. */
+export function unless(reason: string | false | undefined, binding: KeyBinding): KeyBinding {
+  if (reason === false || reason === undefined) return binding
+  return { ...binding, intent: { kind: 'notice', text: reason }, isUnavailable: true }
+}
+
+export const hide = (binding: KeyBinding): KeyBinding => ({ ...binding, place: 'hidden' })
+
+export const withoutKey = (binding: KeyBinding): KeyBinding => hide({ ...binding, meaning: undefined })
 
 export const getKeys = ({ meaning }: KeyBinding): KeyName[] => (meaning ? keyTable[meaning].keys : [])
 
@@ -76,19 +101,9 @@ export function findBinding({ bindings }: Keymap, key: KeyName): KeyBinding | un
   return bindings.find((binding) => getKeys(binding).includes(key))
 }
 
-export function getDisabledReason({ enabled }: KeyBinding, state: AppState): string | undefined {
-  const result = enabled?.(state) ?? true
-  return result === true ? undefined : result
-}
-
-export type KeyHint = { binding: KeyBinding; label: string }
-
-/** The labeled bindings that work in this state, in keymap order. */
-export function listKeyHints({ bindings }: Keymap, state: AppState): KeyHint[] {
-  return bindings.flatMap((binding) => {
-    const label = typeof binding.label === 'function' ? binding.label(state) : binding.label
-    return label && getDisabledReason(binding, state) === undefined ? { binding, label } : []
-  })
+/** The bindings that the footer, or the row above it, offers. */
+export function listOffered({ bindings }: Keymap, place?: 'above-footer'): KeyBinding[] {
+  return bindings.filter((binding) => binding.label && binding.place === place && !binding.isUnavailable)
 }
 
 const keyLabels = { 'page-up': 'PgUp', 'page-down': 'PgDn', home: 'Home', end: 'End' }

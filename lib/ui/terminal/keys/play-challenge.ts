@@ -1,7 +1,9 @@
+import type { Task } from '../../../course/track/task.ts'
 import { listMovesLeft } from '../../../grading/challenges/rules.ts'
 import type { MoveKind } from '../../../grading/grader/challenge.ts'
 import { listActions } from '../../../grading/playground/actions.ts'
 import { truncatePlan } from '../../../grading/scenarios/live-plan.ts'
+import { cycle } from '../../models/viewer/viewer-actions.ts'
 import type { AppState } from '../state/app.ts'
 import {
   type ChallengeState,
@@ -11,11 +13,10 @@ import {
   type PlayState,
 } from '../state/play.ts'
 import { getFaults } from '../state/play-reduce.ts'
-import { bind, bindAction, type KeyBinding } from './keymap.ts'
+import { bind, bindAction, hide, type KeyBinding, unavailable, unless } from './keymap.ts'
 
-export const startChallenge = bind('challenge', 'challenge', 'Try a challenge: make the program fail', {
-  label: 'challenge',
-})
+export const bindChallenge = (task: Task, slug?: string) =>
+  bind('challenge', { kind: 'challenge', task, slug }, 'Try a challenge: make the program fail', 'challenge')
 
 /** Keeps those of the playground's cluster bindings that the challenge allows, and gives every allowed fault a key. */
 export function restrictToChallenge(
@@ -27,12 +28,12 @@ export function restrictToChallenge(
   const movesLeft = listMovesLeft(spec, truncatePlan(play.plan, getActionTime(play)))
   const node = getSelectedNode(play)
   const isCrashed = getFaults(play).nodeStates[node] === 'crashed'
-  const drop = bind('drop', 'play-pick-message', 'Drop a message in flight', { label: 'drop a message' })
+  const drop = bind('drop', 'play-pick-message', 'Drop a message in flight', 'drop a message')
   const skew = bind(
     'skew',
     { kind: 'play-picker', picker: { kind: 'skew', index: 0 } },
     `Change the clock of ${node}`,
-    { label: 'clock' },
+    'clock',
   )
   const pick = (...meanings: KeyBinding['meaning'][]) =>
     bindings.filter(({ meaning }) => meanings.includes(meaning))
@@ -42,7 +43,7 @@ export function restrictToChallenge(
     if (!limit) return []
     if (isRepair || movesLeft.includes(move)) return keys
     const feedback = { kind: 'illegal', rule: { kind: 'too-many', move, limit } } as const
-    return keys.map((key) => ({ ...key, label: '', intent: { kind: 'play-feedback', feedback } }))
+    return keys.map((key) => hide({ ...key, intent: { kind: 'play-feedback', feedback } }))
   }
   return [
     ...pick('move', 'open'),
@@ -58,21 +59,31 @@ export function listChallengeBindings({ isScreenReader }: AppState, play: PlaySt
   const isAnimated = !isScreenReader
   const hasWon = getVerdict(play)?.kind === 'won'
   const { challenges = [] } = play.grader
-  const hasOthers = challenges.length > 1
   const unsolved = challenges.filter(({ slug }) => !play.challenge?.solved.includes(slug))
   const others = unsolved.filter((other) => other !== play.challenge?.spec)
   const suggestsNext = others.length > 0 && (hasWon || others.length === unsolved.length)
+  const showIf = (isShown: boolean, binding: KeyBinding) => (isShown ? binding : hide(binding))
+  const { task, challenge } = play
+  const next = challenges.length > 1 && cycle(challenges, challenge?.spec, 1)
+  const check = unless(
+    listActions(play.plan).length === 0 && 'Nothing has happened yet. Send a request first.',
+    bind('grade', { kind: 'play-judge', isAnimated }, 'Let the cluster recover, and check the goal', 'check'),
+  )
+  const openNext = bind(
+    'challenge',
+    next
+      ? { kind: 'challenge', task, slug: next.slug, ownFile: challenge?.ownFile }
+      : unavailable('This task has no other challenge.'),
+    "Try this task's next challenge",
+    'next challenge',
+  )
   return [
-    bind('grade', { kind: 'play-judge', isAnimated }, 'Let the cluster recover, and check the goal', {
-      label: hasWon ? '' : 'check',
-      enabled: () => listActions(play.plan).length > 0 || 'Nothing has happened yet. Send a request first.',
-    }),
-    ...(hasWon ? [] : [bind('hint', 'play-hint', 'Show the hint', { label: 'hint' })]),
-    bind('challenge', 'challenge', "Try this task's next challenge", {
-      label: suggestsNext ? 'next challenge' : '',
-      enabled: () => hasOthers || 'This task has no other challenge.',
-    }),
-    bindAction('play-retry', 'Retry the challenge', { label: hasWon ? 'retry' : '' }),
+    showIf(!hasWon, check),
+    ...(hasWon
+      ? []
+      : [showIf(play.feedback?.kind !== 'hint', bind('hint', 'play-hint', 'Show the hint', 'hint'))]),
+    showIf(suggestsNext, openNext),
+    showIf(hasWon, bindAction('play-retry', 'Retry the challenge', 'retry')),
     bindAction({ kind: 'play-solution', isAnimated }, 'Show me a solution'),
   ]
 }

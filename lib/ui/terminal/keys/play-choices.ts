@@ -59,7 +59,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
             label: 'Play the challenge on the reference solution',
             intent: { kind: 'play-picker', picker: undefined },
           },
-          { label: 'Leave', intent: { kind: play.from ? 'back' : 'quit' } },
+          { label: 'Leave', intent: { kind: 'back' } },
         ],
       }
     case 'leave':
@@ -68,7 +68,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         caption: "Your actions aren't saved.",
         choices: [
           { label: 'Leave', intent: { kind: 'back' } },
-          { label: 'Save the plan first', intent: { kind: 'playground-save' } },
+          { label: 'Save the plan first', intent: { kind: 'playground-save', play } },
         ],
       }
     case 'request':

@@ -2,22 +2,26 @@ import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import { hasReplicaState } from '../../models/cluster/network-view.ts'
 import { hasValueRows } from '../../models/table/node-rows.ts'
 import { getEvidenceKind } from '../../models/viewer/table-subject.ts'
-import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import type { AppState } from '../state/app.ts'
-import {
-  getActiveTab,
-  getDebrief,
-  getReport,
-  isProblemRun,
-  type RunState,
-  type RunTab,
-} from '../state/run.ts'
+import { getSelectedRow, isMessageRow, type RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { type AppState, findScreen } from '../state/app.ts'
+import { getActiveTab, getDebrief, getReport, isProblemRun, type RunState } from '../state/run.ts'
 import { listFindings } from '../state/run-failures.ts'
-import { showEnding } from './ending.ts'
-import { bind, bindAction, bindPair, type KeyBinding, type Keymap, withoutKey } from './keymap.ts'
-import { showLostWrite } from './lww.ts'
-import { startChallenge } from './play-challenge.ts'
-import { codeKeys, showMessageCode, showStepCode } from './run-code.ts'
+import type { TaskState } from '../state/task.ts'
+import { bindEnding } from './ending.ts'
+import {
+  bind,
+  bindAction,
+  bindPair,
+  hide,
+  type KeyBinding,
+  type Keymap,
+  unavailable,
+  unless,
+  withoutKey,
+} from './keymap.ts'
+import { bindLostWrite } from './lww.ts'
+import { bindChallenge } from './play-challenge.ts'
+import { listCodeKeys } from './run-code.ts'
 import {
   appKeys,
   back,
@@ -26,283 +30,308 @@ import {
   scrollPages,
   scrollRows,
 } from './shared-bindings.ts'
-import { edit, grade, hint, playground, watch } from './task.ts'
+import { bindEdit, bindGrade, bindHint, bindWatch } from './task.ts'
 
-export const nextTask = bind('nextTask', 'next-task', 'Open the next task', {
-  label: 'next task',
-  enabled: (state) => {
-    const debrief = getDebrief(state.run)
-    if (debrief) return debrief.next !== undefined || 'There is no next task.'
-    // `grade --all` and `--reporter` save their results without a debrief.
-    return hasPassed(state) === true
-      ? 'Press g to get a debrief, which names the next task.'
-      : hasPassed(state)
-  },
-})
+const hasPassed = (run: RunState | undefined) => getReport(run)?.verdict === 'passed'
 
-const showSolution = bindAction('solution', 'Compare your program with the reference solution', {
-  label: 'solution',
-  enabled: hasPassed,
-})
-
-const playFromHere = {
-  ...playground,
-  description: 'Open this run in the playground, at this time',
-  enabled: hasViewer,
-}
-
-const explain = bind('study', { kind: 'read-about', tab: 'mistakes' }, 'Read about the likely cause', {
-  label: 'study',
-  enabled: ({ run }) => Boolean(getReport(run)?.mistakes.length) || 'No known mistake was detected.',
-})
-
-const question = bind('study', { kind: 'read-about', tab: 'interview' }, 'Answer an interview question', {
-  label: 'question',
-  enabled: isFinished,
-})
-const concepts = bindAction({ kind: 'read-about', tab: 'concepts' }, "Look up this task's concepts", {
-  enabled: isFinished,
-})
-
-const switchTab = bindPair('tab', 'cycle-tab', { label: 'view', enabled: hasViewer })
-const stepClock = bindPair('step', 'step', { label: 'step', enabled: hasViewer })
-const selectMessage = bindPair('move', 'message', { label: 'message', enabled: hasViewer })
-const selectNode = bindPair('move', 'node', {
-  label: 'node',
-  enabled: ({ run }) => {
-    const network = run?.viewer?.network
-    if (!network || network.propagation.nodes.length === 1) return 'This run has only one node.'
-    const showsRounds = getActiveTab(run) === 'Table' && run.tableMode === 'rounds' && hasRounds(network)
-    return !showsRounds || 'Type :overview to show the nodes.'
-  },
-})
-const nextValue = bind('nextValue', { kind: 'value', by: 1 }, 'Select the next value, or member in a chart', {
-  label: 'value',
-  enabled: hasViewer,
-})
-const nextFailure = bind(
-  'nextFailure',
-  { kind: 'cycle-failure', by: 1 },
-  'Show the next failure or missed star',
-  {
-    label: (state) => (hasPassed(state) === true ? 'missed star' : 'failure'),
-    enabled: hasOtherFindings,
-  },
-)
-
-const play = bind('play', 'play', 'Play or pause the run', {
-  label: ({ run }) => (run?.viewer?.isPlaying ? 'pause' : 'play'),
-  enabled: (state) => (state.isScreenReader ? playbackDisabledReason : hasViewer(state)),
-})
-const openDetails = bind(
-  'open',
-  { kind: 'run-overlay', overlay: { kind: 'details' } },
-  "Show the node's state and full message bodies",
-  { label: 'details', enabled: hasViewer },
-)
-const closeOverlay = bind('back', { kind: 'run-overlay', overlay: undefined }, 'Return to the run', {
-  label: 'close',
-})
-const toggleFilter = bindAction('all-messages', 'Show all messages, or filter them by the selected value', {
-  label: ({ run }) => (run?.viewer?.showsAllMessages ? 'filter' : 'all messages'),
-  enabled: ({ run }) => run?.viewer?.flow.value !== undefined || 'This run has no value to filter by.',
-})
-
-function bindTableMode(
-  mode: RunState['tableMode'],
-  description: string,
-  isAvailable: (viewer: RunViewerState) => true | string,
-) {
-  return bindAction({ kind: 'table-mode', mode }, description, {
-    label: mode,
-    enabled: (state) => {
-      if (state.run?.tableMode === mode) return 'The table already shows this.'
-      return state.run?.viewer ? isAvailable(state.run.viewer) : hasViewer(state)
-    },
-  })
-}
-
-const showRounds = bindTableMode(
-  'rounds',
-  'Show the gossip rounds in the table',
-  ({ network }) => hasRounds(network) || 'This run has no gossip rounds.',
-)
-const showOverview = bindTableMode('overview', "Return to the table's overview", () => true)
-const showNodes = bindTableMode('nodes', 'Show the state of the nodes, with a row for each', (viewer) => {
-  if (!hasReplicaState(viewer.network)) return 'This run has no replica state.'
-  return (
-    hasValueRows(viewer.network) ||
-    getEvidenceKind(viewer) !== 'replicas' ||
-    'The overview already shows this.'
-  )
-})
-
-/** The arrow keys always move between rows, and `v` between columns. */
-const valueRowKeys = new Map<KeyBinding, KeyBinding>([
-  [selectNode, bindPair('move', 'value', { label: 'row' })],
-  [nextValue, bind('nextValue', { kind: 'node', by: 1 }, 'Select the next node', { label: 'node' })],
-])
-
-const skipPreview = bind('open', 'skip-preview', 'Skip the playback', {
-  label: ({ run }) =>
-    run?.smallest?.trace.plan.shrunkFrom ? 'skip to a smaller run that fails the same way' : 'skip playback',
-})
-
-const showRerun = bindAction('show-rerun', 'Show the rerun: how your edit changed the failing run', {
-  label: 'rerun',
-  enabled: ({ run }) => run?.rerun?.isChangedRerun || 'No failing run has changed since the last grading.',
-})
-
-function listSeekActions(run: RunState | undefined): KeyBinding[] {
-  const steps = run?.viewer?.explanation?.steps ?? []
-  return [
-    bindAction({ kind: 'clock', to: 'first' }, 'Go to the start of the run', { enabled: hasViewer }),
-    bindAction({ kind: 'clock', to: 'last' }, 'Go to the end of the run', { enabled: hasViewer }),
-    bindAction('go-to-violation', 'Go to the step that shows the bug', { enabled: showsFailure }),
-    ...steps.map((_, step) => bindAction({ kind: 'go-to-step', step }, `Go to step ${step + 1}`)),
-  ]
-}
-
-const runActions = [
-  bindAction({ kind: 'cycle-run', by: 1 }, 'Show the next run', { enabled: hasViewer }),
-  bindAction({ kind: 'cycle-run', by: -1 }, 'Show the previous run', { enabled: hasViewer }),
-]
-
-const tabKeys: Record<RunTab, KeyBinding[]> = {
-  Debrief: scrolling,
-  Why: [stepClock, play, openDetails, showStepCode, scrollRows, scrollPages],
-  Table: [
-    play,
-    showOverview,
-    showRounds,
-    selectNode,
-    nextValue,
-    stepClock,
-    openDetails,
-    showNodes,
-    scrollPages,
-  ],
-  Network: [stepClock, play, selectNode, nextValue, openDetails, scrollPages],
-  Messages: [
-    selectMessage,
-    openDetails,
-    toggleFilter,
-    showMessageCode,
-    stepClock,
-    play,
-    nextValue,
-    scrollPages,
-  ],
-  Code: [...codeKeys, play, scrollPages],
-  Logs: [stepClock, play, openDetails, scrollRows, scrollPages],
-  Checks: scrolling,
-}
-
-/** Bindings are in footer order. */
-export function getRunKeymap(state: AppState): Keymap {
-  const { run } = state
-  const bindings = run && isProblemRun(run) ? listProblemKeys(run) : listGradingKeys(state)
-  if (run?.preview) {
-    // The other keys still work, but they act on a screen that isn't visible yet.
-    const hidden = bindings
-      .filter(({ meaning }) => meaning !== 'open' && meaning !== 'ends')
-      .map((binding) => ({ ...binding, label: '' }))
-    return { bindings: [skipPreview, ...hidden, ...appKeys] }
-  }
-  const shown =
-    run && showsValueRows(run) ? bindings.map((binding) => valueRowKeys.get(binding) ?? binding) : bindings
-  return { bindings: [...shown, ...appKeys] }
-}
-
-function showsValueRows(run: RunState): boolean {
-  const { viewer, tableMode } = run
-  if (viewer === undefined || getActiveTab(run) !== 'Table' || tableMode !== 'overview') return false
-  return (
-    hasReplicaState(viewer.network) && hasValueRows(viewer.network) && getEvidenceKind(viewer) === 'replicas'
+export function bindNextTask({ run }: TaskState, state: AppState): KeyBinding {
+  const debrief = getDebrief(run)
+  const task = findScreen(state, 'track')?.entries.find(
+    (entry) => entry.task.number === debrief?.next?.number,
+  )?.task
+  // `grade --all` and `--reporter` save their results without a debrief.
+  const withoutDebrief = hasPassed(run)
+    ? 'Press g to get a debrief, which names the next task.'
+    : 'Pass this task first.'
+  const reason = debrief ? 'There is no next task.' : withoutDebrief
+  return bind(
+    'nextTask',
+    task ? { kind: 'open-task', task } : unavailable(reason),
+    'Open the next task',
+    'next task',
   )
 }
 
-/** The problem isn't a run of this task's program, so there's no code, diagnosis or other run to go to. */
-function listProblemKeys(run: RunState): KeyBinding[] {
-  if (run.overlay) return [closeOverlay, stepClock, ...scrolling]
-  const own = tabKeys[getActiveTab(run)].filter((key) => key !== showStepCode && key !== showMessageCode)
-  return [back, switchTab, ...own, ...listSeekActions(run)]
-}
-
-function listGradingKeys(state: AppState): KeyBinding[] {
-  const { run, task } = state
-  // A run from the learner's own test has no task.
-  const ifTask = (...bindings: KeyBinding[]) => (task ? bindings : [])
-  if (run?.overlay)
-    return [
-      closeOverlay,
-      ...(run.overlay.kind === 'details' ? [stepClock, ...ifTask(playFromHere)] : []),
-      ...ifTask(nextTask, edit, grade),
+export function getSolutionKeymap(task: TaskState, state: AppState): Keymap {
+  const close = bind('back', 'pop', 'Return to the result', 'close')
+  return {
+    bindings: [
+      close,
+      bindNextTask(task, state),
+      bindEdit(task, state),
+      bindGrade(task),
       ...scrolling,
-    ]
-  const tab = run ? getActiveTab(run) : 'Why'
-  const isPassed = hasPassed(state) === true
+      ...appKeys,
+    ],
+  }
+}
+
+/** Bindings are in footer order. `task` is set if the run is a grading of the learner's program. */
+export function getRunKeymap(run: RunState, state: AppState, task?: TaskState): Keymap {
+  const bindings = run.overlay ? listOverlayKeys(run, state, task) : listRunKeys(run, state, task)
+  if (!run.preview) return { bindings: [...bindings, ...appKeys] }
+  const label = run.smallest?.trace.plan.shrunkFrom
+    ? 'skip to a smaller run that fails the same way'
+    : 'skip playback'
+  // The other keys still work, but they act on a screen that isn't visible yet.
+  const hidden = bindings.filter(({ meaning }) => meaning !== 'open' && meaning !== 'ends').map(hide)
+  return { bindings: [bind('open', 'skip-preview', 'Skip the playback', label), ...hidden, ...appKeys] }
+}
+
+const stepClock = bindPair('step', 'step', 'step')
+
+function listOverlayKeys(run: RunState, state: AppState, task: TaskState | undefined): KeyBinding[] {
+  const close = bind('back', { kind: 'run-overlay', overlay: undefined }, 'Return to the run', 'close')
+  const own = task
+    ? [bindPlayFromHere(task, run), bindNextTask(task, state), bindEdit(task, state), bindGrade(task)]
+    : []
+  return [close, stepClock, ...own, ...scrolling]
+}
+
+function listRunKeys(run: RunState, state: AppState, task: TaskState | undefined): KeyBinding[] {
+  const tab = getActiveTab(run)
+  const isPassed = hasPassed(run)
+  const withViewer = (binding: KeyBinding) => unless(describeMissingViewer(run), binding)
+  const switchTab = withViewer(bindPair('tab', 'cycle-tab', 'view'))
+  const tabKeys = run.viewer ? listTabKeys(run, run.viewer, state) : scrolling
+  // The debrief doesn't show a run.
+  const seeking = tab === 'Debrief' ? [] : listSeekActions(run).map(withViewer)
+  if (isProblemRun(run)) return [back, switchTab, ...tabKeys, ...seeking]
   // A screen has at most 20 keys, so those that are about the result are bound only on the tabs that show it.
   const showsResult = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
   const keyIf = (hasKey: boolean, binding: KeyBinding) => (hasKey ? binding : withoutKey(binding))
-  const hasEnding = getDebrief(run)?.completesTrack === true
-  const findings = getDebrief(run)?.findings
-  const hasDemo = findings?.kind === 'measured' && findings.demo === 'lost-write'
-  const hasChallenge = getDebrief(run)?.challenge !== undefined
-  const comparison = keyIf(tab === 'Debrief', { ...showEnding, enabled: hasPassed })
-  const failure = keyIf(showsResult || !isPassed, nextFailure)
-  const primary = isPassed ? [nextTask, showSolution] : [edit, hint, keyIf(showsResult, explain)]
+  const failure = keyIf(showsResult || !isPassed, bindNextFailure(run))
+  if (!task)
+    return [
+      ...(state.stack.length > 1 ? [back] : []),
+      switchTab,
+      ...(showsResult ? [failure, ...tabKeys] : [...tabKeys, failure]),
+      ...seeking,
+    ]
+
+  const debrief = getDebrief(run)
+  const hasDemo = debrief?.findings.kind === 'measured' && debrief.findings.demo === 'lost-write'
+  const unlessRunning = run.outcome.kind === 'running' && 'The program is still being graded.'
+  const unlessPassed = !isPassed && 'Pass this task first.'
+  const comparison = keyIf(tab === 'Debrief', unless(unlessPassed, bindEnding(state)))
+  const solution = unless(
+    unlessPassed,
+    bindAction(
+      { kind: 'solution', task: task.task },
+      'Compare your program with the reference solution',
+      'solution',
+    ),
+  )
+  const cause = unless(
+    !getReport(run)?.mistakes.length && 'No known mistake was detected.',
+    bind('study', { kind: 'study', tab: 'mistakes', task }, 'Read about the likely cause', 'study'),
+  )
+  const question = bind(
+    'study',
+    { kind: 'study', tab: 'interview', task },
+    'Answer an interview question',
+    'question',
+  )
+  const rerun = unless(
+    !run.rerun?.isChangedRerun && 'No failing run has changed since the last grading.',
+    bindAction('show-rerun', 'Show the rerun: how your edit changed the failing run', 'rerun'),
+  )
+  const fixing = [bindEdit(task, state), bindHint(task)]
+  const primary = isPassed ? [bindNextTask(task, state), solution] : [...fixing, keyIf(showsResult, cause)]
   // The other tabs need an 80-column footer for their own keys.
   const leading = showsResult ? primary : primary.slice(0, 1)
   return [
-    ...(hasEnding ? ifTask(comparison) : []),
-    ...ifTask(...leading),
-    ...(hasChallenge ? ifTask(keyIf(tab === 'Debrief', startChallenge)) : []),
-    ...(state.example ? [back] : []),
+    ...(debrief?.completesTrack ? [comparison] : []),
+    ...leading,
+    ...(debrief?.challenge ? [keyIf(tab === 'Debrief', bindChallenge(task.task))] : []),
     switchTab,
-    ...(showsResult
-      ? [...ifTask(showRerun), failure, ...tabKeys[tab]]
-      : [...tabKeys[tab], ...ifTask(showRerun), failure]),
-    ...ifTask(
-      back,
-      ...primary.slice(leading.length),
-      keyIf(tab === 'Debrief', question),
-      ...(hasDemo ? [keyIf(tab === 'Debrief', showLostWrite)] : []),
-      ...(hasEnding ? [] : [comparison]),
-      ...(isPassed ? [edit, hint] : [showSolution]),
-      grade,
-      keyIf(!(hasDemo || hasChallenge) || tab !== 'Debrief', playFromHere),
-      concepts,
-      watch,
+    ...(showsResult ? [rerun, failure, ...tabKeys] : [...tabKeys, rerun, failure]),
+    back,
+    ...primary.slice(leading.length),
+    keyIf(tab === 'Debrief', unless(unlessRunning, question)),
+    ...(hasDemo ? [keyIf(tab === 'Debrief', bindLostWrite(state))] : []),
+    ...(debrief?.completesTrack ? [] : [comparison]),
+    ...(isPassed ? fixing : [solution]),
+    bindGrade(task),
+    keyIf(!(hasDemo || debrief?.challenge) || tab !== 'Debrief', bindPlayFromHere(task, run)),
+    unless(
+      unlessRunning,
+      bindAction({ kind: 'study', tab: 'concepts', task }, "Look up this task's concepts"),
     ),
-    // The debrief doesn't show a run.
-    ...(tab === 'Debrief' ? [] : [...listSeekActions(run), ...runActions]),
+    bindWatch(task),
+    ...seeking,
   ]
 }
 
-function hasViewer({ run }: AppState): true | string {
-  if (run?.viewer) return true
-  return run?.outcome.kind === 'running' ? 'No run has finished yet.' : 'This result has no run to show.'
+function listTabKeys(run: RunState, viewer: RunViewerState, { isScreenReader }: AppState): KeyBinding[] {
+  const { network } = viewer
+  const play = unless(
+    isScreenReader && playbackDisabledReason,
+    bind('play', 'play', 'Play or pause the run', viewer.isPlaying ? 'pause' : 'play'),
+  )
+  const details = bind(
+    'open',
+    { kind: 'run-overlay', overlay: 'details' },
+    "Show the node's state and full message bodies",
+    'details',
+  )
+  const selectNode = unless(
+    network.propagation.nodes.length === 1 && 'This run has only one node.',
+    bindPair('move', 'node', 'node'),
+  )
+  const subjects = viewer.chart ? network.propagation.nodes : network.propagation.values
+  const withValues = (binding: KeyBinding) =>
+    unless(subjects.length <= 1 && 'This run has no other value.', binding)
+  const nextValue = withValues(
+    bind('nextValue', { kind: 'value', by: 1 }, 'Select the next value, or member in a chart', 'value'),
+  )
+  // The problem isn't a run of this task's program, so there's no code to go to.
+  const showCode = (reason: string | false, of: 'step' | 'message', description: string, label?: string) =>
+    isProblemRun(run) ? [] : [unless(reason, bindAction({ kind: 'show-code', of }, description, label))]
+  switch (getActiveTab(run)) {
+    case 'Debrief':
+    case 'Checks':
+      return scrolling
+    case 'Why': {
+      const reason = !viewer.explanation?.steps.length && 'This run has no steps to explain.'
+      return [
+        unless(reason, stepClock),
+        play,
+        details,
+        ...showCode(reason, 'step', 'Show the code of the selected step'),
+        scrollRows,
+        scrollPages,
+      ]
+    }
+    case 'Table': {
+      const bindMode = (mode: RunState['tableMode'], description: string, reason: string | false = false) =>
+        unless(
+          run.tableMode === mode ? 'The table already shows this.' : reason,
+          bindAction({ kind: 'table-mode', mode }, description, mode),
+        )
+      const showsReplicas = getEvidenceKind(viewer) === 'replicas'
+      const hasRows =
+        run.tableMode === 'overview' && hasReplicaState(network) && hasValueRows(network) && showsReplicas
+      return [
+        play,
+        bindMode('overview', "Return to the table's overview"),
+        bindMode(
+          'rounds',
+          'Show the gossip rounds in the table',
+          !hasRounds(network) && 'This run has no gossip rounds.',
+        ),
+        // The arrow keys always move between rows, and `v` between columns.
+        ...(hasRows
+          ? [
+              withValues(bindPair('move', 'value', 'row')),
+              bind('nextValue', { kind: 'node', by: 1 }, 'Select the next node', 'node'),
+            ]
+          : [
+              unless(
+                run.tableMode === 'rounds' && hasRounds(network) && 'Type :overview to show the nodes.',
+                selectNode,
+              ),
+              nextValue,
+            ]),
+        stepClock,
+        details,
+        bindMode(
+          'nodes',
+          'Show the state of the nodes, with a row for each',
+          hasReplicaState(network)
+            ? !hasValueRows(network) && showsReplicas && 'The overview already shows this.'
+            : 'This run has no replica state.',
+        ),
+        scrollPages,
+      ]
+    }
+    case 'Network':
+      return [stepClock, play, selectNode, nextValue, details, scrollPages]
+    case 'Messages':
+      return [
+        unless(
+          viewer.diagram.rows.filter(isMessageRow).length <= 1 && 'There is no other message.',
+          bindPair('move', 'message', 'message'),
+        ),
+        details,
+        unless(
+          viewer.flow.value === undefined && 'This run has no value to filter by.',
+          bindAction(
+            'all-messages',
+            'Show all messages, or filter them by the selected value',
+            viewer.showsAllMessages ? 'filter' : 'all messages',
+          ),
+        ),
+        ...showCode(
+          getSelectedRow(viewer) === -1 && 'No message has arrived yet.',
+          'message',
+          'Show the code that sent the selected message',
+          'code',
+        ),
+        stepClock,
+        play,
+        nextValue,
+        scrollPages,
+      ]
+    case 'Code':
+      return [...listCodeKeys(run), play, scrollPages]
+    case 'Logs':
+      return [stepClock, play, details, scrollRows, scrollPages]
+  }
 }
 
-function showsFailure({ run }: AppState): true | string {
-  return run?.viewer?.explanation !== undefined || 'Nothing failed in this run.'
+function listSeekActions(run: RunState): KeyBinding[] {
+  const explanation = run.viewer?.explanation
+  const otherRuns = [
+    bindAction({ kind: 'cycle-run', by: 1 }, 'Show the next run'),
+    bindAction({ kind: 'cycle-run', by: -1 }, 'Show the previous run'),
+  ]
+  return [
+    bindAction({ kind: 'clock', to: 'first' }, 'Go to the start of the run'),
+    bindAction({ kind: 'clock', to: 'last' }, 'Go to the end of the run'),
+    unless(
+      !explanation && 'Nothing failed in this run.',
+      bindAction('go-to-violation', 'Go to the step that shows the bug'),
+    ),
+    ...(explanation?.steps ?? []).map((_, step) =>
+      bindAction({ kind: 'go-to-step', step }, `Go to step ${step + 1}`),
+    ),
+    ...(run.completed.length > 1 ? otherRuns : []),
+  ]
 }
 
-function hasOtherFindings({ run }: AppState): true | string {
-  const findings = run ? listFindings(run) : []
-  if (findings.length === 0) return 'Nothing has failed.'
-  if (findings.length > 1 || !run?.viewer?.explanation || findings[0]?.trace !== run.viewer.network.trace)
-    return true
-  return run.plannedRuns === 0
-    ? 'Only this run was saved. Press g to grade again.'
-    : 'Nothing else has failed.'
+function bindPlayFromHere({ task }: TaskState, run: RunState): KeyBinding {
+  const point = run.viewer && { trace: run.viewer.network.trace, at: run.viewer.at }
+  return unless(
+    describeMissingViewer(run),
+    bind(
+      'playground',
+      { kind: 'playground', task, run: point },
+      'Open this run in the playground, at this time',
+      'playground',
+    ),
+  )
 }
 
-function isFinished({ run }: AppState): true | string {
-  return run?.outcome.kind !== 'running' || 'The program is still being graded.'
+function describeMissingViewer({ viewer, outcome }: RunState): string | false {
+  return (
+    !viewer && (outcome.kind === 'running' ? 'No run has finished yet.' : 'This result has no run to show.')
+  )
 }
 
-function hasPassed({ run }: AppState): true | string {
-  return getReport(run)?.verdict === 'passed' || 'Pass this task first.'
+function bindNextFailure(run: RunState): KeyBinding {
+  const findings = listFindings(run)
+  const isOnlyOneShown =
+    findings.length === 1 && run.viewer?.explanation && findings[0]?.trace === run.viewer.network.trace
+  const noOther =
+    run.plannedRuns === 0 ? 'Only this run was saved. Press g to grade again.' : 'Nothing else has failed.'
+  return unless(
+    findings.length === 0 ? 'Nothing has failed.' : isOnlyOneShown && noOther,
+    bind(
+      'nextFailure',
+      { kind: 'cycle-failure', by: 1 },
+      'Show the next failure or missed star',
+      hasPassed(run) ? 'missed star' : 'failure',
+    ),
+  )
 }

@@ -1,11 +1,14 @@
 import { bind, bindPair, type Intent, type KeyBinding, type StepKind } from './keymap.ts'
 
 export const appKeys = [
-  bind('quit', 'quit', 'Quit the workbench', { label: 'quit' }),
-  bind('actions', { kind: 'actions', list: { query: '', index: 0 } }, 'Search all actions', {
-    label: 'actions',
-  }),
-  bind('help', { kind: 'help', open: true }, 'Show the keys and symbols', { label: 'help' }),
+  bind('quit', 'quit', 'Quit the workbench', 'quit'),
+  bind(
+    'actions',
+    { kind: 'push', screen: { kind: 'actions', query: '', index: 0 } },
+    'Search all actions',
+    'actions',
+  ),
+  bind('help', { kind: 'push', screen: { kind: 'help' } }, 'Show the keys and symbols', 'help'),
 ]
 
 export const scrollRows = bindPair('move', (rows) => ({ kind: 'scroll', rows }))
@@ -16,7 +19,7 @@ export const scrolling = [
   bindPair('ends', (by) => ({ kind: 'scroll', rows: by * Infinity })),
 ]
 
-export const back = bind('back', 'back', 'Go back', { label: 'back' })
+export const back = bind('back', 'back', 'Go back', 'back')
 
 export const playbackDisabledReason =
   'Playback is off for screen readers. Step with the left and right arrows.'

@@ -1,47 +1,64 @@
-import type { AppState } from '../state/app.ts'
-import { getSelectedMistake, getStudyList } from '../state/study.ts'
-import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from './keymap.ts'
-import { startChallenge } from './play-challenge.ts'
+import { getSelectedMistake, getStudyList, type StudyState } from '../state/study.ts'
+import { bind, bindPair, type Intent, type KeyBinding, type Keymap, unless } from './keymap.ts'
+import { bindChallenge } from './play-challenge.ts'
 import { appKeys, back, bindSelection, scrolling } from './shared-bindings.ts'
 
 const openLabels: Record<string, string> = { interview: 'answer', comparisons: 'measure' }
 
-const open = bind('open', { kind: 'study-focus', focus: 'reader' }, 'Open the selected item', {
-  label: ({ study }) => (study && openLabels[study.tab]) ?? 'read',
-  enabled: ({ study }) => (study && getStudyList(study).items.length > 0) || 'Nothing is selected.',
-})
-
-const switchTab = bindPair('tab', 'study-tab', { label: 'section' })
-const step = bindPair('step', 'study-select', { label: 'next' })
-const watchExample = bind('open', 'example', 'Watch a program that makes this mistake', {
-  label: 'watch it fail',
-})
+const switchTab = bindPair('tab', 'study-tab', 'section')
 
 const closeReader: KeyBinding = { ...back, intent: { kind: 'study-focus', focus: 'list' } }
-const clearSearch = bind('back', { kind: 'study-search', query: '', focus: 'list' }, 'Clear the search', {
-  label: 'clear',
-})
+const clearSearch = bind(
+  'back',
+  { kind: 'study-search', query: '', focus: 'list' },
+  'Clear the search',
+  'clear',
+)
 
 const common: KeyBinding[] = [
-  bind('search', { kind: 'study-focus', focus: 'search' }, 'Search the list', { label: 'search' }),
+  bind('search', { kind: 'study-focus', focus: 'search' }, 'Search the list', 'search'),
   ...appKeys,
 ]
 
-export function getStudyKeymap({ study }: AppState): Keymap {
-  if (study?.focus === 'search') return getSearchKeymap(study.query)
-  const challenge = getSelectedMistake(study)?.hasChallenge
-    ? [{ ...startChallenge, label: 'break it yourself' }]
+export function getStudyKeymap(study: StudyState): Keymap {
+  const { items } = getStudyList(study)
+  const open = unless(
+    items.length === 0 && 'Nothing is selected.',
+    bind(
+      'open',
+      { kind: 'study-focus', focus: 'reader' },
+      'Open the selected item',
+      openLabels[study.tab] ?? 'read',
+    ),
+  )
+  if (study.focus === 'search') return getSearchKeymap(study.query, open)
+  const mistake = getSelectedMistake(study)
+  const challenge = mistake?.hasChallenge
+    ? [{ ...bindChallenge(mistake.task, mistake.slug), label: 'break it yourself' }]
     : []
-  if (study?.focus === 'reader') {
-    const watch = study.tab === 'mistakes' ? [watchExample] : []
+  if (study.focus === 'reader') {
+    const watch = mistake
+      ? [
+          bind(
+            'open',
+            { kind: 'example', mistake },
+            'Watch a program that makes this mistake',
+            'watch it fail',
+          ),
+        ]
+      : []
+    const step = unless(
+      items.length <= 1 && 'This list has no other item.',
+      bindPair('step', 'study-select', 'next'),
+    )
     const close = study.isOpenedDirectly ? back : closeReader
     return { bindings: [...watch, ...challenge, step, close, switchTab, ...common, ...scrolling] }
   }
-  const close = study?.query ? clearSearch : back
+  const close = study.query ? clearSearch : back
   return { bindings: [open, ...challenge, switchTab, close, ...common, ...bindSelection('study-select')] }
 }
 
-function getSearchKeymap(query: string): Keymap {
+function getSearchKeymap(query: string, open: KeyBinding): Keymap {
   const search = (text: string): Intent => ({ kind: 'study-search', query: text, focus: 'search' })
   const erase = bind('erase', search(query.replace(/.$/u, '')), 'Delete the last character')
   const selection = bindSelection('study-select')

@@ -1,64 +1,120 @@
+import { isSpoiler } from '../../../course/track/next-hint.ts'
+import type { Task } from '../../../course/track/task.ts'
+import type { Hint } from '../../../course/track/task-text.ts'
 import type { AppState } from '../state/app.ts'
+import { getOpeningHint } from '../state/hints.ts'
 import { getReport } from '../state/run.ts'
 import { getCodeLine } from '../state/run-code.ts'
-import { getAdjacentPage, isWide } from '../state/task.ts'
-import { bind, bindAction, bindPair, type Keymap } from './keymap.ts'
-import { startChallenge } from './play-challenge.ts'
+import { startProblemRun } from '../state/run-reduce.ts'
+import { getAdjacentPage, isWide, type TaskState } from '../state/task.ts'
+import {
+  bind,
+  bindAction,
+  bindPair,
+  hide,
+  type Intent,
+  type KeyBinding,
+  type Keymap,
+  unavailable,
+  unless,
+} from './keymap.ts'
+import { bindChallenge } from './play-challenge.ts'
 import { appKeys, back, scrolling } from './shared-bindings.ts'
 
-export const grade = bind('grade', 'grade', 'Grade your program', { label: 'grade' })
+export const bindGrade = ({ task }: TaskState) =>
+  bind('grade', { kind: 'grade', task }, 'Grade your program', 'grade')
 
-export const hint = bind('hint', 'hint', 'Show hints, failed checks first', {
-  label: 'hint',
-  enabled: ({ task, run }) => {
-    if (task === undefined || task.hints.length === 0) return 'This task has no hints.'
-    return run?.outcome.kind !== 'running' || 'Hints are available when grading finishes.'
-  },
-})
+/** A hint that gives away the solution waits for a confirmation. */
+export function showHint(task: TaskState, hint: Hint): Intent {
+  return { kind: 'hint', task, level: hint.level, reveals: !isSpoiler(hint) }
+}
 
-export const edit = bind('edit', 'edit', 'Edit your program, then grade any changes', {
-  label: (state) => {
-    // In the Code tab, the editor opens at the cursor instead.
-    const line = getCodeLine(state) ? undefined : getReport(state.run)?.line
-    return line === undefined ? 'edit' : `edit line ${line}`
-  },
-  enabled: ({ editorError }) => editorError ?? true,
-})
+export function bindHint(task: TaskState): KeyBinding {
+  const hint = getOpeningHint(task)
+  return unless(
+    task.run?.outcome.kind === 'running' && 'Hints are available when grading finishes.',
+    bind(
+      'hint',
+      hint ? showHint(task, hint) : unavailable('This task has no hints.'),
+      'Show hints, failed checks first',
+      'hint',
+    ),
+  )
+}
 
-export const watch = bindAction('watch', 'Turn watch mode on or off: grade on every save')
+export const editDescription = 'Edit your program, then grade any changes'
 
-export const playground = bind(
-  'playground',
-  'playground',
-  'Open the playground: a live cluster with faults',
-  {
-    label: 'playground',
-  },
-)
+export function bindEdit({ file, run }: TaskState, state: AppState): KeyBinding {
+  // In the Code tab, the editor opens at the cursor instead.
+  const cursor = getCodeLine(state)
+  const line = getReport(run)?.line
+  const label = line === undefined || cursor ? 'edit' : `edit line ${line}`
+  return unless(
+    state.editorError,
+    bind('edit', { kind: 'edit', file, line, ...cursor }, editDescription, label),
+  )
+}
 
-const turnPage = bindPair('tab', 'cycle-page', { label: (state) => getAdjacentPage(state, 1).toLowerCase() })
+export const bindWatch = ({ watching }: TaskState) =>
+  bindAction(
+    { kind: 'watch', isOn: !watching },
+    `Turn watch mode ${watching ? 'off' : 'on'}: grade on every save`,
+  )
 
-const playProblem = bind('play', 'show-problem', 'Play the run that shows the problem', {
-  label: (state) => (state.task?.page === 'Problem' || isWide(state) ? 'play problem' : ''),
-  // The Problem page already says that it's running, and a notice would outlast the wait.
-  enabled: ({ task }) => task?.problem?.kind === 'loaded' || (task?.problem?.message ?? ''),
-})
+export const bindPlayground = (task: Task) =>
+  bind(
+    'playground',
+    { kind: 'playground', task },
+    'Open the playground: a live cluster with faults',
+    'playground',
+  )
 
-const result = bind('open', 'show-run', 'Show the last result', {
-  label: 'result',
-  enabled: ({ run }) => run !== undefined || 'No result yet. Press g to grade your program.',
-})
-
-export function getTaskKeymap({ task }: AppState): Keymap {
-  const earlier = task?.startingPoint?.number
-  const startFrom = bindAction('start-from', `Start from your code for ${earlier ?? 'an earlier task'}`, {
-    label: `start from ${earlier}`,
-    enabled: () =>
-      earlier !== undefined ||
-      "You can copy code only into an unedited task that builds on one you've started.",
-  })
-  const primary = [turnPage, playProblem, edit, startFrom, grade, result, hint, back]
+export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
+  const { startingPoint, problem } = task
+  const getPage = (by: 1 | -1) => getAdjacentPage(task.page, state, by)
+  const turnPage = bindPair(
+    'tab',
+    (by) => ({ kind: 'task-changed', changes: { page: getPage(by) } }),
+    getPage(1).toLowerCase(),
+  )
+  const playProblem = bind(
+    'play',
+    problem?.kind === 'loaded'
+      ? () => ({
+          kind: 'push',
+          screen: { kind: 'run', run: startProblemRun(task.task.number, problem, !state.isScreenReader) },
+        })
+      : // The Problem page already says that it's running, and a notice would outlast the wait.
+        unavailable(problem?.message ?? ''),
+    'Play the run that shows the problem',
+    'play problem',
+  )
+  const startFrom = bindAction(
+    startingPoint
+      ? { kind: 'start-from', task: task.task }
+      : unavailable("You can copy code only into an unedited task that builds on one you've started."),
+    `Start from your code for ${startingPoint?.number ?? 'an earlier task'}`,
+    startingPoint && `start from ${startingPoint.number}`,
+  )
+  const result = unless(
+    task.run === undefined && 'No result yet. Press g to grade your program.',
+    bind('open', { kind: 'push', screen: { kind: 'result' } }, 'Show the last result', 'result'),
+  )
   return {
-    bindings: [...primary, playground, { ...startChallenge, label: '' }, watch, ...scrolling, ...appKeys],
+    bindings: [
+      turnPage,
+      task.page === 'Problem' || isWide(state) ? playProblem : hide(playProblem),
+      bindEdit(task, state),
+      startFrom,
+      bindGrade(task),
+      result,
+      bindHint(task),
+      back,
+      bindPlayground(task.task),
+      hide(bindChallenge(task.task)),
+      bindWatch(task),
+      ...scrolling,
+      ...appKeys,
+    ],
   }
 }

@@ -1,53 +1,65 @@
 import type { AppState } from '../state/app.ts'
-import { getSelectedEntry } from '../state/track.ts'
-import { showEnding } from './ending.ts'
-import { bind, type Keymap } from './keymap.ts'
-import { showLostWrite } from './lww.ts'
-import { startChallenge } from './play-challenge.ts'
+import { openFanout } from '../state/fanout.ts'
+import { getSelectedEntry, type TrackState } from '../state/track.ts'
+import { bindEnding } from './ending.ts'
+import { bind, hide, type Intent, type KeyBinding, type Keymap, unavailable, unless } from './keymap.ts'
+import { bindLostWrite } from './lww.ts'
+import { bindChallenge } from './play-challenge.ts'
 import { appKeys, bindSelection } from './shared-bindings.ts'
-import { edit, playground } from './task.ts'
+import { bindPlayground, editDescription } from './task.ts'
 
-const hasSelection = ({ track }: AppState) => getSelectedEntry(track) !== undefined || 'No task is selected.'
-
-const open = bind('open', 'open', 'Open the task', { label: 'open', enabled: hasSelection })
-
-const hasPassedAny = ({ track }: AppState) => track.entries.some(({ status }) => status === 'passed')
-
-export const trackKeys: Keymap = {
-  bindings: [
-    open,
-    {
-      ...startChallenge,
+export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
+  const entry = getSelectedEntry(track)
+  const task = entry?.task
+  const ifSelected = (create: (selected: NonNullable<typeof task>) => KeyBinding) =>
+    task ? [create(task)] : []
+  const open = bind(
+    'open',
+    task ? { kind: 'open-task', task } : unavailable('No task is selected.'),
+    'Open the task',
+    'open',
+  )
+  const clear = bind('back', 'track-search-end', 'Clear the search', 'clear search')
+  const selection = bindSelection('track-select')
+  if (track.searching)
+    return {
+      bindings: [open, clear, ...selection, bind('erase', 'track-search-erase', 'Delete the last character')],
+      typed: (text) => ({ kind: 'track-search-type', text }),
+    }
+  const showFanout = (): Intent => ({
+    kind: 'push',
+    screen: state.closed.fanout ?? { kind: 'fanout', ...openFanout() },
+  })
+  return {
+    bindings: [
+      open,
       // Only a task's grader knows whether it has a challenge, so the debrief is what offers the first one.
-      label: ({ track }) => (getSelectedEntry(track)?.challenges?.length ? 'challenge' : ''),
-      enabled: hasSelection,
-    },
-    {
-      ...showEnding,
-      enabled: (state) => hasPassedAny(state) || 'Pass a task first. This compares your own programs.',
-    },
-    bind('compare', 'compare', 'Compare designs', { label: 'compare' }),
-    bind('study', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
-    { ...playground, enabled: hasSelection },
-    bind('fanout', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
-    showLostWrite,
-    { ...edit, label: 'edit', enabled: (state) => state.editorError ?? hasSelection(state) },
-    bind('search', 'track-search', 'Search the tasks', { label: 'search' }),
-    bind('back', 'track-search-end', 'Clear the search', {
-      label: 'clear',
-      enabled: ({ track }) => track.query !== '' || 'There is no search to clear.',
-    }),
-    ...bindSelection('track-select'),
-    ...appKeys,
-  ],
-}
-
-export const searchKeys: Keymap = {
-  bindings: [
-    open,
-    bind('back', 'track-search-end', 'Clear the search', { label: 'clear search' }),
-    ...bindSelection('track-select'),
-    bind('erase', 'track-search-erase', 'Delete the last character'),
-  ],
-  typed: (text) => ({ kind: 'track-search-type', text }),
+      ...ifSelected(bindChallenge).map((binding) => (entry?.challenges?.length ? binding : hide(binding))),
+      unless(
+        !track.entries.some(({ status }) => status === 'passed') &&
+          'Pass a task first. This compares your own programs.',
+        bindEnding(state),
+      ),
+      bind('compare', { kind: 'study', tab: 'comparisons' }, 'Compare designs', 'compare'),
+      bind(
+        'study',
+        { kind: 'study', tab: 'interview' },
+        'Study interview questions, mistakes and concepts',
+        'study',
+      ),
+      ...ifSelected(bindPlayground),
+      bind('fanout', showFanout, 'Open the fanout calculator', 'fanout'),
+      bindLostWrite(state),
+      ...ifSelected((selected) =>
+        unless(
+          state.editorError,
+          bind('edit', { kind: 'edit-task', task: selected }, editDescription, 'edit'),
+        ),
+      ),
+      bind('search', 'track-search', 'Search the tasks', 'search'),
+      unless(track.query === '' && 'There is no search to clear.', { ...clear, label: 'clear' }),
+      ...selection,
+      ...appKeys,
+    ],
+  }
 }

@@ -5,28 +5,27 @@ import { Screen } from '../components/screen.tsx'
 import { ChoiceList, SearchField } from '../components/select-list.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { listActions } from '../keys/actions.ts'
-import { getScreenKeymap } from '../keys/current-keymap.ts'
-import { formatKeys, getDisabledReason, getKeys } from '../keys/keymap.ts'
-import type { AppState } from '../state/app.ts'
+import { getKeymap } from '../keys/current-keymap.ts'
+import { formatKeys, getKeys } from '../keys/keymap.ts'
+import { type ScreenProps, uncover } from '../state/app.ts'
 
-export function ActionListScreen({ state }: { state: AppState }) {
+export function ActionListScreen({ screen: { query, index }, state }: ScreenProps<'actions'>) {
   const { paint, symbols } = useTheme()
-  if (!state.actionList) return null
-  const items = listActions(getScreenKeymap(state), state).map((binding) => {
+  const items = listActions(getKeymap(uncover(state)), query).map((binding) => {
     const key = padEnd(formatKeys(getKeys(binding), symbols), 6)
     const description = sanitize(binding.description ?? '')
-    return getDisabledReason(binding, state) === undefined
+    return !binding.isUnavailable
       ? paint('title', key) + description
       : paint('quiet', `${key}${description} (unavailable)`)
   })
   return (
     <Screen title="Actions">
       <Pane isFocused>
-        <SearchField prompt=":" query={state.actionList.query} isFocused />
+        <SearchField prompt=":" query={query} isFocused />
         {items.length === 0 ? (
           <Text>No action on this screen matches.</Text>
         ) : (
-          <ChoiceList items={items} selected={state.actionList.index} />
+          <ChoiceList items={items} selected={index} />
         )}
       </Pane>
     </Screen>

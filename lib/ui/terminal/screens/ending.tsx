@@ -14,7 +14,7 @@ import { Pane } from '../components/pane.tsx'
 import { Screen, Tabs } from '../components/screen.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import type { AppState } from '../state/app.ts'
+import type { ScreenProps } from '../state/app.ts'
 import { type EndingState, type EndingTab, endingTabs } from '../state/ending.ts'
 
 const renderers: Record<EndingTab, (ending: Ending, style: RenderOptions) => string[]> = {
@@ -25,14 +25,13 @@ const renderers: Record<EndingTab, (ending: Ending, style: RenderOptions) => str
   Progress: ({ entries }, style) => renderTrackProgress(entries, style),
 }
 
-export function EndingScreen({ state: { ending, track } }: { state: AppState }) {
+export function EndingScreen({ screen: ending }: ScreenProps<'ending'>) {
   const { paint, symbols } = useTheme()
   const render = useCallback(
-    (style: RenderOptions) => (ending ? renderContent(ending, { ...style, hideCommandHints: true }) : []),
+    (style: RenderOptions) => renderContent(ending, { ...style, hideCommandHints: true }),
     [ending],
   )
-  if (!ending) return null
-  const required = excludeOptionalTasks(track.entries)
+  const required = excludeOptionalTasks(ending.entries)
   const passed = required.filter(({ status }) => status === 'passed').length
   const status =
     passed === required.length

@@ -12,13 +12,12 @@ import { ScrollText } from '../components/scroll-view.tsx'
 import { Paragraph } from '../components/text.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
-import type { AppState } from '../state/app.ts'
+import type { ScreenProps } from '../state/app.ts'
 import { type FanoutState, fanoutTabs } from '../state/fanout.ts'
 import { fieldLabels, fields } from '../state/fanout-inputs.ts'
 import type { FanoutResults } from '../state/fanout-results.ts'
 
-export function FanoutScreen({ state: { fanout } }: { state: AppState }) {
-  if (fanout === undefined) return null
+export function FanoutScreen({ screen: fanout }: ScreenProps<'fanout'>) {
   const { tab, results } = fanout
   const status = results.answer.method === 'exact' ? 'exact result' : 'approximate result'
   return (

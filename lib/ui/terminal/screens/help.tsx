@@ -3,22 +3,22 @@ import { listRunGlyphs, listStatusGlyphs, renderHelp } from '../../text/viewer/h
 import { Screen } from '../components/screen.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
-import { getScreenKeymap } from '../keys/current-keymap.ts'
+import { getKeymap } from '../keys/current-keymap.ts'
 import { keyTable } from '../keys/key-table.ts'
 import { formatKeys } from '../keys/keymap.ts'
-import type { AppState } from '../state/app.ts'
+import { findScreen, type ScreenProps, showsRun, uncover } from '../state/app.ts'
 
-export function HelpScreen({ state }: { state: AppState }) {
+export function HelpScreen({ state }: ScreenProps<'help'>) {
   const theme = useTheme()
-  const { bindings } = getScreenKeymap(state)
+  const { bindings } = getKeymap(uncover(state))
   const keys = Object.entries(keyTable)
     .filter(([name]) => bindings.some(({ meaning }) => meaning === name))
     .map(([, { keys, help }]) => ({
       label: theme.paint('title', formatKeys(keys, theme.symbols)),
       text: help,
     }))
-  const showsRun = ['run', 'play'].includes(state.screen) && state.hintLevel === undefined
-  const glyphs = [...listStatusGlyphs(theme), ...(showsRun ? listRunGlyphs(theme) : [])]
+  const hasRun = showsRun(uncover(state)) || findScreen(state, 'play')
+  const glyphs = [...listStatusGlyphs(theme), ...(hasRun ? listRunGlyphs(theme) : [])]
   return (
     <Screen title="Keys and symbols">
       {state.isScreenReader ? (

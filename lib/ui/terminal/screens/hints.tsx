@@ -12,19 +12,20 @@ import { SelectList } from '../components/select-list.tsx'
 import { Field } from '../components/text.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { CheckList } from '../panes/task-checks.tsx'
-import type { AppState } from '../state/app.ts'
-import { isHintRevealed, listHints } from '../state/hints.ts'
+import { getOpenTask, type ScreenProps } from '../state/app.ts'
+import { listHints } from '../state/hints.ts'
 import { getReport } from '../state/run.ts'
 import { listFailedChecks } from '../state/run-failures.ts'
 
-/** Opens over the task or run screen. */
-export function HintsScreen({ state }: { state: AppState }) {
+export function HintsScreen({ screen, state }: ScreenProps<'hints'>) {
   const { paint } = useTheme()
-  const { task, run, size, hintLevel } = state
-  const hints = listHints(state)
-  const position = hints.findIndex(({ level }) => level === hintLevel)
+  const { size } = state
+  const task = getOpenTask(state)
+  const { run } = task
+  const hints = listHints(task)
+  const position = hints.findIndex(({ level }) => level === screen.level)
   const hint = hints[position]
-  if (!task || !hint) return null
+  if (!hint) return null
   const failed = listFailedChecks(run)
   const check = failed.find(({ id }) => hint.checks.includes(id)) ?? failed[0]
   const isLarge = size.columns >= 120 && size.rows >= 34
@@ -46,7 +47,11 @@ export function HintsScreen({ state }: { state: AppState }) {
       )}
       <Box flexGrow={1}>
         <Pane title={`Hint ${position + 1} of ${hints.length}`} isFocused>
-          {isHintRevealed(state) ? <ScrollMarkdown text={text} /> : <Confirmation hint={hint} />}
+          {task.progress.hints.includes(hint.level) ? (
+            <ScrollMarkdown text={text} />
+          ) : (
+            <Confirmation hint={hint} />
+          )}
         </Pane>
         {isLarge && (
           <Box flexDirection="column" width="36%" aria-hidden>

@@ -21,7 +21,7 @@ import { ScrollText, ScrollView } from '../components/scroll-view.tsx'
 import { Table } from '../components/text.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
-import type { AppState } from '../state/app.ts'
+import type { ScreenProps } from '../state/app.ts'
 import { isLoading, type LoadedRace } from '../state/lww.ts'
 
 type StepProps = { race: LoadedRace; stepIndex: number }
@@ -29,10 +29,9 @@ type StepProps = { race: LoadedRace; stepIndex: number }
 const modes = ['lww', 'vv'] as const
 
 /** Steps through the same concurrent writes under last writer wins and version vectors. */
-export function LwwScreen({ state: { lww } }: { state: AppState }) {
+export function LwwScreen({ screen: lww }: ScreenProps<'lww'>) {
   const { paint, symbols } = useTheme()
   const { columns } = useWindowSize()
-  if (lww === undefined) return null
   const { config, race, error, stepIndex } = lww
   const skew = formatDuration(config.skewMs)
   const clock = columns < 60 ? `skew ${skew}` : `${fastClockNode(config)}'s clock is ${skew} ahead`

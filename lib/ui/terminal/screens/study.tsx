@@ -24,7 +24,7 @@ import { ScrollText } from '../components/scroll-view.tsx'
 import { SearchField, SelectList } from '../components/select-list.tsx'
 import { useMarkdown } from '../hooks/use-markdown.ts'
 import { useTheme } from '../hooks/use-theme.ts'
-import type { AppState } from '../state/app.ts'
+import type { ScreenProps } from '../state/app.ts'
 import { getStudyList, type Measurement, studyTabs } from '../state/study.ts'
 import { getTitle, isComparison, isTopMistake, type StudyItem } from '../state/study-items.ts'
 
@@ -41,9 +41,8 @@ const labels = {
 const challengeOffer =
   'Press a to read a program with this mistake, and make it fail yourself. Or press enter for the cause and the fix.'
 
-export function StudyScreen({ state }: { state: AppState }) {
-  const { study, size, isScreenReader } = state
-  if (!study) return null
+export function StudyScreen({ screen: study, state }: ScreenProps<'study'>) {
+  const { size, isScreenReader } = state
   const { tab, focus, query, task, measurement } = study
   const { items, index } = getStudyList(study)
   const item = items[index]

@@ -16,7 +16,7 @@ import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
 import { drawPlotIfItFits } from '../panes/network.tsx'
 import { CheckList, summarizeChecks } from '../panes/task-checks.tsx'
-import type { AppState } from '../state/app.ts'
+import type { ScreenProps } from '../state/app.ts'
 import { getReport } from '../state/run.ts'
 import { isWide, type TaskState, taskPages } from '../state/task.ts'
 
@@ -29,11 +29,9 @@ const goalFrameRows = 4
 /** A pane's border and padding. */
 const paneFrame = 4
 
-export function TaskScreen({ state }: { state: AppState }) {
+export function TaskScreen({ screen: task, state }: ScreenProps<'task'>) {
   const { paint, symbols } = useTheme()
-  const { task } = state
   const { columns } = state.size
-  if (!task) return null
   const file = sanitize(formatPath(task.file, state.baseFolder))
   const fileLabel = `Edit ${truncateStart(file, Math.min(columns, 76) - 11, symbols.ellipsis)}`
   const { attempts } = task.progress
@@ -51,7 +49,7 @@ export function TaskScreen({ state }: { state: AppState }) {
       title={`${task.task.number} ${task.task.title}`}
       status={tags.filter(Boolean).join(symbols.separator)}
     >
-      <Page task={task} report={getReport(state.run)} fileLabel={fileLabel} columns={columns} />
+      <Page task={task} report={getReport(task.run)} fileLabel={fileLabel} columns={columns} />
     </Screen>
   )
 }

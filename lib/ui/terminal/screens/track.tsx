@@ -17,7 +17,7 @@ import { useMarkdown } from '../hooks/use-markdown.ts'
 import { SessionContext } from '../hooks/use-session.ts'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
 import { CheckList } from '../panes/task-checks.tsx'
-import type { AppState } from '../state/app.ts'
+import type { ScreenProps } from '../state/app.ts'
 import { getSelectedEntry, listVisibleEntries, type TrackState } from '../state/track.ts'
 
 /** Fits the longest task title. */
@@ -25,7 +25,7 @@ const listWidth = 74
 /** The pane's border and padding, and the pointer. */
 const listMargin = 5
 
-export function TrackScreen({ state: { track, size, isScreenReader } }: { state: AppState }) {
+export function TrackScreen({ screen: track, state: { size, isScreenReader } }: ScreenProps<'track'>) {
   const theme = useTheme()
   const entry = getSelectedEntry(track)
   const isWide = size.columns >= 116 && !isScreenReader

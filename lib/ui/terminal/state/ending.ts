@@ -2,11 +2,14 @@ import type { ComparisonProgress } from '../../../demos/compare/comparison.ts'
 import { cycle } from '../../models/viewer/viewer-actions.ts'
 import type { Ending } from '../../text/course/ending-text.ts'
 
+import type { TrackEntry } from '../../text/course/track-text.ts'
+
 export const endingTabs = ['Guide', 'Broadcast cost', 'Broadcast faults', 'CRDTs', 'Progress'] as const
 
 export type EndingTab = (typeof endingTabs)[number]
 
 export type EndingState = {
+  entries: TrackEntry[]
   tab: EndingTab
   content:
     | { kind: 'measuring'; progress?: ComparisonProgress }
@@ -17,6 +20,12 @@ export type EndingState = {
 export type EndingAction =
   | { kind: 'ending-tab'; by: 1 | -1 }
   | { kind: 'ending-content'; content: EndingState['content'] }
+
+export const openEnding = (entries: TrackEntry[]): EndingState => ({
+  entries,
+  tab: 'Guide',
+  content: { kind: 'measuring' },
+})
 
 export function reduceEnding(state: EndingState, action: EndingAction): EndingState {
   switch (action.kind) {

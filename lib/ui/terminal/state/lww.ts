@@ -27,7 +27,7 @@ export const stepDurationMs = 6000
 
 /** Resumes at the same step. Clearing the error retries a race that failed to load. */
 export function openLww(previous: LwwState | undefined): LwwState {
-  return { config: defaultRaceConfig, stepIndex: 0, ...previous, error: undefined }
+  return { config: defaultRaceConfig, stepIndex: 0, ...previous, error: undefined, shownSince: undefined }
 }
 
 export function reduceLww(state: LwwState, action: LwwAction | { kind: 'tick'; now: number }): LwwState {
@@ -56,7 +56,7 @@ export function reduceLww(state: LwwState, action: LwwAction | { kind: 'tick'; n
   }
 }
 
-export const pauseLww = (state: LwwState): LwwState => ({ ...state, shownSince: undefined })
+const pauseLww = (state: LwwState): LwwState => ({ ...state, shownSince: undefined })
 
 export function isLoading({ race, config, error }: LwwState): boolean {
   return !error && (race?.demo.config.skewMs !== config.skewMs || race.demo.config.seed !== config.seed)

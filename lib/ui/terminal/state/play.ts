@@ -48,8 +48,6 @@ export type ChallengeState = PreparedChallenge & {
 }
 
 export type PlayState = PlaygroundSetup & {
-  /** The screen that esc returns to. Undefined if the playground was opened from the command line. */
-  from: 'track' | 'task' | 'run' | 'study' | undefined
   /** The latest time that the clock has reached. Stepping extends the plan beyond this, to look for the next event. */
   reached: number
   /** Changes whenever the program must be rebuilt. */
@@ -94,10 +92,9 @@ export type PlayFeedback =
 /** `file` is relative to the working directory. */
 export type SavedFile = { file: string; command: string }
 
-export function openPlayground(setup: PlaygroundSetup, from: PlayState['from']): PlayState {
+export function openPlayground(setup: PlaygroundSetup): PlayState {
   return {
     ...setup,
-    from,
     reached: setup.plan.until,
     revision: 0,
     speed: 1,

@@ -2,7 +2,7 @@ import type { CodeLine, CodeRecording } from '../../../runtime/program/code-reco
 import { pluralize } from '../../format/text.ts'
 import { buildCodeView, type CodeView } from '../../models/code/code-view.ts'
 import { closeCode, openCode } from '../../models/code/opening.ts'
-import type { AppState } from './app.ts'
+import { type AppState, getRun, showsRun } from './app.ts'
 import { type CodeRecordingState, getActiveTab, type RunState } from './run.ts'
 
 export function getRecording({ viewer, recordings }: RunState): CodeRecordingState | undefined {
@@ -26,8 +26,9 @@ export function syncCodeTab(before: RunState, after: RunState): RunState {
 }
 
 /** The line under the cursor, if the Code tab is on display. */
-export function getCodeLine({ screen, run }: AppState): CodeLine | undefined {
-  return screen === 'run' && run && getActiveTab(run) === 'Code' ? getCodeView(run)?.line : undefined
+export function getCodeLine(state: AppState): CodeLine | undefined {
+  const run = getRun(state)
+  return showsRun(state) && run && getActiveTab(run) === 'Code' ? getCodeView(run)?.line : undefined
 }
 
 /** Why `getCodeView` has nothing to show. */

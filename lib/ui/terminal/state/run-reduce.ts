@@ -56,14 +56,13 @@ export function startRun(task: string, now: number, lastViewer?: RunViewerState)
   }
 }
 
-/** Shows the task's problem in place of `grading`, and plays it from the start if `autoplay` is set. */
+/** Shows the task's problem, and plays it from the start if `autoplay` is set. */
 export function startProblemRun(
   task: string,
   { run: { program }, viewer }: Extract<ProblemState, { kind: 'loaded' }>,
-  grading: RunState | undefined,
   autoplay: boolean,
 ): RunState {
-  const paused: RunState = { ...startRun(task, 0), outcome: { kind: 'problem', program, grading }, viewer }
+  const paused: RunState = { ...startRun(task, 0), outcome: { kind: 'problem', program }, viewer }
   if (!autoplay) return paused
   const rewound = reduceViewer(viewer, { kind: 'clock', to: 'first' })
   const tab = viewer.network.shape.edges.length > 0 ? 'Network' : 'Table'

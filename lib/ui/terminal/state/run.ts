@@ -49,7 +49,7 @@ export type RunState = {
   /** The runs that the Code tab has shown. */
   recordings: ReadonlyMap<Trace, CodeRecordingState>
   tableMode: TableMode
-  overlay?: { kind: 'details' } | { kind: 'solution'; sources: SolutionSources } | undefined
+  overlay?: 'details' | undefined
 }
 
 export type CodeRecordingState =
@@ -74,8 +74,7 @@ type RunScreenOutcome =
   | { kind: 'running' }
   | { kind: 'graded'; report: Report }
   | { kind: 'stopped' }
-  /** The task's problem is on display, and `grading` returns when it's closed. */
-  | { kind: 'problem'; program: ProblemProgram; grading: RunState | undefined }
+  | { kind: 'problem'; program: ProblemProgram }
   | { kind: 'error'; message: string; isInternal: boolean }
 
 export function getReport(run: RunState | undefined): Report | undefined {
@@ -88,11 +87,6 @@ export function getDebrief(run: RunState | undefined): Debrief | undefined {
 
 export function isProblemRun(run: RunState | undefined): boolean {
   return run?.outcome.kind === 'problem'
-}
-
-/** The learner's own grading, even while the task's problem is on display. */
-export function getGrading(run: RunState | undefined): RunState | undefined {
-  return run?.outcome.kind === 'problem' ? run.outcome.grading : run
 }
 
 /** After a pass, Why appears only to explain a missed star. Logs appears if the run has any. */

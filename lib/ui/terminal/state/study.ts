@@ -1,6 +1,7 @@
 import type { ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 import { cycle } from '../../models/viewer/viewer-actions.ts'
+import { getDebrief, getReport } from './run.ts'
 import {
   isAboutTask,
   isTopMistake,
@@ -9,6 +10,7 @@ import {
   type StudyTab,
   type StudyTexts,
 } from './study-items.ts'
+import type { TaskState } from './task.ts'
 
 /** Comparisons are the farthest from the first tab, because they have a key of their own. */
 export const studyTabs = [
@@ -47,6 +49,34 @@ export type StudyAction =
   | { kind: 'study-search'; query: string; focus: StudyState['focus'] }
   | { kind: 'study-measured'; measurement: Measurement | undefined }
 
+/** Opens on the item that the task's result points to. Otherwise, each tab keeps its selection from `last`. */
+export function openStudy(
+  texts: StudyTexts,
+  { tab, task }: { tab: StudyTab; task?: TaskState },
+  last: StudyState | undefined,
+): StudyState {
+  const related: StudyState['selected'] = {}
+  const mistake = texts.mistakes.find(({ slug }) => slug === getReport(task?.run)?.mistakes[0]?.slug)
+  const question = texts.interview.find((item) => item.question === getDebrief(task?.run)?.question)
+  if (mistake) related.mistakes = mistake
+  if (question) related.interview = question
+  const isOpenedDirectly = tab === 'mistakes' && mistake !== undefined
+  const selected = { ...last?.selected, ...related }
+  return {
+    texts,
+    tab,
+    selected,
+    task: task?.task.number,
+    query: '',
+    focus: isOpenedDirectly ? 'reader' : 'list',
+    isOpenedDirectly,
+  }
+}
+
+export function getOpenItem({ focus, selected, tab }: StudyState): StudyItem | undefined {
+  return focus === 'reader' ? selected[tab] : undefined
+}
+
 export function reduceStudy(state: StudyState, action: StudyAction): StudyState {
   const { items, index } = getStudyList(state)
   switch (action.kind) {
@@ -80,8 +110,7 @@ function select(state: StudyState, item: StudyItem | undefined): StudyState {
   return { ...state, selected, focus: hidesAnswer ? 'list' : state.focus }
 }
 
-export function getSelectedMistake(study: StudyState | undefined): KnownMistake | undefined {
-  if (study === undefined) return undefined
+export function getSelectedMistake(study: StudyState): KnownMistake | undefined {
   const { items, index } = getStudyList(study)
   const item = items[index]
   return item && 'fix' in item ? item : undefined

@@ -5,6 +5,7 @@ import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import { cycle } from '../../models/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { TrackEntry } from '../../text/course/track-text.ts'
+import type { RunState } from './run.ts'
 
 export const taskPages = ['Problem', 'Goal', 'Details'] as const
 type TaskPage = (typeof taskPages)[number]
@@ -19,6 +20,8 @@ export type TaskState = {
   hints: Hint[]
   progress: TaskProgressSummary
   watching: boolean
+  /** The current or most recent grading. */
+  run: RunState | undefined
   /** An earlier task whose code can replace this task's untouched stub. */
   startingPoint?: Task | undefined
 }
@@ -33,7 +36,6 @@ export type ProblemState =
 type Layout = {
   size: { columns: number; rows: number }
   isScreenReader: boolean
-  task?: TaskState | undefined
 }
 
 /** A wide window shows the problem and the goal on one page. */
@@ -41,8 +43,13 @@ export function isWide({ size, isScreenReader }: Layout): boolean {
   return size.columns >= 120 && size.rows >= 36 && !isScreenReader
 }
 
-export function getAdjacentPage(state: Layout, by: 1 | -1): TaskPage {
-  const page = state.task?.page
-  if (isWide(state)) return page === 'Details' ? 'Goal' : 'Details'
+export function getAdjacentPage(page: TaskPage, layout: Layout, by: 1 | -1): TaskPage {
+  if (isWide(layout)) return page === 'Details' ? 'Goal' : 'Details'
   return cycle(taskPages, page, by) ?? 'Goal'
+}
+
+/** For the result screen, which opens only once the task has a grading. */
+export function getGrading({ run, task }: TaskState): RunState {
+  if (run === undefined) throw new Error(`The result of ${task.number} is open without a grading.`)
+  return run
 }

@@ -13,7 +13,6 @@ export type TrackState = {
 
 export type TrackAction =
   | { kind: 'track-select'; by: number }
-  | { kind: 'track-select-task'; task: string }
   | { kind: 'track-search' | 'track-search-erase' | 'track-search-end' }
   | { kind: 'track-search-type'; text: string }
 
@@ -21,8 +20,6 @@ export function reduceTrack(track: TrackState, action: TrackAction): TrackState 
   switch (action.kind) {
     case 'track-select':
       return select(track, action.by)
-    case 'track-select-task':
-      return { ...track, selected: action.task, query: '' }
     case 'track-search':
       return { ...track, searching: true }
     case 'track-search-type':

@@ -23,7 +23,7 @@ import { collapseWhitespace, createDirWithWorkspace } from '../../../cli/workben
 import { shippedChallenges } from '../../../grading/challenges/shipped.ts'
 import { manualClock } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
-import { toKeys } from '../start-session.ts'
+import { inspect, toKeys } from '../start-session.ts'
 
 const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
 afterAll(() => sandbox.close())
@@ -67,7 +67,7 @@ async function openChallenge(name: string, { isScreenReader = false, program = '
   const clock = manualClock()
   const playground = createPlaygroundServices(workspace, cwd, () => sandbox)
   const app = await renderApp({ track: loadTrack(), playground, clock }, undefined, isScreenReader)
-  const getPlay = () => app.session.state.play as PlayState
+  const getPlay = () => inspect(app.session).play as PlayState
   const waitUntil = (isDone: () => unknown) => vi.waitUntil(isDone, { timeout: 60_000, interval: 2 })
   const settle = () => waitUntil(() => isTraceCurrent(getPlay()) && !getPlay().pendingStep)
 

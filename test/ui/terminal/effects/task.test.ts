@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { startSession } from '../start-session.ts'
+import { inspect, startSession } from '../start-session.ts'
 import { basicBroadcast } from '../track.ts'
 
 const earlier = { ...basicBroadcast, number: '0.9' }
@@ -17,10 +17,10 @@ function openUntouchedTask() {
 
 it('copies the offered code, and withdraws the offer', () => {
   const { session, press, startFrom } = openUntouchedTask()
-  expect(session.state.task?.startingPoint).toBe(earlier)
+  expect(inspect(session).task?.startingPoint).toBe(earlier)
   press(':start from')
   expect(startFrom).toHaveBeenCalledExactlyOnceWith(basicBroadcast, earlier)
-  expect(session.state.task?.startingPoint).toBeUndefined()
+  expect(inspect(session).task?.startingPoint).toBeUndefined()
 })
 
 it('keeps a file that was edited after the offer appeared', () => {

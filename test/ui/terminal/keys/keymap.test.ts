@@ -1,4 +1,4 @@
-import { assert, beforeAll, expect, it } from 'vitest'
+import { beforeAll, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
 import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.ts'
 import type { Report } from '../../../../lib/grading/report/report.ts'
@@ -6,20 +6,20 @@ import type { PlaygroundServices } from '../../../../lib/ui/terminal/effects/ser
 import { listActions } from '../../../../lib/ui/terminal/keys/actions.ts'
 import { getKeymap } from '../../../../lib/ui/terminal/keys/current-keymap.ts'
 import { keyTable } from '../../../../lib/ui/terminal/keys/key-table.ts'
+import { getKeys, type Intent } from '../../../../lib/ui/terminal/keys/keymap.ts'
 import {
-  findBinding,
-  getDisabledReason,
-  getKeys,
-  type Intent,
-  listKeyHints,
-} from '../../../../lib/ui/terminal/keys/keymap.ts'
-import type { AppState } from '../../../../lib/ui/terminal/state/app.ts'
+  type AppState,
+  findScreen,
+  getRun,
+  getScreen,
+  showsRun,
+} from '../../../../lib/ui/terminal/state/app.ts'
 import { getActiveTab } from '../../../../lib/ui/terminal/state/run.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { runPlan } from '../../../support/run.ts'
 import { violatedReport } from '../../reports.ts'
 import { debriefedReport, fakeServices, gradeEvents } from '../fakes.ts'
-import { flushPromises, startSession, toKeys } from '../start-session.ts'
+import { deferGrading, flushPromises, inspect, startSession, toKeys } from '../start-session.ts'
 
 const playground: PlaygroundServices = {
   ...fakeServices().playground,
@@ -41,13 +41,14 @@ const playground: PlaygroundServices = {
 
 /** States with the same name are explored only once. */
 function nameState(state: AppState): string {
-  const { screen, run, play, study, isHelpOpen, actionList } = state
-  if (isHelpOpen || actionList) return isHelpOpen ? 'help' : 'actions'
+  const screen = getScreen(state)
+  const run = showsRun(state) && getRun(state)
+  if (screen.kind === 'help' || screen.kind === 'actions') return screen.kind
   return [
-    screen,
-    screen === 'run' && run && `${getActiveTab(run)} ${run.outcome.kind} ${run.overlay?.kind ?? ''}`,
-    play?.picker?.kind,
-    screen === 'study' && study?.tab,
+    screen.kind,
+    run && `${getActiveTab(run)} ${run.outcome.kind} ${run.overlay ?? ''}`,
+    findScreen(state, 'play')?.picker?.kind,
+    screen.kind === 'study' && screen.tab,
     ...getKeymap(state).bindings.map(({ meaning }) => meaning),
   ]
     .filter(Boolean)
@@ -79,7 +80,7 @@ async function walk(report: Report): Promise<AppState[]> {
     if (states.has(nameState(state))) continue
     states.set(nameState(state), state)
     for (const binding of getKeymap(state).bindings) {
-      if (getDisabledReason(binding, state) !== undefined) continue
+      if (binding.isUnavailable) continue
       const steps = binding.meaning ? getKeys(binding) : [`:${binding.description}`]
       paths.push(...steps.map((step) => [...path, step]))
     }
@@ -96,9 +97,23 @@ const listKeys = (state: AppState) => getKeymap(state).bindings.flatMap(getKeys)
 const findRepeated = (keys: string[]) => keys.filter((key, index) => keys.indexOf(key) !== index)
 
 it('reaches every screen, and the tabs of a run', () => {
-  const screens = ['track', 'task', 'run', 'play', 'fanout', 'lww', 'study', 'ending']
-  expect(new Set(states.map(({ screen }) => screen))).toEqual(new Set(screens))
-  const tabs = states.map(({ run }) => run && getActiveTab(run))
+  const screens = [
+    'track',
+    'task',
+    'result',
+    'run',
+    'hints',
+    'solution',
+    'play',
+    'fanout',
+    'lww',
+    'study',
+    'ending',
+    'help',
+    'actions',
+  ]
+  expect(new Set(states.map((state) => getScreen(state).kind))).toEqual(new Set(screens))
+  const tabs = states.flatMap((state) => getRun(state) ?? []).map(getActiveTab)
   expect(tabs).toEqual(expect.arrayContaining(['Debrief', 'Why', 'Table', 'Messages', 'Code', 'Checks']))
 })
 
@@ -115,7 +130,9 @@ it('binds at most 20 keys on a screen, and none twice', () => {
 
 it('runs the same command for a character key on every screen', () => {
   const commands: Record<string, Set<Intent['kind']>> = {}
-  for (const binding of states.flatMap((state) => getKeymap(state).bindings))
+  for (const binding of states
+    .flatMap((state) => getKeymap(state).bindings)
+    .filter((other) => !other.isUnavailable))
     for (const key of getKeys(binding).filter(({ length }) => length === 1)) {
       commands[key] ??= new Set()
       commands[key].add((typeof binding.intent === 'function' ? binding.intent(key) : binding.intent).kind)
@@ -123,39 +140,48 @@ it('runs the same command for a character key on every screen', () => {
   // These screens keep separate state, so one meaning takes several commands.
   expect(Object.fromEntries(Object.entries(commands).filter(([, kinds]) => kinds.size > 1))).toEqual({
     '/': new Set(['track-search', 'study-focus']),
-    q: new Set(['quit', 'help']),
-    s: new Set(['study', 'read-about']),
-    v: new Set(['value', 'play-value', 'code-variable']),
+    e: new Set(['edit-task', 'edit']),
+    q: new Set(['quit', 'pop']),
+    v: new Set(['value', 'play-value']),
   })
 })
 
-it('gives the reason that a key is disabled', () => {
-  const [start] = states
-  assert(start)
-  const getReason = (key: string, changes: Partial<AppState>) => {
-    const state = { ...start, ...changes }
-    const binding = findBinding(getKeymap(state), key)
-    assert(binding)
-    return getDisabledReason(binding, state)
-  }
-  expect(getReason('e', { screen: 'task', editorError: 'Set $EDITOR.' })).toBe('Set $EDITOR.')
-  expect(getReason('e', { screen: 'task', editorError: undefined })).toBeUndefined()
-  expect(getReason('enter', { track: { ...start.track, query: 'zz' } })).toBe('No task is selected.')
-  expect(getReason('space', { screen: 'run' })).toBe('This result has no run to show.')
-  expect(getReason('space', { screen: 'run', isScreenReader: true })).toContain('arrows')
-})
+it.each([
+  { keys: ['enter', 'e'], changes: { editorError: 'Set $EDITOR.' }, reason: 'Set $EDITOR.' },
+  { keys: ['/', 'z', 'z', 'enter'], reason: 'No task is selected.' },
+  {
+    keys: ['enter', 'g', 'tab'],
+    changes: { grade: deferGrading().grade },
+    reason: 'No run has finished yet.',
+  },
+  { keys: ['l', 'space'], isScreenReader: true, reason: 'arrows' },
+])(
+  'gives the reason that a key is unavailable: $reason',
+  ({ keys, changes, isScreenReader = false, reason }) => {
+    const { session, press } = startSession(changes, { isScreenReader })
+    press(...keys)
+    expect(session.state.notice).toContain(reason)
+  },
+)
 
 it('offers the action list and the help everywhere but in a text field', () => {
-  for (const state of states.filter((other) => !other.isHelpOpen && !getKeymap(other).typed))
+  for (const state of states.filter((other) => getScreen(other).kind !== 'help' && !getKeymap(other).typed))
     expect(listKeys(state), nameState(state)).toEqual(expect.arrayContaining([':', '?', 'q']))
 })
 
-it('selects an action when you type its footer label', () => {
-  for (const state of states) {
-    const keymap = getKeymap(state)
-    for (const { binding, label } of listKeyHints(keymap, state).filter((hint) => !hint.binding.meaning))
-      expect(listActions(keymap, { ...state, actionList: { query: label, index: 0 } })[0], label).toBe(
-        binding,
-      )
-  }
+it('selects an action when you type its name, whether or not it has a key', () => {
+  for (const keymap of states.map(getKeymap))
+    for (const { label } of keymap.bindings.filter(
+      (binding) => binding.label && binding.description && binding.meaning !== 'actions',
+    ))
+      expect(listActions(keymap, label ?? '')[0]?.label).toBe(label)
 })
+
+it.each([':grade', ':grad', ':grade your'])(
+  'grades on %s, although watch mode mentions grading',
+  (action) => {
+    const { session, press } = startSession()
+    press('enter', action)
+    expect(inspect(session)).toMatchObject({ screen: 'result', task: { watching: false } })
+  },
+)

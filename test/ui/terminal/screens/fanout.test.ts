@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { openFanout, reduceFanout } from '../../../../lib/ui/terminal/state/fanout.ts'
 import { parseInput } from '../../../../lib/ui/terminal/state/fanout-inputs.ts'
 import { renderApp } from '../render.tsx'
+import { inspect } from '../start-session.ts'
 
 describe('fanout screen', () => {
   it.each([
@@ -33,7 +34,7 @@ describe('fanout screen', () => {
       'must be a probability from 0.5 to 0.999999, not "99".',
     )
     await press('esc')
-    expect(session.state).toMatchObject({
+    expect(inspect(session)).toMatchObject({
       screen: 'fanout',
       fanout: { draft: '', settings: { target: 0.99 } },
     })
@@ -42,7 +43,7 @@ describe('fanout screen', () => {
   it('steps from a typed number to the nearest preset', async () => {
     const { press, session } = await renderApp()
     await press('f', 'down', ...'300', 'backspace', 'enter', 'right')
-    expect(session.state.fanout?.settings.nodes).toBe(50)
+    expect(inspect(session).fanout?.settings.nodes).toBe(50)
   })
 
   it.each([

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { UserError } from '../../../../lib/common/user-error.ts'
 import { violatedReport } from '../../reports.ts'
 import { renderApp } from '../render.tsx'
+import { inspect } from '../start-session.ts'
 
 it('records each new hint, but not reopening or browsing', async () => {
   const { press, services } = await renderApp()
@@ -15,11 +16,11 @@ it('records each new hint, but not reopening or browsing', async () => {
 it('starts with the failed check, and returns to the run screen', async () => {
   const { press, session } = await renderApp({ lastResult: () => ({ report: violatedReport }) })
   expect(await press('enter', 'enter', 'h')).toMatch(/Failed check.*✗.*Hint 1 of 3/s)
-  expect(session.state.hintLevel).toBe(3)
+  expect(inspect(session).hints?.level).toBe(3)
   expect(await press('h')).toContain('Hint 2 of 3')
   expect(await press('left')).toContain('Hint 1 of 3')
   await press('esc')
-  expect(session.state).toMatchObject({ screen: 'run', hintLevel: undefined })
+  expect(inspect(session)).toMatchObject({ screen: 'result' })
 })
 
 it('asks before giving the solution away', async () => {

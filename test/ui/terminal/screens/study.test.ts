@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/effects/services.ts'
+import { findScreen } from '../../../../lib/ui/terminal/state/app.ts'
 import { getStudyList } from '../../../../lib/ui/terminal/state/study.ts'
 import { violatedReport } from '../../reports.ts'
 import { gradeAs } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
-import { flushPromises, startGraded, startSession } from '../start-session.ts'
+import { flushPromises, inspect, startGraded, startSession } from '../start-session.ts'
 import { comparisonResult } from './study-texts.ts'
 
 it('hides each answer until it is requested', async () => {
@@ -53,7 +54,7 @@ it('reaches every section within three keys of the task list', async () => {
     for (const key of path) {
       press(key)
       await flushPromises()
-      const { screen, study } = session.state
+      const { screen, study } = inspect(session)
       if (screen !== 'study') reached.add(screen)
       else if (study && getStudyList(study).items.length > 0) reached.add(study.tab)
     }
@@ -77,24 +78,24 @@ describe('the mistakes', () => {
     expect(await press('s', 'tab', 'enter', 'enter', 'enter')).toMatch(
       /1\.1 Example: Missing deduplication.*\[Why]/s,
     )
-    expect(session.state.task).toBeUndefined()
+    expect(inspect(session).task).toBeUndefined()
     await press('esc')
-    expect(session.state).toMatchObject({ screen: 'study', run: undefined, study: { focus: 'reader' } })
+    expect(inspect(session)).toMatchObject({ screen: 'study', run: undefined, study: { focus: 'reader' } })
   })
 
   it("leave the learner's own result alone", async () => {
     const { press, session } = await startGraded({ grade: gradeAs({ ...violatedReport }) })
     press('enter')
-    const { task, run } = session.state
+    const { task, run } = inspect(session)
     const { lastReport } = session
     press('s')
     await flushPromises()
     press('enter')
     await flushPromises()
-    expect(session.state.example?.mistake.slug).toBe('no-dedup')
+    expect(findScreen(session.state, 'run')?.example?.slug).toBe('no-dedup')
     press('esc', 'esc')
-    expect(session.state).toMatchObject({ screen: 'run', task, example: undefined })
-    expect(session.state.run).toBe(run)
+    expect(inspect(session)).toMatchObject({ screen: 'result', task })
+    expect(inspect(session).run).toBe(run)
     expect(session.lastReport).toBe(lastReport)
   })
 })
@@ -121,7 +122,7 @@ describe('a comparison', () => {
     finishers[0]?.(comparisonResult)
     await flushPromises()
     expect(signals.map(({ aborted }) => aborted)).toEqual([true, false])
-    expect(session.state.study?.measurement).toBeUndefined()
+    expect(inspect(session).study?.measurement).toBeUndefined()
   })
 
   it('shows its progress', async () => {
@@ -144,7 +145,7 @@ it("doesn't open if the user navigated away while it loaded", async () => {
   const { press, session } = await renderApp()
   session.press('s')
   await press('enter')
-  expect(session.state.screen).toBe('task')
+  expect(inspect(session).screen).toBe('task')
 })
 
 it('reports a load error', async () => {

@@ -9,7 +9,7 @@ import { markStarHeadings } from '../../../../lib/ui/text/course/task-overview.t
 import { passedReport, violatedReport } from '../../reports.ts'
 import { problemRun } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
-import { flushPromises, startSession } from '../start-session.ts'
+import { flushPromises, inspect, startSession } from '../start-session.ts'
 import { text } from '../track.ts'
 
 const overflow = /↓ \d+ more/
@@ -112,14 +112,14 @@ describe("the problem's run", () => {
   it('plays without access to the code, and returns to the last grading', async () => {
     const { press, session } = await renderApp({ lastResult: () => ({ report: violatedReport }) })
     await press('enter')
-    const grading = session.state.run
+    const grading = inspect(session).run
     expect(await press('space')).toMatch(
       /Our solution to 0\.1\s+Why {2}Table \[Network] Messages\s+╭.*space pause/s,
     )
     expect(await press('tab', ...'lsgehpx')).toContain('[Messages]')
     expect(await press('tab', 'l')).toMatch(/\[Why].*The flood never stops/s)
     expect(await press('esc')).toContain('[Goal]')
-    expect(session.state.run).toBe(grading)
+    expect(inspect(session).run).toBe(grading)
   })
 
   it('stays open when another terminal grades, whose result shows afterwards', async () => {
@@ -138,8 +138,8 @@ describe("the problem's run", () => {
     result = { report: passedReport }
     services.progress.attempts++
     onRecord()
-    expect(session.state.run?.outcome.kind).toBe('problem')
+    expect(inspect(session).run?.outcome.kind).toBe('problem')
     press('esc')
-    expect(session.state.run?.outcome).toEqual({ kind: 'graded', report: passedReport })
+    expect(inspect(session).run?.outcome).toEqual({ kind: 'graded', report: passedReport })
   })
 })

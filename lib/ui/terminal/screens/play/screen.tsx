@@ -6,10 +6,10 @@ import { Footer } from '../../components/footer.tsx'
 import { Screen, StatusLine, Tabs } from '../../components/screen.tsx'
 import { type Theme, useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
-import { listKeyHints } from '../../keys/keymap.ts'
-import { listUpperBindings } from '../../keys/play.ts'
+import { getKeymap } from '../../keys/current-keymap.ts'
+import { listOffered } from '../../keys/keymap.ts'
 import { TimeAxis } from '../../panes/playback-bar.tsx'
-import type { AppState } from '../../state/app.ts'
+import type { ScreenProps } from '../../state/app.ts'
 import {
   getClock,
   getVerdict,
@@ -28,11 +28,10 @@ import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.
 const minRowsForHistory = 22
 const minRoomyChallengeRows = 32
 
-export function PlayScreen({ state }: { state: AppState }) {
+export function PlayScreen({ screen: play, state }: ScreenProps<'play'>) {
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
-  const { play, isScreenReader } = state
-  if (!play) return null
+  const { isScreenReader } = state
   const { paint, symbols } = theme
   const { task, viewer, picker, isReference, challenge } = play
   const name =
@@ -48,7 +47,6 @@ export function PlayScreen({ state }: { state: AppState }) {
   // A challenge needs rows for its goal, and its table shows the same faults.
   const isRoomy = rows >= (challenge ? minRoomyChallengeRows : minRowsForHistory)
   const showsActions = !picker && play.tab === 'Cluster' && !hasError(play)
-  const clusterKeys = listUpperBindings(state, play).map(({ enabled: _, ...binding }) => binding)
   return (
     <Screen title={title} status={score + formatClock(play, theme)}>
       {challenge && <ChallengeBrief play={play} challenge={challenge} />}
@@ -72,7 +70,9 @@ export function PlayScreen({ state }: { state: AppState }) {
       )}
       {viewer && isRoomy && <TimeAxis viewer={{ ...viewer, timeline: buildTimeline([0, play.reached]) }} />}
       {state.notice === '' && <Feedback play={play} isScreenReader={isScreenReader} />}
-      {!picker && !hasWon && rows >= 16 && <Footer hints={listKeyHints({ bindings: clusterKeys }, state)} />}
+      {!picker && !hasWon && rows >= 16 && (
+        <Footer bindings={listOffered(getKeymap(state), 'above-footer')} />
+      )}
     </Screen>
   )
 }

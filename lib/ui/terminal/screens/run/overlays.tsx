@@ -6,8 +6,9 @@ import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
 import { renderMessageBodies } from '../../../text/viewer/message-bodies.ts'
 import { renderSelectedNode } from '../../../text/viewer/node-details.ts'
 import { Pane } from '../../components/pane.tsx'
+import { Screen } from '../../components/screen.tsx'
 import { ScrollText } from '../../components/scroll-view.tsx'
-import type { SolutionSources } from '../../state/run.ts'
+import { getOpenTask, type ScreenProps } from '../../state/app.ts'
 
 export function DetailsPane({ viewer }: { viewer: RunViewerState }) {
   const render = useCallback(
@@ -24,12 +25,16 @@ export function DetailsPane({ viewer }: { viewer: RunViewerState }) {
   )
 }
 
-export function SolutionPanes({ sources, isSplit }: { sources: SolutionSources; isSplit: boolean }) {
+export function SolutionScreen({ screen: { sources }, state }: ScreenProps<'solution'>) {
+  const { number, title } = getOpenTask(state).task
+  const isSplit = state.size.columns >= 120 && !state.isScreenReader
   return (
-    <Box flexGrow={1} flexBasis={0}>
-      {isSplit && <SourcePane title="Your program" source={sources.own} />}
-      <SourcePane title="Reference solution" source={sources.model} />
-    </Box>
+    <Screen title={`${number} ${title}`}>
+      <Box flexGrow={1} flexBasis={0}>
+        {isSplit && <SourcePane title="Your program" source={sources.own} />}
+        <SourcePane title="Reference solution" source={sources.model} />
+      </Box>
+    </Screen>
   )
 }
 

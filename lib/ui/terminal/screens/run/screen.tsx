@@ -9,12 +9,13 @@ import { useWindowSize } from '../../hooks/use-window-size.ts'
 import { LogsPane, MessagesPane } from '../../panes/messages.tsx'
 import { hasPlot, NetworkAndNodePanes, NetworkPane, NodePane, TablePane } from '../../panes/network.tsx'
 import { PlaybackBar } from '../../panes/playback-bar.tsx'
-import type { AppState } from '../../state/app.ts'
+import { findScreen, getOpenTask, type ScreenProps } from '../../state/app.ts'
 import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from '../../state/run.ts'
+import { getGrading } from '../../state/task.ts'
 import { ChecksPane } from './checks.tsx'
 import { CodePanes } from './code.tsx'
 import { DebriefView } from './debrief.tsx'
-import { DetailsPane, SolutionPanes } from './overlays.tsx'
+import { DetailsPane } from './overlays.tsx'
 import { formatStatus, PreviewLine, RerunLine, RunStrip } from './status.tsx'
 import { WhyPane } from './why.tsx'
 
@@ -27,28 +28,24 @@ const minTimelineRows = 18
 /** The rows that the screen needs, besides two per node, to fit the network below the table. */
 const minStackedRows = 30
 
-export function RunScreen({ state }: { state: AppState }) {
-  const { task, example, isScreenReader, baseFolder } = state
+export function RunScreen({ screen, state }: ScreenProps<'result' | 'run'>) {
+  const { isScreenReader, baseFolder } = state
+  const shown = screen.kind === 'run' ? screen.run : getGrading(getOpenTask(state))
+  const example = screen.kind === 'run' && screen.example
+  const task = example ? undefined : findScreen(state, 'task')
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
-  const selection = state.run?.viewer
+  const selection = shown.viewer
   const viewer = useMemo(() => selection && rewindToStep(selection), [selection])
-  if (!state.run) return null
-  const { preview } = state.run
-  const run = { ...state.run, viewer: preview?.viewer ?? viewer }
+  const { preview } = shown
+  const run = { ...shown, viewer: preview?.viewer ?? viewer }
   const { overlay } = run
   const name = isProblemRun(run) ? 'The problem' : task?.task.title
-  const otherTitle = example ? `${run.task} Example: ${example.mistake.title}` : `Test of ${run.task}`
+  const otherTitle = example ? `${run.task} Example: ${example.title}` : `Test of ${run.task}`
   const title = task ? `${task.task.number} ${name}` : otherTitle
   const status =
     (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
   const isSplit = columns >= minSplitColumns && !isScreenReader
-  if (overlay?.kind === 'solution')
-    return (
-      <Screen title={title} status={status}>
-        <SolutionPanes sources={overlay.sources} isSplit={isSplit} />
-      </Screen>
-    )
   const tab = preview ? 'Table' : getActiveTab(run)
   const tabs = listTabs(run)
   const tabBar = (

@@ -19,7 +19,7 @@ import retry from '../../../../../solutions/1-naive-broadcast/5-partition-healin
 import type { ProgramMain } from '../../../../support/in-process-program.ts'
 import { runPlan } from '../../../../support/run.ts'
 import { fakeServices, manualClock } from '../../fakes.ts'
-import { flushPromises, startSession, toKeys } from '../../start-session.ts'
+import { flushPromises, inspect, startSession, toKeys } from '../../start-session.ts'
 
 const throwOnBroadcast: ProgramMain = (node) => {
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -87,7 +87,7 @@ async function startPlayground(
     }
   }
   await press('enter', 'p')
-  const play = () => session.state.play as PlayState
+  const play = () => inspect(session).play as PlayState
   return {
     session,
     leaveRequests,
@@ -271,9 +271,9 @@ describe('the program', () => {
 it('asks before esc discards actions', async () => {
   const { press, session } = await startPlayground()
   await press('x', 'esc', 'esc', 'esc')
-  expect(session.state.play?.picker?.kind).toBe('leave')
+  expect(inspect(session).play?.picker?.kind).toBe('leave')
   await press('enter')
-  expect(session.state.screen).toBe('task')
+  expect(inspect(session).screen).toBe('task')
 })
 
 it('pauses at the size limit', async () => {
@@ -298,7 +298,7 @@ it('opens for the selected task on the task list, and returns there', async () =
   await press('esc', 'esc', 'down', 'p')
   expect(play().task.number).toBe('1.2')
   await press('esc')
-  expect(session.state).toMatchObject({ screen: 'track', task: undefined })
+  expect(inspect(session)).toMatchObject({ screen: 'track', task: undefined })
 })
 
 it('keeps the plan if saving fails', async () => {
@@ -312,24 +312,24 @@ it('keeps the plan if saving fails', async () => {
 it('releases its resources on esc, and opens a graded run at the time on screen', async () => {
   const { press, play, session, world, clock } = await startPlayground()
   await press('esc')
-  expect([session.state.screen, world.openRuns, world.onSave, clock.timerCount]).toEqual([
+  expect([inspect(session).screen, world.openRuns, world.onSave, clock.timerCount]).toEqual([
     'task',
     0,
     undefined,
     0,
   ])
   await press('g', ':start', 'right', 'p')
-  const viewer = session.state.run?.viewer
+  const viewer = inspect(session).run?.viewer
   const { plan, end } = (viewer as RunViewerState).network.trace
   expect(play()).toMatchObject({ at: viewer?.at, plan: { ...plan, until: end.at + 1 }, isPlaying: false })
   await press('esc')
-  expect(session.state.screen).toBe('run')
+  expect(inspect(session).screen).toBe('result')
 })
 
 it("opens from a run's detail pane", async () => {
   const { session, press } = await startPlayground()
   await press('esc', 'g', 'enter', 'enter')
-  expect(session.state.run?.overlay).toEqual({ kind: 'details' })
+  expect(inspect(session).run?.overlay).toBe('details')
   await press('p')
-  expect(session.state.screen).toBe('play')
+  expect(inspect(session).screen).toBe('play')
 })

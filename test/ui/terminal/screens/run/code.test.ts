@@ -4,7 +4,7 @@ import type { CodeRecording } from '../../../../../lib/runtime/program/code-reco
 import type { TuiServices } from '../../../../../lib/ui/terminal/effects/services.ts'
 import type { TerminalSize } from '../../../../../lib/ui/terminal/state/app.ts'
 import { getCodeLine } from '../../../../../lib/ui/terminal/state/run-code.ts'
-import { flushPromises, startGraded } from '../../start-session.ts'
+import { flushPromises, inspect, startGraded } from '../../start-session.ts'
 import { gradedEvents, helperFile, mainFile, recording, trace } from './code-fixture.ts'
 import { renderGraded } from './render-graded.ts'
 
@@ -27,7 +27,8 @@ async function start(recordCode: TuiServices['recordCode'] = async () => recordi
       await flushPromises()
     }
     const { state } = started.session
-    return { node: state.run?.viewer?.node, at: state.run?.viewer?.at, ...getCodeLine(state) }
+    const { viewer } = inspect({ state }).run ?? {}
+    return { node: viewer?.node, at: viewer?.at, ...getCodeLine(state) }
   }
   return { ...started, press }
 }
@@ -48,7 +49,7 @@ describe('recording', () => {
     await press(':code', 'g')
     finish(recording)
     await press('left')
-    expect(session.state.run?.recordings.size).toBe(0)
+    expect(inspect(session).run?.recordings.size).toBe(0)
   })
 
   it.each([
@@ -64,7 +65,7 @@ describe('recording', () => {
   it('ignores the keys without a notice while it is in progress', async () => {
     const { press, session } = await start(() => new Promise(() => {}))
     expect(await press(':code', 'left')).toMatchObject({ at: 600 })
-    expect(session.state.notice).toBe('')
+    expect(inspect(session).notice).toBe('')
   })
 
   it('shows the source while it is in progress', async () => {

@@ -20,6 +20,7 @@ import { buildPropagationModel } from '../../../../../lib/ui/models/table/build-
 import { getTableFailure, type RunViewerState } from '../../../../../lib/ui/models/viewer/viewer-state.ts'
 import { listTabs, type RunState, type RunTab } from '../../../../../lib/ui/terminal/state/run.ts'
 import { getCodeView } from '../../../../../lib/ui/terminal/state/run-code.ts'
+import { inspect } from '../../start-session.ts'
 import { renderGraded } from './render-graded.ts'
 
 const root = findPackageRoot()
@@ -57,7 +58,7 @@ it.each(['merge-drops-siblings', 'overwrites-siblings'])(
     const task = requireTask(loadTrack(root), '4.4', root)
     const { events } = await gradeProgram(task, path.join(solutionsFolder(task), 'mistakes', `${name}.ts`))
     const { session, press } = await renderGraded([events])
-    const viewer = session.state.run?.viewer
+    const viewer = inspect(session).run?.viewer
     assert(viewer)
     const { network, at, node, flow } = viewer
     const model = buildPropagationModel(network, {
@@ -86,7 +87,7 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
     const { session, press, text } = await renderGraded([events], size, {
       recordCode: (_file, trace) => (recording ??= recordCode(sandbox, bundled.bundle, trace)),
     })
-    const viewer = session.state.run?.viewer
+    const viewer = inspect(session).run?.viewer
     assert(viewer?.explanation)
     const [why = ''] = readPanes(text())
     expect(why, text()).toContain(compact(viewer.explanation.check.name))
@@ -95,7 +96,7 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       text(),
     ).toBe(true)
     if (viewer.step !== undefined && !report.fatalError) expect(why, text()).toContain(`▸${viewer.step + 1}.`)
-    for (const tab of listTabs(session.state.run as RunState)) {
+    for (const tab of listTabs(inspect(session).run as RunState)) {
       if (tab === 'Code') {
         const { kind } = (await recording) ?? {}
         if (viewer.network.trace.end.kind === 'finished') expect(kind).toBe('recorded')
@@ -111,7 +112,7 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       const pane = readPanes(frame)[hasSidebar ? 1 : 0] ?? ''
       const hasHiddenCode = tab === 'Code' && /[─ ] [↑↓] (\d+ line|more)/.test(frame)
       if (!hasHiddenCode && !/[↑↓]\d+(more|node)/.test(pane))
-        for (const content of listContents(tab, viewer, report, getCodeView(session.state.run)))
+        for (const content of listContents(tab, viewer, report, getCodeView(inspect(session).run)))
           expect(pane, frame).toContain(compact(content))
       await press('tab')
     }

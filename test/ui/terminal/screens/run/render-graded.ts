@@ -3,6 +3,7 @@ import type { TuiServices } from '../../../../../lib/ui/terminal/effects/service
 import type { TerminalSize } from '../../../../../lib/ui/terminal/state/app.ts'
 import { manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
+import { inspect } from '../../start-session.ts'
 
 /** Opens a task and grades it once per attempt. An attempt without a `done` event keeps running. */
 export async function renderGraded(
@@ -27,6 +28,6 @@ export async function renderGraded(
   const app = await renderApp(services, size)
   await app.press('enter', ...attempts.map(() => 'g'))
   // Enter skips the preview that covers the result.
-  if (app.session.state.run?.preview) await app.press('enter')
+  if (inspect(app.session).run?.preview) await app.press('enter')
   return { ...app, clock }
 }
