@@ -1,5 +1,12 @@
 import { type AppState, findScreen, getScreen, uncover } from '../state/app.ts'
-import { getErrorLine, getSelectedNode, getVerdict, isAtAbnormalEnd, type PlayState } from '../state/play.ts'
+import {
+  getClock,
+  getErrorLine,
+  getSelectedNode,
+  getVerdict,
+  isAtAbnormalEnd,
+  type PlayState,
+} from '../state/play.ts'
 import { type ListPicker, type Picker, parseRequest, type RequestEditor } from '../state/play-picker.ts'
 import { getFaults } from '../state/play-reduce.ts'
 import {
@@ -121,7 +128,10 @@ function listClockBindings({ isScreenReader }: AppState, play: PlayState): KeyBi
     // A screen reader can't follow a running clock, so it plays one second at a time.
     ...(isScreenReader ? [{ ...advance, meaning: 'play' as const, label: 'run 1 s' }] : [run, advance]),
     bindPair('step', 'play-step', 'step'),
-    bind('rewind', { kind: 'play-skip', by: -1 }, 'Rewind 1 s', 'rewind'),
+    unless(
+      getClock(play) === 0 && 'The clock is at the start.',
+      bind('rewind', { kind: 'play-skip', by: -1 }, 'Rewind 1 s', 'rewind'),
+    ),
     bindAction({ kind: 'play-seek', to: 'start' }, 'Go to the start'),
     bindAction({ kind: 'play-seek', to: 'end' }, 'Return to the present'),
     bindAction({ kind: 'play-speed', by: -1 }, 'Run slower: halve the speed'),
