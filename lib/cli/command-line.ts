@@ -10,7 +10,7 @@ export async function runCommandLine(argv: string[], version: string, context: C
   // The shell completion scripts call this on every Tab press.
   if (argv[0] === 'complete' && argv[1] === '--') {
     const { listCompletions } = await import('./commands/completion/candidates.ts')
-    context.print(...listCompletions(commands, argv.slice(2), context.cwd))
+    context.print(...(await listCompletions(commands, argv.slice(2), context.cwd)))
     return 0
   }
   // A pasted command may still start with the path to Maelstrom.

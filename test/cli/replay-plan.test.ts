@@ -90,10 +90,10 @@ describe.concurrent('a plan file', () => {
   })
 })
 
-it('completion offers plan files, and falls back to paths', () => {
-  const complete = (word: string) =>
-    listCompletions(commands, ['replay', word], cwd).map((line) => line.split('\t')[0])
-  expect(complete('p')).toContain('partition.plan.json')
-  expect(complete('plans/')).toContain('plans/short.plan.json')
-  expect(complete('pla')).toEqual([':0'])
+it('completion offers plan files, and falls back to paths', async () => {
+  const complete = async (word: string) =>
+    (await listCompletions(commands, ['replay', word], cwd)).map((line) => line.split('\t')[0])
+  expect(await complete('p')).toContain('partition.plan.json')
+  expect(await complete('plans/')).toContain('plans/short.plan.json')
+  expect(await complete('pla')).toEqual([':0'])
 })

@@ -4,6 +4,8 @@ export type CliCommand = {
   name: string
   /** In Commander's syntax, such as "<task>" or "[task...]". */
   arguments?: string
+  /** Maps each word that the handler accepts in place of the first argument to its description, for tab completion. */
+  subcommands?: Record<string, string>
   /** Shown in the command list. */
   summary: string
   /** Maps the arguments after `npx workbench` to a short description. */
@@ -25,6 +27,8 @@ export type OptionSpec = {
   /** Accepts any number in this range. */
   decimal?: { min: number; max: number }
   choices?: readonly string[]
+  /** Values for tab completion, if the handler validates the option itself. */
+  suggestions?: readonly string[]
   /** Known but unsupported values, which get a specific error instead of the generic one for a typo. */
   unsupported?: { values: readonly string[]; describe(value: string): string }
   /** Collects the value of every occurrence. */

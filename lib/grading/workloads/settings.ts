@@ -31,7 +31,7 @@ export const unsupportedWorkloadNames = ['kafka', 'lin-kv', 'txn-list-append', '
 export const topologyNames = ['grid', 'line', 'total', 'tree', 'tree2', 'tree3', 'tree4'] as const
 export type TopologyName = (typeof topologyNames)[number]
 
-const nemesisNames = ['partition', 'one-way', 'kill', 'pause'] as const
+export const nemesisNames = ['partition', 'one-way', 'kill', 'pause'] as const
 export type NemesisName = (typeof nemesisNames)[number]
 
 /** The values of the command-line options. Times are in seconds, except for the latency, which is in ms. */

@@ -4,6 +4,7 @@ import { seed } from '../shared-options.ts'
 export const classCommand = {
   name: 'class',
   arguments: '<folder...>',
+  subcommands: { merge: 'merge the reports of shards' },
   summary: 'grade a whole class',
   examples: {
     'class submissions --task 1.1': 'one task',

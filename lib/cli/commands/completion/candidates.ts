@@ -1,8 +1,13 @@
 import { readdirSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { loadConcepts } from '../../../course/study/concepts.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
+import { findPackageRoot } from '../../../course/track/root.ts'
 import { locateWorkspace } from '../../../course/workspace/learner.ts'
 import { statePath } from '../../../course/workspace/workspace.ts'
+import { loadComparisons } from '../../../demos/compare/load.ts'
+import { loadKnownMistakes } from '../../../grading/grader/known-mistakes.ts'
+import { loadGrader } from '../../../grading/grader/load-grader.ts'
 import { parseRunId } from '../../../grading/report/run-id.ts'
 import type { CliCommand, OptionSpec } from '../definition.ts'
 import { shells } from './scripts.ts'
@@ -16,23 +21,27 @@ type Completions = { candidates: Candidate[]; allowsPaths: boolean }
  * Completes the last of `words`, which are the arguments after "workbench". The last one is empty when the cursor starts
  * a new word. Returns the lines that the shell scripts read: "value<Tab>description" for each candidate, then a directive.
  */
-export function listCompletions(commands: CliCommand[], words: string[], cwd: string): string[] {
+export async function listCompletions(
+  commands: CliCommand[],
+  words: string[],
+  cwd: string,
+): Promise<string[]> {
   const last = words.at(-1) ?? ''
   const [, flag, current = last] = /^(--[\w-]+)=(.*)$/.exec(last) ?? []
   const before = words.slice(0, -1)
   if (flag !== undefined) before.push(flag)
-  const { candidates, allowsPaths } = findCompletions(commands, before, current, cwd)
+  const { candidates, allowsPaths } = await findCompletions(commands, before, current, cwd)
   const matches = candidates.filter(({ value }) => value.startsWith(current))
   if (matches.length === 0 && allowsPaths) return [completeFilesDirective]
   return [...matches.map(({ value, description }) => `${value}\t${description}`), noFilesDirective]
 }
 
-function findCompletions(
+async function findCompletions(
   commands: CliCommand[],
   before: string[],
   current: string,
   cwd: string,
-): Completions {
+): Promise<Completions> {
   const [name, ...args] = before
   if (name === undefined || name === 'help')
     return offerOnly(commands.map(({ name, summary }) => ({ value: name, description: summary })))
@@ -40,12 +49,26 @@ function findCompletions(
   if (command === undefined || args.includes('--')) return { candidates: [], allowsPaths: true }
   if (current.startsWith('-')) return offerOnly(listOptions(command))
   const option = findPendingOption(command, args)
-  if (option?.choices) return offerOnly(option.choices.map((value) => ({ value, description: '' })))
+  const values = option?.choices ?? option?.suggestions
+  if (values) return offerWords(values)
+  if (args.at(-1) === '--challenge') return offerWords(await listChallenges(args))
+  // Without a letter, the shell should list folders, and it can't mix those with our candidates.
+  if (command.subcommands && args.length === 0 && current !== '') {
+    const candidates = Object.entries(command.subcommands).map(([value, description]) => ({
+      value,
+      description,
+    }))
+    return { candidates, allowsPaths: true }
+  }
   return completePlaceholder(option?.flags ?? command.arguments ?? '', current, cwd)
 }
 
 function offerOnly(candidates: Candidate[]): Completions {
   return { candidates, allowsPaths: false }
+}
+
+function offerWords(words: readonly string[]): Completions {
+  return offerOnly(words.map((value) => ({ value, description: '' })))
 }
 
 function listOptions({ options }: CliCommand): Candidate[] {
@@ -68,7 +91,7 @@ function listFlagNames(flags: string): string[] {
 }
 
 /** `syntax` is from a command's definition, such as "[task...]" or "--file <program>". */
-function completePlaceholder(syntax: string, current: string, cwd: string): Completions {
+async function completePlaceholder(syntax: string, current: string, cwd: string): Promise<Completions> {
   const [, placeholder = ''] = /[<[]([^.>\]]+)/.exec(syntax) ?? []
   switch (placeholder) {
     case 'task':
@@ -82,7 +105,23 @@ function completePlaceholder(syntax: string, current: string, cwd: string): Comp
       }
     }
     case 'shell':
-      return offerOnly(shells.map((value) => ({ value, description: '' })))
+      return offerWords(shells)
+    case 'comparison':
+      return offerWords((await loadComparisons(findPackageRoot())).map(({ slug }) => slug))
+    case 'mistake': {
+      const mistakes = await loadKnownMistakes(findPackageRoot(), allTasks(loadTrack()), [])
+      return offerOnly(mistakes.map(({ slug, title }) => ({ value: slug, description: title })))
+    }
+    case 'term':
+      // A lookup ignores case and punctuation, so a term can be one shell word.
+      return offerWords(
+        loadConcepts(findPackageRoot(), loadTrack()).map(({ term }) =>
+          term
+            .toLowerCase()
+            .replace(/[^\p{L}\p{N}]+/gu, '-')
+            .replace(/-$/, ''),
+        ),
+      )
     default:
       return { candidates: [], allowsPaths: /^(program|files?|folder|csv|command)$/.test(placeholder) }
   }
@@ -94,6 +133,12 @@ function listTasks(current: string): Candidate[] {
     value: /^[a-z]/.test(current) ? slug : number,
     description: title,
   }))
+}
+
+async function listChallenges(args: string[]): Promise<string[]> {
+  const task = allTasks(loadTrack()).find(({ number, slug }) => args.includes(number) || args.includes(slug))
+  const grader = task && (await loadGrader(findPackageRoot(), task))
+  return grader?.challenges?.map(({ slug }) => slug) ?? []
 }
 
 function listSavedRuns(cwd: string): Candidate[] {

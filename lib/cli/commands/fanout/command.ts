@@ -28,7 +28,7 @@ export const fanoutCommand = {
       help: 'number of crashed nodes; peers still contact them but get no reply',
       integer: { min: 0, max: maxNodes },
     },
-    model: { flags: '--model <name>', help: 'gossip model (see above)' },
+    model: { flags: '--model <name>', help: 'gossip model (see above)', suggestions: ['forever', 'once'] },
     solve: { flags: '--solve <what>', help: 'the quantity to solve for', choices: ['fanout', 'rounds'] },
     fanout: {
       flags: '--fanout <k>',

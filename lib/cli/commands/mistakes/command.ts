@@ -3,7 +3,7 @@ import { json, seed, task } from '../shared-options.ts'
 
 export const mistakesCommand = {
   name: 'mistakes',
-  arguments: '[name]',
+  arguments: '[mistake]',
   summary: 'browse common mistakes',
   examples: {
     mistakes: 'list all mistakes',

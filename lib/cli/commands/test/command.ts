@@ -1,4 +1,5 @@
 import {
+  nemesisNames,
   topologyNames,
   unsupportedWorkloadNames,
   workloadNames,
@@ -56,7 +57,11 @@ export const testCommand = {
       help: 'probability of duplicating a message',
       decimal: { min: 0, max: 1 },
     },
-    nemesis: { flags: '--nemesis <faults>', help: 'comma-separated faults: partition, one-way, kill, pause' },
+    nemesis: {
+      flags: '--nemesis <faults>',
+      help: 'comma-separated faults: partition, one-way, kill, pause',
+      suggestions: nemesisNames,
+    },
     nemesisInterval: {
       flags: '--nemesis-interval <s>',
       help: 'mean duration of each fault and of the gap after it',
