@@ -27,7 +27,9 @@ export function prewarmSandbox(context: CliContext): void {
 }
 
 function createSandbox({ onExit }: CliContext, size: number, env: NodeJS.ProcessEnv = {}): Sandbox {
-  const sandbox = new Sandbox(join(findPackageRoot(), 'dist'), Math.min(availableParallelism(), size), env)
+  const sandbox = new Sandbox(join(findPackageRoot(), 'dist'), Math.min(availableParallelism(), size), {
+    env,
+  })
   onExit(() => sandbox.close())
   return sandbox
 }

@@ -15,9 +15,19 @@ export function getHiddenIntrinsics(): object[] {
     ''[Symbol.iterator](),
     ''.matchAll(/a/g),
     new Error(),
+    createCallSite(),
     createNodeError(0, ''),
     ...(Iterator === undefined
       ? []
       : [Iterator.from({ next() {} }), values.call(array).map?.(() => 0) ?? {}]),
   ]
+}
+
+function createCallSite(): object {
+  const original = Object.getOwnPropertyDescriptor(Error, 'prepareStackTrace')
+  Error.prepareStackTrace = (_error, [site]) => site
+  const site = new Error().stack as unknown as object
+  if (original === undefined) Reflect.deleteProperty(Error, 'prepareStackTrace')
+  else Object.defineProperty(Error, 'prepareStackTrace', original)
+  return site
 }

@@ -242,12 +242,13 @@ function createPort(
         switch (copied.kind) {
           case 'copied':
             // A stdin/stdout program's IDs can be any JSON, and the host must not hold the program's objects.
+            // That includes functions, which a parsed body can inherit and the host would pass on to another node.
             return send(
               dest,
               copied.body,
               copied.size,
-              msgId && typeof msgId === 'object' ? copied.body.msg_id : msgId,
-              inReplyTo && typeof inReplyTo === 'object' ? copied.body.in_reply_to : inReplyTo,
+              isReference(msgId) ? copied.body.msg_id : msgId,
+              isReference(inReplyTo) ? copied.body.in_reply_to : inReplyTo,
             )
           case 'invalid':
             return copied.detail
@@ -282,6 +283,10 @@ function createPort(
     },
     dropMessage: (reason) => callHost(() => bridge.dropMessage(reason)),
   }
+}
+
+function isReference(value: unknown): boolean {
+  return typeof value === 'function' || (typeof value === 'object' && value !== null)
 }
 
 /** Replaces host errors, such as a stack overflow, with realm errors, so that they can't leak host constructors. */

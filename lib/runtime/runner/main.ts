@@ -2,8 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import { createCutoffEnd, type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import { isLargeCluster, maxSmallClusterNodes } from '../../simulator/trace/plan.ts'
-import type { Environment } from '../realm/bridge.ts'
-import type { RunnerCommand, UnhandledRejection } from '../sandbox/ipc.ts'
+import type { ProgramSettings, RunnerCommand, UnhandledRejection } from '../sandbox/ipc.ts'
 import { isOverBufferLimit, watchBuffers } from './buffers.ts'
 import { freezeBuiltIns } from './built-ins.ts'
 import { watchPromiseLoops } from './promise-loops.ts'
@@ -20,7 +19,7 @@ const realms = new RealmPool()
 const programs = new Map<string, RealmProgram>()
 const maxCachedPrograms = 4
 let code = ''
-let env: Environment = {}
+let settings: ProgramSettings = {}
 let program: RealmProgram | undefined
 let rejection: UnhandledRejection | undefined
 /** The live trial that `extend` continues, with its whole plan so far. */
@@ -30,7 +29,7 @@ async function handleCommand(command: RunnerCommand): Promise<void> {
   switch (command.kind) {
     case 'program':
       code = command.code
-      env = command.env
+      settings = command
       break
     case 'trial':
       closeOpenTrial({ reusable: true })
@@ -55,8 +54,8 @@ async function runTrial(command: TrialCommand): Promise<void> {
   program =
     programs.get(key) ??
     new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, {
+      ...settings,
       isInstrumented,
-      env,
     })
   if (watch !== undefined && canIsolate) program.isolateRealms()
   programs.set(key, program)
@@ -140,7 +139,7 @@ async function runOnce(program: RealmProgram, command: TrialCommand): Promise<Ru
 }
 
 async function runSearch({ config, maxCost }: RunnerCommand & { kind: 'search' }): Promise<void> {
-  const search = new ScheduleSearch(code, env, realms, config, () => performance.now())
+  const search = new ScheduleSearch(code, settings, realms, config, () => performance.now())
   program = search.program
   rejection = undefined
   const stats = search.run(maxCost)

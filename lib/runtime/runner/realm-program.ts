@@ -24,7 +24,7 @@ import type {
   ProgramFactory as Script,
 } from '../realm/bridge.ts'
 import { selectGoEnvironment } from '../realm/go-environment.ts'
-import type { UnhandledRejection } from '../sandbox/ipc.ts'
+import type { ProgramSettings, UnhandledRejection } from '../sandbox/ipc.ts'
 import { CodeRecorder } from './code-recorder.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
 import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
@@ -50,7 +50,7 @@ function getNodeJsScript(): vm.Script {
 
 /**
  * A learner's program, evaluated once per node incarnation so that nodes don't share module state. Incarnations share
- * a realm, because V8 optimizes code per realm, unless the program modifies `globalThis` or a built-in.
+ * a realm, because V8 optimizes code per realm, unless the program is untrusted or modifies `globalThis` or a built-in.
  */
 export class RealmProgram implements NodeProgram {
   /** The program, followed by the Node.js shim if it needs one. */
@@ -60,7 +60,9 @@ export class RealmProgram implements NodeProgram {
   readonly #env: Environment
   readonly #pool: RealmPool
   readonly #inUse: { node: string; realm: PooledRealm }[] = []
-  #isShared = true
+  #isShared: boolean
+  /** A realm that looks pristine can still hold state, in any object that the pool's snapshot doesn't reach. */
+  readonly #reusesRealms: boolean
   /** Weak, so that discarded realms can be garbage collected. */
   readonly #factories = new WeakMap<PooledRealm, Factories>()
   /** Microtask draining is skipped until the program creates its first promise. */
@@ -75,8 +77,10 @@ export class RealmProgram implements NodeProgram {
   constructor(
     code: string,
     pool: RealmPool,
-    { env = {}, ...scriptOptions }: ScriptOptions & { env?: Environment } = {},
+    { env = {}, isolatesNodes = false, ...scriptOptions }: ScriptOptions & ProgramSettings = {},
   ) {
+    this.#isShared = !isolatesNodes
+    this.#reusesRealms = !isolatesNodes
     this.#isInstrumented = scriptOptions.isInstrumented === true
     const readsInput = isStdioProgram(code)
     this.#scripts = [compileScript(code, scriptOptions), ...(readsInput ? [getNodeJsScript()] : [])]
@@ -150,7 +154,8 @@ export class RealmProgram implements NodeProgram {
     this.#simulation = undefined
     const realms = this.#inUse.map(({ realm }) => realm)
     this.#inUse.length = 0
-    if (reusable) this.#pool.release(realms.filter((realm) => this.#isShared || this.#pool.isPristine(realm)))
+    if (reusable && this.#reusesRealms)
+      this.#pool.release(realms.filter((realm) => this.#isShared || this.#pool.isPristine(realm)))
     // A discarded realm can outlive several collections, and would keep the whole simulation alive.
     else for (const realm of realms) realm.reset()
   }

@@ -3,8 +3,8 @@ import { ModelChecker, type SearchListener, type SearchStats } from '../../simul
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import { isGoProgram } from '../program/go-code.ts'
 import { nodeJsHeader } from '../program/script.ts'
-import type { Environment } from '../realm/bridge.ts'
-import type { RealmPool } from './realm-pool.ts'
+import type { ProgramSettings } from '../sandbox/ipc.ts'
+import { RealmPool } from './realm-pool.ts'
 import { RealmProgram } from './realm-program.ts'
 import { sendToParent } from './streaming-recorder.ts'
 
@@ -18,11 +18,18 @@ const startCosts = { plain: 5, nodeJs: 40, go: 4000, realm: 500 }
 export class ScheduleSearch {
   readonly program: RealmProgram
   readonly #config: SearchConfig
-  readonly #startCost: number
+  #startCost: number
   readonly #now: () => number
 
-  constructor(code: string, env: Environment, realms: RealmPool, config: SearchConfig, now: () => number) {
-    this.program = new RealmProgram(code, realms, { env })
+  constructor(
+    code: string,
+    settings: ProgramSettings,
+    realms: RealmPool,
+    config: SearchConfig,
+    now: () => number,
+  ) {
+    // A search starts thousands of nodes, so it has to reuse realms. A separate pool keeps those away from later runs.
+    this.program = new RealmProgram(code, settings.isolatesNodes ? new RealmPool() : realms, settings)
     this.#startCost = isGoProgram(code)
       ? startCosts.go
       : code.startsWith(nodeJsHeader)
@@ -35,18 +42,24 @@ export class ScheduleSearch {
   run(maxCost: number): SearchStats {
     this.#search(Math.min(probeCost, maxCost), { onCandidate() {}, onProgress() {} })
     // Nodes could share state through a modified realm.
-    if (this.program.hasModifiedRealm) this.program.isolateRealms()
+    if (this.program.hasModifiedRealm) this.#isolateRealms()
     const stats = this.#search(maxCost, this.#createListener())
     if (!this.program.isShared || !this.program.hasModifiedRealm) return stats
-    this.program.isolateRealms()
+    this.#isolateRealms()
     return this.#search(maxCost, this.#createListener())
+  }
+
+  /** Only a program that modifies its realm pays for new ones, so `isolatesNodes` doesn't shorten the search. */
+  #isolateRealms(): void {
+    this.program.isolateRealms()
+    this.#startCost += startCosts.realm
   }
 
   #search(maxCost: number, listener: SearchListener): SearchStats {
     const { program } = this
     const histories = new HistoryCache(this.#config.plan, program, {
       onEnd: (node) => program.releaseNode(node),
-      startCost: this.#startCost + (program.isShared ? 0 : startCosts.realm),
+      startCost: this.#startCost,
     })
     const search = new ModelChecker(this.#config, maxCost, histories, listener)
     return program.withPromiseTracking(() => search.run())

@@ -8,9 +8,17 @@ import type { Environment } from '../realm/bridge.ts'
 import type { BodyBlock } from './body-blocks.ts'
 import type { PackedEvents } from './event-packing.ts'
 
+/** How a sandbox runs every program. */
+export type ProgramSettings = {
+  /** Stdin/stdout programs can read it, so omit it for untrusted code. */
+  env?: Environment
+  /** Gives each incarnation its own realm, because untrusted code can share state and then hide the evidence. */
+  isolatesNodes?: boolean
+}
+
 /** Parent to runner, one JSON line each. `program` must come first. */
 export type RunnerCommand =
-  | { kind: 'program'; code: string; env: Environment }
+  | ({ kind: 'program'; code: string } & ProgramSettings)
   /** With `isLive`, a run that finishes stays open until the next trial or search, so that `extend` can continue it. */
   | {
       kind: 'trial'

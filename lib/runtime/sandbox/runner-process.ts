@@ -3,8 +3,14 @@ import { readFile } from 'node:fs/promises'
 import { getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import type { Writable } from 'node:stream'
-import type { Environment } from '../realm/bridge.ts'
-import { answerFd, type RunnerAnswer, type RunnerCommand, type RunnerMessage, type WatchMode } from './ipc.ts'
+import {
+  answerFd,
+  type ProgramSettings,
+  type RunnerAnswer,
+  type RunnerCommand,
+  type RunnerMessage,
+  type WatchMode,
+} from './ipc.ts'
 import { jitFlags } from './jit-flags.ts'
 import { memoryLimitMb } from './limits.ts'
 
@@ -26,7 +32,7 @@ export type ResourceUsage = { cpuMs: number; residentBytes: number }
 /** A child process that runs programs with a capped heap and no access to files or subprocesses. */
 export class RunnerProcess {
   readonly #child: ChildProcess
-  readonly #programEnv: Environment
+  readonly #settings: ProgramSettings
   #lineChunks: string[] = []
   #lineLength = 0
   #stderr = ''
@@ -43,8 +49,8 @@ export class RunnerProcess {
   onEnd: () => void = () => {}
 
   /** Watch mode enables `interrupt`. For `memory` it also doubles the heap, to get a stack trace before V8 aborts. */
-  constructor(runnerFile: string, watch: WatchMode | undefined, programEnv: Environment) {
-    this.#programEnv = programEnv
+  constructor(runnerFile: string, watch: WatchMode | undefined, settings: ProgramSettings) {
+    this.#settings = settings
     const heapMb = watch === 'memory' ? 2 * memoryLimitMb : memoryLimitMb
     const flags = [...getRunnerFlags(runnerFile), `--max-old-space-size=${heapMb}`]
     if (watch !== undefined) flags.push('--trace-sigint')
@@ -79,7 +85,7 @@ export class RunnerProcess {
   load(code: string): void {
     if (code === this.#code) return
     this.#code = code
-    this.send({ kind: 'program', code, env: this.#programEnv })
+    this.send({ kind: 'program', code, ...this.#settings })
   }
 
   send(command: RunnerCommand): void {

@@ -2,9 +2,8 @@ import path from 'node:path'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Bundle } from '../program/source-location.ts'
-import type { Environment } from '../realm/bridge.ts'
 import { type AttemptResult, runAttempt } from './attempt.ts'
-import type { WatchMode } from './ipc.ts'
+import type { ProgramSettings, WatchMode } from './ipc.ts'
 import { stuckAfterMs } from './limits.ts'
 import { createLiveRun, type LiveRun } from './live-run.ts'
 import { PrioritySemaphore } from './priority-semaphore.ts'
@@ -28,7 +27,7 @@ export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search
  */
 export class Sandbox {
   readonly #runnerFile: string
-  readonly #programEnv: Environment
+  readonly #settings: ProgramSettings
   readonly #idle: RunnerProcess[] = []
   readonly #runners = new Set<RunnerProcess>()
   readonly #semaphore: PrioritySemaphore
@@ -36,9 +35,9 @@ export class Sandbox {
   readonly #reaper = new Reaper(process.platform)
   #closed = false
 
-  /** `distFolder` contains runner.cjs. Stdin/stdout programs can read `programEnv`, so omit it for untrusted code. */
-  constructor(distFolder: string, size: number, programEnv: Environment = {}) {
-    this.#programEnv = { ...programEnv }
+  /** `distFolder` contains runner.cjs. */
+  constructor(distFolder: string, size: number, settings: ProgramSettings = {}) {
+    this.#settings = { ...settings, env: { ...settings.env } }
     this.#runnerFile = path.join(distFolder, 'runner.cjs')
     this.#semaphore = new PrioritySemaphore(size)
     for (let index = 0; index < size; index++) this.#idle.push(this.#createRunner())
@@ -161,7 +160,7 @@ export class Sandbox {
 
   #createRunner(watch?: WatchMode): RunnerProcess {
     if (this.#closed) throw new Error(closedMessage)
-    const runner = new RunnerProcess(this.#runnerFile, watch, this.#programEnv)
+    const runner = new RunnerProcess(this.#runnerFile, watch, this.#settings)
     this.#runners.add(runner)
     this.#reaper.watch(runner.pid)
     runner.onEnd = () => {

@@ -17,7 +17,7 @@ const folder = createTempDir()
 const env = { GOMAXPROCS: '4', HUGE: 'x'.repeat(20_000), MODE: 'ids' }
 let sandbox: Sandbox
 beforeAll(() => {
-  sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1, env)
+  sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1, { env })
 })
 afterAll(() => sandbox.close())
 

@@ -43,7 +43,7 @@ async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> 
   return { kind: 'graded', report, section, match, inputs: [...inputs] }
 }
 
-const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
+const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1, { isolatesNodes: true })
 const reply = await gradeJob(JSON.parse(process.argv[2] ?? ''), sandbox).catch(
   (error: Error): WorkerReply => ({
     kind: 'failed',
