@@ -103,5 +103,5 @@ export const sendsOnlyToNeighbors = (options?: CheckOptions) =>
   check('neighbors-only', 'Sends only to neighbors', checkNeighborsOnly, {
     ...options,
     modes: ['traffic', 'partial-runs'],
-    shows: 'messages',
+    picture: 'sequence',
   })

@@ -30,7 +30,7 @@ export const challenges: Challenge[] = [
     requests: [broadcast, read, joinEnds],
     faults: {},
     evaluate: keepsSending,
-    shows: 'traffic',
+    picture: 'tally',
     hint: "On a line, a value stops at the ends. A topology request changes a node's neighbors.",
     lesson:
       'The program forwards every copy, even of a value that it has seen, so a value circles a cycle forever. Deduplicate before forwarding.',

@@ -44,7 +44,6 @@ export default defineGrader({
     }),
     star('no-echo', 'Never echoes a value to its sender', skipsSender, {
       except: ['one-node'],
-      shows: 'messages',
     }),
   ],
   mistakes,

@@ -39,7 +39,7 @@ export default defineGrader({
     check('forwards', 'A value costs at most n − 1 forwards, for n nodes', usesTree, {
       modes: ['traffic', 'partial-runs'],
     }),
-    star('hops', 'Every value arrives within 2 × radius hops', limitsHops, { shows: 'tree' }),
+    star('hops', 'Every value arrives within 2 × radius hops', limitsHops, { picture: 'tree' }),
   ],
   mistakes,
   original,

@@ -96,7 +96,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '1.1',
   name: 'Sends each node one copy of a value',
-  shows: 'traffic',
+  picture: 'tally',
   plan: () => plan({ topology: gridTopology(3), requests: [broadcastRequest(100, 'n1', 42)] }),
   evaluate(run) {
     const finding = applyRule(limitsForwards, run)

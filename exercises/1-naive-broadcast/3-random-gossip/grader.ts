@@ -51,7 +51,7 @@ export default defineGrader({
     check('random-peers', 'Picks new random neighbors for each round', checkRandomPeers, {
       only: ['mesh-100'],
       modes: ['no-shrink', 'exact-timing'],
-      shows: 'messages',
+      picture: 'peers',
     }),
     check(
       'message-rate',
@@ -63,7 +63,7 @@ export default defineGrader({
       'idle-traffic',
       'With all nodes up, sends under 1 message/s per node after 10 s idle',
       limitsIdleTraffic,
-      { only: idleScenarios, shows: 'traffic' },
+      { only: idleScenarios, picture: 'tally' },
     ),
   ],
   mistakes,

@@ -34,12 +34,10 @@ export default defineGrader({
     check('batches', 'Forwards values only in batches of at most max_batch', sendsOnlyBatches, {
       except: crashes,
       modes: ['partial-runs'],
-      shows: 'messages',
     }),
     check('flush-delay', 'No value waits at a node longer than max_delay_ms', flushesInTime, {
       except: [...crashes, 'same-value-twice'],
       modes: ['exact-timing'],
-      shows: 'messages',
     }),
     sendsOnlyToNeighbors(faultFree),
     // Values reach a node for about 1.1 s. With a 50 ms delay, it sends each neighbor at most 22 timed batches, plus 20
@@ -60,7 +58,7 @@ export default defineGrader({
       beatsFloodingBy(7),
       {
         only: ['mesh-5'],
-        shows: 'traffic',
+        picture: 'tally',
       },
     ),
     star('durability', 'Acknowledged values survive a crash', keepsAckedValues, { only: crashes }),

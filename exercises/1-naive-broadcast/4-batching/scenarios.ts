@@ -241,7 +241,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '1.1',
   name: 'Sends values that arrive together in one message',
-  shows: 'traffic',
+  picture: 'tally',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: fullMeshTopology(4),

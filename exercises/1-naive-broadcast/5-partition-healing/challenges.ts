@@ -18,7 +18,6 @@ export const challenges: Challenge[] = [
     requests: [broadcast, read],
     faults: { partition: 1 },
     evaluate: readsDiverge,
-    shows: 'requests',
     hint: 'Your program repairs everything after a heal. What can a client see before that?',
     lesson:
       'The program stays available, so each side of a partition builds its own history (the CAP theorem). To prevent that, a side without a majority quorum must reject requests.',

@@ -50,7 +50,7 @@ export default defineGrader({
       {
         // Between back-to-back partitions, a node may send a burst to catch up.
         except: ['generated'],
-        shows: 'traffic',
+        picture: 'tally',
       },
     ),
   ],

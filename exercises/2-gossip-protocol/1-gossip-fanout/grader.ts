@@ -16,7 +16,7 @@ import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 const uniformityCheck = (rule: Rule, options: CheckOptions) =>
   check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', rule, {
     ...options,
-    shows: 'traffic',
+    picture: 'peers',
   })
 
 /** Forward-once gossip on a reliable network. The fanout K starts at 2, and `configure` changes it. */
@@ -35,13 +35,12 @@ export default defineGrader({
     ),
     check('only-gossip', 'Sends peers only gossip messages, with one value each', sendsOnlyGossip, {
       modes: ['partial-runs'],
-      shows: 'messages',
     }),
     check(
       'forward-once',
       'Forwards a new value once, within 50 ms, to K peers besides its sender',
       forwardsOnce,
-      { modes: ['exact-timing', 'partial-runs'], shows: 'messages' },
+      { modes: ['exact-timing', 'partial-runs'] },
     ),
     // Statistical tests of how often each peer and each pair is picked, and of how many nodes a value reaches.
     // A correct program fails them by chance less than once in a million runs.

@@ -150,7 +150,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '1.3',
   name: 'Stops sending once every node has the value',
-  shows: 'traffic',
+  picture: 'tally',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: fullMeshTopology(8),

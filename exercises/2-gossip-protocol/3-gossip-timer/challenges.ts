@@ -14,7 +14,6 @@ export const challenges: Challenge[] = [
     requests: [broadcast, read],
     faults: { restart: 1, partition: 1 },
     evaluate: readsGoBack,
-    shows: 'requests',
     hint: 'A node comes back from a crash empty, and gossip needs a moment to refill it. While the clock is paused, an action takes only 1 ms.',
     lesson:
       'A restarted node serves reads before it has caught up, which breaks the guarantee of monotonic reads. Keep the state on disk, or finish a sync with a peer before serving.',

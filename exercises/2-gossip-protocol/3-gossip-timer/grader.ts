@@ -40,12 +40,11 @@ export default defineGrader({
       'idle-traffic',
       'After converging, sends only rounds to K distinct peers, and replies',
       sendsOnlyRounds,
-      { modes: ['exact-timing', 'partial-runs'], shows: 'messages' },
+      { modes: ['exact-timing', 'partial-runs'] },
     ),
     check('interval', 'Runs a round every interval (±10%) from startup, even with no values', keepsInterval, {
       except: ['one-active'],
       modes: ['exact-timing', 'partial-runs'],
-      shows: 'messages',
     }),
     check('convergence', convergence, converges, {
       only: ['lossy-2', 'lossy-25', 'isolated', 'generated'],
@@ -59,7 +58,7 @@ export default defineGrader({
     check('random-peers', 'Picks new random peers for each round', checkRandomPeers, {
       only: ['lossy-25'],
       modes: ['no-shrink', 'exact-timing'],
-      shows: 'messages',
+      picture: 'peers',
     }),
     readsOnlyWrittenValues(workload),
     star('pull', 'Pulls too: converges within 16 s if only one node runs rounds', convergesByPull, {

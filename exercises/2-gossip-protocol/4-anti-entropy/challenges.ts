@@ -43,7 +43,7 @@ export const challenges: Challenge[] = [
     requests: [...documents, read, { type: 'digest' }],
     faults: { partition: 1, restart: 1 },
     evaluate: wastesBandwidth,
-    shows: 'traffic',
+    picture: 'tally',
     hint: 'No fault is needed. Look at what an exchange contains when the digests match.',
     lesson:
       'Every exchange carries the whole set along with its digest, so idle traffic grows with the data. Send the digest first, and the values only on a mismatch.',

@@ -37,13 +37,11 @@ export default defineGrader({
     readsAtOnceWithoutSideEffects(workload),
     check('digests', 'Digests are equal exactly when the sets are; 1 and "1" differ', digestsMatchSets, {
       modes: ['partial-runs'],
-      shows: 'requests',
     }),
     // These two come before convergence, because missing or one-way exchanges would be the root cause.
     check('interval', 'Starts an exchange at least every 500 ms, even if no peer replies', keepsInterval, {
       except: ['digests', ...restarts],
       modes: ['exact-timing'],
-      shows: 'messages',
     }),
     check('push-pull', pushPull, repairsBothSides, {
       // It takes a dozen exchanges to tell. In a small cluster, a correct program's pulls can always beat its pushes.
@@ -65,7 +63,7 @@ export default defineGrader({
       'repair-cost',
       "Repairs a 3-value difference in 2,000 with 20% of the set's bytes",
       limitsRepairCost,
-      { only: ['small-difference'], modes: ['long-strings'], shows: 'traffic' },
+      { only: ['small-difference'], modes: ['long-strings'], picture: 'bytes' },
     ),
   ],
   mistakes,

@@ -288,7 +288,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '2.3',
   name: 'Stops sending values once the nodes are in sync',
-  shows: 'traffic',
+  picture: 'tally',
   plan() {
     const requests = times(10, (index) => broadcastRequest(10 + index, 'n1', 40 + index))
     return plan({ nodes: nodeIds(3), requests, until: 3000 })

@@ -40,7 +40,7 @@ export default defineGrader({
     check('latency', 'Latency is under 400 ms for the median value, and 600 ms for all', limitsLatency, {
       only: ['load'],
       modes: ['traffic', 'no-shrink'],
-      shows: 'replicas',
+      picture: 'spread',
       expects: { latency: { maxMs: limits.maxMs, medianMs: limits.medianMs } },
     }),
     check('convergence', 'Converges within 5 s of a partition healing, with 3 to 25 nodes', converges, {
@@ -51,12 +51,11 @@ export default defineGrader({
     check('configure', 'Rounds follow the fanout and interval of the last configure', followsConfiguration, {
       only: ['configured'],
       modes: ['exact-timing', 'no-shrink'],
-      shows: 'messages',
     }),
     readsOnlyWrittenValues(workload),
     star('low-cost', 'Costs under 5 messages per request, within the same latency limits', isCheaperAndFast, {
       only: ['load'],
-      shows: 'traffic',
+      picture: 'tally',
     }),
   ],
   mistakes,

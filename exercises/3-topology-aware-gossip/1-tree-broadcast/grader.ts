@@ -31,15 +31,15 @@ export default defineGrader({
     readsOwnWritesAtOnce(workload),
     check('spanning-tree', 'The neighbors in tree_info form one fixed spanning tree', checkSpanningTree, {
       ...inClusters,
-      shows: 'tree',
+      picture: 'tree',
     }),
     check('degree', 'A node has at most 8 neighbors', (run) => checkMaxDegree(run, 8), {
       ...inClusters,
-      shows: 'tree',
+      picture: 'tree',
     }),
     check('diameter', 'The diameter is at most 2 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, {
       ...inClusters,
-      shows: 'tree',
+      picture: 'tree',
     }),
     // Three rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
     check('copies', oneCopy, findCopyFailures('missing-copy'), inClusters),

@@ -170,7 +170,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '1.2',
   name: 'Reaches every node in a few hops',
-  shows: 'tree',
+  picture: 'tree',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: lineTopology(12),

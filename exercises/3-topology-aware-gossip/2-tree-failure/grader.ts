@@ -25,7 +25,7 @@ export default defineGrader({
       'spanning-tree',
       'Keeps one fixed tree, within the limits of 3.1',
       (run) => checkBalancedTree(run, 8),
-      { modes: ['partial-runs'], shows: 'tree' },
+      { modes: ['partial-runs'], picture: 'tree' },
     ),
     check(
       'cost',
@@ -35,14 +35,12 @@ export default defineGrader({
     ),
     check('acks', 'Without failures, a node acks each value from a peer within 500 ms', acksInTime, {
       only: faultFree,
-      shows: 'messages',
     }),
     check('delivery', 'Every live node gets each new value within 2 s, despite failures', reachesLiveNodes),
     readsOnlyWrittenValues(workload),
     star('no-resends', 'A crash causes no resends to nodes that already have the value', avoidsResends, {
       except: faultFree,
       modes: ['exact-timing'],
-      shows: 'messages',
     }),
     star('catch-up', 'Restarted nodes catch up within 2 s', catchesUp, { except: faultFree }),
   ],

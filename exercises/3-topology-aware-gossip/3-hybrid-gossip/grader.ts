@@ -40,17 +40,21 @@ export default defineGrader({
       'latency',
       'Without faults, a value reaches every node in 4 · ⌈log₂ n⌉ × 25 ms',
       spreadsAtTreeSpeed,
-      { only: allFaultFree, expects: ({ nodes }) => ({ latency: getLatencyLimit(nodes.length) }) },
+      {
+        only: allFaultFree,
+        expects: ({ nodes }) => ({ latency: getLatencyLimit(nodes.length) }),
+        picture: 'spread',
+      },
     ),
     check('relays', 'The tree relays values: origins make at most half of the deliveries', relaysValues, {
       // In a small cluster, an origin's tree neighbors can be most of the nodes.
       only: ['fault-free-25'],
       modes: ['no-shrink'],
-      shows: 'traffic',
+      picture: 'tally',
     }),
     check('tree-share', 'Without faults, the tree beats gossip to a node 95% of the time', treeBeatsGossip, {
       only: ['fault-free-25', 'long-values'],
-      shows: 'traffic',
+      picture: 'tally',
     }),
     check('cost', budget, limitsTreeMessages, budgetOptions),
     check('cost', budget, limitsAllMessages, budgetOptions),
@@ -63,7 +67,7 @@ export default defineGrader({
     star('payload', 'Long values take at most 1.2 times the bytes that the tree alone needs', limitsPayload, {
       only: ['long-values'],
       modes: ['long-strings'],
-      shows: 'traffic',
+      picture: 'bytes',
     }),
   ],
   mistakes,

@@ -26,11 +26,9 @@ export default defineGrader({
     readsAtOnceWithoutSideEffects(workload),
     check('blocks-outbound', 'Sends nothing to a blocked peer, not even a reply', blocksOutbound, {
       modes: ['partial-runs'],
-      shows: 'messages',
     }),
     check('blocks-inbound', 'Discards every message from a blocked peer, even a reply', blocksInbound, {
       modes: ['exact-timing', 'partial-runs'],
-      shows: 'messages',
     }),
     check('group-convergence', 'Each side of a partition converges within 3 s', eachSideConverges, {
       only: ['two-groups', 'generated'],

@@ -190,7 +190,6 @@ function buildCommands(
 
 export const problem: Problem = {
   name: 'A node hears nothing from a peer that it has blocked',
-  shows: 'requests',
   plan: () =>
     planMesh(2, [
       partitionRequest(100, 'n1', ['n2']),

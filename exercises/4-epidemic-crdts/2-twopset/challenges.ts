@@ -16,7 +16,6 @@ export const challenges: Challenge[] = [
     requests: [add, remove, read],
     faults: { partition: 1 },
     evaluate: losesLaterAdd,
-    shows: 'requests',
     hint: "A tombstone beats every add, even a later one. What if a node hasn't heard of the tombstone yet?",
     lesson:
       "A 2P-Set's tombstone cancels every add of its element, even one that the remove never saw. The OR-Set in task 5.3 tags each add, so a new one survives.",

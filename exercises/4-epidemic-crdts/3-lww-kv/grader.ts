@@ -50,7 +50,6 @@ export default defineGrader({
     ),
     check('clock', "A write's ts is its node's clock, unless it has seen a later ts", timestampsFollowClock, {
       modes: ['partial-runs'],
-      shows: 'requests',
     }),
     check('order', keepsWinner, matchesModel(findWrongEntry), { only: isolated }),
     check('order', keepsWinner, neverRegresses, { except: isolated, modes: ['partial-runs'] }),

@@ -320,7 +320,6 @@ export function shiftTimestamps(request: Body, dateMs: number): Body {
 export const problem: Problem = {
   task: '4.1',
   name: 'A read returns only the latest value',
-  shows: 'requests',
   plan: () =>
     plan({
       ...replicaDefaults,

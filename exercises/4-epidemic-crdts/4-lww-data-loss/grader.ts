@@ -42,7 +42,7 @@ export default defineGrader({
       'vectors',
       "vv mode: a client's nth write to a key has count n; context sets the rest",
       prerequisite(assignsVectors),
-      { ...inVvMode, modes: ['partial-runs'], shows: 'requests' },
+      { ...inVvMode, modes: ['partial-runs'] },
     ),
     protocolCheck(
       'A read returns only versions that a client wrote, each once and with its original vector.',
@@ -69,9 +69,7 @@ export default defineGrader({
       except: ['script-vv', 'script-lww'],
       deadlineMs: 5000,
     }),
-    star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext, {
-      shows: 'requests',
-    }),
+    star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext),
   ],
   mistakes,
   problem,

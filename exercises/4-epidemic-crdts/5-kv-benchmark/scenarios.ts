@@ -250,7 +250,6 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '4.3',
   name: 'A read returns the latest acknowledged write',
-  shows: 'requests',
   plan: () =>
     plan({
       contract: { write: { key: 'string', value: 'any' }, kv_read: { key: 'string' } },

@@ -39,13 +39,13 @@ export function judgeChallenge(grader: Grader, challenge: Challenge, trace: Trac
     case 'skipped':
       return { kind: 'survived', reason: finding.skipReason }
     case 'fails': {
-      const { slug: id, shows = 'replicas' } = challenge
+      const { slug: id, picture } = challenge
       const symptom: CheckResult = {
         id,
         name: finding.message,
         status: 'failed',
         required: true,
-        shows,
+        ...(picture && { picture }),
         ...toFailureDetails(finding),
       }
       return { kind: 'won', moves: countMoves(trace.plan), symptom }

@@ -37,12 +37,12 @@ export type Violation = {
 }
 
 /**
- * What the table shows for a failure: the replicas' state, the cost of all traffic, one node's messages, the clients'
- * requests, or the overlay tree.
+ * How a failure is drawn: as a `sequence` of events, the `spread` of a late value over time, a `tally` of all messages or
+ * of their `bytes`, a tally of one node's choice of `peers`, or the overlay `tree`.
  */
-export const evidenceKinds = ['replicas', 'traffic', 'messages', 'requests', 'tree'] as const
+export const pictureKinds = ['sequence', 'spread', 'tally', 'bytes', 'peers', 'tree'] as const
 
-export type EvidenceKind = (typeof evidenceKinds)[number]
+export type PictureKind = (typeof pictureKinds)[number]
 
 export const holds: Finding = { kind: 'holds' }
 

@@ -24,27 +24,9 @@ export type Step = {
   isCause?: true
   /** A replica's state at this step, next to the state that it should have had. */
   comparison?: StateComparison
-  /**
-   * The line that sent or handled the step's message, but not necessarily the bug's location. `file` is relative to the
-   * graded file's folder. The grader adds this for the displayed failure; see `citeSources`.
-   */
-  source?: SourceLine
-  /** What the receiver's code did with the step's message. The grader adds this together with `source`. */
-  effect?: HandlerEffect
   /** The run passes with this one change to the step's message or fault; see `addCounterfactual`. */
   passesIf?: 'delivered' | 'lost' | 'removed'
 }
-
-type SourceLine = { file: string; line: number }
-
-/** `at` is when the message arrived, if that's later than its step. */
-export type HandlerEffect =
-  /** `changes` has the most relevant ones, and `omitted` counts the others. */
-  | { kind: 'changed'; node: string; changes: StateChange[]; omitted: number; at?: number }
-  | { kind: 'unchanged'; node: string; lastLine: SourceLine; at?: number }
-
-/** Like `VariableChange`. With `isMember`, `path` names a set or an array that gained `to` or lost `from`. */
-export type StateChange = { path: string[]; from?: string; to?: string; isMember?: true }
 
 type Subject = Pick<Step, 'node' | 'link' | 'value'>
 
@@ -204,7 +186,7 @@ function formatReply(body: Body): string {
   return body.code === undefined ? 'with an error' : `with error ${formatValue(body.code)}`
 }
 
-function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): string {
+export function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): string {
   switch (reason) {
     case 'loss':
       return 'The network lost the message.'

@@ -136,7 +136,7 @@ export function buildFailedResult(check: Check, task: string, { run, finding }: 
     ...buildResult(check, 'failed', finding.message),
     ...(check.rule !== undefined && { rule: check.rule }),
     ...toFailureDetails(finding),
-    ...(check.shows && { shows: check.shows }),
+    ...(check.picture && { picture: check.picture }),
     ...(isTrafficRule(check) && { traffic: hasNumbers ? { measured, limit } : {} }),
     scenario,
     seed,

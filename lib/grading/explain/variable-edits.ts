@@ -1,26 +1,47 @@
 import type { CodeLine, CodeStep } from '../../runtime/program/code-recording.ts'
 import { maxVariableDepth } from '../../runtime/program/probe-api.ts'
-import type { VariableEdit } from '../report/variable-history.ts'
+import { startupLabel } from '../../simulator/trace/event.ts'
 
-export type RecordedEdit = { step: CodeStep; edit: VariableEdit; line: CodeLine | undefined }
+/** `path` is a variable or a part of one, such as `["acked", "n2"]`. Values are for display. */
+type VariableEdit =
+  /** `from` is absent if the entry is new, and `to` is absent if it was deleted. */
+  | { kind: 'value'; path: string[]; from?: string; to?: string }
+  /** A set or an array gained or lost members. */
+  | { kind: 'added' | 'removed'; path: string[]; members: string[] }
+
+/** `line` is set if one line made the whole edit. */
+export type RecordedEdit = VariableEdit & { line: CodeLine | undefined }
+
+/** A node's variables after one call, and what the call changed. */
+export type VariableState = { edits: RecordedEdit[]; variables: Snapshot }
 
 /** A value after some step. Steps share the parts that they didn't change. */
-type Snapshot = { text: string; depth: number; parts: Map<string, Snapshot> }
+export type Snapshot = { text: string; depth: number; parts: Map<string, Snapshot> }
 
 /** An array this short is easier to read whole than by index. */
 const maxWholeLength = 24
 
-/** Turns the recorder's changes, one per primitive, into edits as a programmer would describe them. */
-export function listVariableEdits(steps: CodeStep[]): RecordedEdit[] {
-  const snapshots = new Map<string, Snapshot>()
-  return steps.flatMap((step) => {
-    const before = snapshots.get(step.node)
-    const after = applyChanges(before ?? { text: 'Object', depth: 0, parts: new Map() }, step)
-    snapshots.set(step.node, after)
-    // A node's first step only declares its variables.
-    if (before === undefined) return []
-    return compare([], before, after).map((edit) => ({ step, edit, line: findLine(edit, step) }))
-  })
+/** Turns the recorder's changes to one node, one per primitive, into edits as a programmer would describe them. */
+export function replayVariables(steps: CodeStep[]): Map<CodeStep, VariableState> {
+  let variables: Snapshot = { text: 'Object', depth: 0, parts: new Map() }
+  return new Map(
+    steps.map((step) => {
+      const before = variables
+      variables = applyChanges(before, step)
+      // Startup only declares the variables.
+      const edits = step.activity === startupLabel ? [] : compare([], before, variables)
+      return [step, { variables, edits: edits.map((edit) => ({ ...edit, line: findLine(edit, step) })) }]
+    }),
+  )
+}
+
+export function findPart(variables: Snapshot, path: string[]): Snapshot | undefined {
+  return path.reduce<Snapshot | undefined>((value, key) => value?.parts.get(key), variables)
+}
+
+/** The texts that an edit adds or removes, including the keys below its variable. */
+export function listEditedTexts(edit: RecordedEdit): string[] {
+  return [...edit.path.slice(1), ...(edit.kind === 'value' ? [edit.from ?? '', edit.to ?? ''] : edit.members)]
 }
 
 function applyChanges(before: Snapshot, { changes }: CodeStep): Snapshot {
@@ -68,10 +89,10 @@ function compare(path: string[], before: Snapshot | undefined, after: Snapshot |
   if (hasSameKeys && removed.length === old.length)
     return formatSnapshot(after).length <= maxWholeLength ? replace(path, before, after) : compareParts()
   const edits: VariableEdit[] = [
-    { kind: 'removed', path, members: removed, count: removed.length },
-    { kind: 'added', path, members: added, count: added.length },
+    { kind: 'removed', path, members: removed },
+    { kind: 'added', path, members: added },
   ]
-  return edits.filter((edit) => 'count' in edit && edit.count > 0)
+  return edits.filter((edit) => edit.kind !== 'value' && edit.members.length > 0)
 }
 
 function replace(path: string[], before: Snapshot | undefined, after: Snapshot | undefined): VariableEdit[] {
@@ -90,7 +111,7 @@ function subtract(members: string[], others: string[]): string[] {
   })
 }
 
-function formatSnapshot(value: Snapshot): string {
+export function formatSnapshot(value: Snapshot): string {
   const kind = classify(value)
   if (kind === 'opaque') return value.text
   const parts = [...value.parts].map(

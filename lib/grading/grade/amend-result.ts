@@ -1,26 +1,36 @@
 // The stages that add to a report after its verdict is known.
 
+import { Run } from '../checks/run.ts'
 import { tryOr } from '../evaluate/evaluate.ts'
 import { listFailures } from '../evaluate/select-failure.ts'
-import { citeSources } from '../explain/cite-sources.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
 import { type Difference, findDifferences } from '../original/challenge.ts'
 import { extraRequests, noServices, renamedReadField } from '../original/differences.ts'
+import { failedChecks } from '../report/report.ts'
+import { runIdForPlan } from '../report/run-id.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
 import { amendReport, type GradeResult } from './result.ts'
 
-/** Adds source lines to the steps of the displayed failure and, if it has no diagnosis, what its variables did. */
+/** Explains the report's first failed check from the featured run. It reruns that run with instrumentation, to get the code. */
 export async function addSourceLines(
   { task, sandbox }: Pick<GradingJob, 'task' | 'sandbox'>,
   result: GradeResult,
 ): Promise<GradeResult> {
   const { report, bundle, featuredRun: trace } = result
-  if (bundle === undefined || trace === undefined) return result
-  const addsHistory = report.mistakes.length === 0 && report.fatalError === ''
-  return amendReport(result, {
-    checks: await citeSources(report.checks, { task: task.number, sandbox, bundle, trace, addsHistory }),
-  })
+  if (trace === undefined || report.fatalError !== '') return result
+  const check = failedChecks(report).find(({ replay }) => replay === runIdForPlan(task.number, trace.plan))
+  if (check === undefined) return result
+  const { explainFailure, maxRecordedEvents } = await import('../explain/explain.ts')
+  const recorded =
+    bundle &&
+    sandbox.record &&
+    (await (
+      await import('../../runtime/recording/record-code.ts')
+    ).recordCode(sandbox, bundle, trace, { auditsWrites: true, maxEvents: maxRecordedEvents }))
+  const recording = recorded?.kind === 'recorded' ? recorded : undefined
+  const diagnosis = report.mistakes.find((mistake) => mistake.check === check.id)
+  return amendReport(result, { explanation: explainFailure(check, new Run(trace), { recording, diagnosis }) })
 }
 
 /** Lists the rules that a failing Maelstrom node broke, and that the original challenge doesn't have. */

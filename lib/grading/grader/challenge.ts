@@ -1,6 +1,6 @@
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { Topology } from '../../simulator/trace/plan.ts'
-import type { EvidenceKind, Rule } from '../checks/finding.ts'
+import type { PictureKind, Rule } from '../checks/finding.ts'
 
 /** A puzzle in the playground: the learner injects faults until a program shows a symptom. */
 export type Challenge = {
@@ -24,8 +24,8 @@ export type Challenge = {
   recoveryMs?: number
   /** An ordinary rule: the learner wins if it fails. It can yield `notMet` to say what an attempt lacks. */
   evaluate: Rule
-  /** What the table shows after a win. Defaults to the replicas. */
-  shows?: EvidenceKind
+  /** How a win is drawn. Defaults to a sequence. */
+  picture?: PictureKind
   hint: string
   /** Why the symptom appears, and the task or technique that fixes it. It must be true of every way to win. */
   lesson: string

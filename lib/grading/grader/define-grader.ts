@@ -5,7 +5,7 @@ import { addReplicaRules } from './replica-rules.ts'
 /** A check applies to every scenario, unless `only` or `except` names some. */
 export type CheckOptions = { only?: string[]; except?: string[]; modes?: CheckMode[] } & Pick<
   Check,
-  'deadlineMs' | 'expects' | 'shows'
+  'deadlineMs' | 'expects' | 'picture'
 >
 
 /** A check as its author writes it. `defineGrader` resolves its scenarios. */

@@ -3,7 +3,7 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { Latency, Plan, PlanDraft, ReplicaRules, Topology } from '../../simulator/trace/plan.ts'
-import type { EvidenceKind, Finding } from '../checks/finding.ts'
+import type { Finding, PictureKind } from '../checks/finding.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
@@ -145,10 +145,7 @@ export type Check = {
   deadlineMs?: number
   /** What the rule requires of replicas, besides `deadlineMs`. `defineGrader` adds both to the plans that the check judges. */
   expects?: ReplicaRules | ((plan: PlanDraft) => ReplicaRules)
-  /**
-   * What the table shows if the check fails. By default, a traffic rule shows the traffic. Any other shows the replicas
-   * if one is wrong, and otherwise the requests or messages that its steps cite.
-   */
-  shows?: EvidenceKind
+  /** How a failure is drawn. It's a sequence by default, and a tally for a traffic rule that isn't about one value. */
+  picture?: PictureKind
   evaluate(run: Run): Finding
 }

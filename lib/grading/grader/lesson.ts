@@ -1,6 +1,6 @@
 import type { Rng } from '../../simulator/random.ts'
 import type { PlanDraft, ReplicaRules } from '../../simulator/trace/plan.ts'
-import type { EvidenceKind, Rule } from '../checks/finding.ts'
+import type { PictureKind, Rule } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
 
 /** The run that a task opens with, in which an earlier design falls short. */
@@ -17,7 +17,7 @@ export type Problem = {
   evaluate: Rule
   /** As for a check. */
   expects?: ReplicaRules
-  shows?: EvidenceKind
+  picture?: PictureKind
 }
 
 /** Measures a passing program, to show what the task was about. */

@@ -23,14 +23,14 @@ export async function runProblem(
   problem: Problem,
   context: { passed: PassedPrograms; sandbox: ProgramRunner },
 ): Promise<ProblemRun> {
-  const { name, expects = {}, shows } = problem
+  const { name, expects = {}, picture } = problem
   const evaluate = (run: Run) => applyRule(problem.evaluate, run)
   const plan = { ...buildSeededPlan({ name: 'problem', plan: problem.plan }, 1), expects }
   const describe = (program: ProblemProgram, file: string, run: Run): ProblemRun => {
     const finding = evaluate(run)
     if (finding.kind !== 'fails')
       throw new HarnessFailure(`${file} doesn't show the problem of task ${task.number}.`)
-    const check = { id: 'problem', name, scenarios: [], modes: [], evaluate, ...(shows && { shows }) }
+    const check = { id: 'problem', name, scenarios: [], modes: [], evaluate, ...(picture && { picture }) }
     const { replay: _, ...failure } = buildFailedResult(check, task.number, { run, finding })
     return { program, file, failure, trace: run.trace }
   }

@@ -1,12 +1,12 @@
 import { z } from 'zod'
 import { maxStars } from '../../course/workspace/journal.ts'
-import { evidenceKinds } from '../checks/finding.ts'
+import { pictureKinds } from '../checks/finding.ts'
 import { type StateRow, stateReasons } from '../checks/state-comparison.ts'
-import type { StateChange, Step } from '../checks/steps.ts'
+import type { Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'
 import { maxMs } from '../scenarios/live-plan.ts'
+import type { ExplainedEvent, Explanation } from './explanation.ts'
 import type { CheckResult, Diagnosis, Report } from './report.ts'
-import type { VariableHistoryEntry } from './variable-history.ts'
 
 /** Makes a new field of the type a compile error until the schema has it too. */
 type Fields<Type> = Record<keyof Type, z.ZodType>
@@ -21,26 +21,6 @@ const runSize = z.object({ nodes: count, requests: count, faults: count, message
 
 export const taskNumberSchema = string.regex(/^\d{1,3}\.\d{1,3}$/)
 
-const sourceLine = z.object({ file: string, line: count })
-
-const stateChange = z.object({
-  path: strings,
-  from: string.optional(),
-  to: string.optional(),
-  isMember: z.literal(true).optional(),
-} satisfies Fields<StateChange>)
-
-const effect = z.discriminatedUnion('kind', [
-  z.object({
-    kind: z.literal('changed'),
-    node: string,
-    changes: z.array(stateChange),
-    omitted: count,
-    at: time.optional(),
-  }),
-  z.object({ kind: z.literal('unchanged'), node: string, lastLine: sourceLine, at: time.optional() }),
-])
-
 const stateRow = z.object({
   role: z.enum(['had', 'received', 'expected', 'has', 'assigned']),
   value: z.json().optional(),
@@ -54,6 +34,8 @@ const stateRow = z.object({
   reason: z.enum(stateReasons).optional(),
 } satisfies Fields<StateRow>)
 
+const comparison = z.object({ node: string, subject: value, rows: z.array(stateRow) })
+
 const step = z.object({
   kind: string,
   text: string,
@@ -63,35 +45,9 @@ const step = z.object({
   link: z.object({ from: string, to: string }).optional(),
   value: value.optional(),
   isCause: z.literal(true).optional(),
-  comparison: z.object({ node: string, subject: value, rows: z.array(stateRow) }).optional(),
-  source: sourceLine.optional(),
-  effect: effect.optional(),
+  comparison: comparison.optional(),
   passesIf: z.enum(['delivered', 'lost', 'removed']).optional(),
 } satisfies Fields<Step>)
-
-const historyChange = { path: strings, source: sourceLine.optional(), rank: count }
-
-const historyEntry = z.object({
-  at: time,
-  node: string,
-  trigger: z
-    .discriminatedUnion('kind', [
-      z.object({ kind: z.literal('message'), type: string, from: string, eventId: count }),
-      z.object({ kind: z.enum(['timer', 'restart']) }),
-    ])
-    .optional(),
-  changes: z.array(
-    z.discriminatedUnion('kind', [
-      z.object({
-        kind: z.literal('value'),
-        ...historyChange,
-        from: string.optional(),
-        to: string.optional(),
-      }),
-      z.object({ kind: z.enum(['added', 'removed']), ...historyChange, members: strings, count }),
-    ]),
-  ),
-} satisfies Fields<VariableHistoryEntry>)
 
 const check = z.object({
   id: string,
@@ -107,8 +63,7 @@ const check = z.object({
   replyField: string.optional(),
   winners: z.array(value).optional(),
   steps: z.array(step).optional(),
-  shows: z.enum(evidenceKinds).optional(),
-  history: z.array(historyEntry).optional(),
+  picture: z.enum(pictureKinds).optional(),
   traffic: z.object({ measured: z.number().optional(), limit: z.number().optional() }).optional(),
   scenario: string.optional(),
   seed: count.optional(),
@@ -117,6 +72,79 @@ const check = z.object({
   replay: string.optional(),
   at: time.optional(),
 } satisfies Fields<CheckResult>)
+
+const [flag, interval] = [z.boolean(), z.object({ from: time, to: time })]
+
+const picture = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('sequence'),
+    nodes: strings,
+    outcome: z
+      .object({ at: time, states: z.array(z.object({ node: string, text: string, isWrong: flag })) })
+      .optional(),
+  }),
+  interval.extend({
+    kind: z.literal('spread'),
+    value,
+    limitAt: time.optional(),
+    partitions: z.array(interval),
+    rows: z.array(
+      z.object({ label: string, nodes: strings, arrivesAt: time.optional(), note: string, isWrong: flag }),
+    ),
+  }),
+  z.object({
+    kind: z.literal('tally'),
+    caption: string,
+    unit: z.enum(['messages', 'bytes']),
+    rows: z.array(z.object({ label: string, nodes: strings, count, note: string })),
+  }),
+  z.object({
+    kind: z.literal('tree'),
+    caption: string,
+    rows: z.array(z.object({ path: strings, depth: count, children: strings, note: string, isWrong: flag })),
+  }),
+])
+
+const explainedEvent = z.object({
+  at: time,
+  node: string.optional(),
+  eventId: count.optional(),
+  kind: z.enum(['message', 'client', 'timer', 'fault', 'missing', 'note']),
+  text: string,
+  arrow: z
+    .object({
+      from: string,
+      to: string,
+      label: string,
+      outcome: z.enum(['delivered', 'in-flight', 'dropped']),
+      dropReason: string.optional(),
+      remark: string.optional(),
+    })
+    .optional(),
+  changes: z.array(z.object({ node: string, text: string, isVariable: flag })),
+  comparison: comparison.optional(),
+  code: z
+    .object({
+      title: string,
+      node: string,
+      at: time,
+      eventId: count.optional(),
+      lines: z.array(
+        z.object({ file: string, line: count, text: string, hasRun: flag, notes: strings, rank: count }),
+      ),
+    })
+    .optional(),
+} satisfies Fields<ExplainedEvent>)
+
+const explanation = z.object({
+  title: string,
+  headline: string,
+  isStar: flag,
+  picture,
+  events: z.array(explainedEvent).min(1),
+  opensOn: count,
+  cause: z.object({ title: string, fix: string, observed: string }).optional(),
+} satisfies Fields<Explanation>)
 
 const diagnosis = z.object({
   slug: string,
@@ -201,6 +229,7 @@ export const reportSchema = z.object({
   durationMs: time,
   realTime: z.object({ scenarios: count, of: count, uninjectedFaults }).optional(),
   checks: z.array(check),
+  explanation: explanation.optional(),
   mistakes: z.array(diagnosis),
   differences: z
     .object({

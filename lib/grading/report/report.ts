@@ -1,11 +1,11 @@
 import type { UnsupportedFault } from '../../runtime/process/unsupported-faults.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
-import type { EvidenceKind } from '../checks/finding.ts'
+import type { PictureKind } from '../checks/finding.ts'
 import type { Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'
 import type { ChallengeDifferences } from '../original/challenge.ts'
-import type { VariableHistoryEntry } from './variable-history.ts'
+import type { Explanation } from './explanation.ts'
 
 /** The result of grading one program. The terminal, `--json`, JUnit and HTML output all derive from it. */
 export type Report = {
@@ -40,6 +40,8 @@ export type Report = {
   checks: CheckResult[]
   /** At most one: the likely cause of the fatal error or, without one, of the first failed check. */
   mistakes: Diagnosis[]
+  /** Explains the first failed check, unless there's a fatal error. */
+  explanation?: Explanation
   /** Set for a stdin/stdout node whose first failure breaks a rule that the original Maelstrom challenge doesn't have. */
   differences?: ChallengeDifferences
   /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every scenario. */
@@ -118,9 +120,7 @@ export type CheckResult = {
   winners?: Value[] | undefined
   steps?: Step[]
   /** From a failed check's definition. */
-  shows?: EvidenceKind
-  /** What the program's variables did before the failure. Set on the displayed failure, if it has no diagnosis. */
-  history?: VariableHistoryEntry[]
+  picture?: PictureKind
   /** Set if the failed check is a traffic rule. A rule that counts something has both numbers. */
   traffic?: { measured?: number; limit?: number }
   /** The smallest failing run. */
@@ -150,4 +150,10 @@ export type Diagnosis = {
   scenario: string
   seed: number
   size: RunSize
+}
+
+/** Excludes stars, which can't fail a task. Traffic rules come last, because correctness matters more. */
+export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
+  const failed = checks.filter(({ required, status }) => required && status === 'failed')
+  return [...failed.filter(({ traffic }) => !traffic), ...failed.filter(({ traffic }) => traffic)]
 }

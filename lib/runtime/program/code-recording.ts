@@ -86,13 +86,22 @@ export type SourceOutline = {
   reusedNames: string[]
 }
 
-/** Only the Code tab's recordings have these, so that grading doesn't load the parser. */
-export type SourceOutlines = { [file: string]: SourceOutline | undefined }
-
 /** What the learner's code did in one run. */
+export type RecordedCode = {
+  kind: 'recorded'
+  /** The program's entry point. */
+  file: string
+  /** The text of each of the program's files. A file that doesn't parse has no outline. */
+  sources: { [file: string]: string }
+  outlines: { [file: string]: SourceOutline | undefined }
+  /** In execution order. */
+  steps: CodeStep[]
+  /** Set if only the start of the run was recorded, up to this simulated time in ms. */
+  until?: number | undefined
+}
+
 export type CodeRecording =
-  /** `sources` maps each of the program's files to its text. Steps are in execution order. */
-  | { kind: 'recorded'; sources: { [file: string]: string }; steps: CodeStep[]; outlines?: SourceOutlines }
+  | RecordedCode
   /** `program-changed` means that the program no longer produces the same trace. */
   | {
       kind: 'unavailable'

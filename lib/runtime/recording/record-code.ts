@@ -14,23 +14,27 @@ import type { ProbedStep } from '../program/probe-api.ts'
 import type { Bundle } from '../program/source-location.ts'
 import type { ProgramRunner } from '../sandbox/sandbox.ts'
 import { type InstrumentedProgram, instrument } from './instrument.ts'
+import { outlineSource } from './outline-source.ts'
 
 /**
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each step. A run that threw or
  * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` and `locals` to the steps, and `line` to their changes.
+ * With `maxEvents`, a longer run is recorded only up to the time of that event.
  */
 export async function recordCode(
   sandbox: ProgramRunner,
   bundle: Bundle,
   trace: Trace,
-  { auditsWrites = false } = {},
+  { auditsWrites = false, maxEvents = Infinity } = {},
 ): Promise<CodeRecording> {
   if (sandbox.record === undefined || isGoProgram(bundle.code))
     return { kind: 'unavailable', reason: 'unsupported-language' }
   if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
     return { kind: 'unavailable', reason: 'did-not-finish' }
+  const until = trace.events[maxEvents]?.at
   // The parent cuts off a message storm or a slow step, so the runner wouldn't stop at the same event.
   if (
+    until === undefined &&
     trace.end.kind === 'capped' &&
     ['repeats', 'send-loop', 'trace-size', 'step-time'].includes(trace.end.cap)
   )
@@ -38,16 +42,26 @@ export async function recordCode(
   const instrumented = tryInstrument(bundle, auditsWrites)
   if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
   const { code, sources } = instrumented
-  const attempt = await sandbox.record(code, trace.plan)
+  const attempt = await sandbox.record(
+    code,
+    until === undefined ? trace.plan : { ...trace.plan, until, awaitsReplies: false },
+  )
   if (attempt.kind !== 'ended')
     return { kind: 'unavailable', reason: attempt.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
   const { events, end, rejection } = attempt
+  const hasSameEnd =
+    (rejection === undefined ? end.kind : 'threw') === trace.end.kind && events.length === trace.events.length
   const isSameRun =
-    (rejection === undefined ? end.kind : 'threw') === trace.end.kind &&
-    events.length === trace.events.length &&
-    trace.events.every((event, id) => isSameEvent(event, events[id] as TraceEvent))
+    (hasSameEnd || until !== undefined) &&
+    trace.events.every((event, id) => event.at >= (until ?? Infinity) || isSameEvent(event, events[id]))
   if (!isSameRun) return { kind: 'unavailable', reason: 'program-changed' }
-  return { kind: 'recorded', sources, steps: resolveSteps(attempt.codeSteps, instrumented, auditsWrites) }
+  const steps = resolveSteps(attempt.codeSteps, instrumented, auditsWrites).filter(
+    ({ at }) => at < (until ?? Infinity),
+  )
+  const outlines = Object.fromEntries(
+    Object.entries(sources).map(([file, text]) => [file, outlineSource(text)]),
+  )
+  return { kind: 'recorded', file: bundle.file, sources, outlines, steps, until }
 }
 
 /** V8 accepts some programs that acorn doesn't, because their syntax is newer or nested too deeply. */
@@ -61,8 +75,8 @@ function tryInstrument(bundle: Bundle, auditsWrites: boolean): InstrumentedProgr
 }
 
 /** Instrumentation shifts the columns in stack traces, which a log may have after its first line. */
-function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
-  if (a.kind !== 'log' || b.kind !== 'log') return isDeepStrictEqual(a, b)
+function isSameEvent(a: TraceEvent, b: TraceEvent | undefined): boolean {
+  if (a.kind !== 'log' || b?.kind !== 'log') return isDeepStrictEqual(a, b)
   return a.node === b.node && a.at === b.at && a.text.split('\n', 1)[0] === b.text.split('\n', 1)[0]
 }
 

@@ -2,9 +2,10 @@ import { localizeCommands } from '../../course/launcher.ts'
 import type { DebriefFindings } from '../../grading/grader/lesson.ts'
 import { formatStep } from '../../grading/report/failure-details.ts'
 import type { CheckResult, Diagnosis, Report } from '../../grading/report/report.ts'
+import { failedChecks } from '../../grading/report/report.ts'
 import { paintPlain } from '../format/paint.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
-import { describeRun, failedChecks, getCheckBadge } from '../models/report/check-wording.ts'
+import { describeRun, getCheckBadge } from '../models/report/check-wording.ts'
 import {
   formatChallengeCommand,
   formatMistakeCommand,

@@ -1,15 +1,9 @@
 import { formatTime, pluralize } from '../../../common/format.ts'
-import type { CheckResult, Report } from '../../../grading/report/report.ts'
+import { type CheckResult, failedChecks, type Report } from '../../../grading/report/report.ts'
 import type { RunSize } from '../../../simulator/trace/plan.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { getFailureTime } from './failure-time.ts'
-
-/** Excludes stars, which can't fail a task. Traffic rules come last, because correctness matters more. */
-export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
-  const failed = checks.filter(({ required, status }) => required && status === 'failed')
-  return [...failed.filter(({ traffic }) => !traffic), ...failed.filter(({ traffic }) => traffic)]
-}
 
 /** For example, "1 of 7 checks failed". The total excludes stars, and `isShort` omits it if that needs saying. */
 export function formatFailureCount({ checks }: Pick<Report, 'checks'>, { isShort = false } = {}): string {

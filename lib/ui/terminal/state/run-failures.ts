@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { CheckResult, Diagnosis } from '../../../grading/report/report.ts'
+import { failedChecks } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { failedChecks } from '../../models/report/check-wording.ts'
 import { createCrashCheck } from '../../models/report/crash-check.ts'
 import { type CompletedRun, getReport, type RunState } from './run.ts'
 

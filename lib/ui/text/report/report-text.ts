@@ -1,5 +1,6 @@
 import { localizeCommands } from '../../../course/launcher.ts'
 import type { CheckResult, Diagnosis, Report, UninjectedFaults } from '../../../grading/report/report.ts'
+import { failedChecks } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
@@ -13,7 +14,6 @@ import {
   wrap,
   wrapIndented,
 } from '../../format/text.ts'
-import { failedChecks } from '../../models/report/check-wording.ts'
 import {
   formatChallengeCommand,
   formatMistakeCommand,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
 import type { CheckResult } from '../../../../lib/grading/report/report.ts'
-import { failedChecks } from '../../../../lib/ui/models/report/check-wording.ts'
+import { failedChecks } from '../../../../lib/grading/report/report.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { advancePreview, createPreview } from '../../../../lib/ui/models/viewer/preview.ts'
 import { getTableCursor } from '../../../../lib/ui/models/viewer/viewer-state.ts'

@@ -1,7 +1,7 @@
 import { assert, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
+import { failedChecks } from '../../../../lib/grading/report/report.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
-import { failedChecks } from '../../../../lib/ui/models/report/check-wording.ts'
 import { listTabs } from '../../../../lib/ui/terminal/state/run.ts'
 import { type RunAction, reduceRun, startRun } from '../../../../lib/ui/terminal/state/run-reduce.ts'
 import { broadcast, floodTrace, line, ring } from '../../flood.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../../../../lib/grading/report/report.ts'
-import { failedChecks } from '../../../../../lib/ui/models/report/check-wording.ts'
+import { failedChecks } from '../../../../../lib/grading/report/report.ts'
 import { broadcast, floodTrace, ring } from '../../../flood.ts'
 import { brokenReport, passedReport, undiagnosedReport, violatedReport } from '../../../reports.ts'
 import { gradeEvents } from '../../fakes.ts'

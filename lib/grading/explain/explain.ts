@@ -1,0 +1,213 @@
+import { maxBy } from '../../common/collections.ts'
+import type { CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
+import { isClient } from '../../simulator/protocol/message.ts'
+import type { Run } from '../checks/run.ts'
+import type { ExplainedEvent, Explanation, NodeChange } from '../report/explanation.ts'
+import type { CheckResult, Diagnosis } from '../report/report.ts'
+import { CallIndex } from './calls.ts'
+import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
+import { buildExcerpt } from './excerpt.ts'
+import { buildPicture } from './pictures.ts'
+import { type RankContext, rankCalls } from './rank-calls.ts'
+import { editsPeer, editsSubject, findSubject, removesSubject, type Subject } from './subject.ts'
+import { describeResult, listUnanswered } from './wording.ts'
+
+/** Instrumenting more events than this would noticeably delay a report, so a longer run is recorded only in part. */
+export const maxRecordedEvents = 2500
+
+const maxChangesPerEvent = 2
+
+/** `own` is the call in which the event happened, and `shown` is the call whose code it shows. */
+type Entry = {
+  event: ExplainedEvent
+  isCause?: boolean
+  own?: CodeStep | undefined
+  shown?: CodeStep | undefined
+}
+
+/**
+ * Explains a failed check from the run that it failed in. `diagnosis` must be about the same run. Without a `recording`,
+ * the explanation has no code or variables.
+ */
+export function explainFailure(
+  check: CheckResult,
+  run: Run,
+  { recording, diagnosis }: { recording?: RecordedCode | undefined; diagnosis?: Diagnosis | undefined } = {},
+): Explanation {
+  const subject = findSubject(check, run)
+  const cited = subject.steps.map(
+    (step): Entry => ({ event: describeStep(step, run, subject.value), isCause: step === subject.cause }),
+  )
+  if (cited.length === 0)
+    cited.push({ event: { at: subject.endsAt, kind: 'note', text: 'The check failed.', changes: [] } })
+  const { entries, opening } = recording
+    ? addCode(cited, subject, new CallIndex(run, recording))
+    : { entries: cited, opening: cited.find(({ isCause }) => isCause) }
+  const joined = joinMessages(entries, opening, subject, run)
+  const events = joined.map(({ event }) => event)
+  return {
+    title: check.name,
+    headline: check.message,
+    isStar: !check.required,
+    picture: buildPicture(check, subject, events, run),
+    events,
+    opensOn: opening ? joined.findIndex(({ parts }) => parts.includes(opening)) : events.length - 1,
+    cause: diagnosis && { title: diagnosis.title, fix: diagnosis.fix, observed: diagnosis.evidence },
+  }
+}
+
+/** Gives each event its code and variables. Adds the likeliest calls that no step cites, and a timeout that followed. */
+function addCode(
+  cited: Entry[],
+  subject: Subject,
+  calls: CallIndex,
+): { entries: Entry[]; opening: Entry | undefined } {
+  const ranking = rankCalls(subject, calls)
+  const { context, order } = ranking
+  const entries = cited.map((entry, index): Entry => {
+    const options = ranking.byStep[index] ?? []
+    return {
+      ...entry,
+      own: calls.callOf(calls.run.trace.events[entry.event.eventId ?? -1]),
+      shown: order.find((call) => options.includes(call)),
+    }
+  })
+  const add = (call: CodeStep) => {
+    if (entries.some(({ own }) => own === call)) return
+    const position = calls.recording.steps.indexOf(call)
+    const index = entries.findIndex(
+      ({ event, own }) =>
+        event.at > call.at ||
+        (event.at === call.at && (!own || calls.recording.steps.indexOf(own) > position)),
+    )
+    entries.splice(index === -1 ? entries.length : index, 0, {
+      event: describeUncitedCall(call, calls, subject.value),
+      own: call,
+      shown: call,
+    })
+  }
+  for (const call of ranking.uncited) add(call)
+  const timeout = findTimeout(entries, subject, calls)
+  if (timeout) add(timeout)
+
+  const described = entries.map((entry): Entry => {
+    const { own, shown, event } = entry
+    const isFirst = entries.find((other) => other.own === own) === entry
+    const changes = own && isFirst && !event.comparison ? listVariableChanges(own, context) : []
+    return { ...entry, event: { ...event, changes, code: shown && buildExcerpt(shown, event.at, context) } }
+  })
+  const showing = described.filter(({ shown }) => shown !== undefined && shown === order[0]).reverse()
+  const opening = maxBy(
+    showing,
+    ({ isCause, own, shown }) => 2 * Number(own === shown) + Number(isCause === true),
+  )
+  return { entries: described, opening: opening ?? described.find(({ isCause }) => isCause) }
+}
+
+/** The first timeout of a request that one of the events' calls sent to another node of the failure. */
+function findTimeout(entries: Entry[], subject: Subject, calls: CallIndex): CodeStep | undefined {
+  for (const { own } of entries.toReversed()) {
+    if (!own?.timers) continue
+    const timeouts = calls
+      .timersOf(own.node)
+      .flatMap(({ setBy, line, firings }) => (setBy === own && !line ? firings : []))
+    const timeout = timeouts.find(
+      (fired) =>
+        fired.at <= subject.endsAt &&
+        listUnanswered(own, fired, calls).some(({ dest }) => subject.nodes.includes(dest)),
+    )
+    if (timeout) return timeout
+  }
+  return undefined
+}
+
+/** The edits that bear on the failure. Storing the value is left out, because the events already say that. */
+function listVariableChanges(call: CodeStep, { subject, calls, failing }: RankContext): NodeChange[] {
+  const { edits, variables } = calls.stateOf(call)
+  const read =
+    failing?.node === call.node && failing !== call ? calls.source.listNames(failing.lines) : new Set()
+  const scored = edits.map((edit) => {
+    const isAboutPeer = editsPeer(edit, call.node, subject)
+    const isRemoval = removesSubject(edit, subject)
+    const isStoring = editsSubject(edit, subject) && !isRemoval && !isAboutPeer
+    const isRead = edit.path.slice(0, 2).some((name) => read.has(name))
+    const isScalar = edit.kind === 'value' && edit.from !== undefined
+    return {
+      edit,
+      score:
+        3 * Number(isRemoval) +
+        2 * Number(isAboutPeer) +
+        Number(isRead) * (isScalar ? 2 : 0.5) -
+        2 * Number(isStoring),
+    }
+  })
+  const texts = scored
+    .filter(({ score }) => score >= 1)
+    .sort((a, b) => b.score - a.score)
+    .map(({ edit }) => describeResult(edit, variables, subject.isMentionedIn))
+  return [...new Set(texts)]
+    .slice(0, maxChangesPerEvent)
+    .map((text) => ({ node: call.node, text, isVariable: true }))
+}
+
+/**
+ * Draws a message as one arrow if nothing else happens while it's in flight, and otherwise as a send and a delivery, which
+ * shows the race. Also joins a client's request to its arrival, and adds what each delivery changed.
+ */
+function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Subject, run: Run) {
+  const queue = [...entries]
+  const joined: { event: ExplainedEvent; parts: Entry[] }[] = []
+  for (let entry = queue.shift(); entry; entry = queue.shift()) {
+    let { event } = entry
+    const parts = [entry]
+    const traced = run.trace.events[event.eventId ?? -1]
+    const sent =
+      traced?.kind === 'send' && !isClient(traced.dest) && event.arrow?.outcome !== 'dropped'
+        ? traced
+        : undefined
+    let delivery = sent
+      ? run.index.sent[sent.message]?.deliveries[0]
+      : traced?.kind === 'deliver'
+        ? traced
+        : undefined
+    if (sent && delivery) {
+      const { id, at } = delivery
+      const position = queue.findIndex((other) => other.event.eventId === id)
+      const arrival = queue[position]
+      const isOvertaken = (position === -1 ? queue : queue.slice(0, position)).some(
+        (other) => other.event.at < at && other.event.eventId !== undefined && other.event.node !== sent.src,
+      )
+      if (arrival && (position > 0 || arrival.event.arrow?.remark)) delivery = undefined
+      else if (arrival) {
+        parts.push(...queue.splice(0, 1))
+        const { comparison, changes, code } = arrival.event
+        event = {
+          ...event,
+          comparison: event.comparison ?? comparison,
+          changes: [...event.changes, ...changes],
+          code: entry === opening ? event.code : code,
+        }
+      } else if (
+        isOvertaken &&
+        event.arrow &&
+        !event.arrow.remark &&
+        queue.some((other) => other.event.at >= at)
+      ) {
+        const added = describeTraceEvent(delivery, run, subject.value) as ExplainedEvent
+        queue.splice(
+          queue.findIndex((other) => other.event.at >= at),
+          0,
+          { event: { ...added, code: undefined } },
+        )
+        delivery = undefined
+      }
+    }
+    if (delivery && event.arrow?.outcome === 'in-flight')
+      event = { ...event, arrow: { ...event.arrow, outcome: 'delivered' } }
+    // A client's write implies that its node stores the value, and a comparison shows the state itself.
+    if (delivery && event.arrow && !event.comparison)
+      event = { ...event, changes: [...listReplicaChanges(delivery, run, subject.value), ...event.changes] }
+    joined.push({ event, parts })
+  }
+  return joined
+}

@@ -1,0 +1,169 @@
+import { groupBy } from '../../common/collections.ts'
+import {
+  formatExactTime,
+  formatJson,
+  formatList,
+  formatTime,
+  formatValue,
+  pluralize,
+} from '../../common/format.ts'
+import type { CodeLine, CodeStep } from '../../runtime/program/code-recording.ts'
+import { type Body, isHeader, type Value } from '../../simulator/protocol/message.ts'
+import { startupLabel } from '../../simulator/trace/event.ts'
+import { containsValue } from '../../simulator/trace/trace-index.ts'
+import type { CallIndex, CodeTimer } from './calls.ts'
+import { findPart, formatSnapshot, type RecordedEdit, type Snapshot } from './variable-edits.ts'
+
+const maxLabelLength = 30
+const maxValueLength = 44
+const maxMembers = 3
+
+const shorten = (text: string, max = maxValueLength) =>
+  text.length <= max ? text : `${text.slice(0, max - 1)}…`
+
+/** A message for an arrow: `sync [7, 8]`. If the payload is too long, it says only whether `value` is in it. */
+export function formatMessage(body: Body, value?: Value, maxLength = maxLabelLength): string {
+  const fields = Object.entries(body).filter(([name]) => !isHeader(name))
+  const parts = fields.map(([name, field]) => (fields.length > 1 ? `${name}=` : '') + formatJson(field))
+  const label = [body.type, ...parts].join(' ')
+  if (label.length <= maxLength) return label
+  return value !== undefined && containsValue(body, value)
+    ? `${body.type} with ${formatValue(value)}`
+    : shorten(label, maxLength)
+}
+
+/** What an edit did: "removed 7, 8 from outbox.n3". Members that are `isRelevant` are named first. */
+export function describeEdit(
+  edit: RecordedEdit,
+  isRelevant: (text: string) => boolean = () => false,
+): string {
+  const name = edit.path.map((key) => shorten(key, 24)).join('.')
+  if (edit.kind === 'value') {
+    if (edit.to === undefined) return `deleted ${name}`
+    const change =
+      edit.from === undefined ? `${name} = ${shorten(edit.to)}` : `${name}: ${edit.from} → ${edit.to}`
+    return change.length <= name.length + maxValueLength + 3 ? change : `${name} = ${shorten(edit.to)}`
+  }
+  const members =
+    edit.members.length > maxMembers
+      ? edit.members.toSorted((a, b) => Number(isRelevant(b)) - Number(isRelevant(a)))
+      : edit.members
+  const more = members.length > maxMembers ? ` and ${members.length - maxMembers} more` : ''
+  const list =
+    members
+      .slice(0, maxMembers)
+      .map((member) => shorten(member))
+      .join(', ') + more
+  return edit.kind === 'added' ? `added ${list} to ${name}` : `removed ${list} from ${name}`
+}
+
+/** What an edit left behind, for a lifeline: "outbox.n3 = []". Falls back to the edit if the value is long. */
+export function describeResult(
+  edit: RecordedEdit,
+  variables: Snapshot,
+  isRelevant: (text: string) => boolean,
+): string {
+  const part = findPart(variables, edit.path)
+  const text = part && part.parts.size < maxValueLength ? formatSnapshot(part) : undefined
+  return text !== undefined && text.length <= maxValueLength
+    ? `${edit.path.join('.')} = ${text}`
+    : describeEdit(edit, isRelevant)
+}
+
+/** Why the code ran: "n2 handles sync [7] from n1". */
+export function describeCall(call: CodeStep, calls: CallIndex): string {
+  const { node, activity, eventId = -1 } = call
+  const { run } = calls
+  const event = run.trace.events[eventId]
+  if (activity === startupLabel)
+    return `${node} ${event?.kind === 'start' && event.isRestart ? 'restarts' : 'starts'}`
+  if (event?.kind === 'deliver')
+    return `${node} handles ${run.messageOf(event).event.body.type} from ${event.src}`
+  const timer = calls.firedTimer(call)
+  const requests = timer && timer.line === undefined ? listUnanswered(timer.setBy, call, calls) : []
+  const [request] = requests
+  if (request === undefined) return `${node}'s timer fires`
+  return requests.length === 1
+    ? `${node}'s ${request.body.type} to ${request.dest} times out`
+    : `A request from ${node} times out`
+}
+
+/** The requests that `sender` sent, and whose replies hadn't arrived by the call `until`. */
+export function listUnanswered(sender: CodeStep, until: CodeStep, { run }: CallIndex) {
+  return sender.sends.flatMap(({ eventId }) => {
+    const event = run.trace.events[eventId]
+    if (event?.kind !== 'send' || event.body.msg_id === undefined || event.body.in_reply_to !== undefined)
+      return []
+    return run.index.sent[event.message]?.reply?.deliveries.some(({ at }) => at <= until.at) ? [] : event
+  })
+}
+
+/** `isEffect` is false for a value that the line only read or computed. */
+export type LineNote = { line: CodeLine; text: string; isEffect: boolean }
+
+/** What each line of a call did: its edits, sends, caught errors and timers, and then the values that it used. */
+export function annotateCall(
+  call: CodeStep,
+  calls: CallIndex,
+  isRelevant: (text: string) => boolean = () => false,
+): LineNote[] {
+  const { edits, variables } = calls.stateOf(call)
+  const sends = call.sends.flatMap(({ eventId, line }) => {
+    const event = calls.run.trace.events[eventId]
+    return event?.kind === 'send' ? { line, event } : []
+  })
+  const effects = [
+    ...edits.map((edit) => ({ line: edit.line, text: describeEdit(edit, isRelevant) })),
+    ...[...groupBy(sends, ({ line }) => line).entries()].map(([line, group]) => {
+      const [{ event }] = group
+      const receivers = [...new Set(group.map((other) => other.event.dest))]
+      const isRepeated = receivers.length < group.length
+      const what =
+        group.length === 1 ? formatMessage(event.body) : isRepeated ? pluralize(group.length, 'message') : ''
+      return { line, text: `sent ${what && `${what} `}to ${formatList(receivers)}` }
+    }),
+    ...call.caught.map(({ line, error }) => ({ line, text: `caught ${error}` })),
+    ...(call.timers ? calls.timersOf(call.node) : []).flatMap((timer) => [
+      ...(timer.setBy === call ? [{ line: timer.line, text: describeTimer(timer) }] : []),
+      ...(timer.line && timer.canceled?.call === call
+        ? [{ line: timer.canceled.line, text: `canceled the timer from ${formatExactTime(timer.setBy.at)}` }]
+        : []),
+    ]),
+  ]
+  const locals = (call.locals ?? []).filter(({ name }) => !variables.parts.has(name))
+  const values = [
+    ...locals.map(({ name, value, line }) => ({ line, text: `${name} = ${value}` })),
+    ...listReads(call, calls),
+  ]
+  return [
+    ...effects.flatMap(({ line, text }) => (line ? { line, text, isEffect: true } : [])),
+    ...values.flatMap(({ line, text }) =>
+      text.length <= maxValueLength ? { line, text, isEffect: false } : [],
+    ),
+  ]
+}
+
+export function describeTimer({ delayMs, firings, canceled }: CodeTimer): string {
+  if (firings.length > 1) return `fires every ${formatTime(delayMs)}`
+  const fate = firings.length === 1 ? 'fired once' : canceled ? 'canceled' : 'never fired'
+  return `timer of ${formatTime(delayMs)}, ${fate}`
+}
+
+/** The variables that a call left unchanged, beside the first line that names them. */
+function listReads(call: CodeStep, calls: CallIndex): { line: CodeLine; text: string }[] {
+  const { edits, variables } = calls.stateOf(call)
+  const lines = [...calls.source.expand(call.lines)]
+  return [...variables.parts].flatMap(([name, value]) => {
+    const pattern = new RegExp(String.raw`(?<![\w$]|[^.]\.)${name.replace(/\W/g, '\\$&')}(?![\w$])`)
+    const line = lines.find(({ words, code }) => words.includes(name) && pattern.test(code))
+    // A reused name may mean a local variable on this line.
+    if (!line || calls.recording.outlines[line.file]?.reusedNames.includes(name)) return []
+    if (
+      value.parts.size > maxValueLength ||
+      edits.some(({ path }) => path[0] === name) ||
+      call.activity === startupLabel
+    )
+      return []
+    return { line, text: `${name} = ${formatSnapshot(value)}` }
+  })
+}
