@@ -17,7 +17,7 @@ export function observe(session: TuiSession) {
     isWatching: task?.watching === true,
     isTyping: keymap.typed !== undefined,
     hasPicker: play?.picker !== undefined,
-    isLeaving: play?.picker?.kind === 'leave',
+    isLeaving: screen === 'play' && play?.picker?.kind === 'leave',
     verdict: screen === 'result' ? getReport(run)?.verdict : undefined,
     hint: hints && task?.progress.hints.includes(hints.level) ? hints.level : undefined,
     challenge: play?.challenge && {
