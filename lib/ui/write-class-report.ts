@@ -1,37 +1,46 @@
 import { setImmediate } from 'node:timers/promises'
-import { buildGradebook } from '../grading/class/gradebook.ts'
+import { buildGradebookRow, type GradebookRow } from '../grading/class/gradebook.ts'
+import { type ClassLearner, listLearners } from '../grading/class/learners.ts'
 import {
   type ClassOverview,
   type RecordSummary,
   summarizeClass,
   summarizeRecord,
 } from '../grading/class/overview.ts'
+import { selectResult } from '../grading/class/policy.ts'
 import type { ClassManifest } from '../grading/class/records.ts'
 import { listResultsPages, pageFile, type ReportFolder } from '../grading/class/report-folder.ts'
 import { renderClassPage, renderResultsPage } from './html/class/class-page.tsx'
 import { renderLearnerPage } from './html/report-page.ts'
 import { formatVerdictLabel } from './models/report/verdict-wording.ts'
 import {
+  attemptsCsvHeader,
   buildClassSuites,
   gradesCsvHeader,
+  renderAttemptsRows,
   renderGradebookCsv,
   renderGradesRows,
   renderSkippedCsv,
 } from './text/reporters/class-files.ts'
 import { JunitStream } from './text/reporters/junit.ts'
 
-/** Writes the learners' pages and the teacher's summaries from the saved records. The output is deterministic. */
+/** Writes the learners' pages and the teacher's summaries from the saved attempts. The output is deterministic. */
 export async function writeClassReport(
   folder: ReportFolder,
   manifest: ClassManifest,
   signal: AbortSignal,
 ): Promise<ClassOverview> {
-  const summaries = await writeLearners(folder, manifest, signal)
-  const overview = summarizeClass(summaries, manifest, ({ verdict }) => formatVerdictLabel(verdict))
+  const learners = listLearners(manifest)
+  const { summaries, gradebook } = await writeLearners(folder, learners, manifest, signal)
+  const names = new Map(learners.flatMap(({ name, entries }) => entries.map(({ id }) => [id, name])))
+  const files = manifest.files.map((file) => ({ ...file, learner: file.learner && names.get(file.learner) }))
+  const overview = summarizeClass(summaries, { ...manifest, files }, ({ verdict }) =>
+    formatVerdictLabel(verdict),
+  )
   folder.write('index.html', renderClassPage(overview))
   for (const page of listResultsPages(overview.learners))
     folder.write(page.file, renderResultsPage(overview.tasks, page.learners))
-  folder.write('gradebook.csv', renderGradebookCsv(manifest.tasks, buildGradebook(manifest, overview)))
+  folder.write('gradebook.csv', renderGradebookCsv(manifest.tasks, gradebook))
   folder.write('skipped.csv', renderSkippedCsv(overview.skipped))
   folder.finish(manifest)
   return overview
@@ -40,18 +49,25 @@ export async function writeClassReport(
 /** Writes the files that need whole records. A large class's records don't fit in memory, so it reads one learner at a time. */
 async function writeLearners(
   folder: ReportFolder,
+  learners: ClassLearner[],
   manifest: ClassManifest,
   signal: AbortSignal,
-): Promise<RecordSummary[]> {
+) {
+  const gradebook: GradebookRow[] = []
   const summaries: RecordSummary[] = []
   const junit = new JunitStream()
   const junitFile = folder.startFile('junit.xml', junit.renderHeader())
   const gradesFile = folder.startFile('grades.csv', gradesCsvHeader)
-  for (const learner of manifest.learners) {
+  const attemptsFile = folder.startFile('attempts.csv', attemptsCsvHeader)
+  for (const learner of learners) {
     // Signal handlers run only between turns of the event loop.
     await setImmediate()
     signal.throwIfAborted()
-    const records = manifest.tasks.map((task) => folder.readResult(learner, task))
+    const history = folder.readHistory(learner, manifest)
+    const results = manifest.tasks.map((task) => selectResult(learner, task, history))
+    const records = results.map((result) => ({ ...result, learner: learner.name }))
+    attemptsFile.append(renderAttemptsRows(learner.name, history.attempts, results))
+    gradebook.push(buildGradebookRow(learner, manifest.tasks, records))
     folder.write(pageFile(learner.name), renderLearnerPage(learner.name, records))
     gradesFile.append(renderGradesRows(records))
     junitFile.append(junit.renderSuites(buildClassSuites(records)))
@@ -61,5 +77,6 @@ async function writeLearners(
   junitFile.overwriteStart(junit.renderHeader())
   junitFile.commit()
   gradesFile.commit()
-  return summaries
+  attemptsFile.commit()
+  return { summaries, gradebook }
 }

@@ -54,27 +54,43 @@ function gradeSamples(workbench: string, folder: string): ReportFolder {
 function writeShards(samples: ReportFolder, folder: string, classSize: number): string[] {
   const template = samples.readManifest() as ClassManifest
   const tasks = template.tasks.map(({ task }) => task)
-  const correct = tasks.map((task) => samples.readRecord({ learner: 'correct', task }))
-  const buggy = tasks.map((task) => samples.readRecord({ learner: 'buggy', task }))
+  const [correct = [], buggy = []] = ['name:correct', 'name:buggy'].map((id) =>
+    samples.listAttempts(id).map((name) => samples.readAttempt(id, name)),
+  )
   const everyone = Array.from({ length: classSize }, (_, id) => ({
+    id: `canvas:${id}`,
     name: `learner${id}`,
     account: { platform: 'canvas' as const, id: String(id) },
+    source: 'in',
     tasks,
-    lateTasks: [],
   }))
   print('class', `${classSize} × ${tasks.length} tasks`, `in ${shardCount} shards`)
   return Array.from({ length: shardCount }, (_, index) => {
-    const shard = { part: index + 1, of: shardCount, classSize, classHash: 'synthetic' }
-    const learners = everyone.filter(({ name }) => isInShard(shard, name))
-    const manifest: ClassManifest = { ...template, shard, learners, files: [], checksums: undefined }
+    const shard = {
+      part: index + 1,
+      of: shardCount,
+      classSize,
+      classHash: 'synthetic',
+      source: 'in',
+      tasks: template.tasks,
+    }
+    const entries = everyone.filter(({ id }) => isInShard(shard, id))
+    const manifest: ClassManifest = {
+      ...template,
+      shard,
+      entries,
+      files: [],
+      attempts: {},
+      isFinished: false,
+    }
     const report = new ReportFolder(join(folder, `shards/${shard.part}`))
     report.begin(manifest)
-    for (const { name: learner, account } of learners)
-      for (const [column, task] of tasks.entries()) {
+    for (const { id: learner, name, account } of entries)
+      for (const column of tasks.keys()) {
         const record = (Number(account.id) + column) % 4 === 0 ? buggy[column] : correct[column]
-        assert(record?.outcome.kind === 'graded', `A sample for ${task} wasn't graded.`)
-        const path = `${learner}_${account.id}_1000_${task}.ts`
-        report.saveRecord({ ...record, learner, inputs: [path] })
+        assert(record?.outcome.kind === 'graded', `A sample wasn't graded.`)
+        const path = `${name}_${account.id}_1000_${record.task}.ts`
+        report.addAttempt({ ...record, learner, inputs: [path] })
         manifest.files.push({ path, reason: 'unused', learner })
       }
     report.finish(manifest)

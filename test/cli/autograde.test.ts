@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { findClassroomPrefix } from '../../lib/grading/class/export-names.ts'
 import { gradeClass, passing } from './class-fixtures.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
-import { createTempDir, solutionPath } from './workbench.ts'
+import { createTempDir, solutionPath, spawnWorkbench } from './workbench.ts'
 
 const copy = readFileSync(solutionPath('solution.ts'), 'utf8')
 const copiedFile = 'solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
@@ -70,6 +70,13 @@ it.skipIf(process.platform === 'win32')(
   },
 )
 
+it('writes no score for a Go program if the machine has no Go', async () => {
+  const cwd = createTempDir({ 'in/0.1.go': 'package main\nfunc main() {}\n' })
+  const args = 'autograde in --for gradescope --task 0.1'.split(' ')
+  expect((await spawnWorkbench(args, { cwd, env: { PATH: cwd } })).code).toBe(3)
+  expect(existsSync(join(cwd, 'results.json'))).toBe(false)
+})
+
 it.each([
   ['--for gradescope', 'autograde-options'],
   ['--for classroom50 --task 0.1 --points 0.1=1.5', 'no-points'],
@@ -80,6 +87,12 @@ it.each([
 
 it("recognizes the folder of Classroom 50's download", () => {
   expect(findClassroomPrefix('ds-hw1_submissions_2026_12_01_T_09_30_00', ['ds-hw1-ada'])).toBe('ds-hw1-')
+})
+
+it('class says what copy detection can miss, even without a match', async () => {
+  const cwd = createTempDir({ 'in/ada/1.1.ts': '' })
+  const { stdout } = await gradeClass(cwd, [])
+  for (const text of [stdout, read(cwd, 'out/index.html')]) expect(text).toContain('Copy detection can miss')
 })
 
 it('class shows a match only to the teacher, and keeps the grade', async () => {

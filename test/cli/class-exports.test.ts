@@ -96,11 +96,16 @@ it.runIf(process.platform === 'linux')('lists learners whose folder is a symlink
   expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'passed', 'jos%E9': 'passed', link: 'refused' })
 })
 
-it("treats a missing Go toolchain as the teacher's error, and grades the other learners", async () => {
+it('warns about a missing Go toolchain, leaves that grade blank, and fails no shard or merge', async () => {
   const cwd = createTempDir({ 'in/ada/0.1.go': 'package main\nfunc main() {}\n', 'in/grace/0.1.ts': passing })
-  const { code } = await spawnWorkbench(['class', 'in', '--report', 'out'], { cwd, env: { PATH: cwd } })
-  expect(code).toBe(2)
-  expect(readCsv(cwd, 'out/grades.csv')).toMatchObject([{ verdict: 'broke' }, { verdict: 'passed' }])
+  const options = { cwd, env: { PATH: cwd } }
+  for (const command of ['class in --task 0.1 --shard 1/1 --report s1', 'class merge s1 --report out'])
+    expect(await spawnWorkbench(command.split(' '), options)).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('https://go.dev/dl'),
+    })
+  expect(readCsv(cwd, 'out/grades.csv')).toMatchObject([{ verdict: 'needs-go' }, { verdict: 'passed' }])
+  expect(readCsv(cwd, 'out/gradebook.csv').map((row) => row['Final Points'])).toEqual(['', '1'])
 })
 
 it("doesn't report a program as missing just because its task is unclear", async () => {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import papaparse from 'papaparse'
 import { detectIsolation } from '../../lib/runtime/isolation/bubblewrap.ts'
@@ -37,6 +37,15 @@ export function readGrades(cwd: string) {
   const rows = readCsv(cwd, 'out/grades.csv')
   const getColumn = (name: string) => Object.fromEntries(rows.map((row) => [row.learner, row[name]]))
   return { rows, verdicts: getColumn('verdict'), notes: getColumn('note') }
+}
+
+/** The paths of the attempts in a report folder, for the learners whose ID contains `id`. */
+export function listAttemptFiles(report: string, id = ''): string[] {
+  const folder = join(report, 'graded')
+  if (!existsSync(folder)) return []
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.json') && name.includes(`${id}-`))
+    .map((name) => join(folder, name))
 }
 
 export function readTree(folder: string): string[][] {

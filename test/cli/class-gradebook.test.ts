@@ -1,7 +1,8 @@
-import { appendFileSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { failing, passing, readCsv } from './class-fixtures.ts'
+import { ReportFolder } from '../../lib/grading/class/report-folder.ts'
+import { failing, listAttemptFiles, passing, readCsv, readTree } from './class-fixtures.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
 
@@ -32,8 +33,8 @@ it("doesn't take an ID from a file name that imitates a classmate's", async () =
 })
 
 it.each([
-  ['directly', ['week2 --task 1.1']],
-  ['by merging', ['week2 --task 1.1 --shard 1/1 --report s1', 'merge s1']],
+  ['directly', ['week2 --task 1.1 --worksheet 1.csv 2.csv']],
+  ['by merging', ['week2 --task 1.1 --shard 1/1 --report s1', 'merge s1 --worksheet 1.csv 2.csv']],
 ])("adds next week's task %s, and keeps namesakes apart", async (_, commands) => {
   const cwd = createTempDir({
     'week1/kim_LATE_1_9_a.ts': passing,
@@ -43,14 +44,16 @@ it.each([
     'week2/kim_2_9_a.ts': '',
     'week2/lee_4_9_a.ts': '',
     'week2/Mo_6_assignsubmission_file_a.ts': '',
+    '1.csv': 'Identifier,Full name,Email address\nParticipant 5,Mo,mo@example.edu',
+    '2.csv': 'Identifier,Full name,Email address\nParticipant 6,Mo,Mo@example.edu',
   })
   await runClass(cwd, 'week1 --task 0.1 --points 0.1=10')
   for (const command of [...commands, ...commands]) expect((await runClass(cwd, command)).code).toBe(0)
   expect(readGradebook(cwd)).toEqual([
     'Mo,6,,,,,,',
-    'kim,1,,10,0,10,yes,0.1',
+    'kim (1),1,,10,0,10,yes,0.1',
     'kim (2),2,,0,,,no,',
-    'lee,3,,,0,,no,',
+    'lee (3),3,,,0,,no,',
     'lee (4),4,,0,,,no,',
   ])
 })
@@ -58,11 +61,12 @@ it.each([
 it("keeps last week's grade when the page format changes, but not when its record was edited", async () => {
   const cwd = createTempDir({ 'in/ada/0.1.ts': passing })
   await runClass(cwd, 'in')
-  const manifest = join(cwd, 'class-report/class.json')
-  writeFileSync(manifest, JSON.stringify({ ...JSON.parse(readFileSync(manifest, 'utf8')), sectionFormat: 0 }))
+  const [file = ''] = listAttemptFiles(join(cwd, 'class-report'))
+  const { attempt } = JSON.parse(readFileSync(file, 'utf8'))
+  new ReportFolder(join(cwd, 'class-report')).addAttempt({ ...attempt, sectionFormat: 0 })
   await runClass(cwd, 'in --task 1.1')
   expect(readGradebook(cwd)).toEqual(['ada,,,1,0,1,,'])
-  appendFileSync(join(cwd, 'class-report/graded/ada_0.1.json'), ' ')
+  appendFileSync(file, ' ')
   expect((await runClass(cwd, 'in --task 1.1')).code).toBe(3)
   expect(readGradebook(cwd)).toEqual(['ada,,,,0,,,'])
 })
@@ -88,11 +92,86 @@ it('loses no grade to late work, a forgotten seed, or a leftover file in an expo
   await expectUsageError(['class', 'in', '--task', '0.1'], 'seed-required', cwd)
   renameSync(join(cwd, 'in/ada_1_9_0.1.ts'), join(cwd, 'in/ada_1_9_1.1.ts'))
   writeFileSync(join(cwd, 'in/cy_3_9_0.1.ts'), '')
-  await expectUsageError(['class', 'in', '--seed', '7'], 'task-already-graded', cwd)
+  await runClass(cwd, 'in --seed 7')
   await runClass(cwd, 'late --task 0.1 --seed 7')
-  expect(readGradebook(cwd)).toEqual(['ada,1,,1,1,no,', 'bob,2,,1,1,yes,0.1', 'cy,3,,,,no,'])
+  expect(readGradebook(cwd)).toEqual(['ada,1,,1,0,1,no,', 'bob,2,,1,0,1,yes,0.1', 'cy,3,,,0,,no,'])
   for (const folder of ['late', 'in']) {
     await runClass(cwd, `${folder} --task 0.1 --seed 7`)
     expect(readGradebook(cwd)).toHaveLength(3)
   }
+})
+
+it.each([
+  [
+    'a Moodle name with a new ID',
+    'Mo_5_assignsubmission_file_a.ts',
+    'Mo_6_assignsubmission_file_a.ts',
+    '1.1',
+  ],
+  [
+    'a Moodle ID with a new name',
+    'Mo_5_assignsubmission_file_a.ts',
+    'Di_5_assignsubmission_file_a.ts',
+    '1.1',
+  ],
+  ['a known name without an ID', 'ada_1_9_a.ts', 'ada/a.ts', '0.1'],
+])('stops at %s, and changes nothing', async (_, first, second, task) => {
+  const cwd = createTempDir({ [`week1/${first}`]: '', [`week2/${second}`]: '' })
+  await runClass(cwd, 'week1 --task 0.1')
+  const before = readTree(cwd)
+  await expectUsageError(['class', 'week2', '--task', task], 'ambiguous-learner', cwd)
+  expect(readTree(cwd)).toEqual(before)
+})
+
+it.each([
+  ['one ID with two names', { 'in/eve_1_8_a.ts': '' }, '', 'ambiguous-learner'],
+  [
+    'a shared name in --map',
+    { 'in/ada_2_8_a.ts': '', 'x.csv': 'ada,0.1,ada_2_8_a.ts' },
+    '--map x.csv',
+    'ambiguous-learner',
+  ],
+  [
+    'a worksheet without addresses',
+    { 'x.csv': 'Identifier,Full name\nParticipant 5,mo@x' },
+    '--worksheet x.csv',
+    'no-worksheet',
+  ],
+  [
+    'a shared address',
+    { 'x.csv': 'Identifier,Email address\n5,mo@x\n6,mo@x' },
+    '--worksheet x.csv',
+    'no-worksheet',
+  ],
+  [
+    'a report from an earlier version',
+    { 'class-report/class.json': '{"format":"gossip-workbench-class/2"}' },
+    '',
+    'unreadable-report',
+  ],
+])('rejects %s, and changes nothing', async (_, files, options, errorCode) => {
+  const cwd = createTempDir({ 'in/ada_1_9_a.ts': '', ...files })
+  const before = readTree(cwd)
+  await expectUsageError(`class in --task 0.1 ${options}`, errorCode, cwd)
+  expect(readTree(cwd)).toEqual(before)
+})
+
+it('lists every attempt, and counts only the latest seed for the same files', async () => {
+  const cwd = createTempDir({ 'in/ada.ts': failing, 'late/ada.ts': failing })
+  for (const args of ['in --seed 1', 'late --seed 2', 'in --seed 3'])
+    await runClass(cwd, `${args} --task 0.1`)
+  const attempts = readCsv(cwd, 'class-report/attempts.csv').map(
+    ({ folder, seed, counts }) => `${folder} ${seed} ${counts}`,
+  )
+  expect(attempts.sort()).toEqual(['in 1 no', 'in 3 yes', 'late 2 no'])
+})
+
+it("doesn't let a failure count in place of a lost attempt", async () => {
+  const cwd = createTempDir({ 'in/ada.ts': passing })
+  await runClass(cwd, 'in --task 0.1')
+  const [pass = ''] = listAttemptFiles(join(cwd, 'class-report'))
+  writeFileSync(join(cwd, 'in/ada.ts'), failing)
+  rmSync(pass)
+  expect((await runClass(cwd, 'in --task 0.1')).code).toBe(3)
+  expect(readGradebook(cwd)).toEqual(['ada,,,,,,'])
 })

@@ -2,7 +2,7 @@ import { appendFileSync, cpSync, existsSync, readFileSync, renameSync, rmSync, w
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import type { ClassManifest } from '../../lib/grading/class/records.ts'
-import { failing, gradeEcho, passing, readCsv, readTree } from './class-fixtures.ts'
+import { failing, gradeEcho, listAttemptFiles, passing, readCsv, readTree } from './class-fixtures.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
 
@@ -13,7 +13,7 @@ const graded = createTempDir({
   'in/bob/partner/work.ts': failing,
   'in/readme.txt': '',
   ...Object.fromEntries([1, 2, 3, 4].map((id) => [`in/smith_${id}_9_0.1.ts`, ''])),
-  'map.csv': 'grace,0.1,bob/partner/work.ts',
+  'map.csv': 'alan,0.1,bob/partner/work.ts',
 })
 const shards = ['s1', 's2', 's3']
 const shardArgs = (part: number) =>
@@ -30,6 +30,7 @@ function copyShards(): string {
   return cwd
 }
 
+const findAttempt = (cwd: string) => listAttemptFiles(join(cwd, 's1'))[0] as string
 const editManifest = (changes: Partial<ClassManifest>) => (cwd: string) => {
   const file = join(cwd, 's1/class.json')
   writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...changes }))
@@ -42,12 +43,14 @@ const regradeWith =
 it("merges shards, in any order, into a single run's report", async () => {
   const cwd = copyShards()
   const findShard = (name: string) =>
-    shards.findIndex((shard) => readCsv(cwd, shard, 'grades.csv').some(({ learner }) => learner === name))
-  expect(findShard('grace')).not.toBe(findShard('bob'))
-  expect(new Set([1, 2, 3, 4].map((id) => findShard(`smith (${id})`))).size).toBeGreaterThan(1)
+    shards.findIndex((shard) =>
+      readCsv(cwd, shard, 'gradebook.csv').some(({ Student, ID }) => (ID || Student) === name),
+    )
+  expect(findShard('alan')).not.toBe(findShard('bob'))
+  expect(new Set([1, 2, 3, 4].map((id) => findShard(String(id)))).size).toBeGreaterThan(1)
   expect((await runWorkbench(mergeArgs(shards.toReversed()), { cwd })).code).toBe(0)
   const { verdicts } = await gradeEcho(cwd, '--map', 'map.csv', '--jobs', '1')
-  expect(verdicts).toMatchObject({ ada: 'passed', grace: 'violated' })
+  expect(verdicts).toMatchObject({ ada: 'passed', alan: 'violated' })
   const readReport = (folder: string) => readTree(join(cwd, folder)).filter(([name]) => name !== 'class.json')
   expect(readReport('all')).toEqual(readReport('out'))
   const junit = readFileSync(join(cwd, 'all/junit.xml'), 'utf8')
@@ -61,12 +64,12 @@ it("merges shards, in any order, into a single run's report", async () => {
 it.each<[string, string, (cwd: string) => unknown]>([
   ['no manifest', 'no-report', (cwd) => rmSync(join(cwd, 's1/class.json'))],
   ['a damaged manifest', 'invalid-manifest', (cwd) => appendFileSync(join(cwd, 's1/class.json'), '}')],
-  ['its learners removed', 'invalid-manifest', editManifest({ learners: [] })],
-  ['no checksums', 'unfinished-shard', editManifest({ checksums: undefined })],
+  ['its learners removed', 'invalid-manifest', editManifest({ entries: [] })],
+  ['an unfinished run', 'unfinished-shard', editManifest({ isFinished: false })],
   ['no shard number', 'not-a-shard', editManifest({ shard: undefined })],
   ['old pages', 'incompatible-shard', editManifest({ sectionFormat: 0 })],
-  ['a lost record', 'missing-record', (cwd) => rmSync(join(cwd, 's1/graded/bob_0.1.json'))],
-  ['an edited record', 'modified-record', (cwd) => appendFileSync(join(cwd, 's1/graded/bob_0.1.json'), ' ')],
+  ['a lost record', 'missing-record', (cwd) => rmSync(findAttempt(cwd))],
+  ['an edited record', 'modified-record', (cwd) => appendFileSync(findAttempt(cwd), ' ')],
   ['another version', 'mixed-runs', editManifest({ version: '9.9.9' })],
   ['another seed', 'mixed-runs', regradeWith('--seed', '2')],
   ['another CPU limit', 'mixed-runs', regradeWith('--cpu-limit', '99')],

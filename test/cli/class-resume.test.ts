@@ -1,7 +1,9 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { failing, gradeEcho, passing, readTree } from './class-fixtures.ts'
+import type { ClassAttempt } from '../../lib/grading/class/records.ts'
+import { ReportFolder } from '../../lib/grading/class/report-folder.ts'
+import { failing, gradeEcho, listAttemptFiles, passing, readTree } from './class-fixtures.ts'
 import { runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
 
@@ -9,11 +11,11 @@ function edit(file: string, change: (text: string) => string): void {
   writeFileSync(file, change(readFileSync(file, 'utf8')))
 }
 
-it("doesn't bring back a learner who left the class", async () => {
+it('keeps the result of a learner who is no longer in the folder', async () => {
   const cwd = createTempDir({ 'in/ada.ts': '', 'in/eve.ts': '' })
   await gradeEcho(cwd)
   rmSync(join(cwd, 'in/eve.ts'))
-  expect((await gradeEcho(cwd)).rows).toMatchObject([{ learner: 'ada' }])
+  expect((await gradeEcho(cwd)).rows).toMatchObject([{ learner: 'ada' }, { learner: 'eve' }])
 })
 
 it.each(['out/index.html', 'out/grades.csv', 'out/ada.html', 'in/grace/0.1.ts'])(
@@ -34,15 +36,12 @@ it.each<[string, string | RegExp, string]>([
   ['is truncated', /.$/, ''],
   ['is empty', /.*/s, '{}'],
   ['has a path as its task', '"task":"0.1"', '"task":"/../../../X"'],
-])('regrades a record that %s', async (damage, from, to) => {
+])('regrades a record that %s', async (_, from, to) => {
   const cwd = createTempDir({ 'in/ada.ts': failing })
   await gradeEcho(cwd)
-  edit(join(cwd, 'out/graded/ada_0.1.json'), (text) =>
+  edit(listAttemptFiles(join(cwd, 'out'))[0] as string, (text) =>
     text.replaceAll('violated', 'passed').replace(from, to),
   )
-  // An interrupted run leaves no checksums, so only the schema can reject the record.
-  if (damage !== 'was edited')
-    edit(join(cwd, 'out/class.json'), (text) => JSON.stringify({ ...JSON.parse(text), checksums: undefined }))
   expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'violated' })
 })
 
@@ -52,14 +51,13 @@ it.each([
 ])('resuming $name', async ({ isCurrent }) => {
   const cwd = createTempDir({ 'in/ada.ts': passing })
   await gradeEcho(cwd)
-  edit(join(cwd, 'out/class.json'), (text) => {
-    const manifest = JSON.parse(text)
-    const sectionFormat = manifest.sectionFormat - (isCurrent ? 0 : 1)
-    return JSON.stringify({ ...manifest, sectionFormat, checksums: undefined })
-  })
-  edit(join(cwd, 'out/graded/ada_0.1.json'), (text) => {
-    const saved = JSON.parse(text)
-    return JSON.stringify({ ...saved, outcome: { ...saved.outcome, section: 'saved markup' } })
+  const saved: ClassAttempt = JSON.parse(
+    readFileSync(listAttemptFiles(join(cwd, 'out'))[0] as string, 'utf8'),
+  ).attempt
+  new ReportFolder(join(cwd, 'out')).addAttempt({
+    ...saved,
+    sectionFormat: saved.sectionFormat - (isCurrent ? 0 : 1),
+    outcome: { ...saved.outcome, section: 'saved markup' } as ClassAttempt['outcome'],
   })
   expect((await gradeEcho(cwd)).code).toBe(0)
   expect(readFileSync(join(cwd, 'out/ada.html'), 'utf8').includes('saved markup')).toBe(isCurrent)

@@ -1,7 +1,8 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { copyFileSync, mkdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { listAttemptFiles } from './class-fixtures.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import {
   type CommandResult,
@@ -18,11 +19,8 @@ copyFileSync(solutionPath('solution.ts'), join(cwd, 'in', 'grace.ts'))
 mkdirSync(join(cwd, 'in', 'joan'))
 
 const classArgs = ['class', 'in', '--task', '1.1', '--report']
-const listRecordInodes = (report: string) => {
-  const records = join(cwd, report, 'graded')
-  const names = existsSync(records) ? readdirSync(records).filter((name) => name.endsWith('.json')) : []
-  return names.map((name) => `${name} ${statSync(join(records, name)).ino}`)
-}
+const listRecordInodes = () =>
+  listAttemptFiles(join(cwd, 'out'), 'ada').map((file) => `${file} ${statSync(file).ino}`)
 
 describe('class', () => {
   let recordsBeforeKill: string[]
@@ -31,9 +29,8 @@ describe('class', () => {
   beforeAll(async () => {
     const child = startWorkbench([...classArgs, 'out'], { cwd })
     const exited = waitForExit(child)
-    while (!listRecordInodes('out').some((name) => name.startsWith('ada')) && child.exitCode === null)
-      await wait(20)
-    recordsBeforeKill = listRecordInodes('out').filter((name) => name.startsWith('ada'))
+    while (listRecordInodes().length === 0 && child.exitCode === null) await wait(20)
+    recordsBeforeKill = listRecordInodes()
     child.kill('SIGKILL')
     await exited
     resumed = await runWorkbench([...classArgs, 'out'], { cwd })
@@ -56,7 +53,7 @@ describe('class', () => {
 
   it('resumes after SIGKILL without regrading', () => {
     expect(recordsBeforeKill).toHaveLength(1)
-    expect(listRecordInodes('out')).toEqual(expect.arrayContaining(recordsBeforeKill))
+    expect(listRecordInodes()).toEqual(expect.arrayContaining(recordsBeforeKill))
   })
 })
 

@@ -56,7 +56,10 @@ function writeClass(): void {
 function listSavedRecords(): string[] {
   const records = join(killedShard.path, 'graded')
   if (!existsSync(records)) return []
-  return readdirSync(records).map((name) => `${name} ${statSync(join(records, name)).mtimeMs}`)
+  const names = readdirSync(records, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.json'),
+  )
+  return names.map((name) => `${name} ${statSync(join(records, name)).mtimeMs}`)
 }
 
 async function gradeOnSlurm(cluster: LocalCluster): Promise<void> {
@@ -85,8 +88,8 @@ async function gradeOnSlurm(cluster: LocalCluster): Promise<void> {
   await waitUntil('the job is pending again', 120, () => readField('State') === 'PENDING')
   const saved = listSavedRecords()
   const manifest = killedShard.readManifest()
-  assert(manifest && !manifest.checksums, 'The job finished before it was killed. Use a larger class.')
-  console.log(`Killed and requeued job ${job} after ${saved.length} of ${manifest.learners.length} learners`)
+  assert(manifest && !manifest.isFinished, 'The job finished before it was killed. Use a larger class.')
+  console.log(`Killed and requeued job ${job} after ${saved.length} of ${manifest.entries.length} learners`)
 
   await waitUntil('all jobs have ended', 3600, () => cluster.isQueueEmpty())
   console.log(cluster.run('squeue', '--states=all', '--array', '--Format=JobArrayID,Name,State,RestartCnt'))
@@ -102,7 +105,7 @@ function compareReports(merged: string, single: string): void {
   const list = (report: string) =>
     readdirSync(report, { recursive: true, encoding: 'utf8' })
       // The manifest lists the submitted files in shard order.
-      .filter((name) => !['graded', 'class.json'].includes(name))
+      .filter((name) => name !== 'class.json' && statSync(join(report, name)).isFile())
       .sort()
   const names = list(single)
   assert.deepEqual(list(merged), names)

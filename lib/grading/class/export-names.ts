@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { sum } from '../../common/collections.ts'
-import type { ClassLearner } from './records.ts'
+import type { ClassEntry } from './records.ts'
 
 /** The parsed name of a top-level file or folder in a class export. */
 export type ExportName = {
@@ -36,18 +36,18 @@ export function parseExportName(name: string, prefersCanvas = false): ExportName
   }
 }
 
-/** Returns undefined if the name has no ID. It also does if the name has two, since one may imitate a classmate's. */
-export function findAccount({ learner, platform, userId }: ExportName): ClassLearner['account'] {
-  if (platform === undefined || userId === undefined || /_\d+_/.test(learner)) return undefined
-  return { platform, id: userId }
-}
-
-/**
- * If a name has more than one ID, returns its start, through the first ID. An uploader can vary the rest from file to file,
- * and must not become a new learner, with new limits, each time.
- */
-export function findAmbiguousPrefix({ learner }: ExportName): string | undefined {
-  return /^.+?_\d+_(?=assignsubmission|\d)/.exec(learner)?.[0]
+/** The platform's ID identifies a learner. Without a platform, the name of the file or folder does. */
+export function identifyLearner({
+  learner,
+  platform,
+  userId,
+}: ExportName): Pick<ClassEntry, 'id' | 'account'> {
+  if (platform === undefined || userId === undefined) return { id: `name:${learner}` }
+  if (!/_\d+_/.test(learner)) return { id: `${platform}:${userId}`, account: { platform, id: userId } }
+  // The name has two IDs, and one may imitate a classmate's. An uploader can vary everything after the first from file to
+  // file, and must not become a new learner, with new limits, each time.
+  const [prefix = `${learner}_${userId}`] = /^.+?_\d+_(?=assignsubmission|\d)/.exec(learner) ?? []
+  return { id: `unclear:${prefix}` }
 }
 
 /** Canvas renames a second upload of `1.1.ts` to `1.1-1.ts`. */

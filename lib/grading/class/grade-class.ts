@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { availableParallelism, totalmem } from 'node:os'
 import { basename, dirname, join, relative } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
@@ -11,8 +10,8 @@ import { readBounded, submissionLimits } from '../../runtime/isolation/files.ts'
 import { copySubmission } from '../../runtime/isolation/private-copy.ts'
 import type { SubmittedFile } from './inventory.ts'
 import type { PlannedLearner } from './plan-class.ts'
-import type { ClassManifest, ClassRecord } from './records.ts'
-import type { ReportFolder } from './report-folder.ts'
+import type { ClassAttempt, ClassManifest } from './records.ts'
+import { getAttemptName, type ReportFolder } from './report-folder.ts'
 import { type SkippedFile, shortenPath } from './skipped.ts'
 import { type ClassSubmission, listUnusedFiles } from './submissions.ts'
 import {
@@ -33,33 +32,34 @@ export type ClassJob = {
   onProgress(): void
 }
 
-/** `manifest` is the job's, with the learners' skipped files added. */
-export type GradedClass = { manifest: ClassManifest; needsGo: boolean }
+/** `manifest` is the job's, with the learners' skipped files added. `hasBroken` is true if the machine failed. */
+export type GradedClass = { manifest: ClassManifest; hasBroken: boolean }
 
 const maxRecordedInputs = 100
 
-/** Grades the learners and saves each record as soon as it's ready. Unchanged submissions aren't graded again. */
+/** Grades the learners and saves each attempt as soon as it's ready. Unchanged submissions aren't graded again. */
 export async function gradeClass(learners: PlannedLearner[], job: ClassJob): Promise<GradedClass> {
   const skipped = new Map<string, SkippedFile[]>()
-  let needsGo = false
+  let hasBroken = false
   // A learner's files are unpacked when their first task starts, and deleted when their last task ends.
   function* listSteps() {
-    for (const { name, taskCount, open } of learners) {
+    for (const learner of learners) {
+      const { id, taskCount, open } = learner
       const opening = open()
       const inputLists: string[][] = []
       for (let index = 0; index < taskCount; index++)
         yield async () => {
           const { files, submissions } = await opening
           const submission = submissions[index] as ClassSubmission
-          needsGo ||= submission.kind === 'program' && submission.program.file.endsWith('.go')
-          const { inputs = [] } = await gradeAndSave(name, submission, job)
+          const { inputs = [], outcome } = await gradeAndSave(learner, submission, job)
+          hasBroken ||= outcome.kind === 'broke'
           inputLists.push(inputs)
           if (inputLists.length < taskCount) return
           // If a list was cut short, any file may have been used.
           const isIncomplete = inputLists.some(({ length }) => length >= maxRecordedInputs)
           const used = new Set(inputLists.flat())
           skipped.set(
-            name,
+            id,
             listUnusedFiles(files, (path) => isIncomplete || used.has(shortenPath(path))),
           )
           await files.close()
@@ -71,26 +71,31 @@ export async function gradeClass(learners: PlannedLearner[], job: ClassJob): Pro
     for (const step of steps) await step()
   }
   await Promise.all(Array.from({ length: job.jobs ?? countWorkers() }, gradeRemaining))
-  const files = learners.flatMap(
-    ({ name }) => skipped.get(name)?.map((file) => ({ ...file, learner: name })) ?? [],
-  )
-  return { manifest: { ...job.manifest, files: [...job.manifest.files, ...files] }, needsGo }
+  const files = learners.flatMap(({ id }) => skipped.get(id)?.map((file) => ({ ...file, learner: id })) ?? [])
+  return { manifest: { ...job.manifest, files: [...job.manifest.files, ...files] }, hasBroken }
 }
 
 async function gradeAndSave(
-  learner: string,
+  { id, source, isLate }: PlannedLearner,
   submission: ClassSubmission,
   job: ClassJob,
-): Promise<ClassRecord> {
-  const key = { learner, task: submission.task.number }
-  const previous = job.report.readRecord(key)
-  const result = await gradeSubmission(submission, previous, job).catch(describeFailure)
+): Promise<Result> {
+  const { seed, version, isolation, sectionFormat } = job.manifest
+  const { number: task, title } = submission.task
+  const findSaved = (filesHash: string) => {
+    const saved = job.report.readAttempt(id, getAttemptName({ task, source, filesHash, seed }))
+    const isCurrent =
+      saved?.version === version && saved.isolation === isolation && saved.sectionFormat === sectionFormat
+    return isCurrent && saved.outcome.kind === 'graded' ? saved : undefined
+  }
+  const result = await gradeSubmission(submission, findSaved, job).catch(describeFailure)
   // Ctrl-C kills the workers, which must not count against the learner.
   job.signal.throwIfAborted()
-  const record = { ...key, title: submission.task.title, ...result }
-  if (!isDeepStrictEqual(record, previous)) job.report.saveRecord(record)
+  const { inputs, outcome, filesHash = outcome.kind } = result
+  const run = { source, seed, version, isolation, sectionFormat }
+  job.report.addAttempt({ learner: id, task, title, ...run, isLate, filesHash, inputs, outcome })
   job.onProgress()
-  return record
+  return result
 }
 
 /** One for each core, if memory allows. With at least two, a slow submission doesn't hold up the others. */
@@ -99,18 +104,21 @@ function countWorkers(): number {
   return Math.max(2, Math.min(availableParallelism(), Math.floor(memoryMb / submissionBudget.memoryMb)))
 }
 
-type Result = Pick<ClassRecord, 'outcome' | 'inputs'>
+type Result = Pick<ClassAttempt, 'outcome' | 'inputs'> & { filesHash?: string }
 
 async function gradeSubmission(
   submission: ClassSubmission,
-  previous: ClassRecord | undefined,
+  findSaved: (filesHash: string) => Result | undefined,
   job: ClassJob,
 ): Promise<Result> {
   if (submission.kind !== 'program') return { outcome: { kind: submission.kind, why: submission.why } }
   const { learner, task, program } = submission
   const { root } = program
   const path = shortenPath(program.path)
-  const skip = (kind: 'missing' | 'refused', why: string) => ({ inputs: [path], outcome: { kind, why } })
+  const skip = (kind: 'missing' | 'refused' | 'needs-go', why: string) => ({
+    inputs: [path],
+    outcome: { kind, why },
+  })
   let source: string
   try {
     source = readBounded(program.file).toString()
@@ -123,19 +131,22 @@ async function gradeSubmission(
   const copy = await mkdtemp(join(job.tempFolder, 'copy-'))
   try {
     const file = relative(root, program.file)
-    const { seed, version, isolation } = job.manifest
-    const cacheKey = createHash('sha256')
-      .update(JSON.stringify([await copySubmission(root, copy), program.path, seed, version, isolation]))
+    const filesHash = createHash('sha256')
+      .update(JSON.stringify([await copySubmission(root, copy), program.path]))
       .digest('hex')
-    if (previous?.outcome.kind === 'graded' && previous.outcome.program === cacheKey)
-      return { inputs: previous.inputs, outcome: previous.outcome }
+    const saved = findSaved(filesHash)
+    if (saved !== undefined) return saved
     if (!existsSync(join(copy, file))) {
       const { files, totalBytes } = submissionLimits
       return skip('refused', `The submission has more than ${files} files or ${totalBytes / 2 ** 20} MB.`)
     }
 
     const result = await runWithRetry({ task, root: copy, file, displayPath: path }, job.workers)
-    if (result.kind !== 'graded') return skip('refused', describeRefusal(result, path))
+    if (result.kind !== 'graded')
+      return {
+        ...skip(result.kind === 'needs-go' ? result.kind : 'refused', describeRefusal(result, path)),
+        filesHash,
+      }
     const loaded = new Set(result.inputs)
     const isInput = (other: SubmittedFile) =>
       file.endsWith('.go')
@@ -143,10 +154,10 @@ async function gradeSubmission(
         : loaded.has(relative(root, other.file))
     const inputs = new Set([program.path, ...learner.files.filter(isInput).map((input) => input.path)])
     return {
+      filesHash,
       inputs: [...inputs].slice(0, maxRecordedInputs).map(shortenPath),
       outcome: {
         kind: 'graded',
-        program: cacheKey,
         report: result.report,
         section: result.section,
         ...(result.match && { match: result.match }),
@@ -179,6 +190,8 @@ function describeRefusal(result: Exclude<WorkerResult, { kind: 'graded' }>, path
         : `Grading ${path} exceeded its ${result.resource} limit of ${result.limit} MB.`
     case 'missing-modules':
       return `${path} needs Go modules that aren't on this machine. Run \`go mod download ${result.modules.map((name) => quoteForShell(name)).join(' ')}\` and grade again.`
+    case 'needs-go':
+      return `${path} needs Go, which doesn't work on this machine: ${result.detail}`
     case 'failed':
       return `The process that graded ${path} failed twice, though it can grade the reference solution: ${result.detail.replace(/\.?$/, '.')}`
   }

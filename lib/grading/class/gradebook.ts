@@ -1,8 +1,9 @@
 import { sum } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
 import type { Task } from '../../course/track/task.ts'
-import type { ClassOverview, Standing } from './overview.ts'
-import type { ClassLearner, ClassManifest } from './records.ts'
+import type { ClassLearner } from './learners.ts'
+import { type Standing, toStanding } from './overview.ts'
+import type { ClassManifest, ClassRecord, ClassTask } from './records.ts'
 import { classifyStanding } from './totals.ts'
 
 /** The points for passing each task, by task number. */
@@ -14,6 +15,8 @@ export type GradebookRow = {
   points: (number | undefined)[]
   /** Undefined if any entry is, because a partial sum would count that task as 0. */
   total: number | undefined
+  /** The tasks for which a late attempt counts. */
+  lateTasks: string[]
 }
 
 export const defaultPoints = 1
@@ -45,16 +48,18 @@ export function applyPoints(manifest: ClassManifest, points: TaskPoints): ClassM
   return { ...manifest, tasks }
 }
 
-export function buildGradebook(manifest: ClassManifest, overview: ClassOverview): GradebookRow[] {
-  const standingsByName = new Map(overview.learners.map(({ learner, standings }) => [learner, standings]))
-  return manifest.learners.map((learner) => {
-    const standings = standingsByName.get(learner.name) ?? []
-    const points = standings.map((standing, index) =>
-      awardPoints(standing, manifest.tasks[index]?.points ?? defaultPoints),
-    )
-    const isComplete = points.every((amount) => amount !== undefined)
-    return { learner, points, total: isComplete ? Number(sum(points).toFixed(2)) : undefined }
-  })
+/** `records` has the result that counts for each of `tasks`. */
+export function buildGradebookRow(
+  learner: ClassLearner,
+  tasks: ClassTask[],
+  records: ClassRecord[],
+): GradebookRow {
+  const points = records.map((record, index) =>
+    awardPoints(toStanding(record), tasks[index]?.points ?? defaultPoints),
+  )
+  const isComplete = points.every((amount) => amount !== undefined)
+  const lateTasks = records.filter(({ isLate }) => isLate).map(({ task }) => task)
+  return { learner, points, total: isComplete ? Number(sum(points).toFixed(2)) : undefined, lateTasks }
 }
 
 /** Returns undefined if the submission has no grade. */

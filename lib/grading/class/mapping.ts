@@ -11,11 +11,7 @@ export type MappingRow = { learner: string; task: Task; file: string }
 
 /** Throws a UserError if the file is missing or malformed. */
 export function readMapping(file: string, requireTask: (name: string) => Task): MappingRow[] {
-  if (!statSync(file, { throwIfNoEntry: false })?.isFile())
-    throw new UserError('no-file', `There is no file ${file}.`)
-  const text = withDiskErrors(file, () => decodeText(readFileSync(file)))
-  const { data } = papaparse.parse<string[]>(text, { skipEmptyLines: 'greedy' })
-  const rows = data.map((row) => row.map((cell) => formatFileName(Buffer.from(cell.trim()))))
+  const rows = readCsvRows(file)
   const hasHeader = rows[0]?.join().toLowerCase() === 'learner,task,file'
   return rows.slice(hasHeader ? 1 : 0).map((row) => {
     const [learner, task, program] = row
@@ -26,4 +22,13 @@ export function readMapping(file: string, requireTask: (name: string) => Task): 
       `${file} should have rows like "ada,1.1,ada/main.ts", but has "${row.join()}".`,
     )
   })
+}
+
+/** Cells are encoded like file names, so they're safe to print. Throws a UserError if the file is missing. */
+export function readCsvRows(file: string): string[][] {
+  if (!statSync(file, { throwIfNoEntry: false })?.isFile())
+    throw new UserError('no-file', `There is no file ${file}.`)
+  const text = withDiskErrors(file, () => decodeText(readFileSync(file)))
+  const { data } = papaparse.parse<string[]>(text, { skipEmptyLines: 'greedy' })
+  return data.map((row) => row.map((cell) => formatFileName(Buffer.from(cell.trim()))))
 }

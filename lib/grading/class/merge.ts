@@ -1,11 +1,12 @@
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { formatList } from '../../common/format.ts'
 import { UserError } from '../../common/user-error.ts'
-import { extendManifest, sortLearners } from './extend-manifest.ts'
+import { extendManifest, joinTasks } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook.ts'
-import { type ClassManifest, type RecordKey, sectionFormat } from './records.ts'
-import { listRecordKeys, manifestFile, type ReportFolder, recordFile } from './report-folder.ts'
+import { type ClassAttempt, type ClassManifest, sectionFormat } from './records.ts'
+import { getAttemptName, getAttemptsFolder, manifestFile, type ReportFolder } from './report-folder.ts'
 import { formatShard } from './shard.ts'
 
 type FinishedShard = {
@@ -15,13 +16,13 @@ type FinishedShard = {
 }
 
 /**
- * Copies the records of all shards of one run into `target`, one record at a time, and returns the target's manifest.
+ * Adds the attempts of all shards to `target`, one learner at a time, and returns the target's manifest.
  * Throws a UserError, before writing anything, unless the shards are finished, intact, consistent and complete.
  */
 export async function mergeShards(
   folders: ReportFolder[],
   target: ReportFolder,
-  { points, signal }: { points: TaskPoints; signal: AbortSignal },
+  { points, emails, signal }: { points: TaskPoints; emails: ClassManifest['emails']; signal: AbortSignal },
 ): Promise<ClassManifest> {
   if (folders.some(({ path }) => path === target.path))
     reject(
@@ -34,22 +35,29 @@ export async function mergeShards(
   for (const other of shards) checkSameRun(first, other)
   checkComplete(shards, first.shard)
 
-  const extended = extendManifest(target.readManifest(), joinManifests(shards, first))
-  const manifest = applyPoints(extended.manifest, points)
-  for await (const { source, key } of walkRecords(shards, signal)) readIntactRecord(source, key)
+  const previous = target.readManifest()
+  const manifest = applyPoints(
+    extendManifest(previous, joinManifests(shards, first, previous, emails)),
+    points,
+  )
+  // The first pass only verifies.
+  for await (const _ of readShards(shards, signal));
   target.begin(manifest)
-  for await (const { source, key } of walkRecords(shards, signal)) {
-    const bytes = readIntactRecord(source, key)
-    const learner = extended.names.get(key.learner) ?? key.learner
-    if (learner === key.learner) target.write(recordFile(key), bytes)
-    else target.saveRecord({ ...JSON.parse(bytes.toString()), learner })
+  for await (const attempt of readShards(shards, signal)) {
+    const { source, tasks } = first.shard
+    const isLatestRun =
+      attempt.source === source &&
+      tasks.some(({ task, seed }) => task === attempt.task && seed === attempt.seed)
+    // An earlier run that was already merged must not undo what the report has learned since.
+    if (isLatestRun || !target.readAttempt(attempt.learner, getAttemptName(attempt)))
+      target.addAttempt(attempt)
   }
   return manifest
 }
 
 function loadShard(folder: ReportFolder): FinishedShard {
   const manifest = folder.readManifest()
-  if (manifest === undefined && folder.readBytes(manifestFile) === undefined)
+  if (manifest === undefined && !existsSync(join(folder.path, manifestFile)))
     reject(
       'no-report',
       `${folder.path} has no ${manifestFile}. Specify the folders that the shards wrote with --report.`,
@@ -68,23 +76,22 @@ function loadShard(folder: ReportFolder): FinishedShard {
   const label = `shard ${formatShard(shard)} in ${folder.path}`
   if (manifest.sectionFormat !== sectionFormat)
     reject('incompatible-shard', `${label} is from another version of the workbench. Grade it again.`)
-  if (manifest.checksums === undefined)
-    reject('unfinished-shard', `${label} didn't finish. Run it again to resume.`)
-  if (Object.keys(manifest.checksums).length !== listRecordKeys(manifest).length)
+  if (!manifest.isFinished) reject('unfinished-shard', `${label} didn't finish. Run it again to resume.`)
+  if (Object.keys(manifest.attempts).length !== new Set(manifest.entries.map(({ id }) => id)).size)
     reject('invalid-manifest', `the ${manifestFile} of ${label} was edited. Grade that shard again.`)
   return { folder, manifest, shard }
 }
 
-/** Settings that must match across shards. */
+/** Settings that must match across the shards' latest runs. */
 const sharedSettings: Record<string, (source: FinishedShard) => string | number> = {
   'workbench versions': ({ manifest }) => manifest.version,
   seeds: ({ manifest }) => manifest.seed,
   'shard counts': ({ shard }) => shard.of,
-  tasks: ({ manifest }) => manifest.tasks.map(({ task }) => task).join(' '),
-  points: ({ manifest }) => manifest.tasks.map(({ points }) => points ?? 'default').join(' '),
+  tasks: ({ shard }) => shard.tasks.map(({ task }) => task).join(' '),
+  points: ({ shard }) => shard.tasks.map(({ points }) => points ?? 'default').join(' '),
   'CPU limits': ({ shard }) => shard.cpuSeconds ?? 'default',
   'numbers of learners': ({ shard }) => shard.classSize,
-  'class folders or --map files': ({ shard }) => `hash ${shard.classHash}`,
+  'class folders or --map files': ({ shard }) => `${shard.source}, hash ${shard.classHash}`,
 }
 
 function checkSameRun(a: FinishedShard, b: FinishedShard): void {
@@ -115,37 +122,43 @@ function checkComplete(shards: FinishedShard[], { of }: FinishedShard['shard']):
     )
 }
 
-function joinManifests(shards: FinishedShard[], first: FinishedShard): ClassManifest {
+/** The latest run's seeds and points override the report's, which override those of the shards' earlier runs. */
+function joinManifests(
+  shards: FinishedShard[],
+  first: FinishedShard,
+  report: ClassManifest | undefined,
+  emails: ClassManifest['emails'],
+): ClassManifest {
   const manifests = shards.map(({ manifest }) => manifest)
   const leastIsolated = manifests.find(({ isolation }) => isolation === 'processes') ?? first.manifest
   return {
     ...leastIsolated,
     shard: undefined,
-    checksums: undefined,
-    learners: sortLearners(manifests.flatMap(({ learners }) => learners)),
+    isFinished: false,
+    tasks: joinTasks([...manifests, report, first.shard].flatMap((run) => run?.tasks ?? [])),
+    entries: manifests.flatMap(({ entries }) => entries),
+    emails: Object.assign({}, ...manifests.map((shard) => shard.emails), report?.emails, emails),
     files: manifests.flatMap(({ files }) => files),
   }
 }
 
-/** Yields to the event loop between records, so that Ctrl-C can stop a long merge. */
-async function* walkRecords(shards: FinishedShard[], signal: AbortSignal) {
+/** Yields each learner's attempts, oldest first. It waits for the event loop, so that Ctrl-C can stop a long merge. */
+async function* readShards(shards: FinishedShard[], signal: AbortSignal) {
   for (const source of shards)
-    for (const key of listRecordKeys(source.manifest)) {
+    for (const [id, names] of Object.entries(source.manifest.attempts)) {
       await setImmediate()
       signal.throwIfAborted()
-      yield { source, key }
+      yield* names.map((name) => readIntactAttempt(source, id, name)).sort((a, b) => a.revision - b.revision)
     }
 }
 
-function readIntactRecord({ folder, manifest, shard }: FinishedShard, key: RecordKey): Buffer {
-  const name = recordFile(key)
-  const file = folder.readBytes(name)
-  const path = join(folder.path, name)
+function readIntactAttempt({ folder, shard }: FinishedShard, id: string, name: string): ClassAttempt {
+  const attempt = folder.readAttempt(id, name)
+  if (attempt !== undefined) return attempt
+  const path = join(folder.path, getAttemptsFolder(id), name)
   const fix = `Run shard ${formatShard(shard)} again to replace it.`
-  if (file === undefined) reject('missing-record', `${path} is missing or unreadable. ${fix}`)
-  if (file.checksum !== manifest.checksums?.[name])
-    reject('modified-record', `${path} changed after its shard finished. ${fix}`)
-  return file.bytes
+  if (!existsSync(path)) reject('missing-record', `${path} is missing. ${fix}`)
+  return reject('modified-record', `${path} changed after its shard finished. ${fix}`)
 }
 
 function reject(code: string, problem: string): never {

@@ -22,7 +22,7 @@ export type ClassOverview = {
 /** A learner's result on one task. records.ts defines the kinds. */
 export type Standing =
   | { kind: 'graded'; task: string; report: ReportSummary }
-  | { kind: 'missing' | 'refused' | 'broke'; task: string; why: string }
+  | (Exclude<ClassOutcome, { kind: 'graded' }> & { task: string })
 
 type ReportSummary = Pick<Report, 'verdict' | 'stars'> & {
   mistakes: Pick<Report['mistakes'][number], 'slug' | 'title' | 'fix'>[]
@@ -50,6 +50,10 @@ export function summarizeRecord(record: ClassRecord): RecordSummary {
     failedCheck: failed?.name,
   }
   return { ...record, outcome: { kind: 'graded', report, match: outcome.match } }
+}
+
+export function toStanding(record: ClassRecord): Standing {
+  return { ...summarizeRecord(record).outcome, task: record.task }
 }
 
 /** Each learner's `records` are sorted by task. The overview lists learners in natural order: s2 before s10. */
@@ -80,9 +84,7 @@ export function summarizeClass(
     stuck: sortBySize(stuck),
     matches: groupMatches(sorted),
     skipped: listSkipped(records, manifest),
-    isolation: manifest.tasks.some(({ isolation }) => isolation === 'processes')
-      ? 'processes'
-      : manifest.isolation,
+    isolation: records.some(({ isolation }) => isolation === 'processes') ? 'processes' : manifest.isolation,
     shard: manifest.shard,
   }
 }

@@ -6,7 +6,7 @@ import { allTasks, type Track } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { isWithin } from '../../runtime/isolation/files.ts'
-import { extendManifest, sortLearners } from './extend-manifest.ts'
+import { extendManifest } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook.ts'
 import { type LearnerFiles, LearnerOpener } from './learner-files.ts'
 import type { MappingRow } from './mapping.ts'
@@ -16,7 +16,7 @@ import { type FolderLayout, type Roster, readRoster } from './roster.ts'
 import { isInShard, type Shard } from './shard.ts'
 import { type ClassSubmission, findSubmittedTasks, selectSubmissions } from './submissions.ts'
 
-export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'> & {
+export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation' | 'emails'> & {
   /** The real path of the class folder. */
   folder: string
   layout?: FolderLayout
@@ -28,7 +28,7 @@ export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'>
   mapping: MappingRow[]
   /** Whether the teacher left out `--seed`. */
   isDefaultSeed?: boolean
-  points?: TaskPoints
+  points: TaskPoints
   shard?: Shard | undefined
   /** Recorded so that `class merge` can compare the shards' limits. */
   cpuSeconds?: number | undefined
@@ -36,7 +36,9 @@ export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'>
 
 /** A learner whose files stay packed until `open` is called. It returns one submission for each task. */
 export type PlannedLearner = {
-  name: string
+  id: string
+  source: string
+  isLate: boolean
   taskCount: number
   open(): Promise<{ files: LearnerFiles; submissions: ClassSubmission[] }>
 }
@@ -56,28 +58,23 @@ export async function planClass(
       'no-learners',
       `${folder} has no submissions. Expected a folder, a program or a zip archive for each learner.`,
     )
-  const submitted = options.tasks ? undefined : await inferTasks(roster, opener, track)
-  const requested = options.tasks ?? [...(submitted?.values() ?? [])].flat()
+  const requested = options.tasks ?? (await inferTasks(roster, opener, track))
   const tasks = allTasks(track).filter((task) => requested.includes(task))
   if (tasks.length === 0)
     throw new UserError('no-task', "Can't infer the task from the file names. Specify it, as in --task 1.1.")
   const previous = report.readManifest()
   if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
-  const learners = roster.learners.filter(({ name }) => shard === undefined || isInShard(shard, name))
-  const { manifest, names } = extendManifest(previous, describeRun(roster, learners, tasks, options))
-  for (const [name, own] of submitted ?? [])
-    checkNothingErased(
-      report,
-      names.get(name) ?? name,
-      tasks.filter((task) => !own.includes(task)),
-    )
+  const learners = roster.learners.filter(({ id }) => shard === undefined || isInShard(shard, id))
+  const manifest = extendManifest(previous, describeRun(roster, learners, tasks, options))
   if (options.isDefaultSeed) checkSeed(tasks, previous, options.seed)
   // Inferred tasks depend on classmates' files, so they must not decide which program is graded.
   const acceptsAnyName = options.tasks !== undefined && tasks.length === 1
   return {
-    manifest: applyPoints(manifest, options.points ?? new Map()),
+    manifest: applyPoints(manifest, options.points),
     learners: learners.map((learner) => ({
-      name: names.get(learner.name) ?? learner.name,
+      id: learner.id,
+      source: basename(folder),
+      isLate: learner.uploads.some(({ isLate }) => isLate),
       taskCount: tasks.length,
       async open() {
         const files = await opener.open(learner)
@@ -89,23 +86,27 @@ export async function planClass(
 
 function addMappedLearners({ learners }: Roster, mapping: MappingRow[]): void {
   const known = new Set(learners.map(({ name }) => name))
-  for (const name of new Set(mapping.map(({ learner }) => learner)))
-    if (!known.has(name)) learners.push({ name, uploads: [] })
+  const displayNames = new Map(learners.map(({ displayName, name }) => [displayName, name]))
+  for (const name of new Set(mapping.map(({ learner }) => learner))) {
+    if (known.has(name)) continue
+    if (displayNames.has(name))
+      throw new UserError(
+        'ambiguous-learner',
+        `Can't tell which ${name} --map means. Add the learner's ID, as in "${displayNames.get(name)}".`,
+      )
+    learners.push({ id: `name:${name}`, name, displayName: name, uploads: [] })
+  }
 }
 
-/** The tasks that each learner has a file for, by name. */
-async function inferTasks(
-  { learners }: Roster,
-  opener: LearnerOpener,
-  track: Track,
-): Promise<Map<string, Task[]>> {
-  const submitted = new Map<string, Task[]>()
+/** The tasks that any learner has a file for. */
+async function inferTasks({ learners }: Roster, opener: LearnerOpener, track: Track): Promise<Task[]> {
+  const submitted = new Set<Task>()
   for (const learner of learners) {
     const files = await opener.open(learner)
-    submitted.set(learner.name, [...findSubmittedTasks(files, track)])
+    for (const task of findSubmittedTasks(files, track)) submitted.add(task)
     await files.close()
   }
-  return submitted
+  return [...submitted]
 }
 
 /** `learners` are the part of the roster that this run grades. */
@@ -115,12 +116,19 @@ function describeRun(
   tasks: Task[],
   options: ClassOptions,
 ): ClassManifest {
-  const { folder, version, seed, isolation, shard, cpuSeconds, mapping } = options
+  const { folder, version, seed, isolation, shard, cpuSeconds, mapping, points, emails } = options
+  const source = basename(folder)
+  const settings = tasks.map(({ number, title }) => ({
+    task: number,
+    title,
+    seed,
+    points: points.get(number),
+  }))
   const numbers = tasks.map(({ number }) => number)
   // Only one shard lists the files that belong to no learner.
   const unowned = shard === undefined || shard.part === 1 ? roster.skipped : []
   return {
-    format: 'gossip-workbench-class/2',
+    format: 'gossip-workbench-class/3',
     version,
     sectionFormat,
     seed,
@@ -130,22 +138,20 @@ function describeRun(
       classSize: roster.learners.length,
       classHash: hashClass(roster, mapping),
       cpuSeconds,
+      source,
+      tasks: settings,
     },
-    tasks: tasks.map(({ number, title }) => ({
-      task: number,
-      title,
-      isolation,
-      source: basename(folder),
-      seed,
+    tasks: settings,
+    entries: learners.map(({ id, displayName, account }) => ({
+      id,
+      name: displayName,
+      account,
+      source,
+      tasks: numbers,
     })),
-    learners: sortLearners(
-      learners.map(({ name, account, isLate }) => ({
-        name,
-        account,
-        tasks: numbers,
-        lateTasks: isLate ? numbers : [],
-      })),
-    ),
+    emails,
+    attempts: {},
+    isFinished: false,
     files: unowned,
   }
 }
@@ -172,29 +178,21 @@ function checkShardOptions({ tasks, folder, report }: ClassOptions): void {
     )
 }
 
-/** One learner who uploads last week's file again must not erase the whole class's grades for last week. */
+/** A file for last week's task may be late work or a leftover, and only the teacher knows whether it counts. */
 function checkInferredTasks(tasks: Task[], previous: ClassManifest | undefined, folder: string): void {
-  for (const { task, source } of previous?.tasks ?? [])
-    if (source !== basename(folder) && tasks.some(({ number }) => number === task))
+  for (const { number } of tasks) {
+    const graded = previous?.entries.filter((entry) => entry.tasks.includes(number)) ?? []
+    if (graded[0] && graded.every(({ source }) => source !== basename(folder)))
       throw new UserError(
         'task-already-graded',
-        `${basename(folder)} has a file for task ${task}, but the report's grades for that task came from ${source}. Specify the tasks with --task. If you include ${task}, its grades are replaced.`,
+        `${basename(folder)} has a file for task ${number}, but the report's grades for that task came from ${graded[0].source}. Specify the tasks with --task. If you include ${number}, its files count as new attempts.`,
       )
-}
-
-/** Every week's export may have the same folder name, so `checkInferredTasks` isn't enough. */
-function checkNothingErased(report: ReportFolder, learner: string, unsubmitted: Task[]): void {
-  for (const { number: task } of unsubmitted)
-    if (report.readRecord({ learner, task })?.outcome.kind === 'graded')
-      throw new UserError(
-        'task-already-graded',
-        `This run would erase grades for task ${task}, because a learner who has one now has no file for it. Specify the tasks with --task. If you include ${task}, its grades are replaced.`,
-      )
+  }
 }
 
 /** Forgetting `--seed`, as when changing weights, must not regrade a task with the seed that learners practice with. */
 function checkSeed(tasks: Task[], previous: ClassManifest | undefined, defaultSeed: number): void {
-  for (const { task, seed = defaultSeed } of previous?.tasks ?? [])
+  for (const { task, seed } of previous?.tasks ?? [])
     if (seed !== defaultSeed && tasks.some(({ number }) => number === task))
       throw new UserError(
         'seed-required',

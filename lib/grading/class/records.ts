@@ -6,21 +6,35 @@ import { skipReasons } from './skipped.ts'
 const outcomeSchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('graded'),
-    /** Cache key: a hash of the submitted files, the seed, the isolation and the workbench version. */
-    program: z.string(),
     report: reportSchema,
     match: shippedMatchSchema.optional(),
-    /** HTML for the learner's page. It's empty if it was in an older format. */
+    /** HTML for the learner's page, in the attempt's `sectionFormat`. */
     section: z.string(),
   }),
-  /** missing: not submitted. refused: not gradable. broke: the grading machine failed. These appear in grades.csv. */
-  z.object({ kind: z.enum(['missing', 'refused', 'broke']), why: z.string() }),
+  /** missing: not submitted. refused: not gradable. needs-go: the machine has no working Go. broke: it failed. */
+  z.object({ kind: z.enum(['missing', 'refused', 'needs-go', 'broke']), why: z.string() }),
 ])
 
-export const recordSchema = z.object({
+const isolationSchema = z.enum(['bubblewrap', 'processes'])
+
+export const attemptFileName = /^[\d.]+_[0-9a-f]{20}\.json$/
+
+export const attemptSchema = z.object({
+  /** The `id` of the learner's entry. */
   learner: z.string().min(1),
   task: taskNumberSchema,
   title: z.string(),
+  /** The name of the class folder. */
+  source: z.string(),
+  /** A hash of the submitted files. If there was no program to run, it's the kind of the outcome. */
+  filesHash: z.string(),
+  seed: z.int(),
+  /** Orders the attempts that have the same learner, task and source. */
+  revision: z.int(),
+  isLate: z.boolean(),
+  version: z.string(),
+  sectionFormat: z.int(),
+  isolation: isolationSchema,
   /** The submitted files that were used, relative to the class folder. */
   inputs: z.array(z.string()).optional(),
   outcome: outcomeSchema,
@@ -29,28 +43,22 @@ export const recordSchema = z.object({
 /** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
 export const sectionFormat = 3
 
-const isolationSchema = z.enum(['bubblewrap', 'processes'])
-
-const learnerSchema = z.object({
-  /** Unique in the report. */
+const entrySchema = z.object({
+  /** Such as "canvas:11". See `identifyLearner`. */
+  id: z.string().min(1),
   name: z.string().min(1),
   account: z.object({ platform: z.enum(['moodle', 'canvas']), id: z.string() }).optional(),
-  /** The tasks that have a record. The learner wasn't in the class folder when the others were graded. */
+  /** The name of the class folder. */
+  source: z.string(),
+  /** The tasks that runs on that folder set out to grade. */
   tasks: z.array(taskNumberSchema),
-  /** The tasks whose export marked the learner's submission as late. */
-  lateTasks: z.array(taskNumberSchema),
-  /** The tasks that were graded from a folder other than their `source`, such as one for late work. */
-  addedTasks: z.array(taskNumberSchema).optional(),
 })
 
 const taskSchema = z.object({
   task: taskNumberSchema,
   title: z.string(),
-  isolation: isolationSchema,
-  /** The name of the class folder that the task was first graded from. */
-  source: z.string(),
   /** The seed of the task's latest run. */
-  seed: z.int().optional(),
+  seed: z.int(),
   /** The points for a pass, if the teacher set them. */
   points: z.number().min(0).optional(),
 })
@@ -63,11 +71,13 @@ const shardSchema = z.object({
   /** A hash of the learners' top-level file names and the rows of `--map`. */
   classHash: z.string(),
   cpuSeconds: z.int().optional(),
+  source: z.string(),
+  tasks: z.array(taskSchema),
 })
 
-/** Describes a report folder. `tasks` and `learners` include earlier runs, and the other fields describe the latest. */
+/** Describes a report folder. `tasks`, `entries`, `emails` and `attempts` include earlier runs, and the other fields describe the latest. */
 export const manifestSchema = z.object({
-  format: z.literal('gossip-workbench-class/2'),
+  format: z.literal('gossip-workbench-class/3'),
   version: z.string(),
   sectionFormat: z.int(),
   seed: z.int(),
@@ -75,17 +85,23 @@ export const manifestSchema = z.object({
   /** Absent if the folder holds the whole class. */
   shard: shardSchema.refine(({ part, of }) => part <= of).optional(),
   tasks: z.array(taskSchema).min(1),
-  learners: z.array(learnerSchema),
-  /** The files to report as skipped, unless a record lists them as an input. */
+  entries: z.array(entrySchema),
+  /** The email address for each Moodle `id`, from `--worksheet`. */
+  emails: z.record(z.string(), z.string()),
+  /** The files to report as skipped, unless a record lists them as an input. `learner` is an `id`. */
   files: z.array(z.object({ path: z.string(), reason: z.enum(skipReasons), learner: z.string().optional() })),
-  /** The SHA-256 of each record, by file name. Absent until the run finishes. */
-  checksums: z.record(z.string(), z.string()).optional(),
+  /** The names of each `id`'s attempt files when a run last finished, so that a lost file is noticed. */
+  attempts: z.record(z.string(), z.array(z.string().regex(attemptFileName))),
+  isFinished: z.boolean(),
 })
 
-/** The result for one learner and task. */
-export type ClassRecord = z.infer<typeof recordSchema>
+/** The result of grading one submission for one task. A report never deletes one. */
+export type ClassAttempt = z.infer<typeof attemptSchema>
+/** The result that counts for one learner and task. In the report's files, `learner` is a name. */
+export type ClassRecord = Pick<ClassAttempt, 'learner' | 'task' | 'title' | 'inputs' | 'outcome'> &
+  Partial<Pick<ClassAttempt, 'isLate' | 'isolation' | 'sectionFormat'>>
 export type ClassOutcome = ClassRecord['outcome']
-export type RecordKey = Pick<ClassRecord, 'learner' | 'task'>
-export type ClassLearner = z.infer<typeof learnerSchema>
+/** A learner's appearance in one class folder. */
+export type ClassEntry = z.infer<typeof entrySchema>
 export type ClassTask = z.infer<typeof taskSchema>
 export type ClassManifest = z.infer<typeof manifestSchema>

@@ -1,24 +1,30 @@
 import { createHash } from 'node:crypto'
-import { appendFileSync, lstatSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  appendFileSync,
+  existsSync,
+  lstatSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
-import type { ZodType } from 'zod'
 import { UserError } from '../../common/user-error.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { ensureFolder } from '../../course/workspace/paths.ts'
 import { readBounded } from '../../runtime/isolation/files.ts'
+import { type ClassLearner, listLearners } from './learners.ts'
+import type { AttemptHistory } from './policy.ts'
 import {
-  type ClassLearner,
+  attemptFileName,
+  attemptSchema,
+  type ClassAttempt,
   type ClassManifest,
-  type ClassRecord,
-  type ClassTask,
   manifestSchema,
-  type RecordKey,
-  recordSchema,
 } from './records.ts'
 
 export const manifestFile = 'class.json'
-const recordsFolder = 'graded'
-const summaryFiles = ['index.html', 'gradebook.csv', 'grades.csv', 'skipped.csv', 'junit.xml']
+const summaryFiles = ['index.html', 'gradebook.csv', 'grades.csv', 'attempts.csv', 'skipped.csv', 'junit.xml']
 const maxJsonBytes = 256 * 2 ** 20
 
 /** A browser takes too long to lay out a results table with many more rows than this. */
@@ -41,16 +47,16 @@ export class ReportFolder {
   }
 
   /**
-   * Marks the folder as unfinished, and deletes results that are edited or not in `manifest`.
+   * Marks the folder as unfinished, and deletes the pages that `manifest` no longer has.
    * Throws a UserError, before changing anything, if the run would overwrite a file that we didn't write.
    */
   begin(manifest: ClassManifest): void {
-    const previous = this.readManifest()
-    const isEdited = (name: string) => {
-      const checksum = previous?.checksums?.[name]
-      return checksum !== undefined && checksum !== this.readBytes(name)?.checksum
-    }
-    const owned = previous ? listOutputs(previous) : new Set<string>()
+    const owned = this.listOwnedFiles()
+    if (owned.size === 0 && existsSync(join(this.path, manifestFile)))
+      throw new UserError(
+        'unreadable-report',
+        `Can't add to ${this.path}: its ${manifestFile} is damaged, or from another version of the workbench. Its grades are unchanged. Choose another folder with --report, and grade each export into it.`,
+      )
     const needed = listOutputs(manifest)
     withDiskErrors(this.path, () => {
       for (const name of needed) {
@@ -61,34 +67,26 @@ export class ReportFolder {
           `Can't write the report: ${file} exists, and isn't part of a class report that this version can read. Move it, or choose another folder with --report.`,
         )
       }
-      ensureFolder(join(this.path, recordsFolder))
-      for (const name of owned)
-        if (!needed.has(name) || isEdited(name)) rmSync(join(this.path, name), { force: true })
+      ensureFolder(this.path)
+      for (const name of owned) if (!needed.has(name)) rmSync(join(this.path, name), { force: true })
     })
-    if (previous !== undefined && previous.sectionFormat !== manifest.sectionFormat)
-      this.#dropSections(manifest)
     this.write(manifestFile, JSON.stringify(manifest))
   }
 
-  /** Keeps the grades, which may be an earlier week's. Without a cache key, each is redone when its task is next graded. */
-  #dropSections(manifest: ClassManifest): void {
-    for (const key of listRecordKeys(manifest)) {
-      const record = this.readRecord(key)
-      if (record?.outcome.kind === 'graded')
-        this.saveRecord({ ...record, outcome: { ...record.outcome, program: '', section: '' } })
-    }
-  }
-
   finish(manifest: ClassManifest): void {
-    const checksums: Record<string, string> = {}
-    for (const name of listRecordKeys(manifest).map(recordFile))
-      checksums[name] = this.readBytes(name)?.checksum ?? ''
-    this.write(manifestFile, JSON.stringify({ ...manifest, checksums }))
+    const attempts = Object.fromEntries(
+      manifest.entries.map(({ id }) => [id, this.listAttempts(id, manifest)]),
+    )
+    this.write(manifestFile, JSON.stringify({ ...manifest, attempts, isFinished: true }))
   }
 
   /** Returns undefined if the manifest is missing or invalid. */
   readManifest(): ClassManifest | undefined {
-    return this.#load(manifestFile, manifestSchema)
+    try {
+      return manifestSchema.parse(JSON.parse(this.#readText(manifestFile)))
+    } catch {
+      return undefined
+    }
   }
 
   /** The files that an earlier run wrote here, relative to the folder. */
@@ -97,49 +95,62 @@ export class ReportFolder {
     return manifest ? listOutputs(manifest) : new Set()
   }
 
-  /** Returns undefined if the record is missing or invalid. */
-  readRecord(key: RecordKey): ClassRecord | undefined {
-    return this.#load(recordFile(key), recordSchema)
+  /** The names of a learner's attempt files, including any that `manifest` lists but that are lost. */
+  listAttempts(id: string, manifest?: ClassManifest): string[] {
+    const folder = join(this.path, getAttemptsFolder(id))
+    const saved = existsSync(folder) ? readdirSync(folder).filter((name) => attemptFileName.test(name)) : []
+    return [...new Set([...saved, ...(manifest?.attempts[id] ?? [])])].sort()
   }
 
-  /** The saved record, or else one that says why there is none. */
-  readResult(learner: ClassLearner, { task, title }: ClassTask): ClassRecord {
-    const key = { learner: learner.name, task }
-    if (!learner.tasks.includes(task))
-      return { ...key, title, outcome: { kind: 'missing', why: 'Not submitted.' } }
-    const why = `The saved result is missing or was edited. Grade task ${task} again.`
-    return this.readRecord(key) ?? { ...key, title, outcome: { kind: 'broke', why } }
-  }
-
-  saveRecord(record: ClassRecord): void {
-    this.write(recordFile(record), JSON.stringify(record))
-  }
-
-  /** Returns undefined if the file is missing or invalid. */
-  #load<Data>(name: string, schema: ZodType<Data>): Data | undefined {
+  /** Returns undefined if the file is missing, edited or invalid. */
+  readAttempt(id: string, name: string): ClassAttempt | undefined {
     try {
-      const data = JSON.parse(readBounded(join(this.path, name), maxJsonBytes).toString())
-      return schema.safeParse(data).success ? data : undefined
+      const text = this.#readText(join(getAttemptsFolder(id), name))
+      const json = text.slice(addChecksum('').length - 1, -1)
+      if (text !== addChecksum(json)) return undefined
+      const attempt = JSON.parse(json)
+      return attemptSchema.safeParse(attempt).success ? attempt : undefined
     } catch {
       return undefined
     }
   }
 
-  /** Returns undefined if the file is missing or unreadable. */
-  readBytes(name: string): { bytes: Buffer; checksum: string } | undefined {
-    try {
-      const bytes = readBounded(join(this.path, name), maxJsonBytes)
-      return { bytes, checksum: sha256(bytes) }
-    } catch {
-      return undefined
-    }
+  readHistory({ entries }: ClassLearner, manifest: ClassManifest): AttemptHistory {
+    const history: AttemptHistory = { attempts: [], damagedTasks: [] }
+    for (const id of new Set(entries.map((entry) => entry.id)))
+      for (const name of this.listAttempts(id, manifest)) {
+        const attempt = this.readAttempt(id, name)
+        if (attempt) history.attempts.push(attempt)
+        else history.damagedTasks.push(name.slice(0, name.indexOf('_')))
+      }
+    return history
   }
 
-  write(name: string, contents: string | Buffer): void {
+  /** Saves an attempt as the latest from its folder. A grade is never replaced by a failure to grade the same files. */
+  addAttempt(attempt: Omit<ClassAttempt, 'revision'>): void {
+    const { learner, task, source } = attempt
+    const name = getAttemptName(attempt)
+    const saved = this.readAttempt(learner, name)
+    const revisions = this.listAttempts(learner)
+      .filter((other) => other !== name && other.startsWith(`${task}_`))
+      .flatMap((other) => this.readAttempt(learner, other) ?? [])
+      .flatMap((other) => (other.source === source ? other.revision + 1 : []))
+    const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
+    const json = JSON.stringify({ ...kept, revision: Math.max(0, ...revisions) })
+    if (json === JSON.stringify(saved)) return
+    withDiskErrors(this.path, () => ensureFolder(join(this.path, getAttemptsFolder(learner))))
+    this.write(join(getAttemptsFolder(learner), name), addChecksum(json))
+  }
+
+  #readText(name: string): string {
+    return readBounded(join(this.path, name), maxJsonBytes).toString()
+  }
+
+  write(name: string, contents: string): void {
     this.startFile(name, contents).commit()
   }
 
-  startFile(name: string, start: string | Buffer): PendingFile {
+  startFile(name: string, start: string): PendingFile {
     const file = join(this.path, name)
     const temporary = join(this.path, `.workbench-${sha256(name).slice(0, 16)}.tmp`)
     withDiskErrors(file, () => writeFileSync(temporary, start))
@@ -149,11 +160,6 @@ export class ReportFolder {
       commit: () => withDiskErrors(file, () => renameSync(temporary, file)),
     }
   }
-}
-
-/** The records that a finished run must have written. */
-export function listRecordKeys({ learners }: ClassManifest): RecordKey[] {
-  return learners.flatMap(({ name, tasks }) => tasks.map((task) => ({ learner: name, task })))
 }
 
 /** Splits a large class's results table into pages. Returns none if the table fits in index.html. */
@@ -166,8 +172,15 @@ export function listResultsPages<Learner>(learners: Learner[]): { file: string; 
   }))
 }
 
-export const recordFile = ({ learner, task }: RecordKey) =>
-  `${recordsFolder}/${toFileName(learner)}_${task}.json`
+/** Grading the same files from the same folder with the same seed is the same attempt, so repeating a run adds none. */
+export function getAttemptName(key: Pick<ClassAttempt, 'task' | 'source' | 'filesHash' | 'seed'>): string {
+  return `${key.task}_${sha256(JSON.stringify([key.source, key.filesHash, key.seed])).slice(0, 20)}.json`
+}
+
+/** Each file carries its own checksum, so that the attempts of an interrupted run can be verified too. */
+const addChecksum = (json: string) => `{"sha256":"${sha256(json)}","attempt":${json}}`
+
+export const getAttemptsFolder = (id: string) => join('graded', toFileName(id))
 export const pageFile = (learner: string) => `${toFileName(learner)}.html`
 
 /** Distinct learners get distinct file names, on case-insensitive file systems too. */
@@ -184,10 +197,12 @@ function toFileName(learner: string): string {
 }
 
 function listOutputs(manifest: ClassManifest): Set<string> {
-  const records = listRecordKeys(manifest).map(recordFile)
-  const learnerPages = manifest.learners.map(({ name }) => pageFile(name))
-  const resultsPages = listResultsPages(manifest.learners).map(({ file }) => file)
-  return new Set([manifestFile, ...summaryFiles, ...records, ...learnerPages, ...resultsPages])
+  const learners = listLearners(manifest)
+  const pages = [
+    ...learners.map(({ name }) => pageFile(name)),
+    ...listResultsPages(learners).map(({ file }) => file),
+  ]
+  return new Set([manifestFile, ...summaryFiles, ...pages])
 }
 
-const sha256 = (data: string | Buffer) => createHash('sha256').update(data).digest('hex')
+const sha256 = (data: string) => createHash('sha256').update(data).digest('hex')

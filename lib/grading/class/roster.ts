@@ -1,13 +1,11 @@
 import { isUtf8 } from 'node:buffer'
 import { lstatSync } from 'node:fs'
 import { basename } from 'node:path'
-import { groupBy } from '../../common/collections.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import {
   type ExportName,
-  findAccount,
-  findAmbiguousPrefix,
   findClassroomPrefix,
+  identifyLearner,
   isCanvasExport,
   parseExportName,
   stripResubmissionSuffix,
@@ -21,15 +19,14 @@ import {
   listFolder,
   stripExtension,
 } from './inventory.ts'
-import type { ClassLearner } from './records.ts'
+import { assignUniqueNames, describeAmbiguity } from './learners.ts'
+import type { ClassEntry } from './records.ts'
 import type { SkippedFile } from './skipped.ts'
 import { describeUnsupported } from './unsupported.ts'
 
-/** `name` is unique in the class: learners who share a name get their user ID appended. */
-export type RosterEntry = {
-  name: string
-  account?: ClassLearner['account']
-  isLate?: boolean
+/** `name` is unique in the class folder, for `--map`: learners who share a `displayName` get their user ID appended. */
+export type RosterEntry = Pick<ClassEntry, 'id' | 'name' | 'account'> & {
+  displayName: string
   /** The learner's entries in the class folder. Empty for a learner that only `--map` names. */
   uploads: Upload[]
 }
@@ -61,7 +58,7 @@ export function readRoster(folder: string, reportFolder: string, layout: FolderL
   const prefix = findClassroomPrefix(basename(folder), folderNames)
   const prefersCanvas = isCanvasExport(entries.map(({ path }) => path))
 
-  const uploadsByLearner = new Map<string, Upload[]>()
+  const learners = new Map<string, RosterEntry>()
   for (const { path, location, stats } of entries) {
     const isFolder = stats.isDirectory()
     const exported = parseExportName(path, prefersCanvas)
@@ -76,32 +73,23 @@ export function readRoster(folder: string, reportFolder: string, layout: FolderL
       continue
     }
     const learner = isFolder ? path.slice(prefix.length) : stripExtension(path)
+    const upload = { learner, uploadName: path, ...exported, path, location, isFolder }
+    const identity = identifyLearner(upload)
     // A percent-encoded name could equal another learner's literal name.
     const isEncoded = !isUtf8(location) || basename(location.toString()) !== path
-    // The user ID alone isn't enough, because a file name can imitate one.
-    const key =
-      (exported && findAmbiguousPrefix(exported)) ??
-      JSON.stringify([
-        exported?.learner ?? learner,
-        exported?.platform,
-        exported?.userId,
-        !exported && isEncoded,
-      ])
-    const upload = { learner, uploadName: path, ...exported, path, location, isFolder }
-    const uploads = uploadsByLearner.get(key) ?? []
-    uploads.push(upload)
-    uploadsByLearner.set(key, uploads)
+    const id = !exported && isEncoded ? `percent-encoded:${learner}` : identity.id
+    const author = { ...identity, id, name: upload.learner, source: basename(folder) }
+    const entry = learners.get(id) ?? { ...author, displayName: author.name, uploads: [] }
+    if (entry.account && entry.name !== author.name)
+      throw describeAmbiguity(
+        { ...author, name: entry.name },
+        author,
+        'If they are, give their files the same name. Otherwise, correct the wrong ID.',
+      )
+    entry.uploads.push(upload)
+    learners.set(id, entry)
   }
-
-  const groups = [...uploadsByLearner.values()]
-  const names = assignUniqueNames(groups.map(([first]) => first as Upload))
-  const learners = groups.map((uploads, index) => ({
-    name: names[index] as string,
-    account: findAccount(uploads[0] as Upload),
-    isLate: uploads.some(({ isLate }) => isLate),
-    uploads,
-  }))
-  return { learners, skipped }
+  return { learners: assignUniqueNames([...learners.values()]), skipped }
 }
 
 function listTopLevel(folder: string, layout: FolderLayout): { name: string; location: Buffer }[] {
@@ -117,21 +105,6 @@ export async function unpackUploads({ uploads }: RosterEntry, tempFolder: string
   inventory.addCopies(restoreNames(uploads.filter(({ isFolder }) => !isFolder)))
   await inventory.extractArchives()
   return inventory
-}
-
-function assignUniqueNames(authors: ExportName[]): string[] {
-  const names = new Set<string>()
-  const namesakes = groupBy(authors, ({ learner }) => learner)
-  for (const { learner, userId } of authors) {
-    const isShared = namesakes.get(learner)?.length !== 1
-    // The display name "Ada (12)" must not take the place of the Ada whose ID is 12.
-    const needsId = isShared || /\(\d+\)$/.test(learner)
-    const preferred = needsId && userId !== undefined ? `${learner} (${userId})` : learner
-    let name = preferred
-    for (let count = 2; names.has(name); count++) name = `${preferred} #${count}`
-    names.add(name)
-  }
-  return [...names]
 }
 
 /** Gives loose files their original names, newest upload first, so that imports between them resolve. */

@@ -1,5 +1,5 @@
 import { awardPoints, defaultPoints } from './gradebook.ts'
-import { summarizeRecord } from './overview.ts'
+import { toStanding } from './overview.ts'
 import type { ClassRecord, ClassTask } from './records.ts'
 import { classifyStanding, type StandingCategory } from './totals.ts'
 
@@ -7,11 +7,8 @@ import { classifyStanding, type StandingCategory } from './totals.ts'
 export type TaskScore = { record: ClassRecord; category: StandingCategory; points: number; maxPoints: number }
 
 /** Awards the gradebook's points. Where the gradebook has an empty cell, this has 0, because platforms need a number. */
-export function scoreTask(
-  record: ClassRecord,
-  { task, points: maxPoints = defaultPoints }: ClassTask,
-): TaskScore {
-  const standing = { ...summarizeRecord(record).outcome, task }
+export function scoreTask(record: ClassRecord, { points: maxPoints = defaultPoints }: ClassTask): TaskScore {
+  const standing = toStanding(record)
   return {
     record,
     category: classifyStanding(standing),

@@ -10,6 +10,7 @@ export function classifyStanding(standing: Standing): StandingCategory {
     case 'missing':
       return 'missing'
     case 'refused':
+    case 'needs-go':
     case 'broke':
       return 'ungraded'
   }

@@ -31,6 +31,7 @@ export type WorkerResult =
   | Exclude<WorkerReply, { kind: 'disk-full' }>
   /** `limit` is in seconds for the CPU, and otherwise in MB. */
   | { kind: 'over-budget'; resource: 'cpu' | 'memory' | 'disk' | 'output'; limit: number }
+  | { kind: 'needs-go'; detail: string }
 
 type LauncherOptions = {
   isolation: Isolation
@@ -43,7 +44,7 @@ type LauncherOptions = {
 export class WorkerLauncher {
   readonly #options: LauncherOptions
   readonly #closing = new AbortController()
-  #goToolchain: Promise<GoToolchain> | undefined
+  #goToolchain: Promise<GoToolchain | Error> | undefined
 
   constructor(options: LauncherOptions) {
     this.#options = options
@@ -51,10 +52,11 @@ export class WorkerLauncher {
     setMaxListeners(0, this.#closing.signal)
   }
 
-  /** Rejects if the machine lacks something that the submission needs, such as a Go toolchain. */
   async run({ task, root, file, displayPath }: WorkerInput): Promise<WorkerResult> {
     const { isolation, tempFolder, seed } = this.#options
     const go = file.endsWith('.go') ? await this.#prepareGo(path.join(root, file), root) : undefined
+    // Any learner can submit a Go file, so a machine without Go must not fail the whole run.
+    if (go instanceof Error) return { kind: 'needs-go', detail: go.message.split('\n')[0] ?? '' }
     const { memoryMb, diskMb, outputMb } = submissionBudget
     const cpuSeconds = this.#options.cpuSeconds ?? submissionBudget.cpuSeconds[go ? 'go' : 'script']
     const grader = await loadGrader(findPackageRoot(), task)
@@ -105,11 +107,11 @@ export class WorkerLauncher {
     this.#closing.abort()
   }
 
-  async #prepareGo(file: string, root: string): Promise<GoToolchain> {
+  async #prepareGo(file: string, root: string): Promise<GoToolchain | Error> {
     const { tempFolder } = this.#options
-    this.#goToolchain ??= prepareGoToolchain(tempFolder)
+    this.#goToolchain ??= prepareGoToolchain(tempFolder).catch((error: Error) => error)
     const toolchain = await this.#goToolchain
-    await downloadMaelstromLibrary(file, root, tempFolder)
+    if (!(toolchain instanceof Error)) await downloadMaelstromLibrary(file, root, tempFolder)
     return toolchain
   }
 }

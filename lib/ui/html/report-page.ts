@@ -1,5 +1,5 @@
 import playerScript from 'virtual:player'
-import type { ClassRecord } from '../../grading/class/records.ts'
+import { type ClassRecord, sectionFormat } from '../../grading/class/records.ts'
 import { escapeMarkup } from '../format/markup.ts'
 import { formatVerdictLabel } from '../models/report/verdict-wording.ts'
 import { renderPage } from './page.ts'
@@ -16,8 +16,9 @@ export function renderLearnerPage(learner: string, records: ClassRecord[]): stri
   return renderReportPage(learner, records.map(renderRecord))
 }
 
-function renderRecord({ task, title, outcome }: ClassRecord): string {
-  if (outcome.kind === 'graded' && outcome.section !== '') return outcome.section
+function renderRecord(record: ClassRecord): string {
+  const { task, title, outcome } = record
+  if (outcome.kind === 'graded' && record.sectionFormat === sectionFormat) return outcome.section
   const note =
     outcome.kind === 'graded'
       ? `Result: ${formatVerdictLabel(outcome.report.verdict)}. Another version of the workbench graded this task. Grade it again to see the details.`

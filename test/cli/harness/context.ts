@@ -3,7 +3,12 @@ import { type CliContext, createContext } from '../../../lib/cli/process/context
 import { OutputStream } from '../../../lib/cli/process/output.ts'
 
 /** A context that collects its output in `output`, and ignores the process's signals. */
-export function createCapturingContext(cwd: string, env: NodeJS.ProcessEnv, onExit: CliContext['onExit']) {
+export function createCapturingContext(
+  cwd: string,
+  env: NodeJS.ProcessEnv,
+  onExit: CliContext['onExit'],
+  signal = new AbortController().signal,
+) {
   const output = { stdout: '', stderr: '' }
   const capture = (name: keyof typeof output) =>
     new OutputStream(
@@ -16,7 +21,7 @@ export function createCapturingContext(cwd: string, env: NodeJS.ProcessEnv, onEx
         }),
     )
   const interruption = {
-    signal: new AbortController().signal,
+    signal,
     interrupted: new Promise<never>(() => {}),
     releaseSignalHandlers() {},
   }

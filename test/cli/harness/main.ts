@@ -6,10 +6,15 @@ import type { CommandResult } from '../workbench.ts'
 import { createCapturingContext } from './context.ts'
 
 /** An in-process version of lib/cli/main.ts that captures the output. */
-export async function run(argv: string[], cwd: string, env: NodeJS.ProcessEnv): Promise<CommandResult> {
+export async function run(
+  argv: string[],
+  cwd: string,
+  env: NodeJS.ProcessEnv,
+  signal?: AbortSignal,
+): Promise<CommandResult> {
   const result: Pick<CommandResult, 'code' | 'errorCode'> = { code: null }
   const cleanUps: (() => void)[] = []
-  const { context, output } = createCapturingContext(cwd, env, (cleanUp) => cleanUps.unshift(cleanUp))
+  const { context, output } = createCapturingContext(cwd, env, (cleanUp) => cleanUps.unshift(cleanUp), signal)
   try {
     result.code = await runCommandLine(argv, version, context)
   } catch (error) {

@@ -10,7 +10,7 @@ import { createTempDir } from '../../cli/workbench.ts'
 import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../../support/browser.ts'
 import { passedReport, violatedReport } from '../reports.ts'
 
-const graded = (report: Report): ClassOutcome => ({ kind: 'graded', program: '', section: '', report })
+const graded = (report: Report): ClassOutcome => ({ kind: 'graded', section: '', report })
 const passed = graded({ ...passedReport, stars: 0 })
 const starred = graded({ ...passedReport, stars: 2 })
 const failed = graded({ ...violatedReport, stars: 1 })
@@ -30,13 +30,16 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     })),
   )
   const manifest: ClassManifest = {
-    format: 'gossip-workbench-class/2',
+    format: 'gossip-workbench-class/3',
     version: '',
     sectionFormat: 1,
     seed: 1,
     isolation: 'bubblewrap',
     tasks: [],
-    learners: [],
+    entries: [],
+    emails: {},
+    attempts: {},
+    isFinished: true,
     files: [],
   }
   const html = renderClassPage(

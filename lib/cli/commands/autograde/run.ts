@@ -5,6 +5,8 @@ import { loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
 import { withDiskErrors } from '../../../course/workspace/disk-error.ts'
 import { parsePoints } from '../../../grading/class/gradebook.ts'
+import { listLearners } from '../../../grading/class/learners.ts'
+import { selectResult } from '../../../grading/class/policy.ts'
 import { ReportFolder } from '../../../grading/class/report-folder.ts'
 import { scoreTask, type TaskScore } from '../../../grading/class/task-scores.ts'
 import { formatPath, sanitize } from '../../../ui/format/text.ts'
@@ -37,15 +39,17 @@ export async function run(invocation: AutogradeInvocation): Promise<number> {
   return 0
 }
 
-/** Throws a UserError if the machine failed, so that the platform reports an error instead of recording a 0. */
+/** Throws a UserError if the machine failed or lacks Go, so that the platform reports an error instead of recording a 0. */
 async function scoreSubmission(invocation: AutogradeInvocation): Promise<TaskScore[]> {
   const report = new ReportFolder(createTempFolder(invocation.context))
   const { manifest } = await gradeIntoReport(invocation, report, 'submission')
-  return manifest.learners.flatMap((learner) =>
-    manifest.tasks.map((task) => {
-      const record = report.readResult(learner, task)
-      if (record.outcome.kind === 'broke') throw new UserError('not-graded', sanitize(record.outcome.why), 3)
+  return listLearners(manifest).flatMap((learner) => {
+    const history = report.readHistory(learner, manifest)
+    return manifest.tasks.map((task) => {
+      const record = selectResult(learner, task, history)
+      if (record.outcome.kind === 'broke' || record.outcome.kind === 'needs-go')
+        throw new UserError('not-graded', sanitize(record.outcome.why), 3)
       return scoreTask(record, task)
-    }),
-  )
+    })
+  })
 }

@@ -12,7 +12,7 @@ export const classCommand = {
     'class merge out/* --report all': 'merge the shards',
   },
   description:
-    'Grades a folder with one subfolder or file per learner, as exported by Classroom 50, Moodle or Canvas. Writes a page for each learner, plus an overview page, a gradebook and a JUnit file. Run it again to resume after an interruption, or to add another task to the report. Each submission runs in its own processes, which bubblewrap isolates on Linux.',
+    "Grades a folder with one subfolder or file per learner, as exported by Classroom 50, Moodle or Canvas. Writes a page for each learner, plus an overview page, a gradebook and a JUnit file. Run it again to resume after an interruption, or to add late work or another task. Each learner's best attempt counts. Each submission runs in its own processes, which bubblewrap isolates on Linux.",
   options: {
     tasks: {
       flags: '--task <task...>',
@@ -22,6 +22,10 @@ export const classCommand = {
     map: {
       flags: '--map <csv>',
       help: '"learner,task,file" rows for files that can\'t be identified by name',
+    },
+    worksheets: {
+      flags: '--worksheet <csv...>',
+      help: "Moodle's grading worksheets, to match learners across assignments",
     },
     points: { flags: '--points <task=n...>', help: 'gradebook points for a pass, as in 1.1=10 (default: 1)' },
     seed: { ...seed, help: 'random seed; choose your own, because learners practice with the default' },

@@ -14,20 +14,21 @@ import type { ReportFolder } from '../../../grading/class/report-folder.ts'
 import type { FolderLayout } from '../../../grading/class/roster.ts'
 import { parseShard } from '../../../grading/class/shard.ts'
 import { WorkerLauncher } from '../../../grading/class/worker-launcher.ts'
+import { readWorksheets } from '../../../grading/class/worksheet.ts'
 import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
 import { detectIsolation, type Isolation } from '../../../runtime/isolation/bubblewrap.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import type { CliContext } from '../../process/context.ts'
 import type { ClassInvocation } from './command.ts'
 
-/** Grades the invocation's folder, and saves a record in `report` for each learner and task. `autograde` uses it too. */
+/** Grades the invocation's folder, and saves an attempt in `report` for each learner and task. `autograde` uses it too. */
 export async function gradeIntoReport(
   { args: [folder = ''], options, context }: ClassInvocation,
   report: ReportFolder,
   layout: FolderLayout,
 ): Promise<GradedClass> {
   const { cwd, signal } = context
-  const { tasks, map, seed, cpuLimit, requireIsolation, shard, jobs, points = [] } = options
+  const { tasks, map, seed, cpuLimit, requireIsolation, shard, jobs, points = [], worksheets = [] } = options
   const track = loadTrack()
   const findTask = (name: string) => requireTask(track, name, cwd)
   const tempFolder = createTempFolder(context)
@@ -36,6 +37,7 @@ export async function gradeIntoReport(
     folder: resolveSymlinks(resolve(cwd, folder)),
     tasks: tasks?.map(findTask),
     mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
+    emails: readWorksheets(worksheets.map((file) => resolve(cwd, file))),
     points: parsePoints(points, findTask),
     shard: shard === undefined ? undefined : parseShard(shard),
     cpuSeconds: cpuLimit,

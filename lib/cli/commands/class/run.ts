@@ -7,8 +7,8 @@ import { parsePoints } from '../../../grading/class/gradebook.ts'
 import { mergeShards } from '../../../grading/class/merge.ts'
 import type { ClassManifest } from '../../../grading/class/records.ts'
 import { ReportFolder } from '../../../grading/class/report-folder.ts'
-import { hasGoToolchain } from '../../../runtime/build/go-build.ts'
-import { formatPath } from '../../../ui/format/text.ts'
+import { readWorksheets } from '../../../grading/class/worksheet.ts'
+import { formatPath, pluralize } from '../../../ui/format/text.ts'
 import { renderClassOverview } from '../../../ui/text/report/class-text.ts'
 import { writeClassReport } from '../../../ui/write-class-report.ts'
 import type { CliContext } from '../../process/context.ts'
@@ -25,32 +25,29 @@ export async function run(invocation: ClassInvocation): Promise<number> {
 
 async function merge({ args, options, context }: ClassInvocation): Promise<number> {
   const { cwd, signal } = context
-  const { report: reportName, points: pointValues = [], ...others } = options
+  const { report: reportName, points: pointValues = [], worksheets = [], ...others } = options
   if (Object.values(others).some((value) => value !== undefined))
     throw new UserError(
       'merge-options',
-      '`class merge` takes only --report and --points. Use the other options when you grade the shards.',
+      '`class merge` takes only --report, --points and --worksheet. Use the other options when you grade the shards.',
     )
   const report = openReport(cwd, reportName)
   const track = loadTrack()
   const points = parsePoints(pointValues, (name) => requireTask(track, name, cwd))
   const shards = args.map((name) => openReport(cwd, name))
-  return publish(report, await mergeShards(shards, report, { points, signal }), context)
+  const emails = readWorksheets(worksheets.map((file) => resolve(cwd, file)))
+  return publish(report, await mergeShards(shards, report, { points, emails, signal }), context)
 }
 
 async function gradeFolder(invocation: ClassInvocation): Promise<number> {
   const { options, context } = invocation
   const report = openReport(context.cwd, options.report)
-  const { manifest, needsGo } = await gradeIntoReport(invocation, report, 'class')
+  const { manifest, hasBroken } = await gradeIntoReport(invocation, report, 'class')
   const exitCode = await publish(report, manifest, context)
   if (options.seed === undefined)
     context.print('This run used the seed that learners practice with. Choose your own with --seed.')
-  if (needsGo && !(await hasGoToolchain()))
-    throw new UserError(
-      'no-go',
-      "Go submissions weren't graded: `go` isn't on your PATH. Install it from https://go.dev/dl and run this command again.",
-    )
-  return exitCode
+  // The recipes skip the merge if a shard fails, so a gap that an earlier run left doesn't fail one.
+  return manifest.shard && !hasBroken ? 0 : exitCode
 }
 
 function openReport(cwd: string, name = 'class-report'): ReportFolder {
@@ -65,5 +62,11 @@ async function publish(report: ReportFolder, manifest: ClassManifest, context: C
   // A large class can have more lines than a call can have arguments.
   for (const line of renderClassOverview(overview, context.style)) context.print(line)
   context.print('', `Report: ${formatPath(join(report.path, 'index.html'), context.cwd)}`)
-  return overview.learners.some(({ standings }) => standings.some(({ kind }) => kind === 'broke')) ? 3 : 0
+  const kinds = overview.learners.flatMap(({ standings }) => standings.map(({ kind }) => kind))
+  const goCount = kinds.filter((kind) => kind === 'needs-go').length
+  if (goCount > 0)
+    context.notify(
+      `Warning: the gradebook is blank for ${pluralize(goCount, 'Go submission')}, because Go is missing or broken on the grading machine. Install it from https://go.dev/dl and grade again.`,
+    )
+  return kinds.includes('broke') ? 3 : 0
 }

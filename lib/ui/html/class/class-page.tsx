@@ -5,6 +5,7 @@ import { formatShard } from '../../../grading/class/shard.ts'
 import { countStandings } from '../../../grading/class/totals.ts'
 import { pluralize } from '../../format/text.ts'
 import {
+  copyDetectionNote,
   describeMatch,
   isolationText,
   matchesNote,
@@ -57,10 +58,12 @@ function ClassPage({ tasks, learners, mistakes, stuck, matches, skipped, isolati
         <Count count={ungraded} label="not graded" tone="warn" />
       </p>
       <p className={isolation === 'bubblewrap' ? 'muted' : 'warn'}>{isolationText[isolation]}</p>
+      <p className="muted">{copyDetectionNote}</p>
       <nav aria-label="Results and downloads">
         <a href="#results">Results by learner</a>
         <a href="gradebook.csv">gradebook.csv</a>
         <a href="grades.csv">grades.csv</a>
+        <a href="attempts.csv">attempts.csv</a>
         {skipped.length > 0 && <a href="skipped.csv">{pluralize(skipped.length, 'skipped file')}</a>}
       </nav>
       <div className="findings">

@@ -22,6 +22,7 @@ export function getStandingBadge(
     case 'missing':
       return { glyph: skipped, label: 'not submitted', tone: 'quiet' }
     case 'refused':
+    case 'needs-go':
     case 'broke':
       return { glyph: '?', label: 'not graded', tone: 'warn' }
   }
@@ -54,6 +55,8 @@ export const skipReasonText: Record<SkipReason, string> = {
 
 export const matchesTitle = 'Close matches to shipped programs'
 export const matchesNote = "A match doesn't change a grade, and doesn't prove copying. Read both programs."
+export const copyDetectionNote =
+  "Copy detection can miss a copy with reordered statements, dead code or rewritten logic. It skips Go, and doesn't compare learners with each other."
 
 export function describeMatch({ file, isShort }: Pick<ShippedMatch, 'file' | 'isShort'>): string {
   return isShort ? `${file} (short enough to match by chance)` : file

@@ -3,6 +3,7 @@ import { maxLearnersPerPage } from '../../../grading/class/report-folder.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import {
+  copyDetectionNote,
   describeMatch,
   getStandingBadge,
   isolationText,
@@ -60,6 +61,7 @@ export function renderClassOverview(
     ),
     ...(matches.length > 0 ? wrapIndented('', paint('quiet', matchesNote), width) : []),
     '',
+    ...wrapIndented('', copyDetectionNote, width),
     ...wrapIndented('', isolationText[isolation], width),
   ]
 }
@@ -83,7 +85,7 @@ function renderTaskTotals(
 function renderUngraded(learners: ClassOverview['learners'], width: number): string[] {
   const ungraded = learners.flatMap(({ learner, standings }) =>
     standings.flatMap((standing) =>
-      standing.kind === 'refused' || standing.kind === 'broke'
+      standing.kind !== 'graded' && standing.kind !== 'missing'
         ? `${learner}, ${standing.task}: ${standing.why}`
         : [],
     ),

@@ -1,7 +1,7 @@
 import papaparse from 'papaparse'
 import { withDefaultLauncher } from '../../../course/launcher.ts'
 import type { GradebookRow } from '../../../grading/class/gradebook.ts'
-import type { ClassLearner, ClassRecord, ClassTask } from '../../../grading/class/records.ts'
+import type { ClassAttempt, ClassRecord, ClassTask } from '../../../grading/class/records.ts'
 import type { SkippedFile } from '../../../grading/class/skipped.ts'
 import { sanitize, truncate } from '../../format/text.ts'
 import { describeMatch, skipReasonText } from '../../models/report/class-wording.ts'
@@ -34,16 +34,40 @@ export function renderGradesRows(records: ClassRecord[]): string {
   return renderCsv(rows)
 }
 
+export const attemptsCsvHeader = 'learner,task,folder,seed,late,verdict,counts\n'
+
+/** One row for each of a learner's attempts. `results` are the ones that count. */
+export function renderAttemptsRows(
+  learner: string,
+  attempts: ClassAttempt[],
+  results: ClassRecord[],
+): string {
+  const rows = attempts.map((attempt) => {
+    const { task, source, seed, isLate, outcome } = attempt
+    const verdict = outcome.kind === 'graded' ? outcome.report.verdict : outcome.kind
+    return [
+      learner,
+      task,
+      source,
+      String(seed),
+      isLate ? 'yes' : '',
+      verdict,
+      results.includes(attempt) ? 'yes' : 'no',
+    ]
+  })
+  return rows.length === 0 ? '' : renderCsv(rows)
+}
+
 /** One row for each learner. Canvas requires the first three columns, and ignores one named "Final Points". */
 export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]): string {
   const taskNames = tasks.map(({ task, title }) => `${task} ${title}`)
-  const rows = gradebook.map(({ learner, points, total }) => [
+  const rows = gradebook.map(({ learner, points, total, lateTasks }) => [
     learner.name,
     learner.account?.id ?? '',
     '',
     ...[...points, total].map((amount) => String(amount ?? '')),
-    formatLateFlag(learner),
-    learner.lateTasks.join(' '),
+    formatLateFlag(learner, lateTasks),
+    lateTasks.join(' '),
   ])
   return renderCsv([
     ['Student', 'ID', 'Section', ...taskNames, 'Final Points', 'Late', 'Late Tasks'],
@@ -51,7 +75,7 @@ export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]
   ])
 }
 
-function formatLateFlag({ account, lateTasks }: ClassLearner): string {
+function formatLateFlag({ account }: GradebookRow['learner'], lateTasks: string[]): string {
   if (lateTasks.length > 0) return 'yes'
   // Other exports don't say whether a submission was on time.
   return account?.platform === 'canvas' ? 'no' : ''

@@ -1,6 +1,11 @@
 import { sum } from '../../../common/collections.ts'
 import type { TaskScore } from '../../../grading/class/task-scores.ts'
-import { describeMatch, matchesNote, matchesTitle } from '../../models/report/class-wording.ts'
+import {
+  copyDetectionNote,
+  describeMatch,
+  matchesNote,
+  matchesTitle,
+} from '../../models/report/class-wording.ts'
 import { renderTaskFeedback } from './task-feedback.ts'
 
 /** Gradescope's `results.json`: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
@@ -30,5 +35,11 @@ function buildMatchTests(scores: TaskScore[]) {
       : [],
   )
   if (lines.length === 0) return []
-  return [{ name: matchesTitle, visibility: 'hidden', output: [...lines, matchesNote].join('\n') }]
+  return [
+    {
+      name: matchesTitle,
+      visibility: 'hidden',
+      output: [...lines, matchesNote, copyDetectionNote].join('\n'),
+    },
+  ]
 }
