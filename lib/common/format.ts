@@ -53,11 +53,15 @@ function abbreviatePadding(text: string): string {
   return text.replace(/ ?\.{8,}/g, '...')
 }
 
-/** Abbreviated JSON, truncated to 60 characters. */
+export const maxValueLength = 60
+
+/** Abbreviated JSON, truncated to `maxValueLength`. */
 export function formatValue(value: unknown): string {
   const text = value === undefined ? 'nothing' : formatJson(value)
-  if (text.length <= 60) return text
-  return typeof value === 'string' ? `${text.slice(0, 58)}…"` : `${text.slice(0, 59)}…`
+  if (text.length <= maxValueLength) return text
+  return typeof value === 'string'
+    ? `${text.slice(0, maxValueLength - 2)}…"`
+    : `${text.slice(0, maxValueLength - 1)}…`
 }
 
 /** A message type with its article: `a "broadcast"`, `an "offer"`. */

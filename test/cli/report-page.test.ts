@@ -116,7 +116,11 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
       ['3'],
       ['by 16.73 s', '◆ origin', '! stays missing'],
     ])
-    expect(await page.getByRole('heading', { name: 'Likely cause: No retries' }).isVisible()).toBe(true)
+    expect(
+      await page
+        .getByRole('heading', { name: "Likely cause: Lost values aren't resent in time" })
+        .isVisible(),
+    ).toBe(true)
     await page.emulateMedia({ media: 'print' })
     const [box, code] = await Promise.all(
       ['.source .scroll', '.source pre'].map((selector) => page.locator(selector).boundingBox()),

@@ -1,4 +1,4 @@
-import { fail, format, type Run, skip, step } from '#checks'
+import { fail, formatDifference, type Run, skip, step } from '#checks'
 import { canonicalJson, type Json, type Operation } from '#trace'
 
 /** The protocol check reports replies that are missing or have no value. */
@@ -11,9 +11,10 @@ export function* echoesEachValue(run: Run) {
     if (actual === undefined || isJsonEqual(expected, actual)) continue
     const source = requests.find((other) => other.node === node && isJsonEqual(other.request.echo, actual))
     const { reason, detail } = source ? describeMixUp(operation, source) : describeChange(expected, actual)
+    const [sent, returned] = formatDifference(expected, actual)
     yield fail({
       reason,
-      message: `${node} should have echoed ${format.value(expected)} but returned ${format.value(actual)}. ${detail}`,
+      message: `${node} should have echoed ${sent} but returned ${returned}. ${detail}`,
       at: reply?.at,
       expected,
       actual,

@@ -30,10 +30,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'evicts-seen-values',
-    title: 'Seen values are forgotten',
+    title: 'An old value is flooded again',
     cause:
-      'The node forgets old values, either after a timeout or to make room for newer ones. When a copy of a forgotten value arrives, the node floods it as if it were new.',
-    fix: "Keep a set of seen values and never evict from it. Forward a value only if it's new to the set.",
+      'When a late copy of a value arrives, the node floods it as if it were new. Look for seen values that are forgotten, either after a timeout or to make room for newer ones.',
+    fix: 'Check that the set of seen values is keyed by the value alone, and that nothing is ever evicted from it.',
     // Without any deduplication, the flood wouldn't end, and an earlier check would fail.
     reasons: ['too-many-forwards'],
     *evidence(run, finding) {
@@ -56,9 +56,9 @@ export const mistakes: Mistake[] = [
   neverForwards,
   {
     slug: 'ignores-topology',
-    title: 'The topology is ignored',
+    title: 'Values are sent to every node',
     cause: 'The node sends to every node in the cluster instead of only its neighbors.',
-    fix: 'Save this node\'s own entry from the "topology" request, and send only to the nodes that it lists.',
+    fix: 'Check that the node saves only its own entry from the "topology" request, and sends only to the nodes in that entry.',
     *evidence(run) {
       // In a smaller cluster, a miscalculated neighbor list could include every node by coincidence.
       if (run.nodes.length < 10) return

@@ -10,7 +10,7 @@ export const mistakes: Mistake[] = [
     title: "The edges in use don't form a tree",
     cause:
       'Nodes forward values over every edge of the topology. If you do build a tree, look for two bugs: each node using itself as the root, and a traversal that visits a node twice and keeps both edges.',
-    fix: 'Check that values go only to tree neighbors, that every node uses the same root, and that your traversal marks a node as visited when it first sees it.',
+    fix: 'Check that values go only to tree neighbors, and that every node builds its tree from the same root.',
     *evidence(run) {
       // Flooding is correct if the topology is already a tree.
       if (!hasCycle(run)) return
@@ -30,7 +30,7 @@ export const mistakes: Mistake[] = [
     title: 'Nodes disagree about the tree',
     cause:
       'Only one endpoint of an edge treats it as part of the tree, so values miss nodes or arrive twice. Check whether each node uses itself as the root, or chooses edges randomly.',
-    fix: 'Check that every node derives the same tree, with the same root (not node.id) and no random choices, and that it sends to both its parent and its children.',
+    fix: 'Check that every node uses the same root (not node.id), makes no random choices, and sends to both its parent and its children.',
     /**
      * Looks for an edge used in one direction: A sends to B, but B never sends to A, even with a value from elsewhere.
      * B must relay to some other node, or the bug could be that it never forwards at all.

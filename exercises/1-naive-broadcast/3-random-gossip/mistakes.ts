@@ -15,8 +15,8 @@ export const mistakes: Mistake[] = [
     slug: 'gossips-once',
     title: 'Each value is gossiped only once',
     cause:
-      'The node forwards each value once and never resends it. A lost message or an unlucky choice of peers can leave another node without the value forever.',
-    fix: 'Gossip on a timer: every 200 ms, send the known values to newly selected neighbors, even if nothing is new.',
+      "The node forwards each value once and doesn't resend it in time. A lost message or an unlucky choice of peers then leaves another node without the value.",
+    fix: 'Check that a timer sends the known values to newly selected neighbors every 200 ms, even if nothing is new.',
     reasons: missedDeadline,
     *evidence(run, finding) {
       const value = finding?.value
@@ -40,7 +40,7 @@ export const mistakes: Mistake[] = [
     title: 'Only the newest values are gossiped',
     cause:
       'Each round carries only the latest value, or the latest few. Older values are never resent, so a node that missed one never gets it.',
-    fix: 'Send an array of all known values, or of all values that the neighbor may lack.',
+    fix: 'Check that each round carries all known values, or all values that the neighbor may lack.',
     reasons: missedDeadline,
     /** Until the end, a node kept sending its newest value, even to a peer that lacked an older one. */
     *evidence(run, finding) {

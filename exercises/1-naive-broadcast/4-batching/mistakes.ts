@@ -8,10 +8,10 @@ const toleranceMs = 0.002
 export const mistakes: Mistake[] = [
   {
     slug: 'drains-buffer-in-loop',
-    title: 'The buffer is cleared inside the send loop',
+    title: 'Only the first neighbor gets the batch',
     cause:
       'The loop over the neighbors empties the buffer or marks its values as sent, so only the first neighbor gets them.',
-    fix: 'Drain the buffer into an array first. Then send that array to every neighbor.',
+    fix: 'Check that the buffer is drained once, before the loop over the neighbors, and not inside it.',
     /**
      * No node sent a value to more than one neighbor. That can be correct in a tree, so this also requires an empty
      * batch, in the same flush, to a neighbor that never got the value.
@@ -91,10 +91,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'size-only-flush',
-    title: 'No flush timer',
+    title: 'No timer flushes the buffer',
     cause:
-      'The buffer is flushed only when a new value fills it. If no more values arrive, the remaining ones wait forever.',
-    fix: 'When a value enters an empty buffer, start a timer that flushes after max_delay_ms.',
+      'The buffer is flushed only when a new value fills it. The flush timer is missing, is far too slow, or sends nothing.',
+    fix: 'Check that a value that enters an empty buffer starts a timer, and that the timer flushes after max_delay_ms.',
     *evidence(run) {
       const flushesWhenFull = getBatches(run).some(
         ({ sent: { event }, values }) => values.length === getLimitsAt(run, event.src, event).maxBatch,

@@ -85,7 +85,7 @@ export function* readsReceivedValues(run: Run) {
         message,
         at,
         value: isValue(value) ? value : undefined,
-        steps: [receipt, step.replied(operation)],
+        steps: [receipt, step.replied(operation, isValue(value) ? value : undefined)],
       })
     const waves = getWaves(run).filter((wave) => wave.node === node && wave.receipt.id < arrival.id)
     const [received, returned] = [new Set<Json>(waves.map(({ value }) => value)), new Set(messages)]

@@ -33,10 +33,10 @@ export const mistakes: Mistake[] = [
   { ...sendsToSelf, reasons: ['sent-to-self'] },
   {
     slug: 'samples-with-replacement',
-    title: 'Sampling with replacement',
+    title: 'The same peer is picked twice',
     cause:
-      'Each peer is picked from the full candidate list, so the same peer can come up twice. With fanout 2, the value is then sent to only one node.',
-    fix: 'Sample without replacement: shuffle a copy of the list and take the first peers, or remove each pick from the copy.',
+      'A picked peer stays in the candidate list, or is listed twice, so it can come up again. With fanout 2, the value is then sent to only one node.',
+    fix: 'Check that you sample without replacement: shuffle a copy of the list and take the first peers, or remove each pick from the copy.',
     reasons: ['duplicate-target'],
     *evidence(run) {
       for (const { node, value, sends, targets } of getWaves(run))
@@ -85,7 +85,7 @@ export const mistakes: Mistake[] = [
     title: 'Biased sampling',
     cause:
       "Peer selection isn't uniform: every node picks the same array positions more often than others. Common causes are sorting with a random comparator, a shuffle that swaps each element with any index (or never with itself), and rounding a random number to the nearest index, which halves the probability of the first and last index.",
-    fix: 'Check that each pick is uniform. A random index must round down, and a Fisher–Yates shuffle swaps each element with itself or with one not yet visited. Sorting with a random comparator is biased.',
+    fix: 'Check that a random index rounds down, and that a shuffle swaps each element with itself or one not yet visited. Sorting with a random comparator is biased.',
     reasons: biased,
     /** Every peer gets selected, but a χ² test shows that some positions in the candidate list are favored. */
     *evidence(run) {

@@ -17,8 +17,8 @@ export const mistakes: Mistake[] = [
     slug: 'stale-interval',
     title: 'The running timer keeps its old interval',
     cause:
-      'The "configure" handler stores the new interval in a variable, but the running timer still uses the interval it was created with.',
-    fix: 'Replace the timer with one that has the new interval: timer.cancel(), then timer = node.every(gossip_interval_ms, round).',
+      'The "configure" handler doesn\'t replace the running timer, or replaces it with one that has the old interval.',
+    fix: 'Check that "configure" cancels the timer, and starts another with the new gossip_interval_ms.',
     reasons: ['early-round', 'late-round', 'missing-round'],
     /**
      * After every change, rounds continued at an earlier interval. At least one ignored change must be an increase, to
@@ -51,7 +51,7 @@ export const mistakes: Mistake[] = [
     title: 'Leaked timers',
     cause:
       'On "configure", the node starts a new timer without canceling the old one. All the timers keep firing, so rounds become more and more frequent.',
-    fix: "Use a single timer. Keep the result of node.every and cancel it before starting another. Don't start timers inside a round.",
+    fix: 'Check that "configure" cancels the running timer before it starts another, and that no round starts a timer.',
     reasons: ['early-round'],
     /** After `configure`, the old series of rounds kept its schedule, and all other rounds formed a new series. */
     *evidence(run, finding) {

@@ -1,4 +1,15 @@
-import { fail, format, groupBy, maxBy, memoizePerRun, pairwise, type Run, step, sum } from '#checks'
+import {
+  fail,
+  format,
+  formatExcerpt,
+  groupBy,
+  maxBy,
+  memoizePerRun,
+  pairwise,
+  type Run,
+  step,
+  sum,
+} from '#checks'
 import { findIdleIntervals } from '#gossip'
 import { type EventOf, envelopeBytes, type SentMessage, type TraceEvent, type Value, valueKey } from '#trace'
 
@@ -39,7 +50,7 @@ export const getDigestSamples = memoizePerRun((run) =>
     const values = run.replicas.valuesAt(node, arrival)
     const json = JSON.stringify(values)
     const contents = json.length <= 60 ? json : format.count(values.length, 'value')
-    const text = `${node} had ${contents} and returned the digest ${format.value(reply.digest)}.`
+    const text = `${node} had ${contents} and returned the digest ${formatExcerpt(reply.digest)}.`
     const set = values.map(valueKey).sort().join()
     return { ...exchange, values, set, digest: valueKey(reply.digest ?? null), text }
   }),

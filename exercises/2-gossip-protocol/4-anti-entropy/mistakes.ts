@@ -13,7 +13,7 @@ export const mistakes: Mistake[] = [
     title: 'Order-dependent digest',
     cause:
       'The digest depends on insertion order. Nodes receive values in different orders, so their digests may never match.',
-    fix: 'Before hashing, sort the values by JSON.stringify(value), because a plain sort() treats 1 and "1" as equal. Alternatively, hash each value and combine the hashes with XOR or integer (not floating-point) addition.',
+    fix: 'Check that the values are sorted by JSON.stringify(value) before hashing, because a plain sort() treats 1 and "1" as equal.',
     reasons: ['unstable-digest'],
     /** Digests match whenever the order does, even on different nodes, which rules out a dependence on the node. */
     *evidence(run) {
@@ -27,10 +27,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'count-as-digest',
-    title: 'The digest is only a count',
+    title: "The digest depends only on the set's size",
     cause:
       'The digest depends only on the number of values. Two nodes with different sets of the same size look identical and never sync.',
-    fix: 'Hash the values themselves: JSON.stringify each one, sort the strings, and hash the JSON of the sorted array, so that [1, 2] and [12] differ.',
+    fix: 'Check that the values themselves reach the hash, for example as the JSON of a sorted array.',
     reasons: ['digest-collision'],
     *evidence(run) {
       const samples = getDigestSamples(run)
@@ -60,7 +60,7 @@ export const mistakes: Mistake[] = [
     slug: 'stale-digest',
     title: 'Stale digest',
     cause: 'The cached digest is updated on broadcast, but not when values arrive from a peer.',
-    fix: 'Add all new values through one function that also updates or invalidates the digest.',
+    fix: 'Check that a value from a peer updates or invalidates the digest, as a value from a client does.',
     reasons: ['digest-collision', 'unstable-digest'],
     /** A node with values only from peers still had the empty set's digest, although digests otherwise vary. */
     *evidence(run) {
@@ -86,7 +86,7 @@ export const mistakes: Mistake[] = [
     title: 'Duplicates change the digest',
     cause:
       'The node updates its digest even for a value it already has. An XOR-based digest then loses the value, while a sum-based digest counts it twice.',
-    fix: 'Check seen.has(value) first, and update the digest only for new values.',
+    fix: "Check that the digest is updated only for a value that the node didn't already have.",
     reasons: ['unstable-digest'],
     /** Equal sets had different digests only where a node received a value twice. */
     *evidence(run) {

@@ -5,7 +5,7 @@ import { getForwards } from './checks.ts'
 
 /** The simplest tree within the depth and degree limits. */
 const binaryTreeAdvice =
-  'The node at index i of node.nodeIds has its parent at Math.floor((i - 1) / 2) and its children at 2i + 1 and 2i + 2, if those indexes exist.'
+  'For example, the node at index i of node.nodeIds can have its children at 2i + 1 and 2i + 2.'
 
 export const mistakes: Mistake[] = [
   {
@@ -13,7 +13,7 @@ export const mistakes: Mistake[] = [
     title: 'The tree uses only topology edges',
     cause:
       'The node builds its tree from the "topology" message, which is just a suggestion in this task. A line topology makes the tree too deep, a star makes it too wide, and a disconnected topology leaves nodes out.',
-    fix: `Build the tree from node.nodeIds, which has the same order on every node. ${binaryTreeAdvice} All nodes can reach each other directly.`,
+    fix: 'Build the tree from node.nodeIds, which has the same order on every node. All nodes can reach each other directly.',
     reasons: ['cycle', 'disconnected', 'degree-too-high', 'diameter-too-large'],
     *evidence(run, finding) {
       const size = run.nodes.length
@@ -30,7 +30,7 @@ export const mistakes: Mistake[] = [
     title: 'Asymmetric neighbor lists',
     cause:
       'The nodes disagree about the tree. They may be building it from node.peers, which is different on every node. Other causes are a neighbor list that omits the parent, and mismatched parent and child formulas.',
-    fix: 'Check that the tree comes from node.nodeIds, which is identical on every node, that a node lists its parent as well as its children, and that the two formulas agree.',
+    fix: 'Check that the tree comes from node.nodeIds, that a node lists its parent as well as its children, and that the two formulas agree.',
     reasons: ['asymmetric-edge'],
     *evidence(run, finding) {
       const overlay = getReportedNeighbors(run)
@@ -46,7 +46,7 @@ export const mistakes: Mistake[] = [
     title: 'The tree is a star',
     cause:
       'All nodes connect to a single hub. The tree is shallow, but the hub has to send every value to every node.',
-    fix: `Give each node two to seven children. Even with two, a tree of 100 nodes has a depth of only six. ${binaryTreeAdvice}`,
+    fix: `Give each node two to seven children. ${binaryTreeAdvice}`,
     reasons: ['degree-too-high'],
     *evidence(run, finding) {
       const hub = finding?.steps[0]?.node
@@ -76,7 +76,7 @@ export const mistakes: Mistake[] = [
     title: 'Values cross each edge in only one direction',
     cause:
       'Nodes forward values only to their children, or only to their parent. A value can start at any node, so it must travel both up and down the tree.',
-    fix: 'Forward each value to the parent as well as the children, but skip the sender.',
+    fix: 'Check that a value goes to the parent as well as the children, and that only its sender is skipped.',
     reasons: ['missing-copy'],
     *evidence(run, finding) {
       const write = run.requests('broadcast').find(({ request }) => request.message === finding?.value)

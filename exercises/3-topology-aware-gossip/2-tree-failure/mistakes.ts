@@ -5,10 +5,10 @@ import { findAck, findDirectSends, findSends, findTreePath, listReceivers, wasDe
 export const mistakes: Mistake[] = [
   {
     slug: 'one-pending-per-neighbor',
-    title: 'Only one pending value per neighbor',
+    title: "A value isn't acked if a later one overlaps it",
     cause:
       "A second value overwrites the record of the first, so the node ignores the first value's ack, and never acks or repairs that value.",
-    fix: 'Track pending acks by neighbor and value, not by neighbor alone.',
+    fix: 'Check that pending acks are tracked by neighbor and value, not by neighbor alone.',
     reasons: ['missing-ack', 'late-ack', 'off-tree-edge', 'too-many-messages'],
     /** A node had every ack for a value, but acked only the later value that it sent on the same link. */
     *evidence(run, finding) {
@@ -35,10 +35,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'no-fallback',
-    title: 'The fallback never runs',
+    title: 'No fallback runs in time',
     cause:
-      'No node notices that an ack is overdue. Perhaps no node waits for acks, the timeout never fires, or one ack ends the wait for all the others.',
-    fix: 'Check that each send starts a timer that only its own ack cancels, and that the timer sends the value directly to the nodes that may have missed it.',
+      'No node reacts to an overdue ack. Perhaps no node waits for acks, the timeout is too long or never fires, or one ack ends the wait for all the others.',
+    fix: 'Check that each send starts a short timer that only its own ack cancels, and that the timer sends the value to the nodes that may have missed it.',
     *evidence(run, finding) {
       const gap = findGap(run, finding)
       if (gap === undefined || gap.ack || gap.direct.length > 0) return
@@ -52,7 +52,7 @@ export const mistakes: Mistake[] = [
     title: 'The fallback targets only the unresponsive node',
     cause:
       'After the timeout, the node resends the value to the same neighbor. If that neighbor is dead, the live nodes behind it receive nothing.',
-    fix: 'Send the value directly to every node that may have missed it, whether or not that node is your tree neighbor.',
+    fix: 'Check that the fallback also sends the value to the nodes behind that neighbor.',
     *evidence(run, finding) {
       const gap = findGap(run, finding)
       const resend = gap?.direct.find(({ event }) => event.dest === gap.crashed)
@@ -72,7 +72,7 @@ export const mistakes: Mistake[] = [
     title: 'The fallback skips some of the nodes that are cut off',
     cause:
       "The node miscalculates which nodes missed the value. It may go only one level past the crashed node, or assume that the crashed node is a child when it's the parent.",
-    fix: "Send the value to every node behind the crashed one, however deep. Alternatively, have every node ack to the value's origin, which then knows exactly which nodes missed it.",
+    fix: 'Check that it reaches every node behind the crashed one, however deep, even if the crashed node is the parent.',
     *evidence(run, finding) {
       const gap = findGap(run, finding)
       if (gap === undefined || gap.ack || gap.direct.every(({ event }) => event.dest === gap.crashed)) return
@@ -91,6 +91,13 @@ export const mistakes: Mistake[] = [
       if (!gap?.ack || !run.events('crash').some(({ cause }) => cause === gap.ack?.id)) return
       const text = `${gap.crashed} acked ${format.value(gap.value)} at ${format.time(gap.ack.at)} and crashed before forwarding it. The value never reached ${gap.skipped}, behind ${gap.crashed}.`
       yield cite([gap.ack], text)
+    },
+    /** An ack that skips the tree goes to the origin, and vouches only for its sender. */
+    isRefutedBy(run) {
+      const overlay = getReportedNeighbors(run)
+      return run
+        .messages({ type: 'broadcast_ack' })
+        .some(({ event }) => overlay.get(event.src)?.includes(event.dest) === false)
     },
   },
 ]

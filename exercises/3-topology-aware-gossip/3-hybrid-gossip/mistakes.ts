@@ -20,7 +20,7 @@ export const mistakes: Mistake[] = [
     title: 'Old values are no longer gossiped',
     cause:
       'The node stops gossiping a value once it is old, has been sent, or no longer fits in a batch. If a fault made a peer miss that value, the peer never receives it.',
-    fix: 'Keep gossiping values no matter how old they are. Alternatively, let each peer request the values that it is missing.',
+    fix: 'Check that no age, send count or batch size keeps a value out of gossip while a peer may still lack it.',
     *evidence(run, finding) {
       const value = finding?.value
       const gossip = findGossip(run).filter(({ event }) => run.replicas.countValuesIn(event.body) > 0)
@@ -44,7 +44,7 @@ export const mistakes: Mistake[] = [
     title: 'Gossip uses only tree edges',
     cause:
       'The node gossips only with its tree neighbors. When one of them crashes, neither the tree nor gossip can reach the nodes behind it.',
-    fix: 'Pick gossip targets from node.peers, which lists all other nodes.',
+    fix: 'Check that gossip targets come from node.peers, which lists all other nodes.',
     *evidence(run, finding) {
       const down = run.nodes.filter((node) => !run.liveNodes.includes(node))
       const hasTree = run.messages({ type: treeMessageType }).length > 0
@@ -65,7 +65,7 @@ export const mistakes: Mistake[] = [
     title: 'Gossip races the tree',
     cause:
       'The node gossips new values too soon, so some peers get them by gossip before the tree delivers them.',
-    fix: 'Check that a tree message is forwarded even if gossip brought its value. If gossip still gets ahead, leave a value out of it until the node has had that value for about 500 ms.',
+    fix: 'Check that a tree message is forwarded even if gossip brought its value, and that gossip leaves a value out for its first 500 ms.',
     reasons: ['low-tree-share', 'slower-than-tree'],
     *evidence(run, finding) {
       const arrivals = findPeerArrivals(run)

@@ -12,7 +12,7 @@ export const mistakes: Mistake[] = [
     title: "A new blocklist doesn't replace the old one",
     cause:
       'The node extends its blocklist, or ignores an empty list, so peers stay blocked until a "heal" request arrives.',
-    fix: 'Replace the blocklist on every "partition" request: blocked = new Set(body.blocked).',
+    fix: 'Check that every "partition" request replaces the whole blocklist, even if the new list is empty.',
     reasons: ['cluster-not-converged', 'group-not-converged'],
     /** After a `partition` request unblocked a peer, the node still blocked it in both directions. */
     *evidence(run, finding) {
@@ -37,7 +37,7 @@ export const mistakes: Mistake[] = [
     title: 'Messages from blocked peers are handled',
     cause:
       'At least one handler runs for messages from blocked peers. Those peers are unaware of the block, so they keep sending.',
-    fix: 'Reject incoming messages from blocked peers in node.filter(({ src }) => …), which runs before your handlers.',
+    fix: 'Check that every incoming message is tested against the current blocklist. node.filter can do this before your handlers run.',
     reasons: ['accepted-blocked-message', 'replied-to-blocked-peer'],
     *evidence(run) {
       const leaks = findLeakedValues(run)
@@ -73,10 +73,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'no-merge-after-heal',
-    title: 'No anti-entropy after the partition heals',
+    title: "Old values aren't resent after the partition heals",
     cause:
-      'The node forwards a value only while it is new, and never retries a send that was blocked. After the partition heals, the two sides never compare state.',
-    fix: 'About every 500 ms, have each node exchange its full state with every unblocked peer. To reduce traffic, compare digests first.',
+      "The node forwards a value only while it is new. Its anti-entropy is missing, never runs or is far too slow, so the two sides don't compare state after the partition heals.",
+    fix: 'Check that each node exchanges its state, or a digest of it, with every unblocked peer about every 500 ms.',
     reasons: ['cluster-not-converged', 'group-not-converged'],
     *evidence(run, finding) {
       if (finding?.value === undefined || run.messages().length === 0) return

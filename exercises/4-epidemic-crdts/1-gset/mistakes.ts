@@ -30,7 +30,7 @@ export const mistakes: Mistake[] = [
     title: 'Merged elements are not gossiped',
     cause:
       'The replica gossips elements from "add" requests but not from "merge" requests. A merged element may therefore never reach the other replicas.',
-    fix: 'Gossip the whole set. If you send deltas instead, include elements from both "add" and "merge" requests.',
+    fix: 'Check that gossip includes the elements from both "add" and "merge" requests.',
     *evidence(run) {
       const example = [...run.replicas.stored].find((value) => hasSpread(run, value))
       if (example === undefined) return

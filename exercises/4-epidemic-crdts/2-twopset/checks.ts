@@ -151,8 +151,8 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
       .messages({ to: node, carrying: value })
       .find(({ event, deliveries: [first] }) => event.at >= ackAt && first && first.at <= deadline)
     return [
-      ...(mention ? [{ ...step.received(mention), value }] : []),
-      ...(message ? [step.received(message)] : []),
+      ...(mention ? [{ ...step.received(mention, undefined, { value }), value }] : []),
+      ...(message ? [step.received(message, undefined, { value })] : []),
       step.event(appearance, text, value),
     ]
   }

@@ -13,7 +13,7 @@ const findPromptResurrections = (run: Run) =>
 export const mistakes: Mistake[] = [
   {
     slug: 'no-tombstones',
-    title: 'No permanent tombstones',
+    title: 'Gossip restores removed elements',
     cause:
       'The node deletes the element without keeping a tombstone, or lets any incoming copy overwrite the tombstone. Old gossip then looks like a new add.',
     fix: 'Check that a remove leaves a tombstone, that no merge or add deletes it, and that it hides the element from then on.',
@@ -32,7 +32,7 @@ export const mistakes: Mistake[] = [
     title: 'Removing an absent element leaves a tombstone',
     cause:
       'The "remove" handler writes the tombstone without first checking that the element is present, so a later add has no effect.',
-    fix: 'Look up the element first. If it is absent, throw node.error(20, …) and change nothing.',
+    fix: 'Check that "remove" changes nothing if the element is absent, and throws node.error(20, …).',
     *evidence(run) {
       for (const { operation: add, value, removes } of findBlockedAdds(run)) {
         const remove = removes.find(
@@ -68,7 +68,7 @@ export const mistakes: Mistake[] = [
     title: 'Early tombstones are dropped',
     cause:
       'The "merge" handler discards tombstones for elements that the node hasn\'t seen yet. If a removal arrives before the matching addition, the element appears anyway.',
-    fix: "Merge remove_set by union. Keep every tombstone, even if its element hasn't arrived yet.",
+    fix: "Check that a merge keeps every tombstone in remove_set, even if its element hasn't arrived yet.",
     *evidence(run) {
       // Ignoring all merged tombstones is a different mistake.
       if (!run.events('forget').some((event) => run.triggerOf(event).body?.type === 'merge')) return

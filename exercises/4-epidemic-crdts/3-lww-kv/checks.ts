@@ -2,6 +2,7 @@ import {
   fail,
   failRequest,
   format,
+  formatDifference,
   groupBy,
   memoizePerRun,
   pairwise,
@@ -86,7 +87,8 @@ export function* readsMatchStore(run: Run) {
     if (type === 'kv_read_ok' && key !== request.key)
       yield failRequest(read, {
         reason: 'wrong-key',
-        message: `The reply should echo the key ${format.value(request.key)}, but had ${format.value(key)}.`,
+        replyField: 'key',
+        message: `The reply should echo the key ${formatDifference(request.key, key).join(', but had ')}.`,
       })
     const stored = storedUpdateAt(run, node, request.key as string, arrival.id)
     if (!stored || (type === 'kv_read_ok' && canonicalJson(value as Json) === canonicalJson(stored.value)))

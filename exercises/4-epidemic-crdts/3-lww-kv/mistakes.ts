@@ -76,7 +76,7 @@ export const mistakes: Mistake[] = [
     title: 'Timestamps use only the wall clock',
     cause:
       'If the clock jumps back, or two writes arrive in the same millisecond, a later write loses to an earlier one on the same node.',
-    fix: "Stamp each write with the current time. If that isn't later than the stored ts, use the stored ts plus a small increment.",
+    fix: "Check that a write gets the stored ts plus a small increment whenever the clock isn't later than that ts.",
     /** An equal timestamp proves nothing, because it could also come from a lost increment. */
     evidence: (run, finding) =>
       citeLosingWrite(
@@ -91,7 +91,7 @@ export const mistakes: Mistake[] = [
     title: 'Timestamps ignore remote entries',
     cause:
       'The node tracks the last timestamp it assigned, but not the ones it received. An entry from a node with a fast clock then beats later local writes.',
-    fix: 'Give each write a higher timestamp than the entry it replaces, even if another node wrote that entry.',
+    fix: 'Check that each write gets a higher timestamp than the entry it replaces, even if another node wrote that entry.',
     needsExactTiming: true,
     evidence: (run, finding) =>
       citeLosingWrite(
@@ -105,10 +105,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'no-tie-breaker',
-    title: 'No tie-breaker for equal timestamps',
+    title: 'Arrival order decides ties',
     cause:
-      'The node compares only ts, with > or >=, so the order of arrival decides a tie. Replicas that receive tied entries in different orders diverge.',
-    fix: 'On equal timestamps, let the higher node ID win.',
+      'The tie-breaker for equal timestamps is missing or has no effect. Replicas that receive tied entries in different orders diverge.',
+    fix: "Check that the higher node ID wins on equal timestamps, and that each stored entry keeps its writer's ID.",
     reasons: ['wrong-entry'],
     *evidence(run) {
       const tieOrders = listMerges(run).map(

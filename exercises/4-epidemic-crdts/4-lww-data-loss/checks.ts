@@ -1,4 +1,4 @@
-import { fail, format, type Run, type Step, skip, step } from '#checks'
+import { fail, format, formatExcerpt, type Run, type Step, skip, step } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import {
   areVectorsEqual,
@@ -18,7 +18,7 @@ import {
   mergeVectors,
   type VersionedValue,
 } from '#stores'
-import { canonicalJson, type Json, type TracePoint } from '#trace'
+import { canonicalJson, type Json, type TracePoint, type Value } from '#trace'
 import { findPossibleWinners, overwrites, winsByClock } from './lww-order.ts'
 import {
   describeVersionedWrite,
@@ -100,7 +100,7 @@ export function* readsWrittenVersions(run: Run) {
       value: write.entryId,
       steps: [
         describeVersionedWrite(write),
-        message && step.received(message),
+        message && step.received(message, undefined, { value: write.value as Value }),
         step.event(event, `${event.node} listed ${format.value(write.value)} again.`),
       ],
     })
@@ -373,7 +373,7 @@ function describeWrites(run: Run, key: string, until: TracePoint, failing?: Writ
 
 function describeRead({ operation, reply, key, node, versions }: Read): Step {
   const { client, sent } = operation
-  const body = versions ? formatVersions(versions) : format.value(reply.body)
+  const body = versions ? formatVersions(versions) : formatExcerpt(reply.body)
   const text = `${client} read ${format.value(key)} from ${node} and got ${isKeyNotFound(operation) ? 'error 20' : body}.`
   return step.event((sent.reply ?? sent).event, text)
 }

@@ -56,7 +56,7 @@ export const mistakes: Mistake[] = [
     title: 'Counter value reused',
     cause:
       "The node reuses a client's counter value, because it computes the next one from the write's context or from a stale count. Two values then get the same vector, and replicas can't tell them apart.",
-    fix: "Count each client's writes per key. Copy the context, then set the client's entry to that count: { ...context, [src]: counter }.",
+    fix: "Check that a write sets its client's entry to the number of that client's writes to the key, whatever the context says.",
     *evidence(run, finding) {
       const write = findWrongVector(run, finding)
       if (!write?.reportedVc) return
@@ -71,7 +71,7 @@ export const mistakes: Mistake[] = [
     title: 'Write overwrites concurrent siblings',
     cause:
       'In vv mode, which is the default, a write replaces every stored version of the key, or reads return only the newest one.',
-    fix: 'Add the new version to the stored ones, and remove only the versions it dominates.',
+    fix: 'Check that a write removes only the versions that it dominates, and that a read returns all the others.',
     *evidence(run, finding) {
       const failing = findFailingTransition(run, finding)
       if (!failing?.isClientWrite || failing.expected.length < 2) return
@@ -92,7 +92,7 @@ export const mistakes: Mistake[] = [
     title: 'Duplicate versions',
     cause:
       'Gossip delivers versions that the node already has. The node keeps both copies because neither is strictly newer, so the number of copies doubles with every exchange.',
-    fix: 'If two versions have equal vectors, keep just one of them.',
+    fix: 'Check that a merge recognizes two versions with equal vectors, and keeps just one of them.',
     // The array grows exponentially, so the program can hang or run out of memory.
     explainsCrashes: true,
     *evidence(run, finding) {
@@ -110,7 +110,7 @@ export const mistakes: Mistake[] = [
     title: 'Local write loses to a faster clock',
     cause:
       "In lww mode, the node wrongly discards a client's write when the stored version has a later timestamp. If the node's clock is behind, the write is lost before it is even acknowledged.",
-    fix: "In lww mode, a client's write must beat the stored version. Give it a higher timestamp, such as Math.max(node.now(), stored + 1).",
+    fix: "Check that in lww mode, a client's write always gets a higher timestamp than the stored version.",
     *evidence(run, finding) {
       const failing = findFailingTransition(run, finding)
       if (!isLwwMode(run) || !failing?.isClientWrite) return
@@ -129,7 +129,7 @@ export const mistakes: Mistake[] = [
     title: 'Merge drops concurrent versions',
     cause:
       "When the node merges a peer's versions, it loses concurrent versions that it should keep as siblings.",
-    fix: 'Combine the local and incoming versions, then remove the dominated ones. The write handler can reuse this logic.',
+    fix: 'Check that a merge combines the local and incoming versions, and removes only the dominated ones.',
     *evidence(run, finding) {
       const failing = findFailingTransition(run, finding)
       if (failing?.trigger.kind !== 'deliver' || failing.isClientWrite) return

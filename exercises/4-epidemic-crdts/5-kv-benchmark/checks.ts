@@ -271,7 +271,7 @@ export function* reportsExactCounts(run: Run) {
     const blame = (field: string, expected: number, explanation: string, steps: Step[] = []) => {
       const [reason, actual] = [`wrong-${field.replaceAll('_', '-')}`, reply[field]]
       const message = `${node} reported ${field}: ${format.value(actual)}${typeof actual === 'string' ? ', which is a string' : ''}. Expected ${format.number(expected)}, ${explanation}.`
-      return failRequest(operation, { reason, message, expected, actual, steps })
+      return failRequest(operation, { reason, replyField: field, message, expected, actual, steps })
     }
     const [before, after] = [listCounted(run, node, arrival), listCounted(run, node, replyEvent)]
     // A write that is still in progress doesn't have to count yet.
@@ -332,7 +332,12 @@ export function* reportsLagSummary(run: Run) {
     const summary = reply.convergence_ms
     if (Object.keys(percentiles).every((field) => readNumber(summary, field) !== undefined)) continue
     const message = `${node}'s report should have convergence_ms, an object with the numbers p50, p95 and max, but ${summary === undefined ? 'the field was missing' : `it was ${format.value(summary)}`}.`
-    yield failRequest(operation, { reason: 'missing-lag-summary', message, actual: summary })
+    yield failRequest(operation, {
+      reason: 'missing-lag-summary',
+      replyField: 'convergence_ms',
+      message,
+      actual: summary,
+    })
   }
 }
 
@@ -355,7 +360,13 @@ export function* reportsLag(run: Run) {
       const expected = findPercentile(lags, percent)
       const stored = `It had stored ${format.count(lags.length, 'write')} from other nodes`
       const message = `${node} reported convergence_ms.${field}: ${format.value(actual)}. Expected ${format.number(expected)}. ${stored}${lags.length === 0 ? '' : `, which took ${formatLags(lags)} ms from the client's write`}.`
-      yield failRequest(operation, { reason: `wrong-lag-${field}`, message, expected, actual })
+      yield failRequest(operation, {
+        reason: `wrong-lag-${field}`,
+        replyField: 'convergence_ms',
+        message,
+        expected,
+        actual,
+      })
     }
   }
 }

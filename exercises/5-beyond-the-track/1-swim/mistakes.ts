@@ -13,10 +13,10 @@ import {
 export const mistakes: Mistake[] = [
   {
     slug: 'no-indirect-ping',
-    title: 'No indirect ping',
+    title: 'A peer is suspected without an indirect ping',
     cause:
       'The node assumes that a peer has failed after one unanswered ping, although the fault may be in the link between them.',
-    fix: "If a node doesn't ack within 300 ms, ask three peers to ping it. Suspect the node if none of them gets an ack.",
+    fix: 'Check that a ping with no ack after 300 ms makes the node ask three other peers to ping that peer.',
     reasons: ['reachable-member-suspected'],
     /** From the blocked ping until a second after the suspicion, the node's timers sent only its periodic pings. */
     *evidence(run) {
@@ -35,10 +35,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'no-suspicion-period',
-    title: 'No suspicion period',
+    title: 'A peer is dropped without being a suspect first',
     cause:
       'The node drops a slow peer without giving it time to refute the suspicion, or omits suspects from its membership list.',
-    fix: 'Check that an unresponsive node stays in the membership list as "suspect", and is dropped only if it doesn\'t refute the suspicion within 10 s.',
+    fix: 'Check that an unresponsive peer is listed as "suspect", and is dropped only if it doesn\'t refute that within 10 s.',
     reasons: ['live-member-dropped'],
     isRefutedBy: (run) => getAllChanges(run).some(({ state }) => state === 'suspect'),
     *evidence(run, finding: Violation) {
@@ -54,7 +54,7 @@ export const mistakes: Mistake[] = [
     title: "A suspect doesn't raise its incarnation",
     cause:
       'The node ignores the suspicion, or refutes it without increasing its incarnation number. "Suspect" overrides "alive" at the same incarnation.',
-    fix: 'When a node learns that it is suspected or dropped at incarnation i, have it gossip "alive" with incarnation i + 1.',
+    fix: 'Check that a node that is suspected or dropped at incarnation i gossips "alive" with incarnation i + 1.',
     reasons: ['live-member-dropped'],
     isRefutedBy: (run) => getAllChanges(run).some(({ incarnation }) => incarnation > 0),
     *evidence(run, finding: Violation) {
@@ -72,7 +72,7 @@ export const mistakes: Mistake[] = [
     title: "A dropped node can't rejoin",
     cause:
       'The node ignores all updates about a dropped peer, even those that carry a higher incarnation number.',
-    fix: 'Compare incarnation numbers first. An update with a higher number overrides even a "dropped" entry.',
+    fix: 'Check that an update with a higher incarnation number overrides even a "dropped" entry.',
     reasons: ['restarted-member-missing'],
     // A program that drops live nodes may ignore every refutation, not only those of dropped nodes.
     isRefutedBy: (run) => relistsDroppedNode(run) || dropsLiveNode(run),
@@ -93,7 +93,7 @@ export const mistakes: Mistake[] = [
     title: "A restarted node doesn't refute being dropped",
     cause:
       'The node restarts at incarnation 0, so its "dropped" status still takes precedence. The node never learns that it was dropped, ignores the update, or fails to raise its incarnation above the one in the update.',
-    fix: 'Check that a dropped node\'s pings still get replies, that a reply tells the node its status, and that it refutes "dropped" with an incarnation above the one in the update.',
+    fix: 'Check that replies to its pings say that it was dropped, and that it then picks an incarnation above the one in that update.',
     reasons: ['restarted-member-missing'],
     isRefutedBy: dropsLiveNode,
     *evidence(run, finding: Violation) {

@@ -1,4 +1,4 @@
-import { fail, failRequest, format, memoizePerRun, type Run, step, sum } from '#checks'
+import { fail, failRequest, format, formatExcerpt, memoizePerRun, type Run, step, sum } from '#checks'
 import { gammaTail } from '#statistics'
 import type { Body, EventOf, Json } from '#trace'
 
@@ -38,8 +38,8 @@ export function* hasValidEntries(run: Run) {
   const lastSent = new Map<string, { entry: Entry; id: number }>()
   for (const { event } of run.messages({ type: 'heartbeats' })) {
     const { src, dest, body, id } = event
-    const blame = (reason: string, message: string) => {
-      const text = `${src} sent the table ${format.value(body.table)} to ${dest}.`
+    const blame = (reason: string, message: string, field?: string) => {
+      const text = `${src} sent the table ${formatExcerpt(body.table, field === undefined ? undefined : { field })} to ${dest}.`
       return fail({ reason, message, steps: [step.event(event, text)] })
     }
     const table = parseTable(body)
@@ -54,17 +54,21 @@ export function* hasValidEntries(run: Run) {
         (start) => start.node === src && previous.id < start.id && start.id < id,
       )
       if (hasRestarted && entry[0] <= generation)
-        yield blame('generation-not-increased', `${change} The generation must increase after a restart.`)
+        yield blame(
+          'generation-not-increased',
+          `${change} The generation must increase after a restart.`,
+          src,
+        )
       if (!hasRestarted && entry[0] !== generation)
-        yield blame('generation-changed', `${change} The generation must not change without a restart.`)
+        yield blame('generation-changed', `${change} The generation must not change without a restart.`, src)
       if (!hasRestarted && entry[1] <= version)
-        yield blame('version-not-increased', `${change} The version must increase with every heartbeat.`)
+        yield blame('version-not-increased', `${change} The version must increase with every heartbeat.`, src)
     }
     for (const [node, relayed] of Object.entries(table ?? {})) {
       const original = lastSent.get(node)?.entry
       if (original && compareEntries(relayed, original) <= 0) continue
       const message = `${src} sent ${format.value(relayed)} for ${node}, but ${node} hadn't sent that entry.`
-      yield blame('fabricated-entry', message)
+      yield blame('fabricated-entry', message, node)
     }
   }
 }
@@ -143,6 +147,7 @@ export function* suspectsByThreshold(run: Run) {
     if (omitted === undefined && listed?.length === expected.length) continue
     yield failRequest(operation, {
       reason: 'wrong-suspects',
+      replyField: 'suspects',
       message: `Given its own φ values and threshold ${format.value(request.threshold)}, ${node} should suspect ${format.value(expected)}, but it reported ${format.value(reply.suspects)}.`,
       at: operation.reply?.at,
       value: omitted ?? run.nodes.find((peer) => excess(peer) < 0 && listed?.includes(peer)),

@@ -15,7 +15,7 @@ export const mistakes: Mistake[] = [
     title: 'Stale entries count as heartbeats',
     cause:
       "The node counts repeated copies of an entry as new heartbeats. Peers keep relaying a crashed node's last entry, so that node's φ never rises.",
-    fix: 'Record a heartbeat only if the incoming entry is strictly newer than the stored one.',
+    fix: 'Check that a heartbeat is recorded only if the incoming entry is strictly newer than the stored one.',
     ...matchRuleChange(
       'a repeated entry counts as a heartbeat',
       { isNewer: (entry, stored) => compareEntries(entry, stored) >= 0 },
@@ -28,7 +28,7 @@ export const mistakes: Mistake[] = [
     title: 'Generations are ignored',
     cause:
       "The node compares versions but ignores generations. A peer's version resets when it restarts, so its new heartbeats look stale and it appears to be dead.",
-    fix: 'Compare generations first: the entry with the higher generation is newer, regardless of version.',
+    fix: 'Check that the entry with the higher generation counts as newer, regardless of version.',
     ...matchRuleChange(
       'only versions are compared',
       { isNewer: (entry, stored) => entry[1] > stored[1], resetsGaps: false },
@@ -40,7 +40,7 @@ export const mistakes: Mistake[] = [
     title: 'The outage counts as a gap',
     cause:
       "The node records a peer's outage as one huge gap between heartbeats. That gap inflates the mean, so φ rises too slowly the next time the peer crashes.",
-    fix: "When a peer's generation increases, clear its gap history. Record the arrival time without adding a gap.",
+    fix: "Check that a higher generation clears the peer's gap history, and that its arrival doesn't add a gap.",
     ...matchRuleChange('gaps are kept across a restart', { resetsGaps: false }),
   },
   {

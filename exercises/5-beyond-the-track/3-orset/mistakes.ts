@@ -30,7 +30,7 @@ export const mistakes: Mistake[] = [
     title: 'Merge treats new adds as removed',
     cause:
       'The merge mistakes each new tag for one that it has already seen and removed. This happens if it merges the version vectors before it compares elements.',
-    fix: 'Use the pre-merge version vector to decide which elements to keep. Then merge the vectors.',
+    fix: 'Check that the merge decides which elements to keep before it merges the version vectors.',
     *evidence(run, finding) {
       const drop = findWrongDrop(run, finding)
       if (!drop) return
@@ -41,10 +41,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'reused-tags',
-    title: 'Tags are reused',
+    title: "A node can't re-add an element that it added before",
     cause:
       'Re-adding an element reuses a tag that was already removed. This happens if a tag consists of just the node ID and the element.',
-    fix: 'Include a per-node counter in the tag, so that every add gets a unique tag.',
+    fix: 'Check that every add gets a new tag, such as the node ID and a counter that increases with each add.',
     *evidence(run, finding) {
       const { add, loss, isRepeat } = findFailedReAdd(run, finding) ?? {}
       if (!add || !loss || !isRepeat) return
@@ -57,8 +57,8 @@ export const mistakes: Mistake[] = [
     slug: 'tombstones-without-tags',
     title: "Removed elements can't be re-added",
     cause:
-      'The node keeps tombstones for elements, as in task 4.2, instead of for tags. A removed element therefore stays hidden when a client re-adds it.',
-    fix: 'Give each add a unique tag, such as a (node ID, counter) pair. To remove an element, remove its tags.',
+      'A tombstone hides the whole element, as in task 4.2, or every add gets the same tag. A removed element therefore stays hidden when a client re-adds it.',
+    fix: 'Check that each add gets a unique tag, and that a remove hides only the tags that it saw, not the element itself.',
     *evidence(run, finding) {
       const { add, loss } = findFailedReAdd(run, finding) ?? {}
       if (!add || !loss) return
@@ -72,7 +72,7 @@ export const mistakes: Mistake[] = [
     title: 'Remove deletes concurrent adds',
     cause:
       'A removal applies to the whole element instead of to specific tags. Receivers then delete even the tags that the removing node never saw.',
-    fix: "When removing an element, record which of its tags the node has seen. The element stays in the set if it has a tag that wasn't removed.",
+    fix: 'Check that a remove affects only the tags that its node had seen, and that an element with any other tag stays in the set.',
     *evidence(run, finding) {
       const drop = findWrongDrop(run, finding)
       if (!drop) return

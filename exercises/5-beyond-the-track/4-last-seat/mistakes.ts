@@ -17,7 +17,7 @@ export const mistakes: Mistake[] = [
     title: 'Every node sells from the full inventory',
     cause:
       'Each node treats every seat as its own. Even if nodes report their sales, the cluster has oversold by the time the reports arrive.',
-    fix: 'Divide the seats when the sale opens, and let each node sell only its share. Then no sale depends on stale state.',
+    fix: "Check that the seats are divided when the sale opens, so that the nodes' shares add up to the inventory.",
     reasons: ['oversold-from-start'],
     *evidence(run) {
       const seats = countSeats(run)
@@ -76,7 +76,7 @@ export const mistakes: Mistake[] = [
     slug: 'no-rebalancing',
     title: 'Seats are never rebalanced',
     cause: 'Each node sells its share and then rejects buyers, even though its peers have unsold seats.',
-    fix: 'When a node runs out of seats, it should request more from its peers before rejecting a buyer.',
+    fix: 'Check that a node that runs out of seats asks its peers for more before it rejects a buyer.',
     reasons: ['rejected-with-seats-left'],
     isRefutedBy: (run) => run.messages().length > 0,
     *evidence(run, finding) {

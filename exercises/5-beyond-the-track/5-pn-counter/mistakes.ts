@@ -29,7 +29,7 @@ export const mistakes: Mistake[] = [
     slug: 'merge-picks-one-total',
     title: "A merge replaces one node's adds with another's",
     cause: "The merge keeps only one node's count, such as the larger total or the last one to arrive.",
-    fix: 'Keep one entry per node, and let each node add only to its own. Merge entry by entry, and read the sum.',
+    fix: 'Check that each node adds only to its own entry, that a merge goes entry by entry, and that a read returns the sum.',
     reasons: ['wrong-total'],
     *evidence(run) {
       for (const { node, at, before, after, from, message, event } of findMerges(run)) {

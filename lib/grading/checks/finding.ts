@@ -25,7 +25,7 @@ export type Violation = {
   nodes?: string[] | undefined
   /** For a store whose timestamps don't decide: the entries that may win. Every replica must pick the same one. */
   winners?: Value[] | undefined
-  /** The wrong field, if the check rejects a reply that has several. */
+  /** The wrong field, if the check rejects a reply that has several. `failRequest` quotes it in full. */
   replyField?: string | undefined
   /** The required result or limit, and the observed one, for checks that compare the two. */
   expected?: Json | Body | undefined
@@ -92,6 +92,10 @@ export function failRequest(
   operation: Operation,
   failure: Omit<ViolationInput, 'steps'> & Partial<Pick<ViolationInput, 'steps'>>,
 ): Violation {
-  const steps = [...(failure.steps ?? []), step.requested(operation), step.replied(operation)]
+  const steps = [
+    ...(failure.steps ?? []),
+    step.requested(operation),
+    step.replied(operation, undefined, failure.replyField),
+  ]
   return fail({ at: operation.invokedAt, ...failure, steps })
 }

@@ -4,6 +4,7 @@ import { type Body, isClient, isHeader, isService, type Value } from '../../simu
 import { describeUnmatchedReply, inReplyToAdvice } from '../../simulator/protocol/parse-line.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
+import { type ExcerptFocus, formatExcerpt } from './excerpt.ts'
 import type { StateComparison } from './state-comparison.ts'
 
 /** One step in the explanation of a failure. Diagrams and the shrinker use the fields; `text` is only displayed. */
@@ -96,10 +97,11 @@ export const step = {
     return step.event(sent.event, `${client} ${sending} to ${node}.`, value)
   },
 
-  /** The node's reply to a client, or its absence. */
+  /** The node's reply to a client, or its absence. A long reply is quoted around its wrong `field`, or else around `value`. */
   replied(
     { sent, client, node, request, invokedAt, timedOutAt, unmatchedReply }: Operation,
     value?: Value,
+    field?: string,
   ): Step {
     if (unmatchedReply !== undefined) {
       const { type, in_reply_to } = unmatchedReply.body
@@ -107,9 +109,10 @@ export const step = {
       return step.event(unmatchedReply, `${node} ${detail}. ${inReplyToAdvice}.`, value)
     }
     const reply = sent.reply?.event
+    const focus = field === undefined ? (value === undefined ? undefined : { value }) : { field }
     return reply === undefined
       ? step.missing(timedOutAt ?? invokedAt, `${node} never replied to ${client}.`, { node, value })
-      : step.event(reply, `${node} replied ${formatReply(reply.body)}.`, value)
+      : step.event(reply, `${node} replied ${formatReply(reply.body, focus)}.`, value)
   },
 
   /** Names `value` if given, and otherwise quotes the message. Also says why the message was dropped, if it was. */
@@ -123,11 +126,11 @@ export const step = {
     return step.event(event, `${event.src} sent ${payload} to ${event.dest}.${outcome}`, value)
   },
 
-  /** A message's first delivery. Falls back to `sent` if it never arrived. */
-  received(message: SentMessage, value?: Value): Step {
+  /** A message's first delivery. Falls back to `sent` if it never arrived. A long message is quoted around `focus`. */
+  received(message: SentMessage, value?: Value, focus?: ExcerptFocus): Step {
     const [delivery] = message.deliveries
     if (delivery === undefined) return step.sent(message, value)
-    const payload = value === undefined ? formatBody(message.event.body) : formatValue(value)
+    const payload = value === undefined ? formatBody(message.event.body, focus) : formatValue(value)
     return step.event(delivery, `${delivery.dest} received ${payload} from ${delivery.src}.`, value)
   },
 
@@ -192,15 +195,16 @@ function describeRequest({
 }
 
 /** `write {"key":"x","value":1}` */
-function formatBody(body: Body): string {
+function formatBody(body: Body, focus?: ExcerptFocus): string {
   const fields = Object.entries(body).filter(([field]) => !isHeader(field))
-  return fields.length === 0 ? body.type : `${body.type} ${formatValue(Object.fromEntries(fields) as Body)}`
+  return fields.length === 0 ? body.type : `${body.type} ${formatExcerpt(Object.fromEntries(fields), focus)}`
 }
 
-function formatReply(body: Body): string {
-  if (body.type === 'kv_read_ok' && body.value !== undefined && body.ts !== undefined)
+function formatReply(body: Body, focus?: ExcerptFocus): string {
+  const isOtherField = focus && 'field' in focus && !['value', 'ts'].includes(focus.field)
+  if (body.type === 'kv_read_ok' && !isOtherField && body.value !== undefined && body.ts !== undefined)
     return `with ${formatValue(body.value)} (ts ${formatValue(body.ts)})`
-  if (body.type !== 'error') return formatBody(body)
+  if (body.type !== 'error') return formatBody(body, focus)
   return body.code === undefined ? 'with an error' : `with error ${formatValue(body.code)}`
 }
 

@@ -3,6 +3,7 @@
 export { groupBy, maxBy, pairwise, sum } from '../../common/collections.ts'
 export { format } from '../../common/format.ts'
 export { cite } from '../checks/evidence.ts'
+export { formatDifference, formatExcerpt } from '../checks/excerpt.ts'
 export { applyRule, earliest, fail, failRequest, type Rule, skip, type Violation } from '../checks/finding.ts'
 export { memoizePerRun } from '../checks/memoize-per-run.ts'
 export type { Mistake } from '../checks/mistakes/mistake.ts'

@@ -1,13 +1,11 @@
-import { HarnessFailure } from '../../common/harness-failure.ts'
-import { solutionFile } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
-import { bundleProgram } from '../../runtime/build/bundle.ts'
-import type { Bundle, BundleResult } from '../../runtime/program/source-location.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner, Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { keepIfFair } from '../evaluate/fairness.ts'
 import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import type { Grader, ScheduleSpace } from '../grader/grader.ts'
@@ -65,22 +63,18 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
   if (signal?.aborted) stop()
   let counterexample: RunEvaluation | undefined
   let unfinished: Run | undefined
-  let reference: BundleResult | undefined
   let evaluationQueue = Promise.resolve()
   const evaluateCandidate = async (candidate: CandidateSchedule) => {
     if (counterexample !== undefined || unfinished !== undefined || signal?.aborted) return
     const plan = scheduleToPlan(schedules, size, candidate)
-    const failure = await findFailure(options, program, plan)
+    const failure = await findFailure(options, plan)
     if (failure === undefined) return
     if (classifyRun(failure) === 'inconclusive') {
       unfinished = failure.run
       return controller.abort()
     }
-    reference ??= await bundleProgram(solutionFile(options.task))
-    if (reference.kind === 'build-error') throw new HarnessFailure(reference.error.message)
-    if ((await findFailure(options, reference.bundle, plan)) !== undefined) return
-    counterexample = failure
-    controller.abort()
+    counterexample = await keepIfFair(options, failure)
+    if (counterexample !== undefined) controller.abort()
   }
   const result = await sandbox.search(program, {
     config: buildSearchConfig(schedules, size),
@@ -104,8 +98,7 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
 }
 
 async function findFailure(
-  { grader, sandbox }: ExploreOptions,
-  program: Bundle,
+  { grader, sandbox, program }: ExploreOptions,
   plan: Plan,
 ): Promise<RunEvaluation | undefined> {
   const [trace] = await runBundle(sandbox, program, [plan], superviseHeavyRuns(grader))

@@ -1,26 +1,34 @@
 import { diagnoseSelection, selectFailure } from '../evaluate/select-failure.ts'
 import type { Tally } from '../evaluate/tally.ts'
+import type { Grader } from '../grader/grader.ts'
 import { type PlannedRun, planRuns, toGradingSeed } from '../grader/planned-runs.ts'
-import { buildJob, type GradeOptions } from './job.ts'
+import { buildJob, type GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
 import { runScenarios } from './run-scenarios.ts'
 
+export type SingleRun = {
+  /** The task's grader, before it was adapted to the program or restricted to the run. */
+  grader: Grader
+  /** If the run is shrunk, the run that it came from. A grading diagnoses a failure before shrinking it. */
+  original?: PlannedRun | undefined
+}
+
 /**
- * Gives a single run the diagnosis that a full grading gives it. Different mistakes look alike in one run, and the
- * grading's other runs can refute them. A report diagnoses a failure before shrinking it, so if the judged run is shrunk,
- * `original` is the run that it came from.
+ * Chooses the mistake for a single run as a full grading would. Different mistakes look alike in one run, and the
+ * grading's other runs can refute them.
  */
 export async function confirmDiagnosis(
-  { onEvent: _, ...options }: GradeOptions,
+  job: GradingJob,
   judgment: Judgment,
-  original?: PlannedRun,
+  { grader, original }: SingleRun,
 ): Promise<Judgment> {
   const diagnosis = diagnoseSelection(judgment)
   if (diagnosis === undefined) return judgment
   const { tally, failure } = judgment
-  const tallyRuns = async (runs: PlannedRun[]) => runScenarios(await buildJob(options, runs))
+  const tallyRuns = async (runs: PlannedRun[]) =>
+    runScenarios(await buildJob({ ...job, grader, onEvent: () => {} }, runs))
   const addWitnesses = async (single: Tally): Promise<Tally> => {
-    const { witnesses } = await tallyRuns(planRuns(options.grader, toGradingSeed(diagnosis.seed)))
+    const { witnesses } = await tallyRuns(planRuns(grader, toGradingSeed(diagnosis.seed)))
     return { ...single, witnesses }
   }
   if (tally.fatalRun || failure === undefined) return { ...judgment, tally: await addWitnesses(tally) }

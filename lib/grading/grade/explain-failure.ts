@@ -5,7 +5,7 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import { buildFailedResult, type FailingRun } from '../evaluate/evaluate.ts'
-import type { FeaturedFailure } from '../evaluate/select-failure.ts'
+import { diagnoseSelection, type FeaturedFailure } from '../evaluate/select-failure.ts'
 import { addCounterfactual } from '../explain/counterfactuals.ts'
 import { addScheduleSteps } from '../explore/describe-schedule.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
@@ -39,7 +39,7 @@ export function explainCounterexample(job: GradingJob, judgment: Judgment): Prom
   return replaceCounterexample(job, judgment, async (failure, program) => {
     const isFromSearch = failure.failingRun.run.plan.scenario === grader.schedules?.scenario
     const failingRun = isFromSearch ? addScheduleSteps(failure.failingRun) : failure.failingRun
-    return failure.mistake
+    return diagnoseSelection(judgment)
       ? failingRun
       : addCounterfactual({ ...failure, failingRun, grader, sandbox, program, signal })
   })

@@ -8,12 +8,11 @@ import {
   type RequestedSearchSize,
 } from '../explore/explore-sizes.ts'
 import { selectExecution } from '../grader/execution.ts'
-import { planRuns } from '../grader/planned-runs.ts'
-import type { Diagnosis } from '../report/report.ts'
-import { addSourceLines } from './amend-result.ts'
-import { gradeRuns } from './grade.ts'
-import type { GradeOptions } from './job.ts'
-import { amendReport, type GradeResult } from './result.ts'
+import type { PlannedRun } from '../grader/planned-runs.ts'
+import { buildJob, type GradeOptions } from './job.ts'
+import { judgeRuns } from './judge.ts'
+import { reportJudgment } from './report-judgment.ts'
+import { finishGrading, type GradeResult } from './result.ts'
 
 type ExploreProgramOptions = GradeOptions & Pick<ExploreOptions, 'grader' | 'sandbox' | 'signal'>
 
@@ -28,7 +27,13 @@ export async function exploreProgram(
 ): Promise<ProgramExploration> {
   const { schedules, scenarios } = options.grader
   const bundled = options.bundled ?? (await bundleProgram(options.file))
-  if (bundled.kind === 'build-error') return { gradeResult: await gradeRuns({ ...options, bundled }, []) }
+  const reportRuns = async (runs: PlannedRun[]) => {
+    const job = await buildJob({ ...options, bundled }, runs)
+    // The exploration lists the counterexample's schedule, so the report must show that same run.
+    const reportOptions = { singleRun: { grader: options.grader }, shrinks: false }
+    return finishGrading(job, await reportJudgment(job, await judgeRuns(job), reportOptions))
+  }
+  if (bundled.kind === 'build-error') return { gradeResult: await reportRuns([]) }
   const exploration = await exploreSizes(
     { ...options, grader: selectExecution(bundled).adaptGrader(options.grader), program: bundled.bundle },
     listSearchSizes(schedules, requestedSize),
@@ -37,17 +42,5 @@ export async function exploreProgram(
   if (exploration.end.kind !== 'counterexample') return { exploration }
   const { plan } = exploration.end.evaluation.run.trace
   const runs = scenarios.filter(({ name }) => name === plan.scenario).map((scenario) => ({ scenario, plan }))
-  const graded = await gradeRuns({ ...options, bundled }, runs)
-  const mistakes = await confirmDiagnoses(graded.report.mistakes, { ...options, bundled })
-  return { exploration, gradeResult: await addSourceLines(options, amendReport(graded, { mistakes })) }
-}
-
-/** Different mistakes can look alike in one tiny run, so prefer the diagnoses from the task's regular scenarios. */
-async function confirmDiagnoses(
-  diagnoses: Diagnosis[],
-  { onEvent: _, ...options }: ExploreProgramOptions,
-): Promise<Diagnosis[]> {
-  const { report } = await gradeRuns(options, planRuns(options.grader, options.seed))
-  if (report.mistakes.length === 0) return diagnoses
-  return report.mistakes.map((mistake) => diagnoses.find(({ slug }) => slug === mistake.slug) ?? mistake)
+  return { exploration, gradeResult: await reportRuns(runs) }
 }

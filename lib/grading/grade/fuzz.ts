@@ -2,18 +2,16 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { keepIfFair } from '../evaluate/fairness.ts'
 import { limitCaps, maxCaps, superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
-import { classifyRun } from '../evaluate/run-outcome.ts'
 import { addRun, createTally } from '../evaluate/tally.ts'
 import { selectExecution } from '../grader/execution.ts'
 import type { Scenario } from '../grader/grader.ts'
 import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from '../grader/planned-runs.ts'
-import { confirmDiagnosis } from './confirm-diagnosis.ts'
-import { keepIfFair } from './fairness.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
-import { reportJudgment, shrinkAndExplain } from './grade.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeTally } from './judge.ts'
+import { reportJudgment } from './report-judgment.ts'
 import { finishGrading, type GradeResult } from './result.ts'
 
 export type FuzzLimit = { runs: number } | { seconds: number }
@@ -28,6 +26,8 @@ export type FuzzResult = {
 
 /** `hasFailed` is set as soon as a run fails, before that run is shrunk. */
 export type FuzzProgress = Omit<FuzzResult, 'failure'> & { hasFailed: boolean }
+
+type FailedRun = { planned: PlannedRun; evaluation: RunEvaluation }
 
 /** Plans are built in batches, so that memory stays flat however long the search runs. */
 const batchSize = 64
@@ -48,25 +48,21 @@ export async function fuzz(
   const getProgress = () => ({ coverage, unfairRuns, durationMs: Math.round(now() - startedAt) })
   const bundled = await bundleProgram(file)
   const grader = selectExecution(bundled).adaptGrader(options.grader)
-  const explain = async (failed: { planned: PlannedRun; evaluation: RunEvaluation }[]) => {
-    const job = await buildJob(
-      { ...options, bundled },
-      failed.map(({ planned }) => planned),
-    )
-    const tally = failed.map(({ evaluation }) => evaluation).reduce(addRun, createTally(grader, job.runs))
-    const confirmed = await confirmDiagnosis({ ...options, bundled }, await judgeTally(job, tally))
-    const judgment = await shrinkAndExplain(job, confirmed)
-    const failure = finishGrading(job, await reportJudgment(job, judgment))
-    return { ...getProgress(), failure }
+  const explain = async (failed?: FailedRun) => {
+    const job = await buildJob({ ...options, bundled }, failed ? [failed.planned] : [])
+    const tally = createTally(grader, job.runs)
+    const judgment = await judgeTally(job, failed ? addRun(tally, failed.evaluation) : tally)
+    const result = await reportJudgment(job, judgment, { singleRun: { grader: options.grader } })
+    return { ...getProgress(), failure: finishGrading(job, result) }
   }
-  if (bundled.kind === 'build-error') return explain([])
+  if (bundled.kind === 'build-error') return explain()
   const maxRuns = 'runs' in limit ? limit.runs : Number.POSITIVE_INFINITY
   const isTimeUp = () => 'seconds' in limit && now() - startedAt >= limit.seconds * 1000
   do {
     const first = coverage.runs + unfairRuns
     const length = Math.min(batchSize, maxRuns - first)
     const runs = Array.from({ length }, (_, offset) => planFuzzRun({ ...options, grader }, first + offset))
-    const failed: Parameters<typeof explain>[0] = []
+    const failed: FailedRun[] = []
     const onTrace = (trace: Trace, index: number) => {
       const run = new Run(trace)
       const evaluation = evaluateRun(grader, run)
@@ -83,8 +79,8 @@ export async function fuzz(
     )
     const [doubted] = failed
     if (doubted === undefined) continue
-    const isFatal = classifyRun(doubted.evaluation) === 'fatal'
-    if (isFatal || (await keepIfFair({ ...options, grader }, doubted.evaluation))) return explain(failed)
+    const evaluation = await keepIfFair({ ...options, grader }, doubted.evaluation)
+    if (evaluation) return explain({ ...doubted, evaluation })
     unfairRuns++
   } while (coverage.runs + unfairRuns < maxRuns && !isTimeUp())
   return getProgress()

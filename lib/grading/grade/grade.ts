@@ -1,12 +1,13 @@
 // build ─▶ run ─▶ tally ─▶ select a failure ─▶ shrink and explain ─▶ report
 //
-// Each stage takes a value and returns a new one. `fuzz`, `replay` and `explore` compose the stages that they need.
+// Each stage takes a value and returns a new one. `fuzz`, `replay` and `explore` find their own runs, and share
+// `reportJudgment`.
 
 import { type PlannedRun, planRuns } from '../grader/planned-runs.ts'
-import { addDebrief, addDifferences, addSourceLines, testOriginalChallenge } from './amend-result.ts'
-import { explainCounterexample, shrinkCounterexample } from './explain-failure.ts'
-import { buildJob, type GradeOptions, type GradingJob } from './job.ts'
-import { type Judgment, judgeProgram, judgeRuns } from './judge.ts'
+import { addDebrief, addDifferences, testOriginalChallenge } from './amend-result.ts'
+import { buildJob, type GradeOptions } from './job.ts'
+import { judgeProgram, judgeRuns } from './judge.ts'
+import { reportJudgment } from './report-judgment.ts'
 import { buildGradeResult, finishGrading, type GradeResult } from './result.ts'
 
 /** Grades a program on all of a task's scenarios. Throws HarnessFailure on an internal error. */
@@ -15,7 +16,7 @@ export async function grade(
   beforeDebrief?: (result: GradeResult) => void,
 ): Promise<GradeResult> {
   const job = await buildJob(options, planRuns(options.grader, options.seed))
-  const judgment = await shrinkAndExplain(job, await judgeProgram(job))
+  const judgment = await judgeProgram(job)
   let result = await reportJudgment(job, judgment)
   result = await testOriginalChallenge(job, judgment, result)
   // A debrief can take seconds, so a caller may want to keep the pass if it's interrupted.
@@ -29,13 +30,4 @@ export async function gradeRuns(options: GradeOptions, runs: PlannedRun[]): Prom
   const job = await buildJob(options, runs)
   const judgment = await judgeRuns(job)
   return finishGrading(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))
-}
-
-export async function shrinkAndExplain(job: GradingJob, judgment: Judgment): Promise<Judgment> {
-  return explainCounterexample(job, await shrinkCounterexample(job, judgment))
-}
-
-/** Builds the report, with everything that helps to read its failure. */
-export function reportJudgment(job: GradingJob, judgment: Judgment): Promise<GradeResult> {
-  return addSourceLines(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))
 }

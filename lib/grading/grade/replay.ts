@@ -7,11 +7,10 @@ import { selectExecution } from '../grader/execution.ts'
 import { buildSeededPlan } from '../grader/planned-runs.ts'
 import { restrictGraderToPlan } from '../grader/restrict-grader.ts'
 import type { RunId } from '../report/run-id.ts'
-import { confirmDiagnosis } from './confirm-diagnosis.ts'
-import { explainCounterexample, shrinkCounterexample } from './explain-failure.ts'
-import { reportJudgment } from './grade.ts'
+import { shrinkCounterexample } from './explain-failure.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeRuns } from './judge.ts'
+import { reportJudgment } from './report-judgment.ts'
 import { amendReport, finishGrading, type GradeResult } from './result.ts'
 
 /**
@@ -34,9 +33,8 @@ export async function replay(options: GradeOptions, id: RunId, savedPlan?: Plan)
   }
   const canRebuild = plan.shrunkFrom !== undefined && name !== options.grader.schedules?.scenario
   const original = canRebuild ? { scenario, plan: buildSeededPlan(scenario, seed) } : undefined
-  const judgment = await confirmDiagnosis({ ...options, bundled: job.bundled }, judged, original)
-  // A replay must show the same steps as the report that suggested it.
-  const result = await reportJudgment(job, await explainCounterexample(job, judgment))
+  const singleRun = { grader: options.grader, original }
+  const result = await reportJudgment(job, judged, { singleRun, shrinks: false })
   return finishGrading(job, amendReport(result, { isReplay: true }))
 }
 

@@ -3,25 +3,34 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 import {
   evaluateRun,
+  hasFailed,
   isRequiredFailure,
   listFailedResults,
   type RunEvaluation,
 } from '../evaluate/evaluate.ts'
+import { keepIfFair } from '../evaluate/fairness.ts'
 import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
+import { isGeneratedPlan } from '../grader/planned-runs.ts'
 import { restrictGraderToPlan } from '../grader/restrict-grader.ts'
 import { runBundle } from '../grader/run-plans.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import type { GradingJob } from './job.ts'
 
-/** Runs the job's `rerunPlan` against the current program, and announces the result. Returns it if it's still a counterexample. */
+/**
+ * Runs the job's `rerunPlan` against the current program, and announces the result unless the run is unfair. Returns it
+ * if it's still a counterexample.
+ */
 export async function rerunLastFailure(job: GradingJob, program: Bundle): Promise<RunEvaluation | undefined> {
   const { task, rerunPlan, execution, sandbox, onEvent } = job
   if (rerunPlan === undefined) return undefined
   const plan = execution.adaptPlan(rerunPlan)
   const grader = await restrictGraderToPlan(job, plan)
   const [trace] = (await runBundle(sandbox, program, [plan], superviseHeavyRuns(grader))) as [Trace]
-  const evaluation = evaluateRun(grader, new Run(trace))
+  const unchecked = evaluateRun(grader, new Run(trace))
+  const isDoubtful = isGeneratedPlan(grader, plan) && hasFailed(unchecked)
+  const evaluation = isDoubtful ? await keepIfFair({ ...job, grader }, unchecked) : unchecked
+  if (evaluation === undefined) return undefined
   onEvent({
     kind: 'rerun',
     id: runIdForPlan(task.number, plan),

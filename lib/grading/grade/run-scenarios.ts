@@ -3,6 +3,7 @@ import { heavyWork } from '../../runtime/sandbox/run-batch.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateChecks, evaluateRun, listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { keepIfFair } from '../evaluate/fairness.ts'
 import { limitCaps, maxCaps, superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import {
@@ -18,7 +19,6 @@ import {
   type Tally,
 } from '../evaluate/tally.ts'
 import { isGeneratedPlan, type PlannedRun } from '../grader/planned-runs.ts'
-import { keepIfFair } from './fairness.ts'
 import type { GradingJob } from './job.ts'
 
 /** The run and tally stages: evaluates the runs in order, until the rest aren't worth waiting for. */
@@ -79,11 +79,10 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
   return !isFinal(tally) && done >= scenarioCount ? cancelRuns(tally, runs.slice(done)) : tally
 }
 
-/** A crash is a bug on any plan, and so is a failure of a check that has already failed in a fair run. */
+/** A check that has already failed in a fair run needs no second opinion. */
 function isNewGeneratedFailure(tally: Tally, { run, findings }: RunEvaluation): boolean {
   return (
     isGeneratedPlan(tally.grader, run.plan) &&
-    classifyRun({ run, findings }) !== 'fatal' &&
     findings.some(
       ({ check, finding }) =>
         finding.kind === 'fails' && getCheckTally(tally, check).failingRuns.length === 0,

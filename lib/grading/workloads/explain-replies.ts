@@ -52,7 +52,7 @@ export function explainImpossibleRead(
     message: isPhantom
       ? `${read.node} returned ${formatValue(value)}, but no client wrote that value. Check how the collection is initialized, and which messages add to it.`
       : `${read.node} returned ${formatValue(value)} more than once in one read. Store the values in a set.`,
-    steps: [step.requested(read), step.replied(read)],
+    steps: [step.requested(read), step.replied(read, value)],
   })
 }
 

@@ -1,7 +1,7 @@
-import { formatValue } from '../../common/format.ts'
 import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
 import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
+import { formatDifference } from '../checks/excerpt.ts'
 import { fail, type Violation } from '../checks/finding.ts'
 import { step } from '../checks/steps.ts'
 
@@ -32,7 +32,7 @@ export function explainStaleRead({ sent }: TraceIndex, since: number): Violation
         steps: [
           step.event(
             request,
-            `${src} ${isNoOp ? `confirmed ${key} with a no-op cas on` : `read ${key} from`} seq-kv and got ${formatValue(actual)}, though it was ${formatValue(expected)} by then.`,
+            `${src} ${isNoOp ? `confirmed ${key} with a no-op cas on` : `read ${key} from`} seq-kv and got ${formatDifference(actual, expected).join(', though it was ')} by then.`,
           ),
         ],
       })

@@ -12,6 +12,7 @@ import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { loadKnownMistakes } from '../../../lib/grading/grader/known-mistakes.ts'
 import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
+import { wrap } from '../../../lib/ui/format/text.ts'
 
 const root = findPackageRoot()
 const track = loadTrack(root)
@@ -66,6 +67,12 @@ it('every mistake has one definition and one example', async () => {
   for (const task of tasks)
     for (const { slug, title, cause, fix } of (await loadGrader(root, task)).mistakes)
       expect(catalog.filter((known) => known.slug === slug)).toMatchObject([{ title, cause, fix }])
+})
+
+it("every mistake's title and fix fit in three rows of an 80-column screen", async () => {
+  const catalog = await loadKnownMistakes(root, allTasks(track), [])
+  const tooLong = catalog.filter(({ title, fix }) => wrap(`Likely cause: ${title}. ${fix}`, 78).length > 3)
+  expect(tooLong.map(({ slug }) => slug)).toEqual([])
 })
 
 describe('the key mistakes', () => {

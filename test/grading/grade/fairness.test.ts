@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
-import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { grade, gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import type { Grader, Scenario } from '../../../lib/grading/grader/grader.ts'
-import { getGeneratedScenarios, planRuns } from '../../../lib/grading/grader/planned-runs.ts'
+import { buildSeededPlan, getGeneratedScenarios, planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness(2)
@@ -54,6 +54,18 @@ it('counts a failure if our solution only hits a limit on that plan', async () =
   }))
   const { report } = await gradeRuns({ ...options, grader, file }, runs)
   expect([report.verdict, report.notes]).toEqual(['violated', undefined])
+})
+
+it("doesn't count or announce a rerun that our solution fails too", async () => {
+  const kinds: string[] = []
+  const { report } = await grade({
+    ...options,
+    grader,
+    rerunPlan: buildSeededPlan(scenario, 1002),
+    onEvent: ({ kind }) => kinds.push(kind),
+  })
+  expect(report.verdict).toBe('passed')
+  expect(kinds).not.toContain('rerun')
 })
 
 it('keeps fuzzing after an unfair run', async () => {

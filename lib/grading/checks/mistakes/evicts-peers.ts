@@ -9,10 +9,10 @@ const gracePeriodMs = 5000
 
 export const evictsPeers: Mistake = {
   slug: 'evicts-peers',
-  title: 'Unresponsive peers are evicted permanently',
+  title: "Gossip doesn't resume after a partition",
   cause:
-    'The node permanently stops contacting a peer that fails to reply. During a partition, each side evicts the other, so they never reconnect.',
-  fix: 'Keep retrying unresponsive peers. A retry costs one message, and the peer may be reachable again.',
+    "The nodes stop contacting the peers that they couldn't reach, so the two sides never reconnect. Look for a peer that is evicted, or a wait for its reply that never ends.",
+  fix: "Check that the node keeps contacting a peer that didn't reply, and that a timeout doesn't remove the peer or leave it marked as busy.",
   exampleTask: '2.5',
   reasons: ['value-missing'],
   /** Detects peers that were evicted during a partition: after the heal, gossip continues only within each side. */

@@ -13,10 +13,10 @@ const retryWindowMs = 1000
 
 export const fireAndForget: Mistake = {
   slug: 'fire-and-forget',
-  title: 'No retries',
+  title: "Lost values aren't resent in time",
   cause:
-    'A dropped value is never resent. Look for missing acks, ignored RPC errors, an RPC timeout that is too long or retry code that never runs.',
-  fix: 'Resend each value every 500 ms to 1 s until the peer acks it. Or, if the task allows it, send all values in every round of gossip.',
+    "A dropped value isn't resent before the run ends. Look for missing acks, ignored RPC errors, a timeout or interval that is too long, or retry code that never runs.",
+  fix: 'Check that a retry or a round of gossip resends each lost value, and that it runs at least once a second.',
   exampleTask: '1.5',
   *evidence(run) {
     // This comes first, because nodes that resend their whole state have millions of sends to list.

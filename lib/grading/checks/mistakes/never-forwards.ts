@@ -6,7 +6,7 @@ export const neverForwards: Mistake = {
   slug: 'never-forwards',
   title: 'Values are never forwarded',
   cause: 'The node stores and acknowledges a value but never sends it to another node.',
-  fix: "Send each new value to the node's peers, either at once or from a timer.",
+  fix: "Check that each new value is sent to peers, at once or from a timer, and that the list of peers isn't empty.",
   exampleTask: '1.1',
   /** Detects a cluster that acknowledges values but never sends a message between nodes. */
   *evidence(run) {

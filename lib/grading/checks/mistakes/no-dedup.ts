@@ -5,10 +5,10 @@ import type { Mistake } from './mistake.ts'
 
 export const noDedup: Mistake = {
   slug: 'no-dedup',
-  title: 'Missing deduplication',
+  title: 'Known values are forwarded again',
   cause:
-    'The node forwards a value that it already has, so each repeat spreads again, and can loop forever around a cycle.',
-  fix: "Forward a value only the first time that the node sees it. Check that it's marked as seen before any send or wait.",
+    'The node forwards a value that it already has, so each repeat spreads again, and can loop forever around a cycle. Its deduplication is missing, comes too late, or forgets values.',
+  fix: 'Check that a value is marked as seen before any send or wait, that it stays marked, and that only new values are forwarded.',
   exampleTask: '1.1',
   /**
    * Detects a node that forwards a value again each time a peer sends it. Repeated client requests don't count, because

@@ -12,7 +12,7 @@ function hasTimerSends(run: Run): boolean {
 
 export const noTimer: Mistake = {
   slug: 'no-timer',
-  title: 'No periodic gossip',
+  title: 'No timer sent any gossip',
   cause:
     "The node's timer is never started, is far too slow, or sends nothing. A peer that misses a message may never get the value.",
   fix: 'Check that a repeating timer starts with the node, fires about every 200 ms, and really sends your state to some peers.',

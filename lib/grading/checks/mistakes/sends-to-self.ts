@@ -6,7 +6,7 @@ export const sendsToSelf: Mistake = {
   slug: 'sends-to-self',
   title: 'A node sends messages to itself',
   cause: 'The node takes its peers from a list that includes itself, such as node.nodeIds.',
-  fix: 'Filter node.id out of the list before you choose peers.',
+  fix: "Check that the list from which you choose peers doesn't contain node.id.",
   exampleTask: '1.3',
   *evidence({ index }) {
     const selfSends = index.serverMessages.filter(({ event }) => event.src === event.dest)

@@ -1,8 +1,10 @@
+import { isDeepStrictEqual } from 'node:util'
 import { formatList, formatValue } from '../../../common/format.ts'
 import type { Contract } from '../../../simulator/protocol/contract.ts'
 import { type Body, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
 import { listValueFields, toIntegerRequest, toIntegerValue } from '../../../simulator/trace/integer-values.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { formatExcerpt } from '../excerpt.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
@@ -11,11 +13,10 @@ import { explainUnmatchedReply } from './replies.ts'
 /** `expect` has the fields that the reply must have, or a function that returns a description of what is wrong with the reply. */
 export type ScriptStep = { request: Body; expect: Body | ((reply: Body) => string | undefined) }
 
-type Mismatch = { reason: string; detail: string }
+type Mismatch = { reason: string; detail: string; field?: string }
 
 /** How many exchanges to show before the one that failed. */
 const contextSize = 3
-const maxBodyLength = 200
 
 /** Compares a client's replies with the script, ignoring the order of array elements. */
 export function checkScript({ index, trace }: Run, steps: ScriptStep[], client = 'c1'): Finding {
@@ -30,26 +31,28 @@ export function checkScript({ index, trace }: Run, steps: ScriptStep[], client =
       .map((earlier) => describeExchange(earlier, formatValue))
     if (operation?.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
     if (operation === undefined || reply === undefined) {
-      const isRepeat = script
-        .slice(0, i)
-        .some((earlier) => formatValue(earlier.request) === formatValue(request))
+      const isRepeat = script.slice(0, i).some((earlier) => isDeepStrictEqual(earlier.request, request))
       return fail({
         reason: isRepeat ? 'no-reply-to-repeat' : 'no-reply',
         message: `${node} didn't reply to "${request.type}"${isRepeat ? ' when the client repeated it. Repeated requests need a reply too' : ''}.`,
-        steps: [...context, step.missing(at, `${node} sent no reply to ${formatBody(request)}.`, { node })],
+        steps: [
+          ...context,
+          step.missing(at, `${node} sent no reply to ${formatExcerpt(request)}.`, { node }),
+        ],
         at,
       })
     }
     const actual = withoutIds(reply.body)
     const mismatch = findMismatch(expect, actual)
     if (mismatch === undefined) continue
+    const focus = mismatch.field === undefined ? undefined : { field: mismatch.field }
     return fail({
       reason: mismatch.reason,
       message: `${node}'s reply to "${request.type}" is wrong: ${mismatch.detail}.`,
       at,
       expected: typeof expect === 'function' ? undefined : expect,
       actual,
-      steps: [...context, describeExchange(operation, formatBody)],
+      steps: [...context, describeExchange(operation, (body) => formatExcerpt(body, focus))],
     })
   }
   return holds
@@ -69,26 +72,26 @@ function describeExchange(
   )
 }
 
-function formatBody(body: Body): string {
-  const json = JSON.stringify(body)
-  return json.length <= maxBodyLength ? json : `${json.slice(0, maxBodyLength - 1)}…`
-}
-
 function findMismatch(expected: ScriptStep['expect'], actual: Body): Mismatch | undefined {
   if (typeof expected === 'function') {
     const detail = expected(actual)
     return detail === undefined ? undefined : { reason: 'wrong-reply', detail }
   }
   if (expected.type !== actual.type)
-    return { reason: 'wrong-reply-type', detail: `expected ${formatValue(expected)}` }
+    return { reason: 'wrong-reply-type', detail: `expected ${formatExcerpt(expected)}` }
   const fields = Object.keys(expected).filter((field) => !isEquivalent(expected[field], actual[field]))
   if (fields.length === 0) return undefined
   const array = fields.find((field) => Array.isArray(expected[field]) && Array.isArray(actual[field]))
-  if (array !== undefined) return compareArrays(array, expected[array] as Json[], actual[array] as Json[])
+  if (array !== undefined)
+    return { ...compareArrays(array, expected[array] as Json[], actual[array] as Json[]), field: array }
   const missing = fields.find((field) => !Object.hasOwn(actual, field))
   if (missing !== undefined) return { reason: 'missing-field', detail: `"${missing}" is missing` }
   const [field = ''] = fields
-  return { reason: 'wrong-field', detail: `expected "${field}" to be ${formatValue(expected[field])}` }
+  return {
+    reason: 'wrong-field',
+    detail: `expected "${field}" to be ${formatExcerpt(expected[field])}`,
+    field,
+  }
 }
 
 function compareArrays(field: string, expected: Json[], actual: Json[]): Mismatch {

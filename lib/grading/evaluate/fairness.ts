@@ -3,10 +3,11 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
-import { evaluateRun, isRequiredFailure, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import type { GradingContext } from '../grader/restrict-grader.ts'
 import { runBundle } from '../grader/run-plans.ts'
-import type { GradingJob } from './job.ts'
+import { evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
+import { superviseHeavyRuns } from './heavy-runs.ts'
+import { classifyRun } from './run-outcome.ts'
 
 /**
  * Runs our solution on the plan of a generated run that failed. Returns undefined if it breaks a required check too,
@@ -14,9 +15,11 @@ import type { GradingJob } from './job.ts'
  * solution also misses.
  */
 export async function keepIfFair(
-  { task, grader, sandbox }: Pick<GradingJob, 'task' | 'grader' | 'sandbox'>,
+  { task, grader, sandbox }: GradingContext,
   evaluation: RunEvaluation,
 ): Promise<RunEvaluation | undefined> {
+  // A crash is a bug on any plan.
+  if (classifyRun(evaluation) === 'fatal') return evaluation
   const reference = await bundleProgram(solutionFile(task))
   if (reference.kind === 'build-error') throw new HarnessFailure(reference.error.message)
   const [trace] = await runBundle(

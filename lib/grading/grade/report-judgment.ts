@@ -1,0 +1,31 @@
+import { addDifferences, addSourceLines } from './amend-result.ts'
+import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
+import { explainCounterexample, shrinkCounterexample } from './explain-failure.ts'
+import type { GradingJob } from './job.ts'
+import type { Judgment } from './judge.ts'
+import { buildGradeResult, type GradeResult } from './result.ts'
+
+type ReportOptions = {
+  /** Set if the judgment rests on one run instead of a whole grading. */
+  singleRun?: SingleRun
+  /** False if the report must show the very run that was judged. */
+  shrinks?: boolean
+}
+
+/**
+ * Turns a judgment into the result that a learner sees, for every command. Other runs may choose or refute the mistake,
+ * but its diagnosis and the failure's steps are built on the featured run alone.
+ */
+export async function reportJudgment(
+  job: GradingJob,
+  judged: Judgment,
+  { singleRun, shrinks = true }: ReportOptions = {},
+): Promise<GradeResult> {
+  let judgment = singleRun ? await confirmDiagnosis(job, judged, singleRun) : judged
+  // In real time, a rerun is slow and may not repeat the failure.
+  if (job.execution.kind !== 'real-time') {
+    if (shrinks) judgment = await shrinkCounterexample(job, judgment)
+    judgment = await explainCounterexample(job, judgment)
+  }
+  return addSourceLines(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))
+}
