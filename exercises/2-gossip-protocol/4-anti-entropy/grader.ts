@@ -56,7 +56,7 @@ export default defineGrader({
       'Sends at most 2,000 bytes/s per node while in sync, with 2,000 values',
       limitsIdleTraffic,
       // A shrunk run would barely exceed the limit and understate the problem.
-      { only: ['small-set', 'large-set'], modes: ['traffic', 'no-shrink'] },
+      { only: ['small-set', 'large-set'], modes: ['traffic', 'no-shrink'], picture: 'bytes' },
     ),
     readsOnlyWrittenValues(workload, { except: ['digests'] }),
     star(

@@ -51,7 +51,7 @@ export default defineGrader({
       {
         only: ['churn'],
         modes: ['no-shrink'],
-        picture: 'tally',
+        picture: 'bytes',
       },
     ),
   ],

@@ -41,6 +41,7 @@ export default defineGrader({
     check('bounded-state', 'Catches up on 1,000 missed adds from under 3 kB of messages', catchesUpCheaply, {
       only: ['many-adds'],
       modes: ['traffic', 'no-shrink'],
+      picture: 'bytes',
     }),
   ],
   mistakes,

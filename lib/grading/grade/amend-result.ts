@@ -13,7 +13,7 @@ import type { Judgment } from './judge.ts'
 import { amendReport, type GradeResult } from './result.ts'
 
 /** Explains the report's first failed check from the featured run. It reruns that run with instrumentation, to get the code. */
-export async function addSourceLines(
+export async function addExplanation(
   { task, sandbox }: Pick<GradingJob, 'task' | 'sandbox'>,
   result: GradeResult,
 ): Promise<GradeResult> {

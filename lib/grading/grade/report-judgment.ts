@@ -1,4 +1,4 @@
-import { addDifferences, addSourceLines } from './amend-result.ts'
+import { addDifferences, addExplanation } from './amend-result.ts'
 import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
 import { explainCounterexample, shrinkCounterexample } from './explain-failure.ts'
 import type { GradingJob } from './job.ts'
@@ -27,5 +27,5 @@ export async function reportJudgment(
     if (shrinks) judgment = await shrinkCounterexample(job, judgment)
     judgment = await explainCounterexample(job, judgment)
   }
-  return addSourceLines(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))
+  return addExplanation(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))
 }
