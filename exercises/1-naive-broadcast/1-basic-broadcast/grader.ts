@@ -47,6 +47,7 @@ export default defineGrader({
       shows: 'messages',
     }),
   ],
+  teachesTopology: true,
   mistakes,
   original,
   problem,

@@ -41,6 +41,7 @@ export default defineGrader({
     }),
     star('hops', 'Every value arrives within 2 × radius hops', limitsHops, { shows: 'tree' }),
   ],
+  teachesTopology: true,
   mistakes,
   original,
   problem,

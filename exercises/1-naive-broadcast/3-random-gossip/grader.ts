@@ -66,6 +66,7 @@ export default defineGrader({
       { only: idleScenarios, shows: 'traffic' },
     ),
   ],
+  teachesTopology: true,
   mistakes,
   problem,
   debrief,

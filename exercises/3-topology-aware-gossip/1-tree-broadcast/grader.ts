@@ -48,6 +48,7 @@ export default defineGrader({
     everyValueReachesEveryNode(workload),
     readsOnlyWrittenValues(workload),
   ],
+  teachesTopology: true,
   mistakes,
   problem,
   debrief,

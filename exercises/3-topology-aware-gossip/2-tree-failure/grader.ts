@@ -46,6 +46,7 @@ export default defineGrader({
     }),
     star('catch-up', 'Restarted nodes catch up within 2 s', catchesUp, { except: faultFree }),
   ],
+  teachesTopology: true,
   mistakes,
   problem,
   debrief,

@@ -66,6 +66,7 @@ export default defineGrader({
       shows: 'traffic',
     }),
   ],
+  teachesTopology: true,
   mistakes,
   problem,
   debrief,

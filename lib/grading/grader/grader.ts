@@ -20,6 +20,8 @@ export type Grader = {
   replySchemas: ReplySchemas
   /** The scenario whose first run is shown after a pass. */
   featuredScenario: string
+  /** Set if the links that a value takes are the task's lesson. Its runs then have a Network tab. */
+  teachesTopology?: boolean
   /** The request type that writes a new value, for per-write metrics. */
   writeType?: string
   scenarios: Scenario[]

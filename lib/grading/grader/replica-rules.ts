@@ -3,13 +3,17 @@ import type { Check, Grader } from './grader.ts'
 
 /**
  * Makes each plan say what the required checks of its scenario expect of replicas. A plan stays with its trace, so every
- * view of the run has the rules without loading the grader.
+ * view of the run has the rules, and `teachesTopology`, without loading the grader.
  */
 export function addReplicaRules(grader: Grader): Grader {
-  const { checks, scenarios, schedules } = grader
+  const { checks, scenarios, schedules, problem, teachesTopology } = grader
   const addRules = (scenario: string, plan: PlanDraft): PlanDraft => {
     const applicable = checks.filter((check) => check.scenarios.includes(scenario))
-    return plan.observe ? { ...plan, expects: collectRules(applicable, plan) } : plan
+    return {
+      ...plan,
+      ...(plan.observe && { expects: collectRules(applicable, plan) }),
+      ...(teachesTopology && { teachesTopology }),
+    }
   }
   return {
     ...grader,
@@ -17,6 +21,10 @@ export function addReplicaRules(grader: Grader): Grader {
       ...scenario,
       plan: (rng, seed) => addRules(scenario.name, scenario.plan(rng, seed)),
     })),
+    ...(problem &&
+      teachesTopology && {
+        problem: { ...problem, plan: (...args) => ({ ...problem.plan(...args), teachesTopology }) },
+      }),
     ...(schedules && {
       schedules: { ...schedules, plan: (...args) => addRules(schedules.scenario, schedules.plan(...args)) },
     }),

@@ -150,6 +150,7 @@ function createPlanSchema(nodes: string[]) {
     operations: z.array(operation).max(100_000),
     polls: z.array(poll).max(100).optional(),
     allowsAnyLink: z.boolean().optional(),
+    teachesTopology: z.boolean().optional(),
     integersOnly: z.boolean().optional(),
     awaitsReplies: z.boolean().optional(),
     services: z.boolean().optional(),

@@ -52,7 +52,7 @@ export function createTaskPlan(
   const { playground = {}, scenarios, featuredScenario, contract } = grader
   // A fixed seed, so that `seed` changes the run but not the setup.
   const featured = buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)
-  const { observe, chart, services, allowsAnyLink } = featured
+  const { observe, chart, services, allowsAnyLink, teachesTopology } = featured
   const polls = listDocumentedPolls(featured)
   const { latency = { kind: 'constant', ms: 100 } } = playground
   const hasKeys = 'key' in (contract[grader.writeType ?? ''] ?? {})
@@ -67,6 +67,7 @@ export function createTaskPlan(
     ...(chart && { chart }),
     expects: getPlaygroundRules(grader, featured),
     ...(allowsAnyLink && { allowsAnyLink }),
+    ...(teachesTopology && { teachesTopology }),
     ...(polls && { polls }),
     ...(services && { services }),
     contract,

@@ -20,6 +20,8 @@ export type Plan = {
   topology?: Topology
   /** Set if the task lets nodes ignore the topology. It doesn't affect the run. */
   allowsAnyLink?: boolean
+  /** Copied from the grader. It doesn't affect the run. */
+  teachesTopology?: boolean
   latency: Latency
   /** Per-link latency overrides, with keys like `"n1>n2"`. */
   links?: { [link: string]: Latency }

@@ -61,17 +61,13 @@ type NetworkSymbols = {
   /** A member that a failure detector suspects. */
   suspect: string
   /** Edge strokes, as [horizontal, vertical]. */
-  idle: readonly [string, string]
   used: readonly [string, string]
   heavy: readonly [string, string]
   missing: readonly [string, string]
-  /** Edge markers: never sent, lost, partitioned, or sent outside the topology. */
+  /** Edge markers: never sent, lost or partitioned. */
   unsent: string
   lost: string
   partition: string
-  stray: string
-  /** The left and right corners of an edge routed below a row of nodes. */
-  detour: readonly [string, string]
   /**
    * Where lines meet. The index has a base-3 digit for each arm (none, light or heavy), from the lowest: up, right,
    * down and left.
@@ -81,8 +77,6 @@ type NetworkSymbols = {
   arrivals: { up: string; down: string; left: string; right: string }
   /** Messages in flight. */
   arrowheads: { up: string; down: string; left: string; right: string }
-  /** The blank braille character, used for diagonal lines. Empty if braille is unavailable. */
-  brailleBase: string
 }
 
 /** A cross would claim a failure. */
@@ -124,19 +118,15 @@ export const unicodeSymbols: Symbols = {
     down: '†',
     paused: '‖',
     suspect: '?',
-    idle: ['┈', '┊'],
     used: ['─', '│'],
     heavy: ['━', '┃'],
     missing: ['╌', '┆'],
     unsent: '∅',
     lost: '×',
     partition: '░',
-    stray: '≠',
-    detour: ['╰', '╯'],
     junctions: ' ╵╹╶╰┖╺┕┗╷│╿╭├┞┍┝┡╻╽┃┎┟┠┏┢┣╴╯┚─┴┸╼┶┺╮┤┦┬┼╀┮┾╄┒┧┨┰╁╂┲╆╊╸┙┛╾┵┹━┷┻┑┥┩┭┽╃┯┿╇┓┪┫┱╅╉┳╈╋',
     arrivals: { up: '▲', down: '▼', left: '◀', right: '▶' },
     arrowheads: { up: '▴', down: '▾', left: '«', right: '»' },
-    brailleBase: '\u2800',
   },
   play: '▶',
   spinner: ['◐', '◓', '◑', '◒'],
@@ -180,19 +170,15 @@ export const asciiSymbols: Symbols = {
     down: 'D',
     paused: 'P',
     suspect: '?',
-    idle: ['.', ':'],
     used: ['-', '|'],
     heavy: ['=', 'H'],
     missing: ['.', ':'],
     unsent: '0',
     lost: '~',
     partition: '/',
-    stray: '%',
-    detour: ['\\', '/'],
     junctions: '+'.repeat(3 ** 4),
     arrivals: { up: '^', down: 'v', left: '<', right: '>' },
     arrowheads: { up: '^', down: 'v', left: '<', right: '>' },
-    brailleBase: '',
   },
   play: '>',
   spinner: ['|', '/', '-', '\\'],

@@ -92,7 +92,6 @@ const drawings = `
 .network svg { width: 100%; max-width: 32rem; margin: auto; text-anchor: middle; overflow: visible; }
 .link { stroke: var(--strong-line); stroke-width: 1.25; opacity: .6; } .link.cut { opacity: 1; stroke: var(--bad); stroke-dasharray: 4 4; }
 .network { --good: var(--accent); --good-soft: var(--accent-soft); } .route { min-height: 1.5em; font-size: .8125rem; }
-.link-history { display: grid; grid-template-columns: max-content 1fr; gap: 0 .75em; margin-top: .75em; font-size: .8125rem; overflow-wrap: anywhere; } .link-history strong { grid-column: 1 / -1; }
 .delivery { color: var(--accent); fill: currentColor; stroke: currentColor; stroke-width: 1.5; } .selected-path { color: var(--text); stroke-width: 3; }
 .focus { stroke: var(--accent); stroke-width: 10; stroke-linecap: round; opacity: .2; } .focus.unsent { stroke: var(--bad); }
 .node circle { fill: var(--fill, var(--background)); stroke: currentColor; stroke-width: 2; }

@@ -12,7 +12,7 @@ import { pickPageEvents } from './events.ts'
 import { buildPageNetwork } from './network.ts'
 import { downsample, formatValueName, sampleSeries, sortTimes } from './sampling.ts'
 import { listPageSources } from './sources.ts'
-import { buildPageEvidence, buildPageTable, maxColumns } from './table.ts'
+import { buildPageTable, maxColumns } from './table.ts'
 
 type RunDataInput = {
   viewer: RunViewerState
@@ -95,7 +95,6 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
     ),
     network: buildPageNetwork(viewer),
     table,
-    evidence: buildPageEvidence(viewer, omit),
     chart: plot && trimPlot(plot, until, omit),
     sources: listPageSources(bundle, steps, omit),
     omissions: [...omissions],

@@ -1,8 +1,6 @@
-import { hasPropagation } from '../../models/cluster/network-view.ts'
-import type { EvidenceTable } from '../../models/evidence/evidence-table.ts'
+import { hasPropagation, hasReplicaState } from '../../models/cluster/network-view.ts'
 import { buildPropagationModel, describeCells } from '../../models/table/build-table.ts'
 import type { PropagationModel } from '../../models/table/table-model.ts'
-import { getEvidence, getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { PageCell, PageTable, TimeSeries } from '../player/run-data.ts'
 import { appendChange, clip, downsample, sortTimes } from './sampling.ts'
@@ -21,7 +19,7 @@ export function buildPageTable(
   omit: (note: string) => void,
 ): PageTable | undefined {
   const { network, flow, chart } = viewer
-  const showsFailure = viewer.explanation !== undefined && getEvidenceKind(viewer) === 'replicas'
+  const showsFailure = viewer.explanation !== undefined && hasReplicaState(network)
   if (!hasPropagation(network) && !showsFailure) return undefined
   const buildModel = (at: number) =>
     buildPropagationModel(network, {
@@ -106,24 +104,4 @@ function pickColumns(
     ...nearest,
   ])
   return [...ranked].slice(0, limit).sort((a, b) => a - b)
-}
-
-const maxEvidenceRows = { traffic: maxRows, tree: maxRows, messages: 12, requests: 12 }
-
-/** The table that shows a failure that isn't about the replicas' state, around its marked row. */
-export function buildPageEvidence(
-  viewer: RunViewerState,
-  omit: (note: string) => void,
-): EvidenceTable | undefined {
-  const evidence = getEvidence(viewer)
-  if (evidence === undefined) return undefined
-  const { kind, rows, focusRow, note } = evidence
-  const limit = maxEvidenceRows[kind]
-  const first = Math.max(0, focusRow + 1 - limit)
-  if (rows.length > maxRows && limit === maxRows)
-    omit(`The ${kind} shows ${maxRows} of ${rows.length} nodes.`)
-  const shown = rows
-    .slice(first, first + limit)
-    .map((row) => ({ ...row, cells: row.cells.map((cell) => clip(cell, 100)) }))
-  return { ...evidence, rows: shown, focusRow: focusRow - first, ...(note && { note: clip(note, 200) }) }
 }

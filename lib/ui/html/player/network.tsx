@@ -1,4 +1,4 @@
-import { Fragment, useMemo } from 'react'
+import { useMemo } from 'react'
 import { timeToPosition } from '../../models/playback/timeline.ts'
 import type { NodeRow } from '../../models/table/node-rows.ts'
 import { Panel } from './panel.tsx'
@@ -126,17 +126,6 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
         <div className="route">{path.length > 1 && `Route to ${target}: ${path.join(' → ')}`}</div>
       )}
       <Legend states={nodes.flatMap((node) => node.states.map(([, state]) => state))} extra={symbols} />
-      {network.history && (
-        <div className="link-history">
-          <strong>{network.history.title}</strong>
-          {network.history.rows.map(({ time, text, isProblem }, index) => (
-            <Fragment key={index}>
-              <span>{time}</span>
-              <span className={isProblem ? 'bad' : undefined}>{text}</span>
-            </Fragment>
-          ))}
-        </div>
-      )}
     </Panel>
   )
 }
@@ -144,18 +133,17 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
 const hasSides = (rows: NodeRow[]) =>
   typeof rows[0] === 'string' && rows.some((row) => typeof row !== 'string')
 
-/** The links to draw. `cutMark` has a slash for each blocked direction, or is a cross on an invalid edge. */
-function listLinks({ partitions }: RunData, { edges, invalidEdges = [] }: PageNetwork, at: number) {
+/** The links to draw. `cutMark` has a slash for each blocked direction. */
+function listLinks({ partitions }: RunData, { edges }: PageNetwork, at: number) {
   const cuts = new Set(partitions.flatMap(({ from, to, links }) => (from <= at && at < to ? links : [])))
   const links = new Map(edges.map((edge) => [edge.toSorted().join(), edge]))
   for (const cut of cuts.size <= maxExtraCuts && edges.length === 0 ? cuts : []) {
     const edge = cut.split('>') as [string, string]
     links.set(edge.toSorted().join(), edge)
   }
-  const invalid = new Set(invalidEdges.map(({ from, to }) => [from, to].sort().join()))
   return [...links].map(([key, [a, b]]) => {
     const directions = Number(cuts.has(`${a}>${b}`)) + Number(cuts.has(`${b}>${a}`))
-    return { key, a, b, cutMark: invalid.has(key) ? '✗' : '/'.repeat(directions) }
+    return { key, a, b, cutMark: '/'.repeat(directions) }
   })
 }
 
@@ -171,7 +159,6 @@ function listSymbols(run: RunData, network: PageNetwork): string[] {
     run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '× dropped',
     network.deliveries.length > 0 && '─▶ first delivery',
     network.isFullMesh && 'Full mesh: idle links not drawn',
-    (network.invalidEdges ?? []).some(({ from, to }) => from !== to) && '✗ on a link: invalid edge',
     cutMarks.has('//') && '// cut link',
     cutMarks.has('/') && '/ cut one way',
     run.rows.some(([, rows]) => hasSides(rows)) && 'A, B: sides of the partition',

@@ -1,6 +1,5 @@
 import { Chart } from './chart.tsx'
 import { ClockBar } from './clock-bar.tsx'
-import { Evidence } from './evidence.tsx'
 import { Events, Source, Steps } from './lists.tsx'
 import { Network } from './network.tsx'
 import { type RunData, sampleAt } from './run-data.ts'
@@ -46,7 +45,6 @@ export function RunPlayer({ run }: { run: RunData }) {
       {hasDuration && chart && <Chart run={run} chart={chart} at={at} />}
       {hasDuration && <SpaceTime run={run} at={at} step={step ? clock.step : -1} />}
       <div className="columns">
-        {run.evidence && <Evidence table={run.evidence} />}
         {table && <PropagationTable run={run} table={table} at={at} node={step?.node} />}
         {source && <Source source={source} current={line} anchor={lastCitation?.line} />}
         {steps.length > 0 && eventList}

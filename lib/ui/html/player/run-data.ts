@@ -1,12 +1,10 @@
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import type { FocusedLink, NodeMarker } from '../../models/cluster/node-marker.ts'
-import type { EvidenceTable } from '../../models/evidence/evidence-table.ts'
-import type { LinkHistoryRow } from '../../models/network/link-wording.ts'
 import type { DiagramEvent } from '../../models/playback/message-events.ts'
 import type { Timeline } from '../../models/playback/timeline.ts'
 import type { ComparisonTable } from '../../models/report/state-comparison.ts'
 import type { NodeRow } from '../../models/table/node-rows.ts'
-import type { CellMark, CellState } from '../../models/table/table-model.ts'
+import type { CellState } from '../../models/table/table-model.ts'
 
 // The code in this folder runs in the browser too, so it can't import anything that needs Node.js.
 
@@ -35,7 +33,6 @@ export type RunData = {
   rows: TimeSeries<NodeRow[]>
   network: PageNetwork | undefined
   table: PageTable | undefined
-  evidence: EvidenceTable | undefined
   chart: ChartPlot | undefined
   sources: PageSource[]
   /** Sentences that say what was left out to keep the page small. */
@@ -64,7 +61,7 @@ export type PageEvent = Pick<DiagramEvent, 'at' | 'kind' | 'text'> & {
   sentAt?: number | undefined
 }
 
-export type PageNodeState = Exclude<NodeMarker, 'fresh'> | CellMark | 'blamed' | 'up' | 'alive' | 'suspect'
+export type PageNodeState = NodeMarker | 'blamed' | 'stale' | 'up' | 'alive' | 'suspect'
 
 export type PageNetwork = {
   caption: string
@@ -75,12 +72,8 @@ export type PageNetwork = {
   nodes: { id: string; x: number; y: number; states: TimeSeries<PageNodeState>; path: TimeSeries<string[]> }[]
   /** The topology. Empty for a full mesh, where only the links that were used are drawn. */
   edges: [string, string][]
-  /** Set if `edges` are the overlay that the nodes report. */
-  invalidEdges?: { from: string; to: string }[] | undefined
   /** The link on which each node first got the followed value, and when. */
   deliveries: { from: string; to: string; at: number }[]
-  /** One link's latest events, up to the time that the page opens on. */
-  history?: { title: string; rows: LinkHistoryRow[] } | undefined
 }
 
 export type PageCell = [state: CellState, text: string, isUpToDate: boolean]

@@ -31,7 +31,6 @@ export const appearances: Record<State, { glyph: string; tone: string; label?: s
   late: { glyph: 'L', tone: 'bad' },
   dropped: { glyph: '×', tone: 'bad' },
   missing: { glyph: '!', tone: 'bad' },
-  total: { glyph: '●', tone: 'good', label: 'has the total' },
   never: { glyph: '!', tone: 'warn', label: 'not reached in this run' },
   removed: { glyph: '⊖', tone: 'accent' },
   replaced: { glyph: '◇', tone: 'muted', label: 'has another value' },

@@ -6,19 +6,8 @@ import { listRivals } from './write-order.ts'
 /** The highlighted link. `unsent` means that an expected message was never sent on it. */
 export type FocusedLink = { from: string; to: string; unsent: boolean }
 
-/** The playback position and selection. Values learned after `since` are highlighted as new. */
-export type NetworkCursor = {
-  at: number
-  since: number
-  node: string | undefined
-  focus: FocusedLink | undefined
-  /** Set if the failure is about cost. Otherwise, duplicates are a normal part of gossip. */
-  marksDuplicates?: boolean
-}
-
 export type NodeMarker =
   | 'origin'
-  | 'fresh'
   | 'present'
   | 'pending'
   | 'never'
@@ -27,25 +16,19 @@ export type NodeMarker =
   | 'replaced'
   | 'down'
   | 'paused'
-  /** A counter reads the total of the adds, or doesn't yet. */
-  | 'total'
-  | 'stale'
 
 export function getNodeMarker(
   network: NetworkView,
   { value, removedAt }: ValueFlow,
   node: string,
-  { at, since }: Pick<NetworkCursor, 'at' | 'since'>,
+  at: number,
 ): NodeMarker {
   const { propagation, isLive } = network
   const state = healthAt(propagation, node, at)
   if (state !== 'up') return state
   if (value === undefined) return 'pending'
   const presence = presenceAt(value, node, at)
-  if (presence !== undefined) {
-    if (presence.hops === 0) return 'origin'
-    return presence.from > since ? 'fresh' : 'present'
-  }
+  if (presence !== undefined) return presence.hops === 0 ? 'origin' : 'present'
   const rivals = listRivals(network, value)
   if (rivals.some((rival) => presenceAt(rival, node, at))) return 'replaced'
   const intervals = value.presence.get(node) ?? []

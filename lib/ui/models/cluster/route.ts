@@ -1,7 +1,6 @@
 import { maxBy, pairwise } from '../../../common/collections.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { tracePath } from './delivery.ts'
-import type { FocusedLink } from './node-marker.ts'
 import { type PropagatedValue, presenceAt } from './propagation.ts'
 import type { ValueFlow } from './value-flow.ts'
 
@@ -39,36 +38,4 @@ export function findLongestWait(
     return presence && sent.sentAt > presence.from ? { node, ms: sent.sentAt - presence.from } : []
   })
   return maxBy(waits, ({ ms }) => ms)
-}
-
-/**
- * Maps each node to the node that first delivered the value to it, or else to one that tried to or should have.
- * The result has no cycles. It covers the whole run, so that nodes don't move during playback.
- */
-export function findRouteParents(
-  nodes: string[],
-  { value, links }: ValueFlow,
-  focus: FocusedLink | undefined,
-): Map<string, string> {
-  const attempts = [focus, ...[...links.values()].map(([first]) => first)].flatMap((link) =>
-    link && !value?.presence.has(link.to) ? link : [],
-  )
-  const parents = new Map<string, string>()
-  for (const { from, to } of [...listFirstDeliveries(value), ...attempts]) {
-    if (parents.has(to) || !nodes.includes(from) || !nodes.includes(to)) continue
-    let ancestor: string | undefined = from
-    while (ancestor !== undefined && ancestor !== to) ancestor = parents.get(ancestor)
-    if (ancestor === undefined) parents.set(to, from)
-  }
-  return parents
-}
-
-/** How many nodes the value first reached in 0, 1, 2 or more hops, by time `at`. The length doesn't depend on `at`. */
-export function countArrivalsByHop({ presence }: PropagatedValue, at: number): number[] {
-  const arrivals = [...presence.values()].flatMap(([first]) => first ?? [])
-  const length = Math.max(0, ...arrivals.map(({ hops }) => hops + 1))
-  return Array.from(
-    { length },
-    (_, hop) => arrivals.filter(({ hops, from }) => hops === hop && from <= at).length,
-  )
 }

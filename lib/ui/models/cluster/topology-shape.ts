@@ -1,6 +1,5 @@
 import { buildAdjacency, distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { Topology } from '../../../simulator/trace/plan.ts'
-import { findInvalidEdges, type InvalidEdge } from './invalid-edges.ts'
 
 /**
  * `order` is the drawing order: along a line, ring or circle, or row by row in a grid. A star starts with its hub
@@ -13,10 +12,6 @@ export type TopologyShape = {
   edges: [string, string][]
   /** Set only for grids. */
   columns?: number
-  /** Set if the edges aren't the plan's topology, but the overlay as these nodes report it. */
-  reportedBy?: string[]
-  /** Set with `reportedBy`. */
-  invalidEdges?: InvalidEdge[]
 }
 
 export function detectShape(nodes: string[], topology: Topology | undefined): TopologyShape {
@@ -43,25 +38,9 @@ export function detectShape(nodes: string[], topology: Topology | undefined): To
   return { kind: 'circle', order: nodes, edges: isComplete ? [] : edges }
 }
 
-/** Keeps every edge, because an overlay without edges is disconnected rather than a full mesh. */
-export function detectReportedShape(nodes: string[], neighbors: Topology): TopologyShape {
-  return {
-    ...detectShape(nodes, neighbors),
-    edges: listEdges(nodes, neighbors),
-    reportedBy: Object.keys(neighbors),
-    invalidEdges: findInvalidEdges(new Map(Object.entries(neighbors))),
-  }
-}
-
 /** Whether three or more nodes can all send to each other, so that an unused link says nothing. */
-export function isFullMesh({ order, edges, reportedBy }: TopologyShape): boolean {
-  if (reportedBy) return false
+export function isFullMesh({ order, edges }: TopologyShape): boolean {
   return order.length > 2 && (edges.length === 0 || edges.length === (order.length * (order.length - 1)) / 2)
-}
-
-export function hasEdge({ edges, reportedBy }: TopologyShape, a: string, b: string): boolean {
-  if (edges.length === 0) return reportedBy === undefined
-  return edges.some((edge) => edge.includes(a) && edge.includes(b))
 }
 
 /** Undirected edges, including those that only one endpoint lists. */
@@ -88,21 +67,14 @@ function walkRing(adjacency: Topology, start: string): string[] {
   return order
 }
 
-/** The number of columns if the nodes form a grid in row-major order. */
+/** The number of columns if the nodes form a grid in row-major order. Its last row may be shorter. */
 function detectGridColumns(nodes: string[], edges: [string, string][]): number | undefined {
   const indexes = new Map(nodes.map((node, index) => [node, index]))
   const indexPairs = edges.map(([a, b]): [number, number] => [indexes.get(a) ?? 0, indexes.get(b) ?? 0])
   const columns = Math.max(...indexPairs.map(([a, b]) => b - a))
-  const rows = nodes.length / columns
+  const rows = Math.ceil(nodes.length / columns)
   const isGrid =
-    Number.isInteger(rows) &&
-    edges.length === rows * (columns - 1) + columns * (rows - 1) &&
+    edges.length === 2 * nodes.length - rows - columns &&
     indexPairs.every(([a, b]) => b - a === columns || (b - a === 1 && b % columns !== 0))
   return isGrid ? columns : undefined
-}
-
-/** A shrunk run may ask only some of the nodes, so the others can have links that the picture lacks. */
-export function describeReporters({ order, reportedBy = [] }: TopologyShape): string {
-  if (reportedBy.length === order.length) return 'every node'
-  return reportedBy.length === 1 ? `${reportedBy[0]} only` : `${reportedBy.length} of ${order.length} nodes`
 }

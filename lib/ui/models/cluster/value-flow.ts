@@ -1,19 +1,10 @@
-import { areNeighbors } from '../../../grading/checks/network/edges.ts'
 import { type Body, isClient, type Value } from '../../../simulator/protocol/message.ts'
 import type { DropReason, EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
-import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { containsValue, type TraceIndex } from '../../../simulator/trace/trace-index.ts'
-import { findLatencyFault } from './active-faults.ts'
 import type { NetworkView } from './network-view.ts'
-import {
-  getFirstAppearance,
-  type PresenceInterval,
-  type PropagatedValue,
-  presenceAt,
-  removesElement,
-} from './propagation.ts'
+import { getFirstAppearance, type PropagatedValue, removesElement } from './propagation.ts'
 
 /** A message between two nodes. `endsAt` is Infinity if it's still in flight when the run ends. */
 export type ValueTransmission = {
@@ -101,19 +92,8 @@ export function toPayloadValue({ value, record }: Pick<PropagatedValue, 'value' 
 /** The messages that carry one value, or all messages if `value` is undefined. */
 export type ValueFlow = FlowMessages & {
   value: PropagatedValue | undefined
-  /** So many links lie outside the topology that drawing them would obscure its shape. */
-  ignoresTopology: boolean
   /** When a client first removed the value from a set. Infinity if none did. */
   removedAt: number
-}
-
-export const emptyFlow: ValueFlow = {
-  value: undefined,
-  messages: new Set(),
-  transmissions: [],
-  links: new Map(),
-  ignoresTopology: false,
-  removedAt: Infinity,
 }
 
 /** Only the selected value's flow is kept, because a long run has hundreds of large ones. */
@@ -121,28 +101,19 @@ const lastFlows = new WeakMap<
   TraceIndex,
   { value: PropagatedValue | undefined; read(trace: Trace): FlowMessages }
 >()
-/** A counter's picture needs all messages on every frame, whichever value is selected. */
-const unfilteredFlows: typeof lastFlows = new WeakMap()
 
 export function buildValueFlow(
-  { trace, index, shape, isLive }: NetworkView,
+  { trace, index, isLive }: NetworkView,
   value: PropagatedValue | undefined,
 ): ValueFlow {
-  const cache = value ? lastFlows : unfilteredFlows
-  let last = cache.get(index)
+  let last = lastFlows.get(index)
   if (last === undefined || last.value !== value) {
     // A live view keeps moving on to new values, and can't afford to search all earlier messages for each.
     const from = isLive && value ? getFirstAppearance(value) : 0
     last = { value, read: createTraceReader(foldFlowMessages(value, from)) }
-    cache.set(index, last)
+    lastFlows.set(index, last)
   }
-  const flow = last.read(trace)
-  const extraEdges = new Set(
-    [...flow.links.values()].map(([first]) => [first?.from, first?.to].sort().join()),
-  )
-  for (const edge of shape.edges) extraEdges.delete(edge.toSorted().join())
-  const ignoresTopology = extraEdges.size > maxExtraEdges
-  return { ...flow, value, ignoresTopology, removedAt: findRemovalTime(index, value) }
+  return { ...last.read(trace), value, removedAt: findRemovalTime(index, value) }
 }
 
 function findRemovalTime({ operations }: TraceIndex, tracked: PropagatedValue | undefined): number {
@@ -151,71 +122,4 @@ function findRemovalTime({ operations }: TraceIndex, tracked: PropagatedValue | 
     ({ request, reply }) => reply?.body.type !== 'error' && removesElement(request, tracked),
   )
   return Math.min(...removals.map(({ invokedAt }) => invokedAt))
-}
-
-export function isOutsideTopology(
-  { trace: { plan } }: NetworkView,
-  { from, to }: { from: string; to: string },
-): boolean {
-  if (plan.topology === undefined || plan.allowsAnyLink || areNeighbors(plan.topology, from, to)) return false
-  // A client may have given the sender other neighbors.
-  return !plan.operations.some(
-    ({ isSetup, node, body }) => !isSetup && node === from && body.type === 'topology',
-  )
-}
-
-/** Whether `from` has the value but never sends it to `to`, which never learns it. */
-export function isUnsent({ links, value }: ValueFlow, from: string, to: string, at: number): boolean {
-  if (value === undefined || value.presence.has(to) || links.has(`${from} ${to}`)) return false
-  return presenceAt(value, from, at) !== undefined
-}
-
-/** Whether `from` sent `to` the value by time `at`. Once `from` has removed it, the earlier copies don't count. */
-export function wasAttempted(
-  { links, value, removedAt }: ValueFlow,
-  { from, to }: { from: string; to: string },
-  at: number,
-): boolean {
-  const hasRemoved = (time: number) =>
-    value !== undefined && removedAt <= time && !presenceAt(value, from, time)
-  const sent = links.get(`${from} ${to}`) ?? []
-  return sent.some(
-    ({ sentAt, isEviction }) => sentAt <= at && !isEviction && hasRemoved(sentAt) === hasRemoved(at),
-  )
-}
-
-/** The number of edges in a full mesh of six nodes. */
-export const maxExtraEdges = 15
-
-export function countInFlight({ transmissions }: ValueFlow, at: number): number {
-  return transmissions.filter(({ sentAt, endsAt }) => sentAt <= at && at < endsAt).length
-}
-
-/** The forwards that arrived by time `at` at a node that already had the value. Replies don't count. */
-export function listDuplicates({ value, transmissions }: ValueFlow, at: number): ValueTransmission[] {
-  if (value === undefined) return []
-  const reached = new Set<PresenceInterval>()
-  return transmissions.filter(({ from, to, endsAt, outcome, isReply }) => {
-    const presence = endsAt <= at && outcome === 'arrives' ? presenceAt(value, to, endsAt) : undefined
-    if (presence === undefined) return false
-    const isFirst = presence.from === endsAt && presence.source === from && !reached.has(presence)
-    if (isFirst) reached.add(presence)
-    return !isFirst && !isReply
-  })
-}
-
-/** An overdue message waits just short of its receiver, which may be paused. */
-const maxEstimatedProgress = 0.9
-
-/** How far a message has traveled, from 0 to 1. If the trace ends before it arrives, that's an estimate. */
-export function getProgress(plan: Plan, { from, to, sentAt, endsAt }: ValueTransmission, at: number): number {
-  if (Number.isFinite(endsAt)) return at >= endsAt ? 1 : (at - sentAt) / (endsAt - sentAt)
-  const latency = findLatencyFault(plan, sentAt) ?? plan.links?.[`${from}>${to}`] ?? plan.latency
-  const expectedMs =
-    latency.kind === 'uniform'
-      ? (latency.min + latency.max) / 2
-      : latency.kind === 'constant'
-        ? latency.ms
-        : latency.mean
-  return Math.min(maxEstimatedProgress, (at - sentAt) / Math.max(expectedMs, 1))
 }

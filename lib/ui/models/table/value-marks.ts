@@ -40,8 +40,7 @@ export function createValueJudge(network: NetworkView, { at, failure }: TableCur
     const foreseesDeadline =
       failure?.result.nodes !== undefined && deadline <= network.propagation.end && !supportsRemoval(network)
     const finding = failure?.result.value === value.value ? failure : undefined
-    const isNamed = (node: string) =>
-      finding?.result.shows !== 'tree' && finding?.result.nodes?.includes(node)
+    const isNamed = (node: string) => finding?.result.nodes?.includes(node)
 
     function markPresent(node: string, { from, startId }: PresenceInterval): CellMark | undefined {
       if (finding?.result.steps?.some((step) => step.kind === 'repeat' && step.node === node))

@@ -1,42 +1,16 @@
-import type { EvidenceKind } from '../../../grading/checks/finding.ts'
-import type { CheckResult } from '../../../grading/report/report.ts'
-import { buildEvidence, chooseEvidence } from '../evidence/build-evidence.ts'
-import type { EvidenceTable } from '../evidence/evidence-table.ts'
+import { hasReplicaState } from '../cluster/network-view.ts'
 import { buildPropagationModel } from '../table/build-table.ts'
 import { rewindToStep } from './rewind.ts'
 import { getTableCursor, type RunViewerState, seek, selectCause } from './viewer-state.ts'
 
-/** `overview` picks the table that suits the run. The others have a row for each node, or for each gossip round. */
-export type TableMode = 'overview' | 'nodes' | 'rounds'
+/**
+ * `overview` picks the table that suits the run. `nodes` and `rounds` have a row for each node or gossip round, and
+ * `chart` is the task's own chart.
+ */
+export type TableMode = 'overview' | 'nodes' | 'rounds' | 'chart'
 
-/** The choice holds for the whole run, so that the table doesn't change its kind during playback. */
-const kinds = new WeakMap<CheckResult, EvidenceKind>()
-
-/** What the Table tab shows: the replicas, unless the run's failure is about something else. */
-export function getEvidenceKind(viewer: RunViewerState): EvidenceKind {
-  const { explanation } = viewer
-  if (explanation === undefined) return 'replicas'
-  const { check } = explanation
-  const kind =
-    kinds.get(check) ??
-    chooseEvidence(
-      viewer.network,
-      check,
-      listFailureMoments(viewer).map((moment) => ({
-        network: moment.network,
-        cursor: getTableCursor(moment),
-      })),
-    )
-  kinds.set(check, kind)
-  return kind
-}
-
-/** The table that replaces the propagation table, if there is one. */
-export function getEvidence(viewer: RunViewerState): EvidenceTable | undefined {
-  const { network, explanation } = viewer
-  const kind = getEvidenceKind(viewer)
-  if (kind === 'replicas' || explanation === undefined) return undefined
-  return buildEvidence(kind, network, explanation.check, getTableCursor(viewer))
+export function hasTable({ network, chart }: RunViewerState): boolean {
+  return hasReplicaState(network) || chart !== undefined
 }
 
 /** For a table without a clock: the end of the run or, if the replicas recover by then, the failure. */

@@ -1,7 +1,6 @@
 import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import { hasReplicaState } from '../../models/cluster/network-view.ts'
 import { hasValueRows } from '../../models/table/node-rows.ts'
-import { getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import { getSelectedRow, isMessageRow, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { type AppState, findScreen } from '../state/app.ts'
 import { getActiveTab, getDebrief, getReport, isProblemRun, type RunState } from '../state/run.ts'
@@ -209,9 +208,7 @@ function listTabKeys(run: RunState, viewer: RunViewerState, { isScreenReader }: 
           run.tableMode === mode ? 'The table already shows this.' : reason,
           bindAction({ kind: 'table-mode', mode }, description, mode),
         )
-      const showsReplicas = getEvidenceKind(viewer) === 'replicas'
-      const hasRows =
-        run.tableMode === 'overview' && hasReplicaState(network) && hasValueRows(network) && showsReplicas
+      const hasRows = run.tableMode === 'overview' && hasReplicaState(network) && hasValueRows(network)
       return [
         play,
         bindMode('overview', "Return to the table's overview"),
@@ -239,9 +236,10 @@ function listTabKeys(run: RunState, viewer: RunViewerState, { isScreenReader }: 
           'nodes',
           'Show the state of the nodes, with a row for each',
           hasReplicaState(network)
-            ? !hasValueRows(network) && showsReplicas && 'The overview already shows this.'
+            ? !hasValueRows(network) && 'The overview already shows this.'
             : 'This run has no replica state.',
         ),
+        ...(viewer.chart && hasReplicaState(network) ? [bindMode('chart', "Show the task's chart")] : []),
         scrollPages,
       ]
     }

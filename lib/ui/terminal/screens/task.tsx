@@ -2,8 +2,11 @@ import { Box, Spacer, Text } from 'ink'
 import type { Report } from '../../../grading/report/report.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { formatPath, pluralize, sanitize, truncateStart } from '../../format/text.ts'
+import { buildNetworkPicture, hasNetworkPicture } from '../../models/network/picture.ts'
+import { findClearestMoment } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { markStarHeadings, renderProblemOutcome, renderTaskHeading } from '../../text/course/task-overview.ts'
+import { formatNetworkHeadline, renderNetworkPicture } from '../../text/network/picture-text.ts'
 import { renderSteps } from '../../text/report/check-text.ts'
 import { renderFailureTable } from '../../text/report/final-state.ts'
 import { Markdown, ScrollMarkdown, useMarkdownLines } from '../components/markdown.tsx'
@@ -14,7 +17,6 @@ import { ScrollView } from '../components/scroll-view.tsx'
 import { Lines, Paragraph } from '../components/text.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
-import { drawPlotIfItFits } from '../panes/network.tsx'
 import { CheckList, summarizeChecks } from '../panes/task-checks.tsx'
 import type { ScreenProps } from '../state/app.ts'
 import { getReport } from '../state/run.ts'
@@ -168,16 +170,25 @@ function ProblemView({ task: { text, problem }, textWidth, isWide = false }: Pro
 
 const minTableRows = 6
 
-/** Uses only leftover space: for the table if enough of it fits, and otherwise for the network. */
+/** Uses only leftover space: for the network if the run has one that fits, and otherwise for the table. */
 function Picture({ viewer }: { viewer: RunViewerState }) {
   const draw = (canvas: Canvas) => {
-    const table = canvas.height < minTableRows ? [] : renderFailureTable(viewer, canvas, canvas.height)
-    if (table.length === 0 || table.length > canvas.height) return drawPlotIfItFits(viewer, canvas)
-    return table.length < canvas.height ? ['', ...table] : table
+    const lines =
+      drawNetwork(viewer, canvas) ??
+      (canvas.height < minTableRows ? [] : renderFailureTable(viewer, canvas, canvas.height))
+    if (lines.length > canvas.height) return []
+    return lines.length < canvas.height ? ['', ...lines] : lines
   }
   return (
     <Box flexGrow={1} flexBasis={0} aria-hidden>
       <Plot draw={draw} />
     </Box>
   )
+}
+
+function drawNetwork(viewer: RunViewerState, canvas: Canvas): string[] | undefined {
+  if (!hasNetworkPicture(viewer)) return undefined
+  const picture = { ...buildNetworkPicture(findClearestMoment(viewer)), selectedNode: undefined }
+  const lines = renderNetworkPicture(picture, { ...canvas, height: canvas.height - 2 })
+  return lines && [canvas.paint('strong', formatNetworkHeadline(picture, canvas)), ...lines]
 }

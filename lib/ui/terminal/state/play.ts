@@ -5,15 +5,26 @@ import type { PreparedChallenge } from '../../../grading/challenges/prepare.ts'
 import type { BrokenRule } from '../../../grading/challenges/rules.ts'
 import type { Grader } from '../../../grading/grader/grader.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
-import type { Plan } from '../../../simulator/trace/plan.ts'
+import { observesReplicas, type Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { hasPlaygroundPicture } from '../../models/network/picture.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
 import type { ClusterStatus } from '../../models/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { ProgramListing } from '../../text/viewer/program-listing.ts'
 import type { Picker } from './play-picker.ts'
 
-const playTabs = ['Program', 'Cluster', 'Table', 'Network', 'Messages', 'Logs', 'Actions'] as const
+const playTabs = [
+  'Program',
+  'Cluster',
+  'Table',
+  'Chart',
+  'Network',
+  'Node',
+  'Messages',
+  'Logs',
+  'Actions',
+] as const
 
 export type PlaygroundSetup = {
   task: Task
@@ -111,9 +122,12 @@ function getOpeningPicker({ challenge, isStub, isReference }: PlaygroundSetup): 
   return isStub && !isReference ? { kind: 'stub', index: 0 } : undefined
 }
 
-/** Logs appears once the program has logged something. */
-export function listPlayTabs({ viewer, challenge }: PlayState) {
+/** Logs appears once the program has logged something. Network includes the node's details, and Table a lone chart. */
+export function listPlayTabs({ viewer, challenge, plan }: PlayState) {
+  const hasNetwork = hasPlaygroundPicture(plan)
   return playTabs
+    .filter((tab) => tab !== (hasNetwork ? 'Node' : 'Network'))
+    .filter((tab) => tab !== 'Chart' || (plan.chart && observesReplicas(plan)))
     .filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
     .filter((tab) => tab !== 'Program' || challenge?.listing)
 }

@@ -4,6 +4,7 @@ import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-e
 import type { CheckResult, Report, RunOutcome } from '../../../grading/report/report.ts'
 import type { CodeRecording, SourceOutline } from '../../../runtime/program/code-recording.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { hasNetworkPicture } from '../../models/network/picture.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
 import type { RunPreview } from '../../models/viewer/preview.ts'
 import type { TableMode } from '../../models/viewer/table-subject.ts'
@@ -91,10 +92,11 @@ export function isProblemRun(run: RunState | undefined): boolean {
 
 /** After a pass, Why appears only to explain a missed star. Logs appears if the run has any. */
 export function listTabs(run: RunState): readonly RunTab[] {
-  if (isProblemRun(run)) return problemTabs
-  const tabs = runTabs.filter(
-    (tab) => tab !== 'Logs' || (run.viewer && listLogs(run.viewer.network).length > 0),
-  )
+  const isDrawn = (tab: RunTab) => tab !== 'Network' || (run.viewer && hasNetworkPicture(run.viewer))
+  if (isProblemRun(run)) return problemTabs.filter(isDrawn)
+  const tabs = runTabs
+    .filter(isDrawn)
+    .filter((tab) => tab !== 'Logs' || (run.viewer && listLogs(run.viewer.network).length > 0))
   if (!getDebrief(run)) return tabs
   return ['Debrief', ...tabs.filter((tab) => (tab === 'Why' ? run.viewer?.explanation : run.viewer))]
 }

@@ -2,10 +2,9 @@ import { formatExactTime } from '../../../common/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { createRunChart } from '../../models/chart/create-chart.ts'
 import { hasPropagation, hasReplicaState, type NetworkView } from '../../models/cluster/network-view.ts'
-import { findClearestMoment, getEvidence } from '../../models/viewer/table-subject.ts'
+import { findClearestMoment } from '../../models/viewer/table-subject.ts'
 import { getTableCursor, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { renderRunChart } from '../chart/task-chart.ts'
-import { buildEvidenceView } from '../table/evidence-view.ts'
 import { buildReplicaView } from '../table/run-table.ts'
 import { renderView } from '../table/table-view.ts'
 
@@ -28,16 +27,14 @@ export function renderFinalState(network: NetworkView, style: RenderOptions): st
   return renderView(buildReplicaView(network, { at: end, since: end }, canvas), canvas)
 }
 
-/** A failing run's table, at the time that shows the failure best. A task with a chart of its own shows that instead. */
+/** A failing run's table, at the time that shows the failure best. Without replica state, it's the chart, if any. */
 export function renderFailureTable(
   viewer: RunViewerState,
   style: RenderOptions,
   height = Infinity,
 ): string[] {
-  if (viewer.chart && !hasReplicaState(viewer.network)) return renderFinalState(viewer.network, style)
+  if (!hasReplicaState(viewer.network)) return renderFinalState(viewer.network, style)
   const canvas = { ...style, height }
-  const evidence = getEvidence(viewer)
-  if (evidence) return renderView(buildEvidenceView(evidence, canvas), canvas)
   const shown = findClearestMoment(viewer)
   const cursor = { ...getTableCursor(shown), since: shown.at, node: undefined }
   const view = buildReplicaView(shown.network, cursor, canvas)

@@ -2,23 +2,15 @@ import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { sanitize, wrapWithin } from '../../format/text.ts'
 import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
-import { hasReplicaState, type NetworkView } from '../../models/cluster/network-view.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
 import type { FailureExplanation } from '../../models/playback/explanation.ts'
 import { getFailureTime } from '../../models/report/failure-time.ts'
 import { hasValueRows } from '../../models/table/node-rows.ts'
 import type { TableCursor } from '../../models/table/table-model.ts'
-import { getEvidence, getEvidenceKind, type TableMode } from '../../models/viewer/table-subject.ts'
+import type { TableMode } from '../../models/viewer/table-subject.ts'
 import { getTableCursor, type RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { renderComparison } from './comparison-view.ts'
-import { buildEvidenceView } from './evidence-view.ts'
 import { buildRoundsView } from './rounds-view.ts'
-import {
-  buildPropagationView,
-  describePropagation,
-  type PropagationView,
-  renderRule,
-  renderView,
-} from './table-view.ts'
+import { buildPropagationView, type PropagationView, renderRule, renderView } from './table-view.ts'
 import { buildValueRowsView } from './value-rows-view.ts'
 
 /** The Table tab, at the viewer's clock. */
@@ -27,13 +19,8 @@ export function renderRunTable(viewer: RunViewerState, mode: TableMode, canvas: 
   const cursor = getTableCursor(viewer)
   if (mode === 'rounds' && hasRounds(network))
     return renderView(buildRoundsView(network, cursor, canvas), canvas)
-  if (mode === 'nodes' && hasReplicaState(network))
-    return renderView(buildPropagationView(network, cursor, canvas), canvas)
-  const evidence = getEvidence(viewer)
-  return renderView(
-    evidence ? buildEvidenceView(evidence, canvas) : buildReplicaView(network, cursor, canvas),
-    canvas,
-  )
+  if (mode === 'nodes') return renderView(buildPropagationView(network, cursor, canvas), canvas)
+  return renderView(buildReplicaView(network, cursor, canvas), canvas)
 }
 
 /** The propagation table, in the layout that suits the size of the cluster. */
@@ -44,42 +31,27 @@ export function buildReplicaView(network: NetworkView, cursor: TableCursor, canv
 /** The failed check's message may take one row in this many. */
 const rowsPerMessageRow = 5
 
-/**
- * What happened, then the table that shows it, and then the check that it broke. A propagation table has its own
- * headline, so the check's message goes last. During playback, the check is a single line above that table.
- */
+/** The table, and then the check that the run broke. During playback, the check is a single line above the table. */
 export function renderTableWithFailure(viewer: RunViewerState, mode: TableMode, canvas: Canvas): string[] {
   const { explanation, isPlaying } = viewer
   const maxRows = Math.floor(canvas.height / rowsPerMessageRow)
   if (explanation === undefined || maxRows < 1) return renderRunTable(viewer, mode, canvas)
-  const { paint, symbols } = canvas
-  const { message, required } = explanation.check
   const heading = formatCheckHeading(viewer, explanation, canvas)
-  const hasHeadline = mode !== 'overview' || getEvidenceKind(viewer) === 'replicas'
-  if (hasHeadline && (isPlaying || maxRows === 1))
+  if (isPlaying || maxRows === 1)
     return [
       renderRule(heading, canvas),
       ...renderRunTable(viewer, mode, { ...canvas, height: canvas.height - 1 }),
     ]
 
-  const wrapToRows = (text: string, rows: number) => wrapWithin(text, canvas.width, rows, symbols.ellipsis)
+  const wrapToRows = (text: string, rows: number) =>
+    wrapWithin(text, canvas.width, rows, canvas.symbols.ellipsis)
   const headingLines = wrapToRows(heading, Math.max(1, maxRows - 1))
   const check = headingLines.with(-1, renderRule(headingLines.at(-1) ?? '', canvas))
-  const headline = wrapToRows(`${required ? symbols.failed : symbols.noStar} ${sanitize(message)}`, maxRows)
-  const above = hasHeadline
-    ? []
-    : headline.map((line) => paint('strong', paint(required ? 'bad' : 'star', line)))
-  const below = hasHeadline ? [...check, ...wrapToRows(sanitize(message), maxRows)] : check
-  const height = canvas.height - above.length - below.length
+  const below = [...check, ...wrapToRows(sanitize(explanation.check.message), maxRows)]
+  const height = canvas.height - below.length
   const table = renderRunTable(viewer, mode, { ...canvas, height })
-  if (!hasHeadline) {
-    const { comparison } = getTableCursor(viewer)
-    const details = comparison ? ['', ...renderComparison(comparison, canvas)] : []
-    if (table.length + details.length <= height) table.push(...details)
-    if (table.length < height) table.unshift('')
-  }
   const padding = Array<string>(Math.max(0, height - table.length)).fill('')
-  return [...above, ...table, ...padding, ...below]
+  return [...table, ...padding, ...below]
 }
 
 /** If the clock is before the failure, this says when that is. */
@@ -95,14 +67,4 @@ function formatCheckHeading(
     ? paint('bad', `${symbols.failed} ${verdict}:`)
     : paint('star', `${symbols.noStar} Missed:`)
   return `${label} ${paint('strong', sanitize(check.name))}`
-}
-
-/** The Table tab in words, for screen readers. */
-export function describeRunTable(viewer: RunViewerState, mode: TableMode): string {
-  const evidence = mode === 'nodes' && hasReplicaState(viewer.network) ? undefined : getEvidence(viewer)
-  if (evidence === undefined) return describePropagation(viewer.network, getTableCursor(viewer))
-  const { caption, columns, rows, focusRow } = evidence
-  const row = rows.at(focusRow)
-  const cells = row?.cells.flatMap((cell, index) => (cell ? `${columns[index]?.heading}: ${cell}` : [])) ?? []
-  return `${caption}. ${row?.isWrong ? 'Wrong: ' : ''}${cells.join(', ')}`
 }

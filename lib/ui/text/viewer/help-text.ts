@@ -1,6 +1,5 @@
 import type { RenderOptions } from '../../format/render-options.ts'
 import { measureWidth, padEnd, padStart, wrapPlain } from '../../format/text.ts'
-import { markerStyles } from '../network/legend.ts'
 
 /** Only `label` may contain ANSI styles. */
 type HelpRow = { label: string; text: string }
@@ -42,19 +41,18 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
 }
 
 const runGlyphs = {
-  origin: 'A client wrote the value here',
-  present: 'The node has the value',
-  fresh: 'The node just learned the value',
-  pending: "The latest value hasn't arrived",
-  forgot: 'The node lost the value',
-  removed: 'The node removed the value',
-  replaced: 'The node has another value',
-  lost: 'The message was dropped',
-  duplicate: 'The recipient already had it',
-  unsent: 'A needed message is missing',
-  stray: "The recipient isn't a neighbor",
-  partition: 'The link is partitioned',
-}
+  origin: { tone: 'accent', text: 'A client wrote the value here' },
+  present: { tone: 'accent', text: 'The node has the value' },
+  fresh: { tone: 'title', text: 'The node just learned the value' },
+  pending: { tone: 'quiet', text: "The latest value hasn't arrived" },
+  forgot: { tone: 'warn', text: 'The node lost the value' },
+  removed: { tone: 'quiet', text: 'The node removed the value' },
+  replaced: { tone: 'quiet', text: 'The node has another value' },
+  lost: { tone: 'bad', text: 'The message was dropped' },
+  duplicate: { tone: 'bad', text: 'The recipient already had it' },
+  unsent: { tone: 'bad', text: 'A needed message is missing' },
+  partition: { tone: 'warn', text: 'The link is partitioned' },
+} as const
 
 /** The glyphs of the run screen's table, diagrams and timeline. */
 export function listRunGlyphs({
@@ -63,7 +61,10 @@ export function listRunGlyphs({
 }: Omit<RenderOptions, 'width'>): HelpRow[] {
   const names = Object.keys(runGlyphs) as (keyof typeof runGlyphs)[]
   return [
-    ...names.map((name) => ({ label: paint(markerStyles[name].tone, network[name]), text: runGlyphs[name] })),
+    ...names.map((name) => ({
+      label: paint(runGlyphs[name].tone, network[name]),
+      text: runGlyphs[name].text,
+    })),
     { label: paint('bad', `${network.never} ${network.late}`), text: 'The value is missing, late' },
     { label: `${network.down} ${network.paused}`, text: 'The node is down, paused' },
     { label: paint('warn', network.arrowheads.right), text: 'The message is in flight' },

@@ -1,9 +1,10 @@
-import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { Text, useIsScreenReaderEnabled } from 'ink'
 import type { RenderOptions } from '../../../format/render-options.ts'
 import { hardWrap } from '../../../format/text.ts'
-import { hasReplicaState } from '../../../models/cluster/network-view.ts'
-import { formatValueLabel } from '../../../models/cluster/propagation.ts'
+import { hasNetworkPicture } from '../../../models/network/picture.ts'
+import { hasTable } from '../../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
+import { formatNodeHeading, renderSelectedNode } from '../../../text/viewer/node-details.ts'
 import { renderListing } from '../../../text/viewer/program-listing.ts'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollText } from '../../components/scroll-view.tsx'
@@ -11,7 +12,8 @@ import { Lines, Paragraph } from '../../components/text.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
 import { LogsPane, MessagesPane } from '../../panes/messages.tsx'
-import { hasPlot, NetworkPane, NodePane, RunPlot, TablePane } from '../../panes/network.tsx'
+import { NetworkPane } from '../../panes/network.tsx'
+import { TablePane } from '../../panes/table.tsx'
 import type { PlayState } from '../../state/play.ts'
 import { listActionLines } from './action-log.ts'
 
@@ -37,20 +39,24 @@ export function TabPanes({ play }: { play: PlayState }) {
       return (
         <>
           <StatePane viewer={viewer} />
-          {columns >= minSideBySideColumns && !isScreenReader && <SideNetwork viewer={viewer} />}
+          {columns >= minSideBySideColumns && !isScreenReader && hasNetworkPicture(viewer) && (
+            <NetworkPane viewer={viewer} width={measureSideNetwork(columns)} />
+          )}
         </>
       )
     case 'Table':
       return <StatePane viewer={viewer} />
+    case 'Chart':
+      return <TablePane viewer={viewer} mode="chart" />
     case 'Network':
       return (
         <>
-          {hasPlot(viewer) && <NetworkPane viewer={viewer} isFocused />}
-          <Box width={hasPlot(viewer) ? '40%' : '100%'}>
-            <NodePane viewer={viewer} />
-          </Box>
+          <NetworkPane viewer={viewer} isFocused width={columns - measureSideNetwork(columns)} />
+          <NodePane viewer={viewer} />
         </>
       )
+    case 'Node':
+      return <NodePane viewer={viewer} />
     case 'Messages':
       return <MessagesPane viewer={viewer} isFocused />
     case 'Logs':
@@ -61,9 +67,8 @@ export function TabPanes({ play }: { play: PlayState }) {
 }
 
 function StatePane({ viewer }: { viewer: RunViewerState }) {
-  const { network, chart } = viewer
-  if (hasReplicaState(network) || chart || !network.trace.plan.observe)
-    return <TablePane viewer={viewer} mode="overview" />
+  if (hasTable(viewer)) return <TablePane viewer={viewer} mode="overview" />
+  if (!viewer.network.trace.plan.observe) return <MessagesPane viewer={viewer} isFocused />
   return (
     <Pane title="Propagation table" isFocused>
       <Paragraph>No node has stored anything yet. Each value gets a column here.</Paragraph>
@@ -71,17 +76,16 @@ function StatePane({ viewer }: { viewer: RunViewerState }) {
   )
 }
 
-/** Leaves out the headline, which the status line repeats. */
-export function SideNetwork({ viewer }: { viewer: RunViewerState }) {
-  const { columns } = useWindowSize()
-  if (!hasPlot(viewer)) return null
-  const { value } = viewer.flow
+function NodePane({ viewer }: { viewer: RunViewerState }) {
+  const { paint } = useTheme()
+  // The heading goes in the border.
+  const render = (style: RenderOptions) =>
+    renderSelectedNode(viewer, style)
+      .slice(1)
+      .flatMap((line) => hardWrap(line, style.width))
   return (
-    <Pane
-      title={value ? `Network: ${value.record ? '' : 'value '}${formatValueLabel(value)}` : 'Network'}
-      width={measureSideNetwork(columns)}
-    >
-      <RunPlot viewer={viewer.chart ? { ...viewer, chart: undefined } : viewer} />
+    <Pane title={`Node ${formatNodeHeading(viewer, paint)}`} isFocused>
+      <ScrollText render={render} hasMarkerInBorder />
     </Pane>
   )
 }

@@ -1,15 +1,17 @@
 import { Text } from 'ink'
 import { measureWidth, sanitize, truncate } from '../../../format/text.ts'
+import { hasPlaygroundPicture } from '../../../models/network/picture.ts'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
 import { ChoiceList } from '../../components/select-list.tsx'
 import { Paragraph } from '../../components/text.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { getPickerContent } from '../../keys/play-choices.ts'
+import { NetworkPane } from '../../panes/network.tsx'
 import type { AppState } from '../../state/app.ts'
 import { getSelectedNode, type PlayState } from '../../state/play.ts'
 import type { Picker, RequestEditor } from '../../state/play-picker.ts'
-import { measureSideNetwork, minSideBySideColumns, SideNetwork } from './panes.tsx'
+import { measureSideNetwork, minSideBySideColumns } from './panes.tsx'
 
 type PickerPaneProps = { state: AppState; play: PlayState; picker: Picker }
 
@@ -25,7 +27,11 @@ export function PickerPane({ state, play, picker }: PickerPaneProps) {
     picker.kind === 'link' ||
     picker.kind === 'partition' ||
     (picker.kind === 'message' && play.challenge !== undefined)
-  const showsNetwork = isAboutLinks && state.size.columns >= minSideBySideColumns && !state.isScreenReader
+  const showsNetwork =
+    isAboutLinks &&
+    hasPlaygroundPicture(play.plan) &&
+    state.size.columns >= minSideBySideColumns &&
+    !state.isScreenReader
   const selected = sanitize(choices[picker.index]?.label ?? '')
   const labelWidth =
     state.size.columns - (showsNetwork ? measureSideNetwork(state.size.columns) : 0) - listMargin
@@ -37,7 +43,9 @@ export function PickerPane({ state, play, picker }: PickerPaneProps) {
         <ChoiceList items={choices.map(({ label }) => sanitize(label))} selected={picker.index} />
         {isClipped && <Paragraph>{truncate(selected, 3 * labelWidth, symbols.ellipsis)}</Paragraph>}
       </Pane>
-      {showsNetwork && play.viewer && <SideNetwork viewer={play.viewer} />}
+      {showsNetwork && play.viewer && (
+        <NetworkPane viewer={play.viewer} width={measureSideNetwork(state.size.columns)} />
+      )}
     </>
   )
 }

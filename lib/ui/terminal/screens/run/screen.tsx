@@ -1,14 +1,14 @@
 import { Box } from 'ink'
 import { useMemo } from 'react'
-import { hasManyNodes } from '../../../models/table/node-rows.ts'
 import { rewindToStep } from '../../../models/viewer/rewind.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
 import { Screen, Tabs } from '../../components/screen.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
 import { LogsPane, MessagesPane } from '../../panes/messages.tsx'
-import { hasPlot, NetworkAndNodePanes, NetworkPane, NodePane, TablePane } from '../../panes/network.tsx'
+import { NetworkPane } from '../../panes/network.tsx'
 import { PlaybackBar } from '../../panes/playback-bar.tsx'
+import { TablePane } from '../../panes/table.tsx'
 import { findScreen, getOpenTask, type ScreenProps } from '../../state/app.ts'
 import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from '../../state/run.ts'
 import { getGrading } from '../../state/task.ts'
@@ -23,10 +23,7 @@ import { WhyPane } from './why.tsx'
 const minSplitColumns = 120
 /** Leaves 60 columns inside the border. */
 const minWhyColumns = 64
-const standardRows = 24
 const minTimelineRows = 18
-/** The rows that the screen needs, besides two per node, to fit the network below the table. */
-const minStackedRows = 30
 
 export function RunScreen({ screen, state }: ScreenProps<'result' | 'run'>) {
   const { isScreenReader, baseFolder } = state
@@ -73,13 +70,11 @@ export function RunScreen({ screen, state }: ScreenProps<'result' | 'run'>) {
     )
   const isWhyActive = !viewer || (tab === 'Why' && !overlay)
   // A sidebar mustn't leave a tab less room than an 80-column window does. The table states the failure itself.
-  const needsWidth =
-    tab === 'Code' || (tab === 'Network' && viewer !== undefined && hasManyNodes(viewer.network))
+  const needsWidth = tab === 'Code' || tab === 'Network'
   const hasSidebar =
     isSplit && tabs.includes('Why') && tab !== 'Table' && (!needsWidth || columns >= minWhyColumns + 80)
   // Why spreads across the screen if it has no network or messages to show next to it.
-  const hasTabPanes =
-    viewer && (!isWhyActive || (isSplit && (hasPlot(viewer) || viewer.diagram.rows.length > 0)))
+  const hasTabPanes = viewer && (!isWhyActive || (isSplit && viewer.diagram.rows.length > 0))
   const showsSteps = (isWhyActive || hasSidebar) && viewer?.explanation !== undefined
   const showsClock = showsSteps || overlay || (hasTabPanes && tab !== 'Checks')
   const tabWidth = hasSidebar ? columns - Math.max(minWhyColumns, Math.round(columns * 0.4)) : columns
@@ -104,43 +99,16 @@ export function RunScreen({ screen, state }: ScreenProps<'result' | 'run'>) {
 
 /** The active tab, plus a related pane if there's space. Why has its own column, so it gets an overview here. */
 function TabPanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
-  const { rows } = useWindowSize()
   const tab = getActiveTab(run)
-  const network = hasPlot(viewer) && <NetworkPane viewer={viewer} isFocused={tab === 'Network'} />
   switch (tab) {
     case 'Debrief':
       return null
     case 'Why':
-      return (
-        <>
-          {network}
-          {(!network || rows >= minStackedRows) && <MessagesPane viewer={viewer} isFocused={false} />}
-        </>
-      )
-    case 'Table': {
-      const hasSpace = rows >= minStackedRows + 2 * viewer.network.propagation.nodes.length
-      // The table keeps at least the rows that it has in a standard window.
-      const networkRows = Math.min(rows - standardRows, Math.round(rows * 0.4))
-      return (
-        <>
-          <TablePane viewer={viewer} mode={run.tableMode} />
-          {hasSpace && !viewer.chart && network && (
-            <Box flexDirection="column" flexShrink={0} height={networkRows}>
-              {network}
-            </Box>
-          )}
-        </>
-      )
-    }
+      return <MessagesPane viewer={viewer} isFocused={false} />
+    case 'Table':
+      return <TablePane viewer={viewer} mode={run.tableMode} />
     case 'Network':
-      if (rows < minTimelineRows) return network || <NodePane viewer={viewer} />
-      if (!viewer.chart) return <NetworkAndNodePanes viewer={viewer} />
-      return (
-        <>
-          {network}
-          <NodePane viewer={viewer} height={viewer.chart.kind === 'membership' ? 4 : '30%'} />
-        </>
-      )
+      return <NetworkPane viewer={viewer} isFocused />
     case 'Messages':
       return <MessagesPane viewer={viewer} isFocused />
     case 'Code':

@@ -22,7 +22,6 @@ import { Field, Lines, Paragraph } from '../../components/text.tsx'
 import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { type Theme, useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
-import { hasPlot, RunPlot } from '../../panes/network.tsx'
 import { getActiveTab, getReport, isProblemRun, type RunState } from '../../state/run.ts'
 import { getDiagnosis } from '../../state/run-failures.ts'
 import { CheckResults } from './checks.tsx'
@@ -93,7 +92,6 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
                 <CheckResults run={run} />
               </Box>
             )}
-            {!isSidebar && hasPlot(viewer) && <RunPlot viewer={viewer} isOptional />}
           </>
         ) : (
           <Summary run={run} baseFolder={baseFolder} />

@@ -1,0 +1,57 @@
+import { Box } from 'ink'
+import { formatExactTime } from '../../../common/format.ts'
+import type { Canvas } from '../../format/render-options.ts'
+import type { RunChart } from '../../models/chart/chart-model.ts'
+import { describeCuts } from '../../models/cluster/active-faults.ts'
+import { hasReplicaState } from '../../models/cluster/network-view.ts'
+import { describeCells } from '../../models/table/build-table.ts'
+import { hasLatencies } from '../../models/table/latency.ts'
+import { hasValueRows } from '../../models/table/node-rows.ts'
+import type { TableMode } from '../../models/viewer/table-subject.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { renderRunChart } from '../../text/chart/task-chart.ts'
+import { Pane } from '../components/pane.tsx'
+import { Plot } from '../components/plot.tsx'
+import { Paragraph } from '../components/text.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import { PropagationTable } from './propagation-table.tsx'
+
+/** The replica table. A run without replica state shows the task's chart in every mode. */
+export function TablePane({ viewer, mode }: { viewer: RunViewerState; mode: TableMode }) {
+  const { symbols } = useTheme()
+  const { network, chart } = viewer
+  if (chart && (mode === 'chart' || !hasReplicaState(network)))
+    return <ChartPane viewer={viewer} chart={chart} />
+  const name = chart ? 'Membership table' : 'Propagation table'
+  if (!hasReplicaState(network))
+    return (
+      <Pane title={name} isFocused>
+        <Paragraph>This run has no replica state.</Paragraph>
+      </Pane>
+    )
+  // One character can stand for a latency, but not for a stored value or an incarnation.
+  const hasCellText = mode === 'nodes' || !hasValueRows(network) || hasLatencies(network)
+  const hasCaption = mode !== 'rounds' && hasCellText
+  return (
+    <Pane title={hasCaption ? name + symbols.separator + describeCells(network) : name} isFocused>
+      <PropagationTable viewer={viewer} mode={mode} hasBanner={!network.isLive} />
+    </Pane>
+  )
+}
+
+function ChartPane({ viewer: { network, node, at }, chart }: { viewer: RunViewerState; chart: RunChart }) {
+  const { symbols } = useTheme()
+  const clauses = [`at ${formatExactTime(at)}`, chart.summary(at, node), describeCuts(network, at)]
+  const draw = (canvas: Canvas) => {
+    const lines = renderRunChart(chart, at, node, canvas)
+    return lines.length > 0 ? lines : ['Enlarge the window to see the chart.']
+  }
+  return (
+    <Pane title={chart.plot(node).title} isFocused>
+      <Paragraph>{clauses.filter(Boolean).join(symbols.separator)}</Paragraph>
+      <Box flexGrow={1} flexBasis={0} aria-hidden>
+        <Plot draw={draw} />
+      </Box>
+    </Pane>
+  )
+}
