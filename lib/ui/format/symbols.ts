@@ -57,7 +57,6 @@ type NetworkSymbols = {
   replaced: string
   /** A replica whose version is concurrent with one that it lacks. */
   concurrent: string
-  duplicate: string
   /** A member that a failure detector suspects. */
   suspect: string
   /** Edge strokes, as [horizontal, vertical]. */
@@ -114,7 +113,6 @@ export const unicodeSymbols: Symbols = {
     removed: '⊖',
     replaced: '◇',
     concurrent: '≈',
-    duplicate: '≡',
     down: '†',
     paused: '‖',
     suspect: '?',
@@ -166,7 +164,6 @@ export const asciiSymbols: Symbols = {
     removed: '_',
     replaced: '$',
     concurrent: 'Y',
-    duplicate: '"',
     down: 'D',
     paused: 'P',
     suspect: '?',

@@ -23,7 +23,7 @@ export function checkNeighborsOnly({ trace, index }: Run): Finding {
 }
 
 /** Edges are undirected, even if only one endpoint lists the other. */
-export function areNeighbors(topology: Topology, a: string, b: string): boolean {
+function areNeighbors(topology: Topology, a: string, b: string): boolean {
   return topology[a]?.includes(b) === true || topology[b]?.includes(a) === true
 }
 

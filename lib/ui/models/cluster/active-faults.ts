@@ -54,7 +54,7 @@ function isActive({ until }: Plan, { from, to }: { from: number; to: number }, a
 }
 
 /** The latency that a fault imposes on messages sent at time `at`. */
-export function findLatencyFault(plan: Plan, at: number): Latency | undefined {
+function findLatencyFault(plan: Plan, at: number): Latency | undefined {
   return plan.faults
     .flatMap((fault) => (fault.kind === 'latency' && isActive(plan, fault, at) ? fault.latency : []))
     .at(-1)

@@ -1,4 +1,4 @@
-import { memoizeFold, memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
+import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { findPartitionIntervals, type PartitionInterval } from '../../../grading/checks/partitions.ts'
 import { getTopologyInUse } from '../../../grading/checks/values/missing-values.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
@@ -84,8 +84,3 @@ export function isCounter({ trace }: NetworkView): boolean {
   const { observe } = trace.plan
   return observe !== undefined && 'keys' in observe && observe.isSingle === true
 }
-
-/** A real-time run only polls its nodes, so it can't tell whether a change came before or after a message. */
-export const hasExactState = memoizePerRun(({ trace }: NetworkView) =>
-  trace.events.every((event) => event.kind !== 'learn' || event.observedAt === undefined),
-)

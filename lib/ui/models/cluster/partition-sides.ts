@@ -1,8 +1,5 @@
 import type { NetworkView } from './network-view.ts'
 
-/** With more sides, grouping the nodes says little. */
-export const maxDrawnSides = 4
-
 /** The groups of nodes that can still exchange messages at time `at`. Without a partition, there is one. */
 export function findPartitionSides(
   { propagation: { nodes }, partitions }: NetworkView,
@@ -14,9 +11,6 @@ export function findPartitionSides(
     (a, b) => !active.some(({ links }) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
   )
 }
-
-/** "side A" for 0, "side B" for 1, and so on. */
-export const formatSideName = (index: number) => `side ${String.fromCharCode('A'.charCodeAt(0) + index)}`
 
 function findComponents(nodes: string[], areConnected: (a: string, b: string) => boolean): string[][] {
   const unvisited = new Set(nodes)

@@ -120,12 +120,3 @@ export function removesElement(request: Body, { value }: PropagatedValue): boole
   const elements = request.type === 'remove' ? [request.element] : request.remove_set
   return Array.isArray(elements) && elements.includes(value)
 }
-
-/** Like `presenceAt`, but tells the events of one instant apart. It's the state before the event is handled. */
-export function presenceAtEvent(
-  { presence }: PropagatedValue,
-  node: string,
-  eventId: number,
-): PresenceInterval | undefined {
-  return presence.get(node)?.find(({ startId, endId = Infinity }) => startId < eventId && eventId < endId)
-}

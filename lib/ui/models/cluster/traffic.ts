@@ -48,7 +48,7 @@ export function carriesValue(
 }
 
 /** Such a value can equal a message's count or cursor. */
-export function isSmallNumber(value: PropagatedValue): boolean {
+function isSmallNumber(value: PropagatedValue): boolean {
   const payload = toPayloadValue(value)
   return typeof payload === 'number' && Math.abs(payload) < 1000
 }

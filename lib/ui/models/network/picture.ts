@@ -1,4 +1,4 @@
-import { Forest } from '../../../grading/checks/network/graph.ts'
+import { buildAdjacency, Forest } from '../../../grading/checks/network/graph.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import { listCutLinks } from '../cluster/active-faults.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
@@ -75,7 +75,8 @@ export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
       return { from, to, hasCarried: carried.has(key), isCut: cuts.has(key) }
     }),
     omitsLinks:
-      (shape.kind === 'tree' && isFullMesh(network.shape)) || knownLinks.some((key) => !drawn.has(key)),
+      (network.shape.kind === 'circle' && isFullMesh(network.shape)) ||
+      knownLinks.some((key) => !drawn.has(key)),
     hasMarks: listMarkedNodes({ ...viewer, at: Infinity }).length > 0,
     isPartitioned: cuts.size > 0,
     selectedNode,
@@ -106,6 +107,15 @@ function chooseShape(
     forest.add(from, to)
     return true
   })
+  // A long chain fits only if it snakes.
+  const route = detectShape(
+    nodes,
+    buildAdjacency(
+      nodes,
+      links.map(({ from, to }) => [from, to]),
+    ),
+  )
+  if (route.kind === 'line') return { shape: { kind: 'line' }, order: route.order, links }
   const [root] = value?.presence.keys() ?? []
   return { shape: { kind: 'tree', ...(root && { root }) }, order: nodes, links }
 }

@@ -11,7 +11,7 @@ const maxNodeRows = 9
 /** As many as fit side by side in 80 columns. */
 const maxValueColumns = 5
 
-export const hasManyNodes = ({ propagation }: NetworkView) => propagation.nodes.length > maxNodeRows
+const hasManyNodes = ({ propagation }: NetworkView) => propagation.nodes.length > maxNodeRows
 
 /** Whether the table has a row per value and a character per node. A playground's table keeps its layout as it grows. */
 export function hasValueRows(network: NetworkView): boolean {

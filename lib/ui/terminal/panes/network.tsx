@@ -29,7 +29,11 @@ export function NetworkPane({ viewer, isFocused = false, width }: NetworkPanePro
       {isScreenReader ? (
         <Text>{describeNetworkPicture(picture)}</Text>
       ) : (
-        <Plot draw={(canvas) => renderNetworkPicture(picture, canvas) ?? renderNodesOnly(picture, canvas)} />
+        <Plot
+          draw={(canvas) =>
+            renderNetworkPicture(picture, canvas, { isCentered: true }) ?? renderNodesOnly(picture, canvas)
+          }
+        />
       )}
     </Pane>
   )

@@ -2,34 +2,38 @@ import { pairwise } from '../../../common/collections.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import type { NetworkPicture, PictureNode } from '../../models/network/picture.ts'
-import { type CellPosition, layoutGrid, type NetworkLayout } from './grid-layout.ts'
+import { type CellPosition, layoutGrid, type NetworkLayout, type NodeSpacing } from './grid-layout.ts'
 import { layoutTree } from './tree-layout.ts'
 
 /** From the most spacious to the most compact. `space` goes between a node's glyph and its name. */
 const densities = [
-  { space: ' ', gap: 7, rowHeight: 3 },
+  { space: ' ', gap: 7, rowHeight: 2 },
   { space: ' ', gap: 5, rowHeight: 2 },
   { space: ' ', gap: 4, rowHeight: 1 },
   { space: '', gap: 3, rowHeight: 1 },
   { space: '', gap: 2, rowHeight: 1 },
 ]
 
-/** Draws the nodes and their links at the first density that fits. Returns undefined if none does. */
+/** Draws the nodes and their links in the first layout that fits. Returns undefined if none does. */
 export function renderGraph(picture: NetworkPicture, canvas: Canvas): string[] | undefined {
-  const { shape, nodes } = picture
+  const { shape, nodes, hasMarks } = picture
   const { width, height } = canvas
   // Leaves room for a mark, so that nodes don't move when it appears.
-  const nameWidth = Math.max(...nodes.map(({ id }) => id.length)) + Number(picture.hasMarks)
-  for (const root of new Set([shape.kind === 'tree' ? shape.root : undefined, undefined]))
+  const nameWidth = Math.max(...nodes.map(({ id }) => id.length)) + Number(hasMarks)
+  // A tree reads best if a node's column is its distance from the origin.
+  const arrangements: ((spacing: NodeSpacing) => NetworkLayout)[] =
+    shape.kind === 'tree'
+      ? [
+          (spacing) => layoutTree(picture, shape.root, spacing, Infinity),
+          (spacing) => layoutTree(picture, shape.root, spacing, height),
+          (spacing) => layoutTree(picture, undefined, spacing, height),
+        ]
+      : [(spacing) => layoutGrid(picture, spacing, width)]
+  for (const arrange of arrangements)
     for (const { space, gap, rowHeight } of densities) {
-      const spacing = { labelWidth: 1 + space.length + nameWidth, gap, rowHeight }
-      const layout =
-        shape.kind === 'tree'
-          ? layoutTree(picture, root, { ...spacing, rowHeight: Math.min(2, rowHeight) }, height)
-          : layoutGrid(picture, spacing, width)
-      const fits = [...layout.positions.values()].every(
-        ({ x, y }) => x + spacing.labelWidth <= width && y < height,
-      )
+      const labelWidth = 1 + space.length + nameWidth
+      const layout = arrange({ labelWidth, gap, rowHeight })
+      const fits = [...layout.positions.values()].every(({ x, y }) => x + labelWidth <= width && y < height)
       if (fits) return drawLayout(picture, layout, space, canvas)
     }
   return undefined

@@ -2,7 +2,7 @@ import type { NetworkPicture } from '../../models/network/picture.ts'
 
 export type CellPosition = { x: number; y: number }
 
-/** In cells. `gap` is the least length of a horizontal link, and `rowHeight` is the distance between rows. */
+/** In cells. `gap` is the least length of a horizontal link, and `rowHeight` is the lines for each leaf of a tree. */
 export type NodeSpacing = { labelWidth: number; gap: number; rowHeight: number }
 
 /** A wire lists the corners of a link, including both ends. Its last segment is shared with no other wire. */
@@ -27,8 +27,8 @@ export function layoutGrid(
     nodes.map(({ id }, index) => {
       const [row, offset] = [Math.floor(index / columns), index % columns]
       const column = shape.kind !== 'grid' && row % 2 === 1 ? columns - 1 - skipped - offset : offset
-      // A vertical link needs a line between the rows.
-      return [id, { x: column * step, y: row * Math.max(2, rowHeight) }]
+      // A vertical link needs lines between the rows.
+      return [id, { x: column * step, y: row * (rowHeight + 1) }]
     }),
   )
 

@@ -6,7 +6,7 @@ import { formatNodeLabel, renderGraph } from './graph.ts'
 
 /** For example, "3 of 5 nodes have 42 · at 120 ms". Drops the last clauses to fit in `width` columns. */
 export function formatNetworkHeadline(
-  { at, nodes, valueLabel, isPartitioned }: NetworkPicture,
+  { at, nodes, valueLabel, isPartitioned, selectedNode }: NetworkPicture,
   { width, symbols }: RenderOptions,
 ): string {
   const running = nodes.filter(({ state }) => state !== 'down')
@@ -20,14 +20,27 @@ export function formatNetworkHeadline(
     valueLabel === undefined ? 'Network' : fittingReach,
     isPartitioned && 'partitioned',
     `at ${formatExactTime(at)}`,
+    selectedNode !== undefined && `${selectedNode} selected`,
   ]
   return joinWithin(clauses, symbols.separator, width)
 }
 
 /** The graph above one line of legend. Returns undefined if the links don't fit. */
-export function renderNetworkPicture(picture: NetworkPicture, canvas: Canvas): string[] | undefined {
-  const graph = renderGraph(picture, { ...canvas, height: canvas.height - 1 })
-  return graph && addLegend(graph, picture, picture.omitsLinks && 'some links not drawn', canvas)
+export function renderNetworkPicture(
+  picture: NetworkPicture,
+  canvas: Canvas,
+  { isCentered = false } = {},
+): string[] | undefined {
+  const space = { ...canvas, height: canvas.height - 1 }
+  const graph = renderGraph(picture, space)
+  const omission = picture.omitsLinks && 'some links not drawn'
+  return graph && addLegend(isCentered ? center(graph, space) : graph, picture, omission, canvas)
+}
+
+function center(lines: string[], { width, height }: Canvas): string[] {
+  const indent = ' '.repeat((width - Math.max(...lines.map((line) => measureWidth(line)))) / 2)
+  const top = Math.floor((height - lines.length) / 2)
+  return Array.from({ length: height }, (_, row) => (indent + (lines[row - top] ?? '')).trimEnd())
 }
 
 /** The nodes in rows, for a canvas that is too small for their links. */

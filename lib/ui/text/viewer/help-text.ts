@@ -49,7 +49,6 @@ const runGlyphs = {
   removed: { tone: 'quiet', text: 'The node removed the value' },
   replaced: { tone: 'quiet', text: 'The node has another value' },
   lost: { tone: 'bad', text: 'The message was dropped' },
-  duplicate: { tone: 'bad', text: 'The recipient already had it' },
   unsent: { tone: 'bad', text: 'A needed message is missing' },
   partition: { tone: 'warn', text: 'The link is partitioned' },
 } as const

@@ -34,7 +34,7 @@ it('distinguishes an element that a client removed from one that the node lost',
   const network = buildNetworkView(trace)
   const getMarkers = (node: string) =>
     network.propagation.values.map((value) =>
-      getNodeMarker(network, buildValueFlow(network, value), node, { at: 400, since: 400 }),
+      getNodeMarker(network, buildValueFlow(network, value), node, 400),
     )
   expect(getMarkers('n1')).toEqual(['removed', 'forgot'])
   expect(getMarkers('n2')).toEqual(['removed', 'never'])

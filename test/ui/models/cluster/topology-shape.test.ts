@@ -4,6 +4,7 @@ import {
   gridTopology,
   lineTopology,
   nodeIds,
+  rectangularGridTopology,
   ringTopology,
   starTopology,
 } from '../../../../lib/grading/scenarios/topologies.ts'
@@ -27,6 +28,7 @@ describe('detectShape', () => {
     ['line', lineTopology(2)],
     ['ring', ringTopology(6)],
     ['grid', gridTopology(4)],
+    ['grid', rectangularGridTopology(5, 3)],
     ['star', starTopology(6)],
     ['tree', tree],
     ['circle', fullMeshTopology(5)],

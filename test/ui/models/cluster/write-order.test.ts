@@ -22,7 +22,7 @@ describe('a write that arrives last and correctly loses a tie', () => {
     const loser = network.propagation.values.find(({ record }) => record?.value === 'loser')
     const model = buildPropagationModel(network, { ...cursor, value: loser })
     const markers = ['n1', 'n2'].map((id) =>
-      getNodeMarker(network, buildValueFlow(network, loser), id, cursor),
+      getNodeMarker(network, buildValueFlow(network, loser), id, cursor.at),
     )
     expect(markers).toEqual(['replaced', 'replaced'])
     expect(model.listEvents(0).map(({ tone }) => tone)).not.toContain('bad')

@@ -14,22 +14,19 @@ import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { paintPlain } from '../../../../lib/ui/format/paint.ts'
 import { unicodeSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { measureWidth } from '../../../../lib/ui/format/text.ts'
-import { buildPageNetwork } from '../../../../lib/ui/html/data/network.ts'
 import { downsample } from '../../../../lib/ui/html/data/sampling.ts'
-import { sampleAt } from '../../../../lib/ui/html/player/run-data.ts'
 import { buildNetworkView, hasReplicaState } from '../../../../lib/ui/models/cluster/network-view.ts'
-import { judgeNodes } from '../../../../lib/ui/models/network/node-status.ts'
+import { buildNetworkPicture, hasNetworkPicture } from '../../../../lib/ui/models/network/picture.ts'
 import { failedChecks } from '../../../../lib/ui/models/report/check-wording.ts'
 import { createCrashCheck } from '../../../../lib/ui/models/report/crash-check.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
-import { getNetworkSubject } from '../../../../lib/ui/models/viewer/network-subject.ts'
 import { rewindToStep } from '../../../../lib/ui/models/viewer/rewind.ts'
-import { getEvidence } from '../../../../lib/ui/models/viewer/table-subject.ts'
 import {
   createViewer,
   getTableCursor,
   type RunViewerState,
 } from '../../../../lib/ui/models/viewer/viewer-state.ts'
+import { renderNetworkPicture } from '../../../../lib/ui/text/network/picture-text.ts'
 import { renderRunTable } from '../../../../lib/ui/text/table/run-table.ts'
 
 const root = findPackageRoot()
@@ -54,7 +51,7 @@ async function gradeFile(task: Task, file: string, onRun: (trace: Trace) => void
   )
 }
 
-/** These checks are about the replicas' state, so a list of messages would be a poor substitute. */
+/** These checks are about the replicas' state, so the table must mark a cell. */
 const stateChecks = [
   'no-lost-values',
   'convergence',
@@ -66,39 +63,22 @@ const stateChecks = [
   'rejoin',
 ]
 
-function expectNetworkToAgree(viewer: RunViewerState): void {
-  const { network, flow, cursor } = getNetworkSubject(viewer)
-  const statuses = [...judgeNodes(network, flow, cursor)].filter(([, { marker }]) => marker !== 'down')
-  const evidence = getEvidence(viewer)
-  if (evidence?.kind === 'requests') {
-    const node = evidence.rows.find(({ isWrong }) => isWrong)?.cells[1]
-    for (const [name, { mark, isBlamed = false }] of statuses)
-      expect(isBlamed, name).toBe(name === node && !mark)
-  }
-  const [blamed] = statuses.find(([, { isBlamed }]) => isBlamed) ?? []
-  const pageNode = blamed && buildPageNetwork(viewer)?.nodes.find(({ id }) => id === blamed)
-  if (pageNode) expect(sampleAt(pageNode.states, viewer.at)).toBe('blamed')
-  if (evidence?.kind === 'tree') {
-    expect(buildPageNetwork(viewer)?.invalidEdges).toEqual(network.shape.invalidEdges)
-    expect(statuses.filter(([, { mark }]) => mark)).toHaveLength(
-      evidence.rows.filter(({ isWrong }) => isWrong).length,
-    )
-  } else if (viewer.flow.value) {
-    const { findMark, focusColumn } = buildPropagationModel(network, getTableCursor(viewer))
-    for (const [node, { mark }] of statuses) expect(mark, node).toBe(findMark(node, focusColumn))
-  }
+const topologyTasks = ['1.1', '1.2', '1.3', '3.1', '3.2', '3.3']
+
+function expectNetworkToFit(task: Task, viewer: RunViewerState): void {
+  expect(viewer.network.trace.plan.teachesTopology ?? false).toBe(topologyTasks.includes(task.number))
+  if (!hasNetworkPicture(viewer)) return
+  const canvas = { width: 76, height: 14, paint: paintPlain, symbols: unicodeSymbols }
+  expect(renderNetworkPicture(buildNetworkPicture(viewer), canvas)).toBeDefined()
 }
 
 /** The pane also quotes the failure's message, which doesn't count here. */
-function expectMarked(trace: Trace, check: CheckResult): void {
+function expectMarked(task: Task, trace: Trace, check: CheckResult): void {
   const viewer = rewindToStep(createViewer(trace, check))
-  expectNetworkToAgree(viewer)
-  const evidence = getEvidence(viewer)
-  if (stateChecks.includes(check.id)) expect(evidence?.kind).toBeUndefined()
-  if (evidence === undefined)
-    expect(buildPropagationModel(viewer.network, getTableCursor(viewer)).marked).not.toEqual([])
-  else if (evidence.kind === 'traffic' && evidence.rowNoun === 'node') expect(evidence.rows[0]?.share).toBe(1)
-  else expect(evidence.rows.some(({ isWrong }) => isWrong)).toBe(true)
+  expectNetworkToFit(task, viewer)
+  if (!hasReplicaState(viewer.network)) return
+  const { marked } = buildPropagationModel(viewer.network, getTableCursor(viewer))
+  if (stateChecks.includes(check.id)) expect(marked).not.toEqual([])
 
   for (const [width, height] of [
     [36, 6],
@@ -133,7 +113,7 @@ describe.each(allTasks(loadTrack(root)))('the table of task $number', (task) => 
     const { problem } = await loadGrader(root, task)
     assert(problem)
     const { trace, failure } = await runProblem(task, problem, { passed: new Map(), sandbox })
-    expectMarked(trace, failure)
+    expectMarked(task, trace, failure)
   })
 
   it.each(nameFiles(listPrograms(task, 'mistakes')))('marks the mistake $name', async ({ file }) => {
@@ -141,7 +121,7 @@ describe.each(allTasks(loadTrack(root)))('the table of task $number', (task) => 
     assert(featuredRun)
     const check = createCrashCheck(report, featuredRun) ?? failedChecks(report)[0]
     assert(check)
-    expectMarked(featuredRun, check)
+    expectMarked(task, featuredRun, check)
   })
 
   // Set ALL_PROGRAMS=1 to test the variants too.

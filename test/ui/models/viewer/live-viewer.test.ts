@@ -3,7 +3,7 @@ import type { LiveAction } from '../../../../lib/grading/scenarios/live-plan.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { describeActiveFaults } from '../../../../lib/ui/models/cluster/active-faults.ts'
-import { getProgress } from '../../../../lib/ui/models/cluster/value-flow.ts'
+import { buildNetworkPicture } from '../../../../lib/ui/models/network/picture.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { listNodeRows } from '../../../../lib/ui/models/table/node-rows.ts'
 import {
@@ -17,7 +17,6 @@ import { getTableCursor, type RunViewerState } from '../../../../lib/ui/models/v
 import { buildPropagationView, describePropagation } from '../../../../lib/ui/text/table/table-view.ts'
 import { layoutLogRows } from '../../../../lib/ui/text/viewer/logs-pane.ts'
 import { renderSelectedNode } from '../../../../lib/ui/text/viewer/node-details.ts'
-import { renderRunPlot } from '../../../../lib/ui/text/viewer/plot-pane.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createLwwStore, runLwwStore } from '../../../support/lww-store.ts'
 import { createPlan } from '../../../support/run.ts'
@@ -51,7 +50,7 @@ function snapshot(viewer: RunViewerState) {
     rows: diagram.rows.length,
     status: getClusterStatus(viewer),
     table: buildPropagationView(network, getTableCursor(viewer), canvas),
-    plot: renderRunPlot(viewer, canvas),
+    picture: buildNetworkPicture(viewer),
     node: renderSelectedNode(viewer, canvas),
     logs: layoutLogRows(network, canvas.width),
   }
@@ -170,14 +169,9 @@ test('in steady traffic the selection stays on one value for long enough to watc
   expect(viewer.flow.value?.value).toBe(1)
 })
 
-test('a message in flight moves at the expected speed, and nothing is marked as lost', () => {
+test('a message in flight has not carried its value yet', () => {
   const viewer = openFlood(broadcast('n1', 1), 49)
-  const { plan } = viewer.network.trace
-  const progress = viewer.flow.transmissions.map((sent) =>
-    [51, 5000].map((at) => getProgress(plan, sent, at)),
-  )
-  expect(progress).toEqual([[0.5, 0.9]])
-  expect(renderRunPlot(viewer, canvas).at(-1)).toBe('» in flight  ◆ origin  ○ not yet  ┈ link')
+  expect(buildNetworkPicture(viewer).links.map(({ hasCarried }) => hasCarried)).toEqual([false, false])
   expect(getClusterStatus(viewer)).toEqual({
     agreement: { kind: 'differ', nodes: ['n2', 'n3'] },
     messagesPerOperation: 1,
@@ -205,11 +199,6 @@ test('a narrow table shortens its scroll indicators to keep its summary whole', 
   expect([44, 36].map(getOverflow)).toEqual(['← 2 columns', '← 3'])
 })
 
-test('a small full mesh shows its links before any message is sent', () => {
-  const mesh = createPlan({ nodes: ['n1', 'n2', 'n3', 'n4'] })
-  expect(renderRunPlot(open(play(flood, mesh, [10])), canvas).join('')).toMatch(/[⠁-⣿]/)
-})
-
 test('active faults show in the table and the network, and not before they begin', () => {
   const viewer = openFlood(
     100,
@@ -232,7 +221,9 @@ test('active faults show in the table and the network, and not before they begin
   expect(listNodeRows(network, at)[0]).toEqual({ divider: 'cut n2 to n1 (one way)' })
   const { rows } = buildPropagationView(network, getTableCursor(viewer), canvas).table
   expect(rows.slice(2, 5).map((row) => Array.isArray(row) && row[0])).toEqual(['n1 -2 s', 'n2 ‖', 'n3 †'])
-  expect(renderRunPlot(viewer, canvas)[0]).toContain('←░')
+  expect(buildNetworkPicture(viewer).links.filter(({ isCut }) => isCut)).toMatchObject([
+    { from: 'n1', to: 'n2' },
+  ])
 })
 
 test("a store's table shows a write that lost to an older one from a fast clock", () => {

@@ -17,10 +17,7 @@ import { hasReplicaState } from '../../../../lib/ui/models/cluster/network-view.
 import { getNodeMarker } from '../../../../lib/ui/models/cluster/node-marker.ts'
 import { countTraffic } from '../../../../lib/ui/models/cluster/traffic.ts'
 import { isIdleTimer } from '../../../../lib/ui/models/code/idle-timers.ts'
-import { judgeNodes } from '../../../../lib/ui/models/network/node-status.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
-import { isMark } from '../../../../lib/ui/models/table/table-model.ts'
-import { getNetworkSubject } from '../../../../lib/ui/models/viewer/network-subject.ts'
 import { rewindToStep } from '../../../../lib/ui/models/viewer/rewind.ts'
 import {
   getMarkedRow,
@@ -126,10 +123,10 @@ describe.each(programs)('$name', ({ task, file }) => {
       // One instant can hold both a learn and a forget, so those steps speak for themselves.
       const isChange = step.value === value && (step.kind === 'learn' || step.kind === 'forget')
       const isStored = isChange ? step.kind === 'learn' : replayPresence(featured, node, value, step)
-      const marker = getNodeMarker(network, flow, node, cursor)
+      const marker = getNodeMarker(network, flow, node, cursor.at)
       expect(cursor).toMatchObject({ at: step.at, node })
       if (marker !== 'down' && marker !== 'paused')
-        expect(['origin', 'fresh', 'present'].includes(marker), step.text).toBe(isStored)
+        expect(['origin', 'present'].includes(marker), step.text).toBe(isStored)
       if (noun === 'key') expect(columns[focusColumn]?.label).toBe(JSON.stringify(record?.key))
       if (noun !== 'value') continue
       expect(network.propagation.values[focusColumn]?.value).toBe(value)
@@ -139,8 +136,6 @@ describe.each(programs)('$name', ({ task, file }) => {
       expect(['origin', 'present', 'stale', ...unexpected].includes(state) || hasArrivedLate, step.text).toBe(
         isStored,
       )
-      const status = judgeNodes(network, flow, getNetworkSubject(viewer).cursor).get(node)
-      expect(status?.mark, step.text).toBe(isMark(state) ? state : undefined)
       const expected = step.comparison?.rows.find(({ role }) => role === 'expected')?.element
       if (expected)
         expect(expected === 'absent' ? unexpected : ['missing', 'lost'], step.text).toContain(state)
@@ -229,13 +224,6 @@ describe.each(programs)('$name', ({ task, file }) => {
       const cells = rows.find((row) => row.node === viewer.node)?.cells[focusColumn]
       expect(sampleAt(cells ?? [], step.at)?.[0], step.text).toBe(
         model.getCell(viewer.node, model.focusColumn).state,
-      )
-      if (viewer.network.propagation.nodes.length === 1) continue
-      const states = (view ?? page).network?.nodes.find(({ id }) => id === viewer.node)?.states
-      const { network, flow, cursor } = getNetworkSubject(viewer)
-      const status = judgeNodes(network, flow, { ...cursor, since: step.at }).get(viewer.node)
-      expect(sampleAt(states ?? [], step.at), step.text).toBe(
-        status?.isBlamed ? 'blamed' : (status?.mark ?? status?.marker),
       )
     }
   })

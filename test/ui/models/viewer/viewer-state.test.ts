@@ -1,11 +1,11 @@
 import { assert, describe, expect, it } from 'vitest'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import { buildNetworkPicture } from '../../../../lib/ui/models/network/picture.ts'
 import { findKeyframes } from '../../../../lib/ui/models/playback/keyframes.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { listEventsUntil } from '../../../../lib/ui/models/table/column-history.ts'
 import { createViewer, selectValue } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { listRunGlyphs } from '../../../../lib/ui/text/viewer/help-text.ts'
-import { renderRunPlot } from '../../../../lib/ui/text/viewer/plot-pane.ts'
 import { runIsolatedLwwStore, write } from '../../../support/lww-store.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
 import { plainStyle } from '../../style.ts'
@@ -59,12 +59,12 @@ describe.each<[string, Plan['faults']]>([
     expect(Math.min(...findKeyframes(viewer.network, viewer.flow, undefined))).toBe(40)
   })
 
-  it('draws a broken link only until the fault ends', () => {
-    const draw = (at: number) =>
-      renderRunPlot({ ...viewer, at }, { ...plainStyle(76), height: 12 }, true).join('\n')
-    expect(draw(499)).toMatch(/cut one way|░|down/)
-    expect(draw(500)).toContain('1 copy dropped')
-    expect(draw(500)).not.toMatch(/cut one way|░|down/)
+  it('draws a fault only until it ends', () => {
+    const hasFault = (at: number) => {
+      const { nodes, links } = buildNetworkPicture({ ...viewer, at })
+      return nodes.some(({ state }) => state === 'down') || links.some(({ isCut }) => isCut)
+    }
+    expect([499, 500].map(hasFault)).toEqual([true, false])
   })
 })
 
