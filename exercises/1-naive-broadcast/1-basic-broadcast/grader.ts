@@ -46,6 +46,7 @@ export default defineGrader({
       except: ['one-node'],
     }),
   ],
+  teachesTopology: true,
   mistakes,
   original,
   problem,

@@ -66,6 +66,7 @@ export default defineGrader({
       { only: idleScenarios, picture: 'tally' },
     ),
   ],
+  teachesTopology: true,
   mistakes,
   problem,
   debrief,

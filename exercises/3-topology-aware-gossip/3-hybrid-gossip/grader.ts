@@ -70,6 +70,7 @@ export default defineGrader({
       picture: 'bytes',
     }),
   ],
+  teachesTopology: true,
   mistakes,
   problem,
   debrief,
