@@ -142,29 +142,15 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       runCancelable(signal, async (runner) =>
         (await import('../programs/load-ending.ts')).loadEnding(workspace, runner, { onProgress }),
       ),
-    readSource(file) {
-      try {
-        return /\.[cm]?[jt]s$/.test(file) ? readFileSync(file, 'utf8') : undefined
-      } catch {
-        // The recording that follows reports the problem.
-        return undefined
-      }
-    },
-    async recordCode(file, trace) {
+    async recordCode(file, trace, maxEvents = Infinity) {
       const { bundleProgram } = await import('../../runtime/build/bundle.ts')
       const { recordCode } = await import('../../runtime/recording/record-code.ts')
       const bundled = await bundleProgram(file)
       // The program did build when it produced the trace.
       if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
       // Finding the line of each write makes a long recording noticeably slower.
-      const auditsWrites = trace.events.length <= 50_000
-      const [recording, { outlineSource }] = await Promise.all([
-        recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites }),
-        import('../../runtime/recording/outline-source.ts'),
-      ])
-      if (recording.kind !== 'recorded') return recording
-      const outlines = Object.entries(recording.sources).map(([name, text]) => [name, outlineSource(text)])
-      return { ...recording, outlines: Object.fromEntries(outlines) }
+      const auditsWrites = Math.min(maxEvents, trace.events.length) <= 50_000
+      return recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites, maxEvents })
     },
     lastResult: ({ number }) => loadLastResult(requireTask(track, number, cwd), workspace),
     reproduceRun: async (result) =>

@@ -94,9 +94,11 @@ export function describeTraceEvent(event: TraceEvent, run: Run, value?: Value): 
       run,
     )
   return describeStep(
-    event.kind === 'deliver'
-      ? { ...step.received(message), at: event.at, eventId: event.id }
-      : step.sent(message),
+    {
+      ...(event.kind === 'deliver' ? step.received(message) : step.sent(message)),
+      at: event.at,
+      eventId: event.id,
+    },
     run,
     value,
   )

@@ -1,8 +1,9 @@
 import { countPrefix } from '../../common/collections.ts'
 import type { CodeStep } from '../../runtime/program/code-recording.ts'
-import { isClient } from '../../simulator/protocol/message.ts'
+import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { type TraceEvent, timerLabel } from '../../simulator/trace/event.ts'
 import type { Run } from '../checks/run.ts'
+import { getSubject } from '../checks/steps.ts'
 import type { ExplainedEvent } from '../report/explanation.ts'
 import type { CallIndex } from './calls.ts'
 import { describeTraceEvent, describeUncitedCall, isFault, listReplicaChanges } from './events.ts'
@@ -19,23 +20,10 @@ export type TimelineEntry = {
  * Everything that happened in a run, in order. A message appears when it arrives, or else when it was sent. With `calls`,
  * each entry has its code, and timers appear too, except those that do nothing for the second time in a row.
  */
-export function listTimeline({ trace, index }: Run, calls?: CallIndex): TimelineEntry[] {
-  const isListed = (event: TraceEvent) => {
-    if (event.kind === 'send')
-      return isClient(event.dest) || index.sent[event.message]?.deliveries.length === 0
-    return event.kind === 'deliver' ? !isClient(event.dest) : event.kind === 'timeout' || isFault(event)
-  }
-  const entries = trace.events.filter(isListed).map((event): TimelineEntry => {
-    const node =
-      'node' in event
-        ? event.node
-        : 'src' in event
-          ? event.kind === 'send' && !isClient(event.src)
-            ? event.src
-            : event.dest
-          : undefined
-    return { at: event.at, node, event, call: calls?.callOf(event) }
-  })
+export function listTimeline(run: Run, calls?: CallIndex): TimelineEntry[] {
+  const entries = run.trace.events
+    .filter((event) => isListed(event, run))
+    .map((event) => toEntry(event, calls))
   const lastLines = new Map<string, string>()
   const timers = (calls?.recording.steps ?? []).filter(
     ({ node, activity, lines, changes, sends, caught }) => {
@@ -81,4 +69,30 @@ export function findEntry(
   const end = countPrefix(entries, (entry) => entry.at <= at)
   const own = entries.slice(0, end).findLastIndex((entry) => entry.node === node)
   return Math.max(0, own === -1 ? end - 1 : own)
+}
+
+/** The last `count` entries up to a time, without the harness's polls. It reads only the end of a long run. */
+export function listRecentEntries(run: Run, at: number, count: number): TimelineEntry[] {
+  const { events } = run.trace
+  const entries: TimelineEntry[] = []
+  for (let id = countPrefix(events, (event) => event.at <= at) - 1; id >= 0 && entries.length < count; id--) {
+    const event = events[id] as TraceEvent
+    const isPoll = 'src' in event && [event.src, event.dest].includes(harnessClientId)
+    // Whether a message in flight will arrive isn't known yet, so a loss appears when it happens.
+    if (
+      !isPoll &&
+      (event.kind === 'drop' || (isListed(event, run) && (event.kind !== 'send' || isClient(event.dest))))
+    )
+      entries.push(toEntry(event))
+  }
+  return entries.reverse()
+}
+
+function isListed(event: TraceEvent, { index }: Run): boolean {
+  if (event.kind === 'send') return isClient(event.dest) || index.sent[event.message]?.deliveries.length === 0
+  return event.kind === 'deliver' ? !isClient(event.dest) : event.kind === 'timeout' || isFault(event)
+}
+
+function toEntry(event: TraceEvent, calls?: CallIndex): TimelineEntry {
+  return { at: event.at, node: getSubject(event).node, event, call: calls?.callOf(event) }
 }

@@ -15,6 +15,7 @@ import { LwwScreen } from './screens/lww.tsx'
 import { PlayScreen } from './screens/play/screen.tsx'
 import { SolutionScreen } from './screens/run/overlays.tsx'
 import { RunScreen } from './screens/run/screen.tsx'
+import { StepperScreen } from './screens/run/stepper.tsx'
 import { StudyScreen } from './screens/study.tsx'
 import { TaskScreen } from './screens/task.tsx'
 import { TrackScreen } from './screens/track.tsx'
@@ -33,6 +34,8 @@ function CurrentScreen({ state }: { state: AppState }) {
     case 'result':
     case 'run':
       return <RunScreen screen={screen} state={state} />
+    case 'stepper':
+      return <StepperScreen screen={screen} state={state} />
     case 'hints':
       return <HintsScreen screen={screen} state={state} />
     case 'solution':

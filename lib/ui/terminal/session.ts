@@ -2,11 +2,11 @@ import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/course/track-text.ts'
+import { createStepperLoader, createWhyLoader } from './effects/code.ts'
 import { createGrading } from './effects/grading.ts'
 import { createRaceLoader } from './effects/lww.ts'
 import { createOpener } from './effects/open.ts'
 import { createPlayDriver, createWinRecorder, loadPlayground, savePlan } from './effects/play.ts'
-import { loadCode } from './effects/run-code.ts'
 import { loadSavedResult } from './effects/saved-result.ts'
 import type { TuiServices } from './effects/services.ts'
 import { createEffect, formatError, stopOnAbort } from './effects/store.ts'
@@ -65,7 +65,6 @@ export function createSession(
     if (state.stack.length === 0) return
     for (const effect of effects) effect.sync()
     void loadRace()
-    void loadCode(services, store)
   }
   const notify = (text: string) => dispatch({ kind: 'notice', text })
   const store = { dispatch, notify, getState: () => state }
@@ -82,6 +81,8 @@ export function createSession(
     ),
     createEffect(() => findScreen(state, 'task')?.watching && findScreen(state, 'task')?.file, watch),
     createProblemLoader(services, store),
+    createWhyLoader(services, store),
+    createStepperLoader(services, store),
     createComparisonLoader(services, store),
     createEndingLoader(services, store),
     createPlayDriver(services, store, () => events.emit('input')),

@@ -1,6 +1,8 @@
 import { UserError } from '../../../common/user-error.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { locateWorkspace } from '../../../course/workspace/learner.ts'
+import { Run } from '../../../grading/checks/run.ts'
+import { listTimeline } from '../../../grading/explain/timeline.ts'
 import { isPlanFilePath } from '../../../grading/playground/plan-file.ts'
 import { isFailedOutcome } from '../../../grading/playground/replay-plan.ts'
 import type { Report } from '../../../grading/report/report.ts'
@@ -11,12 +13,12 @@ import { buildNetworkView } from '../../../ui/models/cluster/network-view.ts'
 import { createCrashCheck } from '../../../ui/models/report/crash-check.ts'
 import { createViewer } from '../../../ui/models/viewer/viewer-state.ts'
 import { renderProblemOutcome } from '../../../ui/text/course/task-overview.ts'
+import { renderTimeline } from '../../../ui/text/explanation/timeline.ts'
 import { renderSteps } from '../../../ui/text/report/check-text.ts'
 import { renderFailureTable, renderFinalState } from '../../../ui/text/report/final-state.ts'
 import { renderLogs } from '../../../ui/text/report/logs-text.ts'
 import { renderPlanReplay } from '../../../ui/text/report/plan-replay.ts'
 import { renderReport } from '../../../ui/text/report/report-text.ts'
-import { renderSpaceTime } from '../../../ui/text/space-time/folded-diagram.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
@@ -89,5 +91,8 @@ function printDetails(
   { options, context: { print, style } }: ReplayInvocation,
 ): void {
   if (options.logs) print(...renderLogs(task, trace, style), '')
-  if (options.diagram) print(...renderSpaceTime(trace, { ...style, maxEvents: Number.POSITIVE_INFINITY }), '')
+  if (!options.diagram) return
+  const run = new Run(trace)
+  const { header, blocks } = renderTimeline(listTimeline(run), run, style)
+  print([...header, ...blocks.flat(), ''].join('\n'))
 }

@@ -25,10 +25,10 @@ export function openTestRun(test: CompletedTest, context: CliContext): Promise<n
   const services: TuiServices = {
     ...shared,
     watchRecord: () => () => {},
-    recordCode: async (_file, trace) =>
+    recordCode: async (_file, trace, maxEvents) =>
       test.file === undefined
         ? { kind: 'unavailable', reason: 'unsupported-language' }
-        : shared.recordCode(test.file, trace),
+        : shared.recordCode(test.file, trace, maxEvents),
   }
   return runTerminalUi(services, context, { only: { report: toReport(test), featuredRun: test.trace } })
 }

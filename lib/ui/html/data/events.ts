@@ -13,7 +13,7 @@ const classify = ({ message, kind }: DiagramEvent): keyof typeof limits =>
 
 /** The diagram's events and the logs, up to `until`. If there are too many, keeps those nearest to the `anchors` times. */
 export function pickPageEvents(
-  { diagram, events, network, explanation, showsAllMessages }: RunViewerState,
+  { diagram, events, network, focus, showsAllMessages }: RunViewerState,
   anchors: number[],
   until: number,
   omit: (note: string) => void,
@@ -22,7 +22,7 @@ export function pickPageEvents(
     diagram.rows.flatMap((row) => (row.kind === 'event' ? [row.event.message ?? row.event] : [])),
   )
   // Every later read returns the followed value, which would bury how it spread.
-  const hidesReplies = explanation === undefined && !showsAllMessages
+  const hidesReplies = focus === undefined && !showsAllMessages
   const candidates = events.filter(
     (event) =>
       event.kind === 'note' ||

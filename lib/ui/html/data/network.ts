@@ -49,7 +49,7 @@ type NodeMarkers = { caption: string; getStates(node: string): TimeSeries<PageNo
 
 /** A node's marker shows its view of the followed member, or else whether it has the followed value. */
 function buildNodeMarkers(viewer: RunViewerState): NodeMarkers {
-  const { network, flow, chart, explanation } = viewer
+  const { network, flow, chart, focus } = viewer
   const { propagation, trace } = network
   const { value, removedAt } = flow
   const member = trace.plan.chart?.kind === 'members' ? chart?.subject : undefined
@@ -67,7 +67,7 @@ function buildNodeMarkers(viewer: RunViewerState): NodeMarkers {
 
   const listTimes = (node: string) => [
     // A node can become marked or stale without changing.
-    explanation?.violation.at ?? 0,
+    focus?.violation.at ?? 0,
     ...(propagation.health.get(member ?? '') ?? []).map(({ at }) => at),
     removedAt,
     value?.written?.at ?? 0,

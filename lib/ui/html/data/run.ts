@@ -5,8 +5,7 @@ import { listHolders } from '../../models/cluster/propagation.ts'
 import { findKeyframes } from '../../models/playback/keyframes.ts'
 import { buildTimeline } from '../../models/playback/timeline.ts'
 import { listNodeRows } from '../../models/table/node-rows.ts'
-import { rewindToStep } from '../../models/viewer/rewind.ts'
-import { type RunViewerState, selectStep } from '../../models/viewer/viewer-state.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { PageStep, RunData, TimeSeries } from '../player/run-data.ts'
 import { pickPageEvents } from './events.ts'
 import { buildPageNetwork } from './network.ts'
@@ -25,22 +24,20 @@ const afterFailureMs = 2000
 
 /** Turns the viewer's models, which need the whole trace, into plain data of a bounded size. */
 export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
-  const { network, explanation, chart, flow, diagram } = viewer
+  const { network, focus, chart, flow, diagram } = viewer
   const omissions = new Set<string>()
   const omit = (note: string) => omissions.add(note)
   const anchors = sortTimes([viewer.at, ...steps.map(({ at }) => at)])
-  const failureTimes = explanation ? [explanation.violation.at] : []
+  const failureTimes = focus ? [focus.violation.at] : []
   // If the run continues long after the failure, the failure would get too little of the time axis.
-  const until = explanation
-    ? Math.max((anchors.at(-1) ?? 0) * 1.25 + afterFailureMs, ...failureTimes)
-    : Infinity
+  const until = focus ? Math.max((anchors.at(-1) ?? 0) * 1.25 + afterFailureMs, ...failureTimes) : Infinity
   // The viewer's keyframes also cover the other values, but the table has room for few of them.
   const hasManyValues = flow.value !== undefined && network.propagation.values.length > maxColumns.value
   const allKeyframes = hasManyValues
-    ? findKeyframes(network, flow, explanation)
+    ? findKeyframes(network, flow, focus)
     : viewer.timeline.map(({ at }) => at)
   const keyframes = downsample(sortTimes(allKeyframes.map((at) => Math.min(at, until))), maxKeyframes)
-  const keyMoments = explanation
+  const keyMoments = focus
     ? anchors
     : [...downsample(keyframes, 6), ...downsample(steps, 12).map(({ at }) => at)]
   const { events, hasGaps } = pickPageEvents(viewer, keyMoments, until, omit)
@@ -63,7 +60,7 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   return {
     timeline,
     initial: { at: viewer.at, step: viewer.step },
-    failedAt: explanation?.violation.at,
+    failedAt: focus?.violation.at,
     status: buildStatus(viewer) ?? table?.summary ?? [],
     steps: steps.map((step, index) => {
       const other = rewindToStep(selectStep(viewer, index))

@@ -19,7 +19,7 @@ export function buildPageTable(
   omit: (note: string) => void,
 ): PageTable | undefined {
   const { network, flow, chart } = viewer
-  const showsFailure = viewer.explanation !== undefined && hasReplicaState(network)
+  const showsFailure = viewer.focus !== undefined && hasReplicaState(network)
   if (!hasPropagation(network) && !showsFailure) return undefined
   const buildModel = (at: number) =>
     buildPropagationModel(network, {

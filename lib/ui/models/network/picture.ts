@@ -146,8 +146,8 @@ function getNodeState(
 }
 
 /** The nodes that the failed check names, once the clock has reached the failure, unless it's about another value. */
-export function listMarkedNodes({ explanation, network, flow, at }: RunViewerState): string[] {
-  const check = explanation?.check
+export function listMarkedNodes({ focus, network, flow, at }: RunViewerState): string[] {
+  const check = focus?.check
   if (check?.nodes === undefined) return []
   const failedAt = getFailureTime(check.at ?? network.trace.end.at, check.steps ?? [])
   const isAboutSelection = check.value === undefined || check.value === flow.value?.value

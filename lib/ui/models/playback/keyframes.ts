@@ -1,6 +1,6 @@
 import type { NetworkView } from '../cluster/network-view.ts'
 import type { ValueFlow } from '../cluster/value-flow.ts'
-import type { FailureExplanation } from './explanation.ts'
+import type { FailureFocus } from './failure-focus.ts'
 import type { Timeline } from './timeline.ts'
 
 /**
@@ -11,12 +11,10 @@ import type { Timeline } from './timeline.ts'
 export function findKeyframes(
   { propagation, partitions, trace }: NetworkView,
   { value, transmissions }: ValueFlow,
-  explanation: FailureExplanation | undefined,
+  focus: FailureFocus | undefined,
 ): number[] {
   const failureTimes =
-    explanation === undefined
-      ? []
-      : [...explanation.steps, explanation.violation, trace.end].map(({ at }) => at)
+    focus === undefined ? [] : [...focus.steps, focus.violation, trace.end].map(({ at }) => at)
   const presenceTimes = [...(value?.presence.values() ?? [])].flat().flatMap(({ from, to }) => [from, to])
   const lossTimes = transmissions
     .filter(({ outcome }) => value === undefined || outcome !== 'arrives')

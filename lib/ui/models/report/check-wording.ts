@@ -41,12 +41,17 @@ export function describeRun({ scenario, seed, at, steps, size, shrunkFrom }: Che
 }
 
 /** Mentions only the counts that shrank: "from 5 nodes to 2, and from 44 requests to 1". */
-export function formatShrinkage(before: RunSize | undefined, after: RunSize | undefined): string {
+export function formatShrinkage(
+  before: RunSize | undefined,
+  after: RunSize | undefined,
+  { isShort = false } = {},
+): string {
   if (!before || !after) return ''
   return [
     after.nodes < before.nodes && `from ${pluralize(before.nodes, 'node')} to ${after.nodes}`,
     after.requests < before.requests && `from ${pluralize(before.requests, 'request')} to ${after.requests}`,
   ]
     .filter(Boolean)
+    .slice(0, isShort ? 1 : 2)
     .join(', and ')
 }

@@ -1,4 +1,3 @@
-import type { StateComparison } from '../../../grading/checks/state-comparison.ts'
 import type { CheckResult } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { PropagatedValue, ValueFailure } from '../cluster/propagation.ts'
@@ -15,8 +14,6 @@ export type TableCursor = {
   isFollowing?: boolean | undefined
   /** Limits a broadcast's table to its first values. */
   valueCount?: number | undefined
-  /** The selected step's comparison of a replica's state with the expected one. */
-  comparison?: StateComparison | undefined
   /** Set once the clock reaches a failure or its cause. */
   failure?: TableFailure | undefined
 }

@@ -1,5 +1,4 @@
 import { countPrefix } from '../../../common/collections.ts'
-import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { rejectsEveryWrite } from '../../../grading/playground/rejected-writes.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -7,7 +6,6 @@ import { createRunChart } from '../chart/create-chart.ts'
 import { hasLaggedFor, listLaggingNodes } from '../cluster/agreement.ts'
 import { buildLiveNetworkView, hasReplicaState, type NetworkView } from '../cluster/network-view.ts'
 import { listHolders, listRunningNodes, type PropagatedValue, valuesAt } from '../cluster/propagation.ts'
-import { foldDiagramEvents } from '../playback/message-events.ts'
 import { buildPropagationModel } from '../table/build-table.ts'
 import { findSameValue, type RunViewerState, selectValue } from './viewer-state.ts'
 
@@ -26,7 +24,7 @@ export type ClusterStatus = {
 /** A viewer for a run that is still in progress. */
 export function createLiveViewer(trace: Trace, at: number): RunViewerState {
   const node = trace.plan.nodes[0] ?? ''
-  return showRun({ isPlaying: false, node, showsAllMessages: true }, buildLiveNetworkView(trace), at)
+  return showRun({ isPlaying: false, node }, buildLiveNetworkView(trace), at)
 }
 
 /**
@@ -35,18 +33,13 @@ export function createLiveViewer(trace: Trace, at: number): RunViewerState {
  */
 export function updateLiveViewer(viewer: RunViewerState, trace: Trace, at: number): RunViewerState {
   const isSameTrace = trace === viewer.network.trace
-  const next = showRun(viewer, isSameTrace ? viewer.network : buildLiveNetworkView(trace, viewer.network), at)
-  return isSameTrace && at === viewer.at && next.flow.value === viewer.flow.value
-    ? { ...next, row: viewer.row }
-    : next
+  return showRun(viewer, isSameTrace ? viewer.network : buildLiveNetworkView(trace, viewer.network), at)
 }
 
-type Selection = Pick<RunViewerState, 'isPlaying' | 'node' | 'showsAllMessages'> & Partial<RunViewerState>
-
-const getDiagramEvents = memoizeFold(({ trace }) => foldDiagramEvents(trace.plan))
+type Selection = Pick<RunViewerState, 'isPlaying' | 'node'> & Partial<RunViewerState>
 
 function showRun(selection: Selection, network: NetworkView, at: number): RunViewerState {
-  const { isPlaying, showsAllMessages } = selection
+  const { isPlaying } = selection
   const { nodes } = network.propagation
   const picked = selection.isFollowing === false ? selection : undefined
   const subject = nodes.find((node) => node === picked?.chart?.subject)
@@ -56,15 +49,12 @@ function showRun(selection: Selection, network: NetworkView, at: number): RunVie
   return selectValue(
     {
       network,
-      events: getDiagramEvents(network),
-      explanation: undefined,
+      focus: undefined,
       chart,
       at,
       isPlaying,
       node: nodes.includes(selection.node) ? selection.node : (nodes[0] ?? ''),
-      step: undefined,
       isFollowing: (subject ?? value) === undefined,
-      showsAllMessages,
     },
     chart ? undefined : (value ?? pickFollowedValue(network, at)),
   )

@@ -43,14 +43,14 @@ export function createPreview(source: Trace, check?: CheckResult): RunPreview {
 }
 
 export function toPreview(viewer: RunViewerState, source = viewer.network.trace): RunPreview {
-  const followed = viewer.explanation ? undefined : pickFollowedValues(viewer.network, source)
+  const followed = viewer.focus ? undefined : pickFollowedValues(viewer.network, source)
   const timeline = buildPreviewTimeline(viewer, followed?.completedAt)
   // A passing run isn't about any one value.
-  const flow = viewer.explanation ? viewer.flow : buildValueFlow(viewer.network, undefined)
+  const flow = viewer.focus ? viewer.flow : buildValueFlow(viewer.network, undefined)
   return advancePreview(
     {
       source,
-      viewer: { ...viewer, flow, timeline, valueCount: followed?.count, step: undefined },
+      viewer: { ...viewer, flow, timeline, valueCount: followed?.count },
       elapsedMs: 0,
     },
     0,
@@ -64,7 +64,7 @@ export function advancePreview(preview: RunPreview, ms: number): RunPreview {
 }
 
 export const hasPreviewEnded = ({ elapsedMs, viewer }: RunPreview) =>
-  elapsedMs >= playMs + (viewer.explanation ? holdMs.failing : holdMs.passing)
+  elapsedMs >= playMs + (viewer.focus ? holdMs.failing : holdMs.passing)
 
 /** Whether a preview's playback stops before the run's last change. */
 export function isExcerpt({ network: { trace, propagation }, timeline }: RunViewerState): boolean {
@@ -112,26 +112,23 @@ function pickFollowedValues(
  * Spaces the changes evenly, so that every frame shows one. Under load, it covers a screenful or two of values: the first
  * ones, or those around the value that failed.
  */
-function buildPreviewTimeline(
-  { network, explanation }: RunViewerState,
-  endsAt: number | undefined,
-): Timeline {
+function buildPreviewTimeline({ network, focus }: RunViewerState, endsAt: number | undefined): Timeline {
   const { changeTimes, values, end } = network.propagation
   const valueCount = countPlayableValues(network)
-  const failureTimes = explanation ? [explanation.violation.at, ...explanation.steps.map(({ at }) => at)] : []
-  const failed = explanation?.value ? values.indexOf(explanation.value) : 0
+  const failureTimes = focus ? [focus.violation.at, ...focus.steps.map(({ at }) => at)] : []
+  const failed = focus?.value ? values.indexOf(focus.value) : 0
   const first = failed < valueCount ? 0 : failed - Math.floor(valueCount / 3)
   const from = first === 0 ? 0 : (values[first]?.written?.at ?? 0)
   // The replicas may recover later, and the last frame should show the failure.
   const until =
     endsAt ??
-    Math.min(values[first + valueCount]?.written?.at ?? end, explanation ? Math.max(...failureTimes) : end)
+    Math.min(values[first + valueCount]?.written?.at ?? end, focus ? Math.max(...failureTimes) : end)
   const times = [
     ...new Set([...changeTimes.filter((at) => from <= at && at <= until), ...failureTimes]),
   ].sort((a, b) => a - b)
   if (times.length <= 1) return [{ at: times[0] ?? end, position: 1 }]
   // The quiet interval before a missed deadline is part of the failure, so it gets a share of the playback too.
-  const clockWeight = explanation ? 0.5 : 0
+  const clockWeight = focus ? 0.5 : 0
   const [start = 0, finish = 0] = [times[0], times.at(-1)]
   return times.map((at, index) => ({
     at,

@@ -1,7 +1,6 @@
 import { hasReplicaState } from '../cluster/network-view.ts'
 import { buildPropagationModel } from '../table/build-table.ts'
-import { rewindToStep } from './rewind.ts'
-import { getTableCursor, type RunViewerState, seek, selectCause } from './viewer-state.ts'
+import { getTableCursor, type RunViewerState, seek } from './viewer-state.ts'
 
 /**
  * `overview` picks the table that suits the run. `nodes` and `rounds` have a row for each node or gossip round, and
@@ -21,8 +20,8 @@ export function findClearestMoment(viewer: RunViewerState): RunViewerState {
   return [end, ...listFailureMoments(viewer)].find(isMarked) ?? end
 }
 
-/** The viewer at the failure's cause, and at the time that the run broke the rule. */
+/** The viewer at the time that the run broke the rule, and at the failure's cause. */
 function listFailureMoments(viewer: RunViewerState): RunViewerState[] {
-  const { at = viewer.at } = viewer.explanation?.violation ?? {}
-  return [rewindToStep(selectCause(viewer)), seek(viewer, at)]
+  const { at = viewer.at, step = -1 } = viewer.focus?.violation ?? {}
+  return [seek(viewer, at), seek(viewer, viewer.focus?.steps[step]?.at ?? at)]
 }

@@ -63,10 +63,8 @@ export type TuiServices = {
   ): Promise<ComparisonResult>
   /** Runs all of the learner's broadcasts and CRDTs, and sums up their progress. Rejects soon after `signal` aborts. */
   compare(signal: AbortSignal, onProgress: (progress: ComparisonProgress) => void): Promise<Ending>
-  /** Undefined unless `file` is a readable TypeScript or JavaScript file. */
-  readSource(file: string): string | undefined
-  /** Repeats a run of the program in `file` with instrumentation, for the Code tab. */
-  recordCode(file: string, trace: Trace): Promise<CodeRecording>
+  /** Repeats a run of the program in `file` with instrumentation, or only its first `maxEvents` events. */
+  recordCode(file: string, trace: Trace, maxEvents?: number): Promise<CodeRecording>
   /** Returns the learner's code and the model solution, and records that the solution was viewed. */
   revealSolution(task: Task): SolutionSources
   /** The task's saved result, which may come from another terminal. */

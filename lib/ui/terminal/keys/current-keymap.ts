@@ -9,6 +9,7 @@ import { getLwwKeymap } from './lww.ts'
 import { getPlayKeymap } from './play.ts'
 import { getRunKeymap, getSolutionKeymap } from './run.ts'
 import { scrolling } from './shared-bindings.ts'
+import { getStepperKeymap } from './stepper.ts'
 import { getStudyKeymap } from './study.ts'
 import { getTaskKeymap } from './task.ts'
 import { getTrackKeymap } from './track.ts'
@@ -29,6 +30,12 @@ export function getKeymap(state: AppState): Keymap {
     }
     case 'run':
       return getRunKeymap(screen.run, state)
+    case 'stepper':
+      return getStepperKeymap(
+        screen,
+        state,
+        getScreen(uncover(state)).kind === 'result' ? getOpenTask(state) : undefined,
+      )
     case 'hints':
       return getHintKeymap(screen.level, getOpenTask(state), state)
     case 'solution':

@@ -1,11 +1,14 @@
+import { dirname, resolve } from 'node:path'
 import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import { hasReplicaState } from '../../models/cluster/network-view.ts'
 import { hasValueRows } from '../../models/table/node-rows.ts'
-import { getSelectedRow, isMessageRow, type RunViewerState } from '../../models/viewer/viewer-state.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { type AppState, findScreen } from '../state/app.ts'
-import { getActiveTab, getDebrief, getReport, isProblemRun, type RunState } from '../state/run.ts'
+import { getActiveTab, getDebrief, getReport, isProblemRun, listTabs, type RunState } from '../state/run.ts'
 import { listFindings } from '../state/run-failures.ts'
+import { openStepper } from '../state/stepper.ts'
 import type { TaskState } from '../state/task.ts'
+import { toRun } from '../state/why.ts'
 import { bindEnding } from './ending.ts'
 import {
   bind,
@@ -20,7 +23,6 @@ import {
 } from './keymap.ts'
 import { bindLostWrite } from './lww.ts'
 import { bindChallenge } from './play-challenge.ts'
-import { listCodeKeys } from './run-code.ts'
 import {
   appKeys,
   back,
@@ -91,7 +93,9 @@ function listRunKeys(run: RunState, state: AppState, task: TaskState | undefined
   const tab = getActiveTab(run)
   const isPassed = hasPassed(run)
   const withViewer = (binding: KeyBinding) => unless(describeMissingViewer(run), binding)
-  const switchTab = withViewer(bindPair('tab', 'cycle-tab', 'view'))
+  const switchTab = withViewer(
+    unless(listTabs(run).length === 1 && 'This run has no other view.', bindPair('tab', 'cycle-tab', 'view')),
+  )
   const tabKeys = run.viewer ? listTabKeys(run, run.viewer, state) : scrolling
   // The debrief doesn't show a run.
   const seeking = tab === 'Debrief' ? [] : listSeekActions(run).map(withViewer)
@@ -135,16 +139,19 @@ function listRunKeys(run: RunState, state: AppState, task: TaskState | undefined
     !run.rerun?.isChangedRerun && 'No failing run has changed since the last grading.',
     bindAction('show-rerun', 'Show the rerun: how your edit changed the failing run', 'rerun'),
   )
-  const fixing = [bindEdit(task, state), bindHint(task)]
+  const fixing = [bindEdit(task, state, findShownLine(run, task)), bindHint(task)]
   const primary = isPassed ? [bindNextTask(task, state), solution] : [...fixing, keyIf(showsResult, cause)]
   // The other tabs need an 80-column footer for their own keys.
   const leading = showsResult ? primary : primary.slice(0, 1)
   return [
     ...(debrief?.completesTrack ? [comparison] : []),
+    ...(tab === 'Why' && run.why ? tabKeys : []),
     ...leading,
     ...(debrief?.challenge ? [keyIf(tab === 'Debrief', bindChallenge(task.task))] : []),
     switchTab,
-    ...(showsResult ? [rerun, failure, ...tabKeys] : [...tabKeys, rerun, failure]),
+    ...(showsResult
+      ? [rerun, failure, ...(tab === 'Why' && run.why ? [] : tabKeys)]
+      : [...tabKeys, rerun, failure]),
     back,
     ...primary.slice(leading.length),
     keyIf(tab === 'Debrief', unless(unlessRunning, question)),
@@ -162,17 +169,18 @@ function listRunKeys(run: RunState, state: AppState, task: TaskState | undefined
   ]
 }
 
-function listTabKeys(run: RunState, viewer: RunViewerState, { isScreenReader }: AppState): KeyBinding[] {
+function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState): KeyBinding[] {
   const { network } = viewer
+  const { isScreenReader } = state
   const play = unless(
     isScreenReader && playbackDisabledReason,
     bind('play', 'play', 'Play or pause the run', viewer.isPlaying ? 'pause' : 'play'),
   )
-  const details = bind(
-    'open',
+  const stepThrough = bindStepper(run, viewer, state)
+  const details = bindAction(
     { kind: 'run-overlay', overlay: 'details' },
-    "Show the node's state and full message bodies",
-    'details',
+    "Show the selected node's state",
+    'node state',
   )
   const selectNode = unless(
     network.propagation.nodes.length === 1 && 'This run has only one node.',
@@ -184,22 +192,16 @@ function listTabKeys(run: RunState, viewer: RunViewerState, { isScreenReader }: 
   const nextValue = withValues(
     bind('nextValue', { kind: 'value', by: 1 }, 'Select the next value, or member in a chart', 'value'),
   )
-  // The problem isn't a run of this task's program, so there's no code to go to.
-  const showCode = (reason: string | false, of: 'step' | 'message', description: string, label?: string) =>
-    isProblemRun(run) ? [] : [unless(reason, bindAction({ kind: 'show-code', of }, description, label))]
   switch (getActiveTab(run)) {
     case 'Debrief':
     case 'Checks':
       return scrolling
     case 'Why': {
-      const reason = !viewer.explanation?.steps.length && 'This run has no steps to explain.'
+      if (run.why === undefined) return [stepThrough, ...scrolling]
+      const hasOthers = run.why.explanation.events.length > 1
       return [
-        unless(reason, stepClock),
-        play,
-        details,
-        ...showCode(reason, 'step', 'Show the code of the selected step'),
-        scrollRows,
-        scrollPages,
+        unless(!hasOthers && 'This failure has only one event.', bindPair('move', 'why-select', 'event')),
+        stepThrough,
       ]
     }
     case 'Table': {
@@ -231,7 +233,8 @@ function listTabKeys(run: RunState, viewer: RunViewerState, { isScreenReader }: 
               nextValue,
             ]),
         stepClock,
-        details,
+        stepThrough,
+        hide(details),
         bindMode(
           'nodes',
           'Show the state of the nodes, with a row for each',
@@ -244,58 +247,53 @@ function listTabKeys(run: RunState, viewer: RunViewerState, { isScreenReader }: 
       ]
     }
     case 'Network':
-      return [stepClock, play, selectNode, nextValue, details, scrollPages]
-    case 'Messages':
-      return [
-        unless(
-          viewer.diagram.rows.filter(isMessageRow).length <= 1 && 'There is no other message.',
-          bindPair('move', 'message', 'message'),
-        ),
-        details,
-        unless(
-          viewer.flow.value === undefined && 'This run has no value to filter by.',
-          bindAction(
-            'all-messages',
-            'Show all messages, or filter them by the selected value',
-            viewer.showsAllMessages ? 'filter' : 'all messages',
-          ),
-        ),
-        ...showCode(
-          getSelectedRow(viewer) === -1 && 'No message has arrived yet.',
-          'message',
-          'Show the code that sent the selected message',
-          'code',
-        ),
-        stepClock,
-        play,
-        nextValue,
-        scrollPages,
-      ]
-    case 'Code':
-      return [...listCodeKeys(run), play, scrollPages]
+      return [stepClock, play, selectNode, nextValue, stepThrough, details, scrollPages]
     case 'Logs':
-      return [stepClock, play, details, scrollRows, scrollPages]
+      return [stepClock, play, stepThrough, scrollRows, scrollPages]
   }
 }
 
+/** Opens on the code of Why's selected event, or else at the clock. */
+function bindStepper(run: RunState, viewer: RunViewerState, state: AppState): KeyBinding {
+  const tab = getActiveTab(run)
+  const event = tab === 'Why' ? run.why?.explanation.events[run.why.selected] : undefined
+  const position = event?.code ?? event ?? { at: viewer.at, node: viewer.node }
+  const file = isProblemRun(run)
+    ? undefined
+    : (getReport(run)?.file ?? findScreen(state, 'run')?.example?.program ?? findScreen(state, 'task')?.file)
+  const open = () =>
+    ({
+      kind: 'push',
+      screen: {
+        kind: 'stepper',
+        ...openStepper(`${run.task} Every event of this run`, toRun(viewer), file, position),
+      },
+    }) as const
+  return bind('open', open, 'Step through every message and line of this run', 'step through')
+}
+
+/** The top-ranked line of the code that Why shows. */
+function findShownLine(run: RunState, { file }: TaskState) {
+  const code = getActiveTab(run) === 'Why' ? run.why?.explanation.events[run.why.selected]?.code : undefined
+  const line = code?.lines.find(({ rank }) => rank === 0)
+  return line && { file: resolve(dirname(file), line.file), line: line.line }
+}
+
 function listSeekActions(run: RunState): KeyBinding[] {
-  const explanation = run.viewer?.explanation
+  const hasClock = !['Why', 'Checks'].includes(getActiveTab(run))
+  const clock = [
+    bindAction({ kind: 'clock', to: 'first' }, 'Go to the start of the run'),
+    bindAction({ kind: 'clock', to: 'last' }, 'Go to the end of the run'),
+    unless(
+      !run.viewer?.focus && 'Nothing failed in this run.',
+      bindAction('go-to-violation', 'Go to the failure'),
+    ),
+  ]
   const otherRuns = [
     bindAction({ kind: 'cycle-run', by: 1 }, 'Show the next run'),
     bindAction({ kind: 'cycle-run', by: -1 }, 'Show the previous run'),
   ]
-  return [
-    bindAction({ kind: 'clock', to: 'first' }, 'Go to the start of the run'),
-    bindAction({ kind: 'clock', to: 'last' }, 'Go to the end of the run'),
-    unless(
-      !explanation && 'Nothing failed in this run.',
-      bindAction('go-to-violation', 'Go to the step that shows the bug'),
-    ),
-    ...(explanation?.steps ?? []).map((_, step) =>
-      bindAction({ kind: 'go-to-step', step }, `Go to step ${step + 1}`),
-    ),
-    ...(run.completed.length > 1 ? otherRuns : []),
-  ]
+  return [...(hasClock ? clock : []), ...(run.completed.length > 1 ? otherRuns : [])]
 }
 
 function bindPlayFromHere({ task }: TaskState, run: RunState): KeyBinding {
@@ -320,7 +318,7 @@ function describeMissingViewer({ viewer, outcome }: RunState): string | false {
 function bindNextFailure(run: RunState): KeyBinding {
   const findings = listFindings(run)
   const isOnlyOneShown =
-    findings.length === 1 && run.viewer?.explanation && findings[0]?.trace === run.viewer.network.trace
+    findings.length === 1 && run.viewer?.focus && findings[0]?.trace === run.viewer.network.trace
   const noOther =
     run.plannedRuns === 0 ? 'Only this run was saved. Press g to grade again.' : 'Nothing else has failed.'
   return unless(

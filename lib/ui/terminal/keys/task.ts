@@ -1,10 +1,10 @@
 import { isSpoiler } from '../../../course/track/next-hint.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
+import type { CodeLine } from '../../../runtime/program/code-recording.ts'
 import type { AppState } from '../state/app.ts'
 import { getOpeningHint } from '../state/hints.ts'
 import { getReport } from '../state/run.ts'
-import { getCodeLine } from '../state/run-code.ts'
 import { startProblemRun } from '../state/run-reduce.ts'
 import { getAdjacentPage, isWide, type TaskState } from '../state/task.ts'
 import {
@@ -44,14 +44,23 @@ export function bindHint(task: TaskState): KeyBinding {
 
 export const editDescription = 'Edit your program, then grade any changes'
 
-export function bindEdit({ file, run }: TaskState, state: AppState): KeyBinding {
-  // In the Code tab, the editor opens at the cursor instead.
-  const cursor = getCodeLine(state)
+/** The editor opens at the error's line, or else at `shown`. */
+export function bindEdit({ file, run }: TaskState, state: AppState, shown?: CodeLine): KeyBinding {
   const line = getReport(run)?.line
-  const label = line === undefined || cursor ? 'edit' : `edit line ${line}`
+  const label = line === undefined ? 'edit' : `edit line ${line}`
   return unless(
     state.editorError,
-    bind('edit', { kind: 'edit', file, line, ...cursor }, editDescription, label),
+    bind(
+      'edit',
+      {
+        kind: 'edit',
+        file,
+        line,
+        ...(line === undefined && shown && { file: shown.file, line: shown.line }),
+      },
+      editDescription,
+      label,
+    ),
   )
 }
 

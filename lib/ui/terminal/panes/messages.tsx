@@ -1,47 +1,35 @@
-import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { Box } from 'ink'
 import { useMemo } from 'react'
+import { listRecentEntries } from '../../../grading/explain/timeline.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { formatValueLabel } from '../../models/cluster/propagation.ts'
-import { listLogs } from '../../models/playback/message-events.ts'
-import { getHighlightStart, getMarkedRow, type RunViewerState } from '../../models/viewer/viewer-state.ts'
-import {
-  describeDiagramRows,
-  layoutDiagramLines,
-  renderDiagramHeader,
-} from '../../text/space-time/scrolling-diagram.ts'
+import { listLogs } from '../../models/playback/logs.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { renderTimeline } from '../../text/explanation/timeline.ts'
 import { layoutLogRows, renderLogHeader, renderLogRow } from '../../text/viewer/logs-pane.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
+import { Lines } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
+import { toRun } from '../state/why.ts'
 
-type MessagesPaneProps = { viewer: RunViewerState; isFocused: boolean }
+/** Rewinding the clock shows earlier ones. */
+const maxEvents = 60
 
-/** The space-time diagram, scrolled to the clock. */
-export function MessagesPane({ viewer, isFocused }: MessagesPaneProps) {
-  const isScreenReader = useIsScreenReaderEnabled()
-  const { diagram, flow, at, showsAllMessages } = viewer
-  const { rows } = diagram
+/** The latest messages and faults up to the clock. */
+export function MessagesPane({ viewer }: { viewer: RunViewerState }) {
   const [ref, { width }] = useBoxSize()
-  const since = getHighlightStart(viewer)
-  const selected = getMarkedRow(viewer)
-  const style = { ...useTheme(), width, since, now: at, selected }
-  const sentences = {
-    length: Math.max(1, rows.length),
-    cursorLine: selected ?? rows.findLastIndex((row) => row.at <= at),
-    slice: (first: number, end: number) => describeDiagramRows(rows.slice(first, end), since),
-  }
-  const lines = isScreenReader || width === 0 ? sentences : layoutDiagramLines(diagram, style)
-  const filter = showsAllMessages ? undefined : flow.value
-  const extra = viewer.explanation ? ', and those in the explanation' : ''
-  const title = filter ? `Messages about ${formatValueLabel(filter)}${extra}` : 'All messages'
+  const run = toRun(viewer)
+  const entries = width > 0 ? listRecentEntries(run, viewer.at, maxEvents) : []
+  const { header, blocks } = renderTimeline(entries, run, { ...useTheme(), width })
+  const rows = blocks.flat()
   return (
-    <Pane title={title} isFocused={isFocused}>
-      <Box ref={ref} height={1} flexShrink={0} aria-hidden>
-        <Text>{renderDiagramHeader(diagram, style)}</Text>
+    <Pane title="Latest messages" isFocused>
+      <Box ref={ref} flexDirection="column" flexShrink={0} aria-hidden>
+        <Lines lines={header} />
       </Box>
-      <ScrollText render={() => lines} isActive={isFocused} focusRow={lines.cursorLine} />
+      <ScrollText render={() => rows} focusRow={rows.length - 1} scrollKeys={{ up: 'PgUp', down: 'PgDn' }} />
     </Pane>
   )
 }

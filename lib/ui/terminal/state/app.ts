@@ -6,6 +6,7 @@ import type { FanoutState } from './fanout.ts'
 import type { LwwState } from './lww.ts'
 import type { PlayState } from './play.ts'
 import type { RunState, SolutionSources } from './run.ts'
+import type { StepperState } from './stepper.ts'
 import type { StudyState } from './study.ts'
 import type { TaskState } from './task.ts'
 import type { TrackState } from './track.ts'
@@ -17,6 +18,7 @@ export type ScreenState =
   | { kind: 'result' }
   /** A run of a program that isn't the task's own: its problem, a mistake's example, or a Maelstrom test. */
   | { kind: 'run'; run: RunState; example?: KnownMistake }
+  | ({ kind: 'stepper' } & StepperState)
   | { kind: 'hints'; level: number }
   | { kind: 'solution'; sources: SolutionSources }
   | ({ kind: 'play' } & PlayState)

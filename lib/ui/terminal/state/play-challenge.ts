@@ -5,9 +5,11 @@ import {
   getRecoveryMs,
   getVerdictTime,
 } from '../../../grading/challenges/rules.ts'
-import { buildExplanation } from '../../models/playback/explanation.ts'
+import { explainFailure } from '../../../grading/explain/explain.ts'
+import { buildFailureFocus } from '../../models/playback/failure-focus.ts'
 import { type RunViewerState, selectValue } from '../../models/viewer/viewer-state.ts'
 import { getClock, getVerdict, isTraceCurrent, type PlayState } from './play.ts'
+import { toRun } from './why.ts'
 
 export type ChallengeAction =
   /** Without `isAnimated`, the clock jumps to the verdict. */
@@ -94,13 +96,14 @@ export function settleChallenge(play: PlayState): PlayState {
   const verdict = judgeChallenge(grader, challenge.spec, viewer.network.trace)
   // A learner who is only letting time pass shouldn't be interrupted by a miss.
   const stops = challenge.isJudging || verdict.kind === 'won'
+  const explanation = verdict.kind === 'won' ? explainFailure(verdict.symptom, toRun(viewer)) : undefined
   const counts = verdict.kind === 'won' && !challenge.isDemo
   const solved = counts ? [...challenge.solved, challenge.spec.slug] : challenge.solved
   return {
     ...play,
-    challenge: { ...challenge, solved, result: { at, verdict }, isJudging: false },
+    challenge: { ...challenge, solved, result: { at, verdict, explanation }, isJudging: false },
     isPlaying: play.isPlaying && !stops,
-    tab: verdict.kind === 'won' ? 'Table' : play.tab,
+    tab: explanation ? 'Why' : play.tab,
     feedback: undefined,
   }
 }
@@ -119,6 +122,6 @@ export function getShownViewer(play: PlayState): RunViewerState | undefined {
   const { viewer } = play
   const verdict = getVerdict(play)
   if (viewer === undefined || verdict?.kind !== 'won') return viewer
-  const explanation = buildExplanation(verdict.symptom, viewer.network)
-  return selectValue({ ...viewer, explanation }, explanation.value ?? viewer.flow.value)
+  const focus = buildFailureFocus(verdict.symptom, viewer.network)
+  return selectValue({ ...viewer, focus }, focus.value ?? viewer.flow.value)
 }

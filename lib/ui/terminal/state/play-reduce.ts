@@ -46,7 +46,10 @@ const maxUndoSteps = 100
 const [minSpeed, maxSpeed] = [1 / 64, 8]
 
 export function reducePlay(play: PlayState, action: PlayAction): PlayState {
-  const next = settleChallenge(applyPlayAction(play, action))
+  const settled = settleChallenge(applyPlayAction(play, action))
+  const next: PlayState = listPlayTabs(settled).includes(settled.tab)
+    ? settled
+    : { ...settled, tab: 'Cluster' }
   const { viewer } = next
   // While the trace catches up, the viewer stays on the last complete frame.
   if (!viewer || next.shown?.plan !== next.plan || viewer.at === getClock(next)) return next
@@ -184,7 +187,6 @@ function showTrace(
   const viewer = previous ? updateLiveViewer(previous, trace, at) : createLiveViewer(trace, at)
   const next: PlayState = { ...play, viewer, shown: { plan, revision } }
   if (isAtAbnormalEnd(next)) next.isPlaying = false
-  if (!listPlayTabs(next).includes(next.tab)) next.tab = 'Cluster'
   if (before)
     next.feedback = {
       kind: 'reloaded',

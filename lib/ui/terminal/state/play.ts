@@ -4,11 +4,12 @@ import type { ChallengeVerdict } from '../../../grading/challenges/judge.ts'
 import type { PreparedChallenge } from '../../../grading/challenges/prepare.ts'
 import type { BrokenRule } from '../../../grading/challenges/rules.ts'
 import type { Grader } from '../../../grading/grader/grader.ts'
+import type { Explanation } from '../../../grading/report/explanation.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import { observesReplicas, type Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { hasPlaygroundPicture } from '../../models/network/picture.ts'
-import { listLogs } from '../../models/playback/message-events.ts'
+import { listLogs } from '../../models/playback/logs.ts'
 import type { ClusterStatus } from '../../models/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { ProgramListing } from '../../text/viewer/program-listing.ts'
@@ -16,6 +17,7 @@ import type { Picker } from './play-picker.ts'
 
 const playTabs = [
   'Program',
+  'Why',
   'Cluster',
   'Table',
   'Chart',
@@ -54,8 +56,8 @@ export type ChallengeState = PreparedChallenge & {
   isJudging: boolean
   /** The plan started as our solution, so a win doesn't count. */
   isDemo: boolean
-  /** The verdict on the current actions, and the time at which it was due. */
-  result?: { at: number; verdict: ChallengeVerdict } | undefined
+  /** The verdict on the current actions, the time at which it was due, and what happened if it's a win. */
+  result?: { at: number; verdict: ChallengeVerdict; explanation: Explanation | undefined } | undefined
 }
 
 export type PlayState = PlaygroundSetup & {
@@ -123,12 +125,14 @@ function getOpeningPicker({ challenge, isStub, isReference }: PlaygroundSetup): 
 }
 
 /** Logs appears once the program has logged something. Network includes the node's details, and Table a lone chart. */
-export function listPlayTabs({ viewer, challenge, plan }: PlayState) {
+export function listPlayTabs(play: PlayState) {
+  const { viewer, challenge, plan } = play
   const hasNetwork = hasPlaygroundPicture(plan)
   return playTabs
     .filter((tab) => tab !== (hasNetwork ? 'Node' : 'Network'))
     .filter((tab) => tab !== 'Chart' || (plan.chart && observesReplicas(plan)))
     .filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
+    .filter((tab) => tab !== 'Why' || getVerdict(play)?.kind === 'won')
     .filter((tab) => tab !== 'Program' || challenge?.listing)
 }
 

@@ -7,9 +7,9 @@ import { type LwwAction, reduceLww } from './lww.ts'
 import { openPlayground, type PlaygroundSetup } from './play.ts'
 import { type PlayAction, reducePlay } from './play-reduce.ts'
 import type { LastGradingResult, RunState } from './run.ts'
-import { syncCodeTab } from './run-code.ts'
 import { type RunAction, reduceRun, startRun } from './run-reduce.ts'
 import { pop, popTo, push, update, updateRun } from './stack.ts'
+import { reduceStepper, type StepperAction } from './stepper.ts'
 import { reduceStudy, type StudyAction } from './study.ts'
 import type { TaskState } from './task.ts'
 import { reduceTrack, type TrackAction } from './track.ts'
@@ -31,6 +31,7 @@ export type AppAction =
   | EndingAction
   | StudyAction
   | RunAction
+  | StepperAction
   | PlayAction
 
 export function reduce(state: AppState, action: AppAction): AppState {
@@ -39,6 +40,7 @@ export function reduce(state: AppState, action: AppAction): AppState {
   if (isFor('lww', action)) return update(state, 'lww', (lww) => reduceLww(lww, action))
   if (isFor('study', action)) return update(state, 'study', (study) => reduceStudy(study, action))
   if (isFor('ending', action)) return update(state, 'ending', (ending) => reduceEnding(ending, action))
+  if (isFor('stepper', action)) return update(state, 'stepper', (stepper) => reduceStepper(stepper, action))
   if (isFor('play', action)) return update(state, 'play', (play) => reducePlay(play, action))
   switch (action.kind) {
     case 'resize':
@@ -87,7 +89,7 @@ export function reduce(state: AppState, action: AppAction): AppState {
         ? update(state, 'lww', (lww) => reduceLww(lww, action))
         : updateRun(state, (run) => reduceRun(run, action))
     default:
-      return updateRun(state, (run) => syncCodeTab(run, reduceRun(run, action)))
+      return updateRun(state, (run) => reduceRun(run, action))
   }
 }
 

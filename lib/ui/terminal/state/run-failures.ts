@@ -37,7 +37,7 @@ export function listFindings(run: RunState): Failure[] {
 
 /** Includes missed stars. The check on display comes first. */
 export function listFailedChecks(run: RunState | undefined): CheckResult[] {
-  const shown = run?.viewer?.explanation?.check
+  const shown = run?.viewer?.focus?.check
   const failed = getReport(run)?.checks.filter(({ status }) => status === 'failed') ?? []
   return shown ? [shown, ...failed] : failed
 }
@@ -58,7 +58,7 @@ export function isSameRun(a: RunIdentity, b: RunIdentity | undefined): boolean {
 /** The report's diagnosis, if it was made on the failure on display. A rerun of the same plan is the same run. */
 export function getDiagnosis(run: RunState): Diagnosis | undefined {
   const [diagnosis] = getReport(run)?.mistakes ?? []
-  const check = run.viewer?.explanation?.check
+  const check = run.viewer?.focus?.check
   if (diagnosis === undefined || check === undefined) return undefined
   // A fatal error's diagnosis also explains the checks that failed in its run.
   const isSameCheck = (diagnosis.check ?? check.id) === check.id

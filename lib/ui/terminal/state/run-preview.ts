@@ -21,8 +21,8 @@ import { findRequired, isSameRun } from './run-failures.ts'
 export function previewRun(run: RunState, trace: Trace): RunState {
   const { preview, viewer, rerun } = run
   // If the last failure persists, the learner has seen it play, and wants to know what changed.
-  if (run.isPreviewSkipped || rerun?.explanation) return run
-  if (viewer?.explanation) {
+  if (run.isPreviewSkipped || rerun?.focus) return run
+  if (viewer?.focus) {
     const isFirstFailure = viewer.network.trace === trace
     return isFirstFailure && (preview || ratePreview(trace) > 0) ? show(run, toPreview(viewer)) : run
   }
@@ -52,8 +52,7 @@ export function skipPreview(run: RunState): RunState {
   const { preview, viewer, outcome } = run
   const skipped = { ...run, preview: undefined, isPreviewSkipped: true }
   const isWholeRun = preview?.source === preview?.viewer.network.trace
-  if (!preview || !isWholeRun || outcome.kind !== 'running' || viewer?.explanation || run.rerun)
-    return skipped
+  if (!preview || !isWholeRun || outcome.kind !== 'running' || viewer?.focus || run.rerun) return skipped
   return {
     ...skipped,
     viewer: { ...createViewer(preview.source, undefined), at: preview.viewer.at, isPlaying: true },
@@ -70,9 +69,7 @@ function pickNextRun({ completed, previewed, viewer }: RunState): CompletedRun |
   const candidates = completed.filter((run) => {
     const { trace, failed, outcome } = run
     if (!trace || ratePreview(trace) === 0 || previewed.some((other) => isSameRun(run, other))) return false
-    return viewer?.explanation
-      ? findRequired(failed) && trace.events.length <= maxLiveEvents
-      : outcome === 'holds'
+    return viewer?.focus ? findRequired(failed) && trace.events.length <= maxLiveEvents : outcome === 'holds'
   })
   const unseen = candidates.filter(({ scenario }) => previewed.every((other) => other.scenario !== scenario))
   const rate = (run: CompletedRun) =>

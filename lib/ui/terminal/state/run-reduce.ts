@@ -1,12 +1,6 @@
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { CheckResult } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import {
-  type CodeAction,
-  goToExplanationStep,
-  goToSelectedMessage,
-  reduceCode,
-} from '../../models/code/code-actions.ts'
 import { maxLiveEvents } from '../../models/viewer/preview.ts'
 import {
   advancePlayback,
@@ -15,11 +9,11 @@ import {
   reduceViewer,
 } from '../../models/viewer/viewer-actions.ts'
 import { createRerunViewer, createViewer, type RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { type CodeRecordingState, getActiveTab, listTabs, type RunState } from './run.ts'
-import { getCodeView } from './run-code.ts'
+import { getActiveTab, listTabs, type RunState } from './run.ts'
 import { findRequired, isSameRun, listFailures, listFindings } from './run-failures.ts'
 import { previewRun, skipPreview, tickPreview } from './run-preview.ts'
 import type { ProblemState } from './task.ts'
+import { reduceWhy, syncWhy, type WhyAction } from './why.ts'
 
 export type RunAction =
   | { kind: 'event'; event: GradeEvent; autoplay: boolean }
@@ -29,9 +23,7 @@ export type RunAction =
   | { kind: 'table-mode'; mode: RunState['tableMode'] }
   | { kind: 'show-rerun' | 'skip-preview' }
   | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
-  | { kind: 'show-code'; of: 'step' | 'message' }
-  | { kind: 'code-recording'; trace: Trace; recording: CodeRecordingState }
-  | CodeAction
+  | WhyAction
   | RunViewerAction
 
 /** Keeps playback from jumping after a pause or a stall. */
@@ -47,9 +39,8 @@ export function startRun(task: string, now: number, lastViewer?: RunViewerState)
     plannedRuns: 0,
     completed: [],
     outcome: { kind: 'running' },
-    previous: lastViewer?.explanation && lastViewer,
+    previous: lastViewer?.focus && lastViewer,
     isPinned: false,
-    recordings: new Map(),
     tableMode: 'overview',
     previewed: [],
     isPreviewSkipped: false,
@@ -62,14 +53,19 @@ export function startProblemRun(
   { run: { program }, viewer }: Extract<ProblemState, { kind: 'loaded' }>,
   autoplay: boolean,
 ): RunState {
-  const paused: RunState = { ...startRun(task, 0), outcome: { kind: 'problem', program }, viewer }
+  const paused = syncWhy({ ...startRun(task, 0), outcome: { kind: 'problem', program }, viewer })
   if (!autoplay) return paused
   const rewound = reduceViewer(viewer, { kind: 'clock', to: 'first' })
-  const tab = viewer.network.shape.edges.length > 0 ? 'Network' : 'Table'
+  const tab = listTabs(paused).findLast((other) => other !== 'Why')
+  if (tab === undefined) return paused
   return { ...paused, tab, viewer: { ...rewound, isPlaying: true } }
 }
 
 export function reduceRun(run: RunState, action: RunAction): RunState {
+  return syncWhy(applyRunAction(run, action))
+}
+
+function applyRunAction(run: RunState, action: RunAction): RunState {
   const { viewer } = run
   switch (action.kind) {
     case 'event':
@@ -95,11 +91,11 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
     case 'skip-preview':
       return skipPreview(run)
     case 'show-rerun':
-      return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Network', deferredRun: undefined }
+      return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Table', deferredRun: undefined }
     case 'cycle-failure': {
       const findings = listFindings(run)
       const shown = findings.find(
-        ({ check, trace }) => check.id === viewer?.explanation?.check.id && trace === viewer.network.trace,
+        ({ check, trace }) => check.id === viewer?.focus?.check.id && trace === viewer.network.trace,
       )
       const next = cycle(findings, shown, action.by)
       return next ? { ...pinRun(run, next.trace, next.check), tab: 'Why' } : run
@@ -110,23 +106,9 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
       const next = cycle(retained, shown, action.by)
       return next?.trace ? pinRun(run, next.trace, findRequired(next.failed)) : run
     }
-    case 'show-code': {
-      const goTo = action.of === 'step' ? goToExplanationStep : goToSelectedMessage
-      return { ...run, tab: 'Code', isPinned: true, viewer: viewer && goTo(viewer) }
-    }
-    case 'code-recording':
-      return { ...run, recordings: new Map(run.recordings).set(action.trace, action.recording) }
-    case 'code-step':
-    case 'code-line':
-    case 'code-variable':
-    case 'code-last-change':
-    case 'code-sender': {
-      const view = getCodeView(run)
-      return viewer && view ? { ...run, isPinned: true, viewer: reduceCode(viewer, view, action) } : run
-    }
-    case 'step':
-      if (getActiveTab(run) === 'Why') return reduceRun(run, { kind: 'explanation-step', by: action.by })
-      return viewer ? { ...run, isPinned: true, viewer: reduceViewer(viewer, action) } : run
+    case 'why-select':
+    case 'why-recorded':
+      return reduceWhy(run, action)
     default:
       return viewer ? { ...run, isPinned: true, viewer: reduceViewer(viewer, action) } : run
   }
@@ -149,7 +131,7 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
       const { previous } = run
       if (previous === undefined) return run
       // A star counts only if the learner was working on it.
-      const check = findRequired(failed) ?? failed.find(({ id }) => id === previous.explanation?.check.id)
+      const check = findRequired(failed) ?? failed.find(({ id }) => id === previous.focus?.check.id)
       const viewer = createRerunViewer(trace, check, previous)
       const playback = autoplay && !check && { at: viewer.timeline[0]?.at ?? 0, isPlaying: true }
       const shown = { ...run, rerun: viewer, viewer: { ...viewer, ...playback } }
@@ -196,7 +178,7 @@ function recordRun(run: RunState, { trace, outcome, failed, runs }: EventOf<'run
 function showLiveRun(run: RunState, { trace, failed }: EventOf<'run'>, autoplay: boolean): RunState {
   const check = findRequired(failed)
   const { viewer } = run
-  if (run.isPinned || viewer?.explanation) return run
+  if (run.isPinned || viewer?.focus) return run
   const isIdle =
     !viewer?.isPlaying || (viewer.network.trace.plan.nodes.length === 1 && trace.plan.nodes.length > 1)
   const shouldPlay = isIdle && !run.preview && trace.events.length <= maxLiveEvents
@@ -206,14 +188,12 @@ function showLiveRun(run: RunState, { trace, failed }: EventOf<'run'>, autoplay:
 function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, autoplay: boolean): RunState {
   const smallest = featuredRun && { trace: featuredRun, check: run.smallest?.check }
   // A passing run mustn't play on under the news of a crash.
-  const preview = report.verdict === 'passed' || run.preview?.viewer.explanation ? run.preview : undefined
+  const preview = report.verdict === 'passed' || run.preview?.viewer.focus ? run.preview : undefined
   const graded: RunState = { ...run, smallest, preview, outcome: { kind: 'graded', report } }
   const [failure] = listFailures(graded)
-  const { explanation, isChangedRerun } = run.viewer ?? {}
+  const { focus, isChangedRerun } = run.viewer ?? {}
   // A fixed run stays on display only if the learner is using it and nothing else fails.
-  const keepsViewer = explanation
-    ? run.isPinned || isChangedRerun
-    : run.isPinned && isChangedRerun && !failure
+  const keepsViewer = focus ? run.isPinned || isChangedRerun : run.isPinned && isChangedRerun && !failure
   const trace = failure?.trace ?? featuredRun
   if (keepsViewer || !trace) return graded
   if (run.viewer && trace.events.length > maxLiveEvents && getActiveTab(graded) === 'Debrief')

@@ -1,19 +1,16 @@
 import type { Debrief } from '../../../grading/grader/lesson.ts'
 import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
+import type { Explanation } from '../../../grading/report/explanation.ts'
 import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-event.ts'
-import type { CheckResult, Report, RunOutcome } from '../../../grading/report/report.ts'
-import type { CodeRecording, SourceOutline } from '../../../runtime/program/code-recording.ts'
+import type { CheckResult, Diagnosis, Report, RunOutcome } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { hasNetworkPicture } from '../../models/network/picture.ts'
-import { listLogs } from '../../models/playback/message-events.ts'
+import { listLogs } from '../../models/playback/logs.ts'
 import type { RunPreview } from '../../models/viewer/preview.ts'
-import type { TableMode } from '../../models/viewer/table-subject.ts'
+import { hasTable, type TableMode } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 
-/** The problem's run has only these, because the others would show the internals of our solution. */
-const problemTabs = ['Why', 'Table', 'Network', 'Messages'] as const
-const runTabs = [...problemTabs, 'Code', 'Logs', 'Checks'] as const
-export type RunTab = 'Debrief' | (typeof runTabs)[number]
+export type RunTab = 'Debrief' | 'Why' | 'Table' | 'Checks' | 'Network' | 'Logs'
 
 /** The progress and result of grading, and the run on display. */
 export type RunState = {
@@ -47,16 +44,20 @@ export type RunState = {
   isPinned: boolean
   /** Undefined until the learner picks a tab. */
   tab?: RunTab | undefined
-  /** The runs that the Code tab has shown. */
-  recordings: ReadonlyMap<Trace, CodeRecordingState>
+  /** The explanation of the viewer's failure. */
+  why?: WhyState | undefined
   tableMode: TableMode
   overlay?: 'details' | undefined
 }
 
-export type CodeRecordingState =
-  | CodeRecording
-  | { kind: 'loading'; source?: string | undefined; outline?: SourceOutline | undefined }
-  | { kind: 'error'; message: string }
+export type WhyState = {
+  check: CheckResult
+  diagnosis: Diagnosis | undefined
+  explanation: Explanation
+  selected: number
+  /** Whether the instrumented rerun is over, with or without a recording. */
+  isComplete: boolean
+}
 
 export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
 
@@ -90,15 +91,19 @@ export function isProblemRun(run: RunState | undefined): boolean {
   return run?.outcome.kind === 'problem'
 }
 
-/** After a pass, Why appears only to explain a missed star. Logs appears if the run has any. */
-export function listTabs(run: RunState): readonly RunTab[] {
-  const isDrawn = (tab: RunTab) => tab !== 'Network' || (run.viewer && hasNetworkPicture(run.viewer))
-  if (isProblemRun(run)) return problemTabs.filter(isDrawn)
-  const tabs = runTabs
-    .filter(isDrawn)
-    .filter((tab) => tab !== 'Logs' || (run.viewer && listLogs(run.viewer.network).length > 0))
-  if (!getDebrief(run)) return tabs
-  return ['Debrief', ...tabs.filter((tab) => (tab === 'Why' ? run.viewer?.explanation : run.viewer))]
+/** After a pass, Why appears only to explain a missed star. A problem's run is ours, so it has no checks or logs. */
+export function listTabs(run: RunState): RunTab[] {
+  const { viewer } = run
+  const isOwn = !isProblemRun(run)
+  const tabs: Record<RunTab, unknown> = {
+    Debrief: getDebrief(run),
+    Why: !getDebrief(run) || viewer?.focus,
+    Table: viewer && hasTable(viewer),
+    Checks: isOwn && viewer,
+    Network: viewer && hasNetworkPicture(viewer),
+    Logs: isOwn && viewer && listLogs(viewer.network).length > 0,
+  }
+  return (Object.keys(tabs) as RunTab[]).filter((tab) => tabs[tab])
 }
 
 /** Until the learner picks a tab, a pass opens on Debrief, a failure on Why, and everything else on Table. */
@@ -106,5 +111,5 @@ export function getActiveTab(run: RunState): RunTab {
   if (run.tab && listTabs(run).includes(run.tab)) return run.tab
   if (getDebrief(run)) return 'Debrief'
   const hasFailed = run.outcome.kind !== 'running' && getReport(run)?.verdict !== 'passed'
-  return hasFailed || run.viewer?.explanation ? 'Why' : 'Table'
+  return hasFailed || run.viewer?.focus || !listTabs(run).includes('Table') ? 'Why' : 'Table'
 }

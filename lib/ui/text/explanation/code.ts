@@ -10,8 +10,6 @@ export type SourceLine = {
   line: number
   text: string
   hasRun?: boolean
-  isDim?: boolean
-  isCursor?: boolean
   notes?: string[]
   tokens?: SyntaxToken[] | undefined
   /** The parts that didn't run, of a line that did. */
@@ -23,7 +21,7 @@ const syntaxTones: Record<SyntaxToken['kind'], Tone> = {
   literal: 'literal',
   comment: 'quiet',
 }
-/** The pointer, the line number and the mark of a line that ran. */
+/** The line number and the mark of a line that ran. */
 const gutter = 6
 const minNoteWidth = 16
 
@@ -57,17 +55,14 @@ export function renderSourceLine(
   const text = sanitize(line.text)
   const indent = ' '.repeat(Math.min(Math.max(0, measureIndent(text) - dedent), width / 4))
   const available = width - gutter - indent.length
-  const number = paint(
-    line.isCursor ? 'selected' : 'quiet',
-    ((line.isCursor && symbols.pointer) || ' ') + String(line.line).padStart(3),
-  )
+  const number = paint('quiet', String(line.line).padStart(4))
   const mark = line.hasRun ? paint('accent', symbols.executed) : ' '
   let end = 0
   const parts = text.trim().length <= available ? [text.trim()] : wrapPlain(text.trim(), available - 2)
   const rows = parts.map((part, row) => {
     const start = text.indexOf(part, end)
     end = start + part.length
-    const code = line.isDim ? paint('quiet', part) : paintSyntax(line, start, end, style)
+    const code = paintSyntax(line, start, end, style)
     return row === 0 ? `${number}${mark} ${indent}${code}` : `    ${mark} ${indent}  ${code}`
   })
   const notes = toOneLine(line.notes?.join(symbols.separator) ?? '')

@@ -14,7 +14,8 @@ const minCodeRows = 8
 const minTitledRows = 24
 const printedCodeRows = 8
 
-type Layout = { selected?: number | undefined; height?: number | undefined }
+/** A view that states the failure in its own words leaves out the headline. */
+type Layout = { hasHeadline?: boolean; selected?: number | undefined; height?: number | undefined }
 
 /**
  * The headline, the picture, the selected event's code and the likely cause. With a `height`, the events scroll if they
@@ -23,7 +24,7 @@ type Layout = { selected?: number | undefined; height?: number | undefined }
 export function renderExplanation(
   explanation: Explanation,
   style: RenderOptions,
-  { selected = explanation.opensOn, height = Infinity }: Layout = {},
+  { selected = explanation.opensOn, height = Infinity, hasHeadline = true }: Layout = {},
 ): string[] {
   const { picture, events } = explanation
   const { paint, symbols } = style
@@ -34,10 +35,10 @@ export function renderExplanation(
   )
   if (picture.kind === 'sequence') blocks.at(-1)?.push(...renderOutcome(picture, lifelines, style))
   const head = [
-    ...renderHeadline(explanation, height >= minTitledRows, style),
+    ...(hasHeadline ? renderHeadline(explanation, height >= minTitledRows, style) : []),
     ...renderLifelineHeader(lifelines, style),
   ]
-  const cause = renderCause(explanation, style)
+  const cause = renderCause(explanation.cause, style)
   const tallest = Math.max(...blocks.map(({ length }) => length))
   const room = height - head.length - cause.length - 1 - (hasCode ? minCodeRows : 0)
   const figure = cropFigure(
@@ -88,7 +89,10 @@ function renderHeadline(
   ]
 }
 
-function renderCause({ cause }: Explanation, { paint, width }: RenderOptions): string[] {
+export function renderCause(
+  cause: { title: string; fix: string } | undefined,
+  { paint, width }: RenderOptions,
+): string[] {
   if (cause === undefined) return []
   return wrap(
     `${paint('warn', 'Likely cause:')} ${paint('strong', `${sanitize(cause.title)}.`)} ${paintCodeSpans(sanitize(cause.fix), paint)}`,

@@ -123,12 +123,16 @@ function drawArrow(
   { symbols, width }: RenderOptions,
 ): number {
   const [left, right] = [Math.min(from, to), Math.max(from, to)]
-  const { arrivals, lost, idle } = symbols.network
+  const { arrivals, lost, missing } = symbols.network
   const tone = arrow.outcome === 'dropped' ? 'bad' : isSelected ? 'strong' : undefined
   const head = { delivered: from < to ? arrivals.right : arrivals.left, dropped: lost, 'in-flight': ' ' }[
     arrow.outcome
   ]
-  row.put(left + 1, (arrow.outcome === 'in-flight' ? idle[0] : symbols.rule).repeat(right - left - 1), tone)
+  row.put(
+    left + 1,
+    (arrow.outcome === 'in-flight' ? missing[0] : symbols.rule).repeat(right - left - 1),
+    tone,
+  )
   row.put(from < to ? right - 1 : left + 1, head, tone)
   const reason = arrow.dropReason ? `(${arrow.dropReason}) ` : ''
   const full = ` ${toOneLine(arrow.label)} ${reason}`

@@ -1,14 +1,14 @@
 import { formatNumber } from '../../../common/format.ts'
-import type { CheckResult, Diagnosis, Report } from '../../../grading/report/report.ts'
+import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import { failedChecks } from '../../../grading/report/report.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { pluralize, sanitize, wrap, wrapIndented } from '../../format/text.ts'
 import { getCheckBadge } from '../../models/report/check-wording.ts'
 import { formatReplayCommand } from '../../models/report/commands.ts'
-import { type ReportRenderOptions, renderSteps } from './check-text.ts'
+import { renderCause, renderExplanation } from '../explanation/explanation.ts'
+import type { ReportRenderOptions } from './check-text.ts'
 import { renderDebrief, renderNotes } from './debrief-text.ts'
-import { renderHistory } from './history-text.ts'
 import {
   renderDifference,
   renderFatalError,
@@ -16,11 +16,6 @@ import {
   renderRealTimeNote,
   renderVerdict,
 } from './report-text.ts'
-
-const screenLines = 24
-/** A history may use this many lines even if the report then exceeds the screen, but never beyond `maxReportLines`. */
-const minHistoryLines = 5
-const maxReportLines = 28
 
 /** The default output of `grade`. It shows the debrief or only the first failure, so that it usually fits in 24 lines. */
 export function renderBriefReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
@@ -37,9 +32,7 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
     ...[...sections, renderNotes(report, style)].flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])),
   ]
   if (report.verdict === 'passed') return join([renderTally(report, style)])
-  const { length } = join(renderFailure(report, style, 0))
-  const historyLines = Math.max(screenLines - length, Math.min(minHistoryLines, maxReportLines - length))
-  return join(renderFailure(report, style, historyLines))
+  return join(renderFailure(report, style))
 }
 
 export function renderNextStep({ task, verdict, isStub }: Report, style: RenderOptions): string[] {
@@ -49,38 +42,21 @@ export function renderNextStep({ task, verdict, isStub }: Report, style: RenderO
     : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}`, style)
 }
 
-/** `historyLines` is the room for the variables' history, including the blank line above it. */
-function renderFailure(report: Report, style: ReportRenderOptions, historyLines: number): string[][] {
+function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
   // A fatal error takes the place of the first failed check.
   const [first] = report.fatalError === '' ? failedChecks(report) : []
   const others = report.checks.filter((check) => check.status === 'failed' && check !== first)
   const renderOther = report.overBudget ? renderFinding : renderTitle
-  const inner = { ...style, width: style.width - 2 }
-  const history = renderHistory(first?.history ?? [], report.file, { ...inner, maxLines: historyLines - 1 })
-  const more = first?.history && history.length === 0 ? 'to see what your variables did' : undefined
-  const summary = [
-    ...others.flatMap((check) => renderOther(check, style)),
-    ...renderTally(report, style, more),
-  ]
-  const [mistake] = report.mistakes
-  if (first === undefined)
-    return [
-      renderFatalError(report, style),
-      [...renderCause(mistake, style), ...renderDifference(report, style), ...renderNextStep(report, style)],
-      summary,
-    ]
-  const advice = [
-    ...renderCause(mistake, inner),
-    ...renderDifference(report, inner),
-    ...renderReplay(first, inner),
-    ...renderNextStep(report, inner),
-  ]
   return [
-    renderFinding(first, style),
-    renderSteps(first.steps ?? [], style.width, style.symbols, style.paint),
-    history.map((line) => `  ${line}`),
-    advice.map((line) => `  ${line}`),
-    summary,
+    report.explanation
+      ? renderExplanation(report.explanation, style)
+      : [...renderFatalError(report, style), ...renderCause(report.mistakes[0], style)],
+    [
+      ...renderDifference(report, style),
+      ...(first ? renderReplay(first, style) : []),
+      ...renderNextStep(report, style),
+    ],
+    [...others.flatMap((check) => renderOther(check, style)), ...renderTally(report, style)],
   ]
 }
 
@@ -92,15 +68,6 @@ function renderTitle(check: CheckResult, { paint, symbols, width }: RenderOption
 
 function renderFinding(check: CheckResult, style: RenderOptions): string[] {
   return [...renderTitle(check, style), ...wrapIndented('  ', sanitize(check.message), style.width)]
-}
-
-function renderCause(mistake: Diagnosis | undefined, { paint, width }: RenderOptions): string[] {
-  if (mistake === undefined) return []
-  const { evidence, title, fix } = mistake
-  return [
-    ...wrap(`${paint('strong', 'Observed:')} ${sanitize(evidence)}`, width),
-    ...wrap(`${paint('warn', 'Likely cause:')} ${paint('strong', sanitize(title))}. ${sanitize(fix)}`, width),
-  ]
 }
 
 function renderReplay(check: CheckResult, style: ReportRenderOptions): string[] {
@@ -122,7 +89,7 @@ function describeShrinking({ shrunkFrom, size }: CheckResult): string {
 }
 
 /** Counts stars separately, so that the numbers agree with the verdict line. */
-function renderTally({ checks }: Report, { paint, width }: RenderOptions, more = 'for details'): string[] {
+function renderTally({ checks }: Report, { paint, width }: RenderOptions): string[] {
   if (checks.every(({ status }) => status === 'skipped')) return []
   const describe = (status: CheckResult['status']) => {
     const matching = checks.filter((check) => check.status === status)
@@ -134,5 +101,5 @@ function renderTally({ checks }: Report, { paint, width }: RenderOptions, more =
     ].filter(Boolean)
     return counts.length === 0 ? '' : `${counts.join(' and ')} ${status}. `
   }
-  return wrap(paint('quiet', `${describe('passed')}${describe('skipped')}Add --verbose ${more}.`), width)
+  return wrap(paint('quiet', `${describe('passed')}${describe('skipped')}Add --verbose for details.`), width)
 }

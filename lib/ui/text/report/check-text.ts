@@ -8,8 +8,7 @@ import { unicodeSymbols } from '../../format/symbols.ts'
 import { measureWidth, padEnd, sanitize, wrap, wrapIndented } from '../../format/text.ts'
 import { describeRun, getCheckBadge } from '../../models/report/check-wording.ts'
 import { formatReplayCommand } from '../../models/report/commands.ts'
-import { describeOutcome } from '../../models/report/step-outcome.ts'
-import { renderComparison } from '../table/comparison-view.ts'
+import { renderComparison } from '../explanation/comparison.ts'
 
 /** `fileArg` is the user's --file argument, which replay commands must repeat. */
 export type ReportRenderOptions = RenderOptions & { fileArg?: string | undefined }
@@ -45,15 +44,10 @@ export function renderSteps(
 ): string[] {
   const times = formatStepTimes(steps)
   return steps.flatMap((step, index) => {
-    const { text, source, comparison } = step
+    const { text, comparison } = step
     const label = `${String(index + 1).padStart(3)}. ${times[index]}  `
-    const outcome = describeOutcome(step, symbols)
     const table = comparison ? renderComparison(comparison, { paint, symbols, width: width - 5 }) : []
-    return [
-      ...wrapIndented(label, sanitize(source ? `${text} (${source.file}:${source.line})` : text), width),
-      ...table.map((line) => `     ${line}`),
-      ...(outcome === '' ? [] : wrapIndented(' '.repeat(label.length), sanitize(outcome), width)),
-    ]
+    return [...wrapIndented(label, sanitize(text), width), ...table.map((line) => `     ${line}`)]
   })
 }
 

@@ -4,8 +4,8 @@ import { defaultCaps } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, sanitize, wrap } from '../../format/text.ts'
-import { formatLogLocation } from '../../models/playback/message-events.ts'
-import { renderTimeCell, timeWidth } from '../space-time/diagram-row.ts'
+import { formatLogLocation } from '../../models/playback/logs.ts'
+import { renderTimeCell, timeWidth } from '../viewer/logs-pane.ts'
 
 /** The output of `--logs`. Lines aren't wrapped, so that they can be searched with grep. */
 export function renderLogs(task: string, trace: Trace, style: RenderOptions): string[] {

@@ -24,7 +24,6 @@ import { describeSearch } from '../../models/report/search-wording.ts'
 import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../../models/report/verdict-wording.ts'
 import { type ReportRenderOptions, renderCheck } from './check-text.ts'
 import { renderFindings, renderNotes } from './debrief-text.ts'
-import { renderHistory } from './history-text.ts'
 
 /** The full report, with every check and diagnosis. */
 export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
@@ -66,10 +65,7 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
   const failed = failedChecks(report)
   const sections = [
     renderFatalError(report, style),
-    ...failed.flatMap((check) => [
-      renderCheck(check, style),
-      renderHistory(check.history ?? [], report.file, style),
-    ]),
+    ...failed.map((check) => renderCheck(check, style)),
     ...report.mistakes.map((mistake) => renderDiagnosis(mistake, style)),
     renderDifference(report, style),
     renderNotes(report, style),

@@ -88,8 +88,8 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
       `${paint('accent', symbols.span)} reached  ${predictionMarker} predicted`,
     inFlight > 0 && `${paint('warn', symbols.network.arrowheads.right)} ${inFlight} still in flight`,
   ]
-  const explanation = `${legend.filter(Boolean).join('  ')}\n\n${describeModel(network, hasPrediction)}`
-  const notes = height < minHeightForNotes ? [] : wrap(explanation, width)
+  const focus = `${legend.filter(Boolean).join('  ')}\n\n${describeModel(network, hasPrediction)}`
+  const notes = height < minHeightForNotes ? [] : wrap(focus, width)
   const { before, visible, after } = sliceAround(
     rows,
     current,

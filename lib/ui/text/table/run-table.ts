@@ -3,7 +3,7 @@ import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { sanitize, wrapWithin } from '../../format/text.ts'
 import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
-import type { FailureExplanation } from '../../models/playback/explanation.ts'
+import type { FailureFocus } from '../../models/playback/failure-focus.ts'
 import { getFailureTime } from '../../models/report/failure-time.ts'
 import { hasValueRows } from '../../models/table/node-rows.ts'
 import type { TableCursor } from '../../models/table/table-model.ts'
@@ -33,10 +33,10 @@ const rowsPerMessageRow = 5
 
 /** The table, and then the check that the run broke. During playback, the check is a single line above the table. */
 export function renderTableWithFailure(viewer: RunViewerState, mode: TableMode, canvas: Canvas): string[] {
-  const { explanation, isPlaying } = viewer
+  const { focus, isPlaying } = viewer
   const maxRows = Math.floor(canvas.height / rowsPerMessageRow)
-  if (explanation === undefined || maxRows < 1) return renderRunTable(viewer, mode, canvas)
-  const heading = formatCheckHeading(viewer, explanation, canvas)
+  if (focus === undefined || maxRows < 1) return renderRunTable(viewer, mode, canvas)
+  const heading = formatCheckHeading(viewer, focus, canvas)
   if (isPlaying || maxRows === 1)
     return [
       renderRule(heading, canvas),
@@ -47,7 +47,7 @@ export function renderTableWithFailure(viewer: RunViewerState, mode: TableMode, 
     wrapWithin(text, canvas.width, rows, canvas.symbols.ellipsis)
   const headingLines = wrapToRows(heading, Math.max(1, maxRows - 1))
   const check = headingLines.with(-1, renderRule(headingLines.at(-1) ?? '', canvas))
-  const below = [...check, ...wrapToRows(sanitize(explanation.check.message), maxRows)]
+  const below = [...check, ...wrapToRows(sanitize(focus.check.message), maxRows)]
   const height = canvas.height - below.length
   const table = renderRunTable(viewer, mode, { ...canvas, height })
   const padding = Array<string>(Math.max(0, height - table.length)).fill('')
@@ -57,7 +57,7 @@ export function renderTableWithFailure(viewer: RunViewerState, mode: TableMode, 
 /** If the clock is before the failure, this says when that is. */
 function formatCheckHeading(
   { at }: RunViewerState,
-  { check, violation }: FailureExplanation,
+  { check, violation }: FailureFocus,
   { paint, symbols }: RenderOptions,
 ): string {
   // `rewindToStep` postpones the violation by an instant.

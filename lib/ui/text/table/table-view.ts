@@ -10,7 +10,6 @@ import { listNodeRows } from '../../models/table/node-rows.ts'
 import type { ColumnEvent, PropagationModel, TableCursor } from '../../models/table/table-model.ts'
 import { namesItsState, renderLegend } from './cells.ts'
 import { chooseLayout, listHiddenCounters } from './column-layout.ts'
-import { renderComparison } from './comparison-view.ts'
 import { buildNodeTable, expectedHeading } from './node-table.ts'
 
 /** The part of a table that fits a canvas. The terminal UI and `replay` both draw it. */
@@ -114,25 +113,9 @@ export function buildPropagationView(
     caption: hasCaption ? [truncate(caption, width, symbols.ellipsis)] : [],
     table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
     notes: hasNotes
-      ? [...legend, ...renderDetails(selection, model, cursor, { ...canvas, height: freeRows })]
+      ? [...legend, ...appendHistory(selection, model, cursor, { ...canvas, height: freeRows })]
       : [],
   }
-}
-
-/** On a step that broke a merge rule, its comparison says more than the selected cell. `canvas` excludes the selection. */
-function renderDetails(
-  selection: string[],
-  model: PropagationModel,
-  cursor: TableCursor,
-  canvas: Canvas,
-): string[] {
-  // Printed output has the comparison among the failure's steps.
-  if (cursor.comparison && Number.isFinite(canvas.height)) {
-    const lines = renderComparison(cursor.comparison, canvas)
-    const height = canvas.height + selection.length - lines.length
-    if (height >= 0) return appendHistory(lines, model, cursor, { ...canvas, height })
-  }
-  return appendHistory(selection, model, cursor, canvas)
 }
 
 export function formatSummary({ summary, marked }: PropagationModel, { paint, symbols }: Canvas): string {

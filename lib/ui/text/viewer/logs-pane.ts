@@ -1,10 +1,10 @@
+import { formatExactTime } from '../../../common/format.ts'
 import type { TraceIndex } from '../../../simulator/trace/trace-index.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, sanitize, truncate, wrapPlain } from '../../format/text.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
-import { formatLogLocation, listLogs } from '../../models/playback/message-events.ts'
+import { formatLogLocation, listLogs } from '../../models/playback/logs.ts'
 import { getHighlightStart, type RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { renderTimeCell, timeWidth } from '../space-time/diagram-row.ts'
 
 type LogRow = {
   at: number
@@ -16,6 +16,11 @@ type LogRow = {
 }
 
 const nodeWidth = 6
+export const timeWidth = 10
+
+export function renderTimeCell(at: number, glyph: string, { paint }: RenderOptions): string {
+  return `${paint('quiet', formatExactTime(at).padStart(timeWidth - 2))}${glyph || ' '} `
+}
 
 /** A narrow pane omits the trigger column, and shows the line number without the file name. */
 const getTriggerWidth = (width: number) => (width < 60 ? 0 : 21)

@@ -16,7 +16,7 @@ import {
 } from '../../models/cluster/propagation.ts'
 import { findLongestWait, findPath } from '../../models/cluster/route.ts'
 import type { ValueFlow } from '../../models/cluster/value-flow.ts'
-import { listLogs } from '../../models/playback/message-events.ts'
+import { listLogs } from '../../models/playback/logs.ts'
 import { buildCounterModel } from '../../models/table/counter-table.ts'
 import { hasLatencies } from '../../models/table/latency.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'

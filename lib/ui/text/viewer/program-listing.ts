@@ -1,6 +1,6 @@
-import type { SourceOutline, SyntaxToken } from '../../../runtime/program/code-recording.ts'
+import type { SourceOutline } from '../../../runtime/program/code-recording.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { renderSourceLine } from './source-line.ts'
+import { renderSourceLine } from '../explanation/code.ts'
 
 export type ProgramListing = { text: string; outline: SourceOutline | undefined }
 
@@ -10,25 +10,6 @@ export function renderListing({ text, outline }: ProgramListing, style: RenderOp
     const tokens = outline?.tokens[index + 1] ?? []
     const code = line.slice(0, tokens.find(({ kind }) => kind === 'comment')?.from).trimEnd()
     if (code === '') return []
-    return renderPlainLine(index + 1, code, tokens, 2, style)
+    return renderSourceLine({ line: index + 1, text: code, tokens }, style)
   })
-}
-
-/** A whole program, with syntax colors if it has an outline. */
-export function renderProgram({ text, outline }: ProgramListing, style: RenderOptions): string[] {
-  const lines = text.trimEnd().split('\n')
-  return lines.flatMap((line, index) =>
-    renderPlainLine(index + 1, line, outline?.tokens[index + 1] ?? [], 3, style),
-  )
-}
-
-function renderPlainLine(
-  number: number,
-  text: string,
-  tokens: SyntaxToken[],
-  numberWidth: number,
-  style: RenderOptions,
-): string[] {
-  const line = { number, text, tokens, count: 0, isActive: true, isCursor: false, skipped: [], notes: [] }
-  return renderSourceLine(line, { number: numberWidth, count: 0 }, style)
 }

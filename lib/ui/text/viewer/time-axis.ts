@@ -58,7 +58,7 @@ type Marker = { at: number; until?: number; glyph: string; tone: Tone; label: st
 
 /** Later markers overwrite earlier ones, so the failure comes last. */
 export function listTimelineMarkers(
-  { network, flow, explanation, timeline }: RunViewerState,
+  { network, flow, focus, timeline }: RunViewerState,
   symbols: Symbols,
 ): Marker[] {
   const { network: glyphs } = symbols
@@ -76,10 +76,10 @@ export function listTimelineMarkers(
   const written = flow.value?.written
   if (written !== undefined)
     markers.push({ at: written.at, glyph: glyphs.origin, tone: 'accent', label: 'write' })
-  if (explanation !== undefined)
+  if (focus !== undefined)
     markers.push({
-      at: explanation.violation.at,
-      ...getCheckBadge(explanation.check, symbols),
+      at: focus.violation.at,
+      ...getCheckBadge(focus.check, symbols),
       label: 'fails',
     })
   const [first = 0, last = 0] = [timeline[0]?.at, timeline.at(-1)?.at]

@@ -3,7 +3,7 @@ import { type Step, step } from '../../../../lib/grading/checks/steps.ts'
 import type { CheckResult } from '../../../../lib/grading/report/report.ts'
 import type { Operation, SentMessage } from '../../../../lib/simulator/trace/trace-index.ts'
 import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
-import { buildExplanation } from '../../../../lib/ui/models/playback/explanation.ts'
+import { buildFailureFocus } from '../../../../lib/ui/models/playback/failure-focus.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
 import { createCheck } from '../../reports.ts'
 
@@ -21,10 +21,10 @@ const [sent, received] = [step.sent(message), step.received(message)]
 const neverSent = step.neverSent(1267, 'n2', 'n3', 7)
 
 function explain(overrides: Partial<CheckResult>) {
-  return buildExplanation(createCheck('delivery', 'Delivery', { status: 'failed', ...overrides }), network)
+  return buildFailureFocus(createCheck('delivery', 'Delivery', { status: 'failed', ...overrides }), network)
 }
 
-describe('buildExplanation', () => {
+describe('buildFailureFocus', () => {
   it('takes the time, node and link from each step', () => {
     expect(explain({ steps: [request, sent, received, neverSent] }).steps).toMatchObject([
       { at: 1254, node: 'n1', focus: undefined },
@@ -58,11 +58,8 @@ describe('buildExplanation', () => {
     const steps = [request, sent, neverSent]
     const text = 'n3 never sent 42 to n1 at 2 s.'
     const getFocus = (message: string, steps: Step[]) => {
-      const explanation = explain({ message, steps })
-      return [
-        explanation.value,
-        [...explanation.steps, explanation.violation].map(({ text: _, ...focus }) => focus),
-      ]
+      const focus = explain({ message, steps })
+      return [focus.value, [...focus.steps, focus.violation].map(({ text: _, ...focus }) => focus)]
     }
     const reworded = steps.map((original) => ({ ...original, text }))
     expect(getFocus(text, reworded)).toEqual(getFocus('n3 never received 7.', steps))

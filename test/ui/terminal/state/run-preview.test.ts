@@ -34,10 +34,10 @@ it('switches at once to a much larger cluster, and to the first failure', () => 
   expect(getScenario(large)).toBe('line-25')
   const failed = apply(large, finishRun(4, failedChecks(violatedReport)), finishRun(30))
   expect(getScenario(failed)).toBe('line-4')
-  expect(failed.preview?.viewer.explanation).toBeDefined()
+  expect(failed.preview?.viewer.focus).toBeDefined()
 })
 
-it('has the verdict while the table is still playing, and then uncovers the explanation', () => {
+it('has the verdict while the table is still playing, and then uncovers the focus', () => {
   const run = start(finishRun(4, failedChecks(violatedReport)), { kind: 'done', report: violatedReport })
   expect([getReport(run), getScenario(run)]).toEqual([violatedReport, 'line-4'])
   for (const after of [wait(run, 2800), reduceRun(run, { kind: 'skip-preview' })])

@@ -4,6 +4,7 @@ import { hardWrap } from '../../../format/text.ts'
 import { hasNetworkPicture } from '../../../models/network/picture.ts'
 import { hasTable } from '../../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
+import { renderExplanation } from '../../../text/explanation/explanation.ts'
 import { formatNodeHeading, renderSelectedNode } from '../../../text/viewer/node-details.ts'
 import { renderListing } from '../../../text/viewer/program-listing.ts'
 import { Pane } from '../../components/pane.tsx'
@@ -35,6 +36,18 @@ export function TabPanes({ play }: { play: PlayState }) {
         </Pane>
       )
     }
+    case 'Why': {
+      const explanation = play.challenge?.result?.explanation
+      return (
+        <Pane title="What happened" isFocused>
+          <ScrollText
+            render={(style) =>
+              explanation ? renderExplanation(explanation, style, { hasHeadline: false }) : []
+            }
+          />
+        </Pane>
+      )
+    }
     case 'Cluster':
       return (
         <>
@@ -58,7 +71,7 @@ export function TabPanes({ play }: { play: PlayState }) {
     case 'Node':
       return <NodePane viewer={viewer} />
     case 'Messages':
-      return <MessagesPane viewer={viewer} isFocused />
+      return <MessagesPane viewer={viewer} />
     case 'Logs':
       return <LogsPane viewer={viewer} />
     case 'Actions':
@@ -68,7 +81,7 @@ export function TabPanes({ play }: { play: PlayState }) {
 
 function StatePane({ viewer }: { viewer: RunViewerState }) {
   if (hasTable(viewer)) return <TablePane viewer={viewer} mode="overview" />
-  if (!viewer.network.trace.plan.observe) return <MessagesPane viewer={viewer} isFocused />
+  if (!viewer.network.trace.plan.observe) return <MessagesPane viewer={viewer} />
   return (
     <Pane title="Propagation table" isFocused>
       <Paragraph>No node has stored anything yet. Each value gets a column here.</Paragraph>

@@ -1,13 +1,14 @@
 import { Box, Text } from 'ink'
 import { localizeCommands } from '../../../../course/launcher.ts'
-import type { CheckResult } from '../../../../grading/report/report.ts'
+import type { CheckResult, Report } from '../../../../grading/report/report.ts'
 import { paintCodeSpans } from '../../../format/paint.ts'
 import { sanitize } from '../../../format/text.ts'
 import { getCheckBadge } from '../../../models/report/check-wording.ts'
 import { describeSearch } from '../../../models/report/search-wording.ts'
+import { renderNotes } from '../../../text/report/debrief-text.ts'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
-import { Field } from '../../components/text.tsx'
+import { Field, Paragraph } from '../../components/text.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { getReport, type RunState } from '../../state/run.ts'
 
@@ -35,6 +36,7 @@ export function ChecksPane({ run }: { run: RunState }) {
             </Box>
           )
         })}
+        {report && <Notes report={report} />}
         {report?.search && (
           <Box marginTop={1} flexShrink={0}>
             <Text>{paintCodeSpans(sanitize(localizeCommands(describeSearch(report))), paint)}</Text>
@@ -43,6 +45,13 @@ export function ChecksPane({ run }: { run: RunState }) {
       </ScrollView>
     </Pane>
   )
+}
+
+export function Notes({ report }: { report: Report }) {
+  const theme = useTheme()
+  return renderNotes(report, { ...theme, width: Infinity }).map((note) => (
+    <Paragraph key={note}>{note}</Paragraph>
+  ))
 }
 
 export function CheckResults({ run, hasNotes = false }: { run: RunState; hasNotes?: boolean }) {

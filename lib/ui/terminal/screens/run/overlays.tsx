@@ -3,7 +3,6 @@ import { useCallback } from 'react'
 import type { RenderOptions } from '../../../format/render-options.ts'
 import { hardWrap, sanitize } from '../../../format/text.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
-import { renderMessageBodies } from '../../../text/viewer/message-bodies.ts'
 import { renderSelectedNode } from '../../../text/viewer/node-details.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Screen } from '../../components/screen.tsx'
@@ -13,13 +12,11 @@ import { getOpenTask, type ScreenProps } from '../../state/app.ts'
 export function DetailsPane({ viewer }: { viewer: RunViewerState }) {
   const render = useCallback(
     (style: RenderOptions) =>
-      [...renderSelectedNode(viewer, style), '', ...renderMessageBodies(viewer, style)].flatMap((line) =>
-        hardWrap(line, style.width),
-      ),
+      renderSelectedNode(viewer, style).flatMap((line) => hardWrap(line, style.width)),
     [viewer],
   )
   return (
-    <Pane title="Node state and latest messages" isFocused>
+    <Pane title="Node state" isFocused>
       <ScrollText key={viewer.at} render={render} />
     </Pane>
   )

@@ -1,7 +1,7 @@
 import { Box, Text } from 'ink'
 import { noVerdictGlyph } from '../../../format/symbols.ts'
 import { pluralize } from '../../../format/text.ts'
-import { formatFailureCount } from '../../../models/report/check-wording.ts'
+import { formatFailureCount, formatShrinkage } from '../../../models/report/check-wording.ts'
 import {
   describeEarlyVerdict,
   formatBudgetLabel,
@@ -96,6 +96,20 @@ export function RunStrip({
   )
 }
 
+/** Says which run Why is about. Shrinking renames the nodes and values of the run that the learner has just watched. */
+export function RunLabel({ run: { why } }: { run: RunState }) {
+  const { paint } = useTheme()
+  const { shrunkFrom, size, scenario, seed } = why?.check ?? {}
+  const shrinkage = formatShrinkage(shrunkFrom, size, { isShort: true })
+  return (
+    <Box flexGrow={1} flexBasis={0} paddingRight={1} justifyContent="flex-end">
+      <Text wrap="truncate">
+        {paint('quiet', shrunkFrom ? `shrunk ${shrinkage}` : `${scenario}, seed ${seed}`)}
+      </Text>
+    </Box>
+  )
+}
+
 /** Playback lags behind grading, so this says which run is playing, and how it ended. */
 export function PreviewLine({ run: { preview, completed } }: { run: RunState }) {
   const { paint } = useTheme()
@@ -123,8 +137,8 @@ export function RerunLine({ run: { rerun, previous, completed } }: { run: RunSta
         'bad',
         `${symbols.failed} The last failing run ${kind === 'threw' ? 'ends with an error' : "doesn't finish"}.`,
       )
-    if (rerun.explanation) {
-      const isSameCheck = rerun.explanation.check.id === previous?.explanation?.check.id
+    if (rerun.focus) {
+      const isSameCheck = rerun.focus.check.id === previous?.focus?.check.id
       const result = isSameCheck ? 'still fails' : 'now fails a different check'
       return paint('bad', `${symbols.failed} The last failing run ${result}.`)
     }

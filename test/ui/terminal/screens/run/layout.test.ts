@@ -88,9 +88,9 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       recordCode: (_file, trace) => (recording ??= recordCode(sandbox, bundled.bundle, trace)),
     })
     const viewer = inspect(session).run?.viewer
-    assert(viewer?.explanation)
+    assert(viewer?.focus)
     const [why = ''] = readPanes(text())
-    expect(why, text()).toContain(compact(viewer.explanation.check.name))
+    expect(why, text()).toContain(compact(viewer.focus.check.name))
     expect(
       report.mistakes.some(({ title, fix }) => why.includes(compact(`${title} Fix: ${fix}`))),
       text(),
@@ -122,15 +122,13 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
 /** The text that a tab must show in full unless it has an overflow marker. */
 function listContents(
   tab: RunTab,
-  { explanation, network, diagram }: RunViewerState,
+  { focus, network, diagram }: RunViewerState,
   report: Report,
   code: CodeView | undefined,
 ): string[] {
   switch (tab) {
     case 'Why':
-      return explanation?.check.id === 'end'
-        ? [report.fatalError]
-        : (explanation?.steps.map(({ text }) => text) ?? [])
+      return focus?.check.id === 'end' ? [report.fatalError] : (focus?.steps.map(({ text }) => text) ?? [])
     case 'Table':
       return hasPropagation(network) ? network.propagation.nodes : []
     case 'Debrief':

@@ -1,7 +1,6 @@
 import { findCauseStep, getSubject, type Step } from '../../../grading/checks/steps.ts'
 import type { CheckResult } from '../../../grading/report/report.ts'
 import { isClient, valueKey } from '../../../simulator/protocol/message.ts'
-import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import type { FocusedLink } from '../cluster/node-marker.ts'
@@ -9,24 +8,25 @@ import type { PropagatedValue } from '../cluster/propagation.ts'
 import { getFailureTime } from '../report/failure-time.ts'
 
 /** A step, with the time, node, link and value that selecting it shows. */
-export type ExplanationStep = {
+export type FocusStep = {
   text: string
   at: number
   node: string | undefined
-  focus: FocusedLink | undefined
+  link: FocusedLink | undefined
   value: PropagatedValue | undefined
 }
 
-export type FailureExplanation = {
+/** The value, node and times that the table and the network follow through a failing run. */
+export type FailureFocus = {
   check: CheckResult
-  steps: ExplanationStep[]
+  steps: FocusStep[]
   /** When the run broke the rule, with the node, link and index of the step that caused it. */
-  violation: Omit<ExplanationStep, 'value'> & { step: number | undefined }
+  violation: Omit<FocusStep, 'value'> & { step: number | undefined }
   /** The value to follow through the run, if the failure is about one. */
   value: PropagatedValue | undefined
 }
 
-export function buildExplanation(check: CheckResult, network: NetworkView): FailureExplanation {
+export function buildFailureFocus(check: CheckResult, network: NetworkView): FailureFocus {
   const { steps = [], at = network.trace.end.at } = check
   const cause = findCauseStep(steps)
   const value =
@@ -41,26 +41,21 @@ export function buildExplanation(check: CheckResult, network: NetworkView): Fail
       text: step.text,
       at: step.at,
       node: findActor(step, network),
-      focus: getFocus(step),
+      link: getLink(step),
       value: findNamedValue(step, network) ?? findStepWrite(step, network, value) ?? value,
     })),
     violation: {
       text: check.message,
       at: getFailureTime(at, steps),
       node: cause?.node,
-      focus: cause && getFocus(cause),
+      link: cause && getLink(cause),
       step: cause && steps.indexOf(cause),
     },
     value,
   }
 }
 
-/** The times and links that a truncated diagram must still show. */
-export function getDiagramAnchors({ steps, violation }: FailureExplanation): DiagramAnchor[] {
-  return [...steps, violation].map(({ at, focus }) => ({ at, link: focus?.unsent ? undefined : focus }))
-}
-
-function getFocus({ kind, link }: Step): FocusedLink | undefined {
+function getLink({ kind, link }: Step): FocusedLink | undefined {
   return link && { ...link, unsent: kind === 'missing' }
 }
 
@@ -100,21 +95,4 @@ function findCarriedValue(
   const first = propagation.values.find(isCarried)
   // A wrong read isn't about whichever value it lists first.
   return isClient(event.dest) && first !== propagation.values.findLast(isCarried) ? undefined : first
-}
-
-/** A simulated time in ms, optionally narrowed to a message on one link. */
-export type DiagramAnchor = { at: number; link?: { from: string; to: string } | undefined }
-
-/**
- * The event under which the recording lists the code for `eventId`. Clients have no code, so their requests lead to the
- * handler, and replies to them lead to the sender.
- */
-export function findTrigger({ trace, index }: NetworkView, eventId = -1): TraceEvent | undefined {
-  const event = trace.events[eventId]
-  if (event === undefined) return undefined
-  if (['learn', 'forget', 'repeat', 'log'].includes(event.kind))
-    return trace.events[event.cause ?? -1] ?? event
-  if (!('message' in event) || (event.kind === 'deliver' && !isClient(event.dest))) return event
-  const sent = index.sent[event.message]
-  return isClient(event.src) ? (sent?.deliveries[0] ?? event) : sent?.event
 }

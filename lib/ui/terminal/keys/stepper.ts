@@ -1,0 +1,60 @@
+import type { AppState } from '../state/app.ts'
+import { findAtSameNode, findLastChange, findSender, listNames, type StepperState } from '../state/stepper.ts'
+import type { TaskState } from '../state/task.ts'
+import { bind, bindAction, bindPair, type Keymap, unavailable, unless } from './keymap.ts'
+import { appKeys, back, scrollPages } from './shared-bindings.ts'
+import { bindEdit } from './task.ts'
+
+export function getStepperKeymap(
+  stepper: StepperState,
+  state: AppState,
+  task: TaskState | undefined,
+): Keymap {
+  const { entries, index, variable } = stepper
+  const goTo = (target: number, reason: string) =>
+    target === -1 ? unavailable(reason) : ({ kind: 'stepper-go', index: target } as const)
+  const [previous, next] = [findAtSameNode(stepper, -1), findAtSameNode(stepper, 1)]
+  const node = entries[index]?.node
+  return {
+    bindings: [
+      unless(
+        entries.length <= 1 && 'This run has no other event.',
+        bindPair('move', 'stepper-move', 'event'),
+      ),
+      unless(
+        (node === undefined || Math.max(previous, next) === -1) && 'This node has no other event.',
+        bindPair(
+          'step',
+          (by) => ({
+            kind: 'stepper-go',
+            index: [by === 1 ? next : previous, index].find((other) => other !== -1) ?? index,
+          }),
+          `at ${node}`,
+        ),
+      ),
+      unless(
+        listNames(stepper).length === 0 && 'This event has no variables.',
+        bind('nextValue', 'stepper-variable', 'Show the next variable in full', 'variable'),
+      ),
+      bind(
+        'open',
+        goTo(
+          findLastChange(stepper),
+          variable === undefined ? 'Press v to select a variable.' : "It didn't change before this event.",
+        ),
+        "Go to the selected variable's last change",
+        'last change',
+      ),
+      back,
+      bindAction(
+        goTo(findSender(stepper), "This event isn't a message from a node's code."),
+        'Go to the sender of this message',
+        'sender',
+      ),
+      ...(task ? [bindEdit(task, state, entries[index]?.call?.lines[0])] : []),
+      scrollPages,
+      bindPair('ends', (by) => ({ kind: 'stepper-move', by: by * Infinity })),
+      ...appKeys,
+    ],
+  }
+}

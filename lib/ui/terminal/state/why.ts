@@ -1,0 +1,44 @@
+import { Run } from '../../../grading/checks/run.ts'
+import { explainFailure } from '../../../grading/explain/explain.ts'
+import { type CheckResult, failedChecks } from '../../../grading/report/report.ts'
+import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import { crashCheckId } from '../../models/report/crash-check.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { getReport, isProblemRun, type RunState } from './run.ts'
+import { getDiagnosis } from './run-failures.ts'
+
+export type WhyAction =
+  | { kind: 'why-select'; by: number }
+  | { kind: 'why-recorded'; check: CheckResult; recording: CodeRecording | undefined }
+
+export const toRun = ({ network }: RunViewerState) => new Run(network.trace, network.index)
+
+/** Keeps `why` about the failure on display. The report has its own failure's explanation, and any other is built at once. */
+export function syncWhy(run: RunState): RunState {
+  const { viewer, why } = run
+  const check = viewer?.focus?.check
+  if (viewer === undefined || check === undefined || check.id === crashCheckId)
+    return why ? { ...run, why: undefined } : run
+  const diagnosis = getDiagnosis(run)
+  if (why?.check === check && why.diagnosis === diagnosis) return run
+  const report = getReport(run)
+  const reported = report && failedChecks(report)[0] === check ? report.explanation : undefined
+  const explanation = reported ?? explainFailure(check, toRun(viewer), { diagnosis })
+  // The problem's program may be our solution, whose code would spoil a task.
+  const isComplete = reported !== undefined || isProblemRun(run)
+  return { ...run, why: { check, diagnosis, explanation, selected: explanation.opensOn, isComplete } }
+}
+
+export function reduceWhy(run: RunState, action: WhyAction): RunState {
+  const { why, viewer } = run
+  if (why === undefined || viewer === undefined) return run
+  if (action.kind === 'why-select') {
+    const selected = Math.max(0, Math.min(why.explanation.events.length - 1, why.selected + action.by))
+    return { ...run, why: { ...why, selected } }
+  }
+  const { check, recording } = action
+  if (check !== why.check) return run
+  if (recording?.kind !== 'recorded') return { ...run, why: { ...why, isComplete: true } }
+  const explanation = explainFailure(check, toRun(viewer), { recording, diagnosis: why.diagnosis })
+  return { ...run, why: { ...why, explanation, selected: explanation.opensOn, isComplete: true } }
+}
