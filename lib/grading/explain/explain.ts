@@ -1,6 +1,5 @@
 import { maxBy } from '../../common/collections.ts'
 import type { CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
-import { isClient } from '../../simulator/protocol/message.ts'
 import type { Run } from '../checks/run.ts'
 import type { ExplainedEvent, Explanation, NodeChange } from '../report/explanation.ts'
 import type { CheckResult, Diagnosis } from '../report/report.ts'
@@ -127,7 +126,7 @@ function listVariableChanges(call: CodeStep, { subject, calls, failing }: RankCo
   const read =
     failing?.node === call.node && failing !== call ? calls.source.listNames(failing.lines) : new Set()
   const scored = edits.map((edit) => {
-    const isAboutPeer = editsPeer(edit, call.node, subject)
+    const isAboutPeer = subject.nodes.slice(0, 2).includes(call.node) && editsPeer(edit, call.node, subject)
     const isRemoval = removesSubject(edit, subject)
     const isStoring = editsSubject(edit, subject) && !isRemoval && !isAboutPeer
     const isRead = edit.path.slice(0, 2).some((name) => read.has(name))
@@ -151,63 +150,60 @@ function listVariableChanges(call: CodeStep, { subject, calls, failing }: RankCo
 }
 
 /**
- * Draws a message as one arrow if nothing else happens while it's in flight, and otherwise as a send and a delivery, which
- * shows the race. Also joins a client's request to its arrival, and adds what each delivery changed.
+ * A message is one arrow, unless something happens at either end while it's in flight. Then its send and its delivery
+ * are separate events, which shows the race. Each delivery also gets what it changed in the receiver's reads.
  */
 function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Subject, run: Run) {
   const queue = [...entries]
   const joined: { event: ExplainedEvent; parts: Entry[] }[] = []
   for (let entry = queue.shift(); entry; entry = queue.shift()) {
-    let { event } = entry
-    const parts = [entry]
+    const { event } = entry
+    const { arrow } = event
     const traced = run.trace.events[event.eventId ?? -1]
-    const sent =
-      traced?.kind === 'send' && !isClient(traced.dest) && event.arrow?.outcome !== 'dropped'
-        ? traced
-        : undefined
-    let delivery = sent
-      ? run.index.sent[sent.message]?.deliveries[0]
-      : traced?.kind === 'deliver'
-        ? traced
-        : undefined
-    if (sent && delivery) {
-      const { id, at } = delivery
-      const position = queue.findIndex((other) => other.event.eventId === id)
-      const arrival = queue[position]
-      const isOvertaken = (position === -1 ? queue : queue.slice(0, position)).some(
-        (other) => other.event.at < at && other.event.eventId !== undefined && other.event.node !== sent.src,
-      )
-      if (arrival && (position > 0 || arrival.event.arrow?.remark)) delivery = undefined
-      else if (arrival) {
-        parts.push(...queue.splice(0, 1))
-        const { comparison, changes, code } = arrival.event
-        event = {
-          ...event,
-          comparison: event.comparison ?? comparison,
-          changes: [...event.changes, ...changes],
-          code: entry === opening ? event.code : code,
-        }
-      } else if (
-        isOvertaken &&
-        event.arrow &&
-        !event.arrow.remark &&
-        queue.some((other) => other.event.at >= at)
-      ) {
-        const added = describeTraceEvent(delivery, run, subject.value) as ExplainedEvent
-        queue.splice(
-          queue.findIndex((other) => other.event.at >= at),
-          0,
-          { event: { ...added, code: undefined } },
-        )
-        delivery = undefined
-      }
+    const delivery = traced?.kind === 'send' ? run.index.sent[traced.message]?.deliveries[0] : traced
+    if (arrow === undefined || arrow.outcome === 'dropped' || delivery === undefined) {
+      joined.push({ event, parts: [entry] })
+      continue
     }
-    if (delivery && event.arrow?.outcome === 'in-flight')
-      event = { ...event, arrow: { ...event.arrow, outcome: 'delivered' } }
-    // A client's write implies that its node stores the value, and a comparison shows the state itself.
-    if (delivery && event.arrow && !event.comparison)
-      event = { ...event, changes: [...listReplicaChanges(delivery, run, subject.value), ...event.changes] }
-    joined.push({ event, parts })
+    const isBefore = ({ event: { at, eventId } }: Entry) =>
+      eventId === undefined ? at < delivery.at : eventId < delivery.id
+    const arrival = queue.find((other) => delivery !== traced && other.event.eventId === delivery.id)
+    const isRacing = queue.some(
+      (other) =>
+        isBefore(other) &&
+        other.event.eventId !== undefined &&
+        other.event.at > event.at &&
+        [arrow.from, arrow.to].includes(other.event.node ?? ''),
+    )
+    if (arrival ? arrival !== queue[0] || arrival.event.arrow?.remark : isRacing) {
+      const added = arrival
+        ? []
+        : [
+            {
+              event: {
+                ...(describeTraceEvent(delivery, run, subject.value) as ExplainedEvent),
+                code: event.code,
+              },
+            },
+          ]
+      queue.splice(queue.findLastIndex(isBefore) + 1, 0, ...added)
+      joined.push({ event, parts: [entry] })
+      continue
+    }
+    const parts = arrival ? [entry, ...queue.splice(0, 1)] : [entry]
+    const comparison = event.comparison ?? arrival?.event.comparison
+    // A comparison shows the state itself.
+    const stored = comparison ? [] : listReplicaChanges(delivery, run, subject.value)
+    const changes = [
+      ...event.changes.filter(({ node }) => node === arrow.from),
+      ...stored,
+      ...parts.flatMap((part) => part.event.changes.filter(({ node }) => node !== arrow.from)),
+    ]
+    const code = entry === opening ? event.code : (arrival ?? entry).event.code
+    joined.push({
+      event: { ...event, arrow: { ...arrow, outcome: 'delivered' }, comparison, changes, code },
+      parts,
+    })
   }
   return joined
 }

@@ -63,7 +63,7 @@ export function StepperScreen({ screen: stepper, state: { size, isScreenReader }
           <ScrollText
             render={() => listing?.rows ?? []}
             focusRow={listing?.focusRow}
-            focusHeight={Math.floor(size.rows / 3)}
+            focusHeight={Math.floor(size.rows / 6)}
             resetKey={String(index)}
             isActive={!isExpanded}
             scrollKeys={pageKeys}
