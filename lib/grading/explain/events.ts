@@ -2,6 +2,7 @@ import { formatList, formatValue } from '../../common/format.ts'
 import type { CodeStep } from '../../runtime/program/code-recording.ts'
 import { isClient, type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { observesReplicas } from '../../simulator/trace/plan.ts'
 import type { SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { Run } from '../checks/run.ts'
 import { type Step, step } from '../checks/steps.ts'
@@ -122,6 +123,7 @@ export function describeUncitedCall(call: CodeStep, calls: CallIndex, value?: Va
 
 /** How a delivery changed what its receiver's reads return. With `only`, other values are left out. */
 export function listReplicaChanges(delivery: TraceEvent, { trace }: Run, only?: Value): NodeChange[] {
+  if (!observesReplicas(trace.plan)) return []
   const changed: EventOf<'learn' | 'forget'>[] = []
   // A handler's changes are observed after it returns, within the same instant.
   for (let id = delivery.id + 1; trace.events[id]?.at === delivery.at; id++) {

@@ -175,7 +175,7 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
         other.event.at > event.at &&
         [arrow.from, arrow.to].includes(other.event.node ?? ''),
     )
-    if (arrival ? arrival !== queue[0] || arrival.event.arrow?.remark : isRacing) {
+    if (arrival ? arrival !== queue[0] || arrival.event.arrow?.remark : isRacing && !arrow.remark) {
       const added = arrival
         ? []
         : [
@@ -192,8 +192,13 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
     }
     const parts = arrival ? [entry, ...queue.splice(0, 1)] : [entry]
     const comparison = event.comparison ?? arrival?.event.comparison
-    // A comparison shows the state itself.
-    const stored = comparison ? [] : listReplicaChanges(delivery, run, subject.value)
+    // A comparison, or a step about the change, shows the state itself.
+    const isShown =
+      comparison ||
+      subject.steps.some(
+        ({ kind, eventId = -1 }) => kind === 'learn' && run.trace.events[eventId]?.cause === delivery.id,
+      )
+    const stored = isShown ? [] : listReplicaChanges(delivery, run, subject.value)
     const changes = [
       ...event.changes.filter(({ node }) => node === arrow.from),
       ...stored,

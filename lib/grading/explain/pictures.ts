@@ -227,7 +227,8 @@ function buildTree(
     const others = (listed ?? []).filter((other) => other !== parent && !children.includes(other))
     const omitsParent = value === undefined && parent !== undefined && listed?.includes(parent) === false
     const note = [
-      others.length > 0 && `also lists ${formatList(others)}`,
+      value === undefined && listed?.length === 0 && !omitsParent && 'lists no neighbors',
+      others.length > 0 && `${children.length > 0 || parent ? 'also ' : ''}lists ${formatList(others)}`,
       omitsParent && `doesn't list ${parent}`,
     ]
       .filter(Boolean)

@@ -125,16 +125,14 @@ function drawArrow(
   const [left, right] = [Math.min(from, to), Math.max(from, to)]
   const { arrivals, lost, missing } = symbols.network
   const tone = arrow.outcome === 'dropped' ? 'bad' : isSelected ? 'strong' : undefined
-  const head = { delivered: from < to ? arrivals.right : arrivals.left, dropped: lost, 'in-flight': ' ' }[
-    arrow.outcome
-  ]
+  const head = arrow.outcome === 'dropped' ? lost : from < to ? arrivals.right : arrivals.left
   row.put(
     left + 1,
     (arrow.outcome === 'in-flight' ? missing[0] : symbols.rule).repeat(right - left - 1),
     tone,
   )
   row.put(from < to ? right - 1 : left + 1, head, tone)
-  const reason = arrow.dropReason ? `(${arrow.dropReason}) ` : ''
+  const reason = arrow.outcome === 'delivered' ? '' : `(${arrow.dropReason ?? 'in flight'}) `
   const full = ` ${toOneLine(arrow.label)} ${reason}`
   const isReasonBeside =
     reason !== '' && measureWidth(full) > right - left - 3 && right + 2 + reason.length <= width
