@@ -22,9 +22,17 @@ export function formatDuration(ms: number): string {
   return ms < 1000 ? `${formatMetric(ms)} ms` : `${formatMetric(ms / 1000)} s`
 }
 
+/** A clock's offset: "+5 s". */
+export const formatOffset = (ms: number) => `${ms < 0 ? '-' : '+'}${formatDuration(Math.abs(ms))}`
+
 /** Seconds with fixed decimals: "17.10 s". Use this instead of `toFixed`, which rounds some halves down. */
 export function formatFixedSeconds(ms: number, decimals: number): string {
   return `${round(ms / 1000, decimals).toFixed(decimals)} s`
+}
+
+/** At most six characters for times under 100 s. */
+export function formatShortTime(ms: number): string {
+  return ms < 999.5 ? `${Math.round(ms)} ms` : formatFixedSeconds(ms, ms < 9995 ? 2 : 1)
 }
 
 /** More precise than `formatDuration` above one second, to distinguish nearby events. */

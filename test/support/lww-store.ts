@@ -1,4 +1,5 @@
-import { compareEntries, type Entry } from '../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
+import { type Entry } from '../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
+import { compareEntries } from '../../lib/grading/checks/store/write-order.ts'
 import { contract, observeKeys } from '../../exercises/4-epidemic-crdts/3-lww-kv/scenarios.ts'
 import type { Run } from '../../lib/grading/checks/run.ts'
 import { partitionBetween } from '../../lib/grading/scenarios/partitions.ts'

@@ -1,5 +1,6 @@
+import { broadcastWorkload } from '../../lib/grading/checks/values/set-workload.ts'
 import { Run } from '../../lib/grading/checks/run.ts'
-import type { SetWorkload } from '../../lib/grading/checks/values/set-workload.ts'
+import type { SetWorkload } from '../../lib/simulator/trace/replica-spec.ts'
 import { createMemoryRecorder } from '../../lib/simulator/cluster/recorder.ts'
 import { simulate } from '../../lib/simulator/cluster/simulate.ts'
 import type { EventOf, TraceEventKind } from '../../lib/simulator/trace/event.ts'
@@ -35,6 +36,7 @@ export function createPlan(overrides: Partial<Plan> = {}): Plan {
     operations: [],
     until: 10_000,
     observe: { request: { type: 'read' }, reply: 'read_ok', field: 'messages' },
+    replicas: { kind: 'value-set', workload: broadcastWorkload },
     contract: { topology: { topology: 'topology' }, broadcast: { message: 'value' }, read: {} },
     ...overrides,
   }

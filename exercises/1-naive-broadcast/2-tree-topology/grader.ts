@@ -28,6 +28,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'broadcast',
+  replicas: { kind: 'value-set', workload },
   scenarios,
   featuredScenario: 'grid-5x5',
   checks: [

@@ -1,3 +1,4 @@
+import { broadcastWorkload } from '#sets'
 import { fail, format, groupBy, type Problem, step } from '#checks'
 import {
   broadcastRequest,
@@ -169,6 +170,7 @@ const problemValues = [1, 2, 3, 4, 5]
 export const problem: Problem = {
   task: '2.1',
   name: 'Every value reaches every node',
+  replicas: { kind: 'value-set', workload: broadcastWorkload },
   expects: { convergesByEnd: true },
   plan() {
     const requests = problemValues.map((value) => broadcastRequest(200 * value, 'n1', value))

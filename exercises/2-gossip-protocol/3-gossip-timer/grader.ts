@@ -31,6 +31,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'broadcast',
+  replicas: { kind: 'value-set', workload },
   scenarios,
   featuredScenario: 'lossy-25',
   checks: [

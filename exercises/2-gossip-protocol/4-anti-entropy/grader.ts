@@ -30,6 +30,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'broadcast',
+  replicas: { kind: 'value-set', workload },
   scenarios,
   featuredScenario: 'partition',
   checks: [

@@ -24,6 +24,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'broadcast',
+  replicas: { kind: 'value-set', workload },
   scenarios,
   featuredScenario: 'load',
   checks: [

@@ -31,6 +31,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'broadcast',
+  replicas: { kind: 'value-set', workload },
   scenarios,
   featuredScenario: 'fault-free-25',
   checks: [

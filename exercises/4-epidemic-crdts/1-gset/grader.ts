@@ -22,6 +22,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'add',
+  replicas: { kind: 'value-set', workload },
   scenarios,
   featuredScenario: 'partition',
   checks: [

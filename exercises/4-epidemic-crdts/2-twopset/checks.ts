@@ -7,7 +7,7 @@ import {
   findRemovals,
   findReorderedRemoval,
   type MergeLawsSpec,
-  type SetSpec,
+  type RemovableSetSpec,
   type SetWorkload,
   usesCustomEncoding,
 } from '#sets'
@@ -35,7 +35,7 @@ export const workload: SetWorkload = {
   removeType: 'remove',
 }
 
-export const twoPhaseSet: SetSpec = { workload, removeCancels: 'all', convergeWithinMs }
+export const twoPhaseSet: RemovableSetSpec = { kind: 'removable-set', workload, removeCancels: 'all', convergeWithinMs }
 
 /** Splits a request into adds (+) and tombstones (-). A rejected remove has no effect. */
 export const laws: MergeLawsSpec = {

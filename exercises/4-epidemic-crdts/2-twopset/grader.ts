@@ -39,6 +39,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'add',
+  replicas: twoPhaseSet,
   scenarios,
   featuredScenario: 'partition',
   checks: [
@@ -52,7 +53,7 @@ export default defineGrader({
     ),
     readsOwnAckedWrites(workload),
     check('stays-removed', permanence, staysRemoved, { modes: ['partial-runs'] }),
-    check('stays-removed', permanence, matchesModel, { expects: { removeCancels: 'all' } }),
+    check('stays-removed', permanence, matchesModel),
     check('merge-laws', 'Merging is commutative, associative and idempotent', obeysLaws, {
       only: ['permutations'],
     }),

@@ -200,7 +200,7 @@ export const scenarios: Scenario[] = [
 
 export const problem: Problem = {
   name: 'A removed element stays removed',
-  expects: { removeCancels: 'all', convergesByEnd: true },
+  expects: { convergesByEnd: true },
   plan: () =>
     plan({
       nodes: ['n1', 'n2', 'n3'],

@@ -1,3 +1,4 @@
+import { compareEntries } from '#stores'
 import {
   fail,
   failRequest,
@@ -29,8 +30,7 @@ import {
 } from '#stores'
 import { canonicalJson, createClockReader, formatStoreEntry, type Json, type TraceEvent } from '#trace'
 import {
-  compareEntries,
-  type Entry,
+    type Entry,
   findNextInputId,
   findRestampedUpdate,
   findStoredCandidates,

@@ -29,6 +29,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'write',
+  replicas: { kind: 'register-store', conflicts: 'last-writer-wins' },
   scenarios,
   featuredScenario: 'partition',
   checks: [

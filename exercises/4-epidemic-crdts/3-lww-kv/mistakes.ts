@@ -1,3 +1,4 @@
+import { compareEntries } from '#stores'
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { fireAndForget, neverForwards } from '#mistakes'
 import { formatKeyValue } from '#stores'
@@ -10,8 +11,7 @@ import {
   getLosingWrites,
 } from './checks.ts'
 import {
-  compareEntries,
-  findRestampedUpdate,
+    findRestampedUpdate,
   formatEntry,
   getUpdates,
   isStoredAfter,

@@ -1,17 +1,11 @@
 import { format, groupBy, memoizePerRun, type Run } from '#checks'
-import { getStoreHistory } from '#stores'
+import { compareEntries, getStoreHistory } from '#stores'
 import { formatStoreEntry, isClient, type Json, type Operation, type TracePoint } from '#trace'
 
 // The entries that clients submitted, which of them each node stored, and which it should have stored.
 
 /** A last-writer-wins register. `ts` is in seconds since the Unix epoch. */
 export type Entry = { value: Json; ts: number; node: string }
-
-/** Orders entries by timestamp, then by node ID. Positive if `a` wins. */
-export function compareEntries(a: Entry, b: Entry): number {
-  if (a.ts !== b.ts) return a.ts - b.ts
-  return a.node < b.node ? -1 : a.node > b.node ? 1 : 0
-}
 
 export function formatEntry(entry: Entry | { value: Json } | undefined): string {
   if (entry === undefined) return 'no value'

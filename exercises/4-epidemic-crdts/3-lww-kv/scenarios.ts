@@ -1,3 +1,4 @@
+import { baseWorkload } from '../../shared/sets.ts'
 import { fail, type Problem, step } from '#checks'
 import {
   type ClientRequest,
@@ -319,6 +320,7 @@ export function shiftTimestamps(request: Body, dateMs: number): Body {
 
 export const problem: Problem = {
   task: '4.1',
+  replicas: { kind: 'value-set', workload: baseWorkload },
   name: 'A read returns only the latest value',
   plan: () =>
     plan({

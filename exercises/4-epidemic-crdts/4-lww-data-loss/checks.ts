@@ -1,3 +1,4 @@
+import { isLwwMode } from '#stores'
 import { fail, format, formatExcerpt, type Run, type Step, skip, step } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import {
@@ -33,7 +34,7 @@ import {
   type Read,
   returnsWrite,
 } from './model.ts'
-import { findOnlyWrite, getWrites, isLwwMode, type Write } from './writes.ts'
+import { findOnlyWrite, getWrites, type Write } from './writes.ts'
 
 export function* assignsVectors(run: Run) {
   for (const write of getWrites(run)) {

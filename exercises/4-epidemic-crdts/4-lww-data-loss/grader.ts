@@ -34,6 +34,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'vv_write',
+  replicas: { kind: 'register-store', conflicts: 'siblings' },
   scenarios,
   featuredScenario: 'race-vv',
   checks: [

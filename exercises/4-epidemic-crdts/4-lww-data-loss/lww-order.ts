@@ -1,6 +1,6 @@
 // Replies don't reveal timestamps, so the order of two writes in lww mode is inferred from what their nodes had seen.
 import { maxBy, memoizePerRun, type Run } from '#checks'
-import { getStoreHistory } from '#stores'
+import { getStoreHistory, hasSeenWrite } from '#stores'
 import { createClockReader, getEpochMs, type TracePoint } from '#trace'
 import { findOnlyWrite, getWrites, type Write } from './writes.ts'
 
@@ -10,15 +10,10 @@ const maxStepMs = 10
 /** Less than one tick of a clock, like the counter of a hybrid logical clock. */
 const logicalStepMs = 0.5
 
-/** Whether the node that accepted `write` had already stored or acknowledged `earlier`. */
 export function overwrites(run: Run, write: Write, earlier: Write): boolean {
-  const { node, key, received } = write
-  if (earlier.key !== key || earlier.received.id >= received.id) return false
-  if (earlier.node === node && earlier.acknowledged && earlier.acknowledged.id < received.id) return true
-  const [span] = getStoreHistory(run).spansOfEntry(node, earlier)
-  return (
-    span !== undefined && span.startEvent.id < received.id && findOnlyWrite(run, earlier.entryId) === earlier
-  )
+  const [span] = getStoreHistory(run).spansOfEntry(write.node, earlier)
+  const isIdentified = span !== undefined && findOnlyWrite(run, earlier.entryId) === earlier
+  return hasSeenWrite(write, earlier, isIdentified ? span.startEvent.id : undefined)
 }
 
 /**

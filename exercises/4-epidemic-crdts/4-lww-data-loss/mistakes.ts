@@ -1,3 +1,4 @@
+import { isLwwMode } from '#stores'
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { fireAndForget, neverForwards } from '#mistakes'
 import { dominates, getVectorEntry, mergeVectors } from '#stores'
@@ -12,7 +13,7 @@ import {
   getReads,
   getWritesUntil,
 } from './model.ts'
-import { findOnlyWrite, getWrites, isLwwMode, type Write } from './writes.ts'
+import { findOnlyWrite, getWrites, type Write } from './writes.ts'
 
 export const mistakes: Mistake[] = [
   {

@@ -1,4 +1,5 @@
 // The reference model: what clients wrote and read, and which versions a correct replica would keep.
+import { isLwwMode } from '#stores'
 import { format, groupBy, memoizePerRun, type Run, type Step } from '#checks'
 import {
   areVectorsEqual,
@@ -14,7 +15,7 @@ import {
 } from '#stores'
 import { canonicalJson, isClient, type TracePoint } from '#trace'
 import { findPossibleWinners, winsByClock } from './lww-order.ts'
-import { getWrites, isLwwMode, type Write } from './writes.ts'
+import { getWrites, type Write } from './writes.ts'
 
 export type Read = ReturnType<typeof getReads>[number]
 

@@ -309,7 +309,7 @@ export function planCartRace(mode: ConflictMode) {
 export const problem: Problem = {
   task: '4.3',
   name: 'Keeps a write until a client that has seen it overwrites it',
-  expects: { keepsConcurrentWrites: true, convergesByEnd: true },
+  expects: { convergesByEnd: true },
   plan: () => toLwwKvPlan(planCartRace('lww')),
   *evaluate(run) {
     const [milk, bread] = findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' })

@@ -24,6 +24,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'bench_write',
+  replicas: { kind: 'register-store', conflicts: 'last-writer-wins' },
   scenarios,
   featuredScenario: 'replicas-5-loss',
   checks: [

@@ -29,6 +29,8 @@ export const dropWithinMs = 32_000
  */
 export const rejoinWithinMs = 15_000
 
+export const membership = { kind: 'membership', dropWithinMs, rejoinWithinMs } as const
+
 /** Messages per node per second. A ping and its ack count as two. */
 const maxLoad = 5
 

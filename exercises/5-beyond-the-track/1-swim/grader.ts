@@ -2,12 +2,11 @@ import { type CheckOptions, check, defineGrader, star } from '#checks'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   dropsCrashedNodes,
-  dropWithinMs,
   hasValidLists,
   keepsLiveNodes,
   limitsLoad,
   limitsMessageSize,
-  rejoinWithinMs,
+  membership,
   relistsRestartedNodes,
   trustsReachableNodes,
 } from './checks.ts'
@@ -24,6 +23,7 @@ const withCrashes = ['crash', 'generated-crashes', 'generated-small', 'generated
 export default defineGrader({
   contract,
   replySchemas,
+  replicas: membership,
   scenarios,
   featuredScenario: 'stall',
   checks: [
@@ -48,13 +48,13 @@ export default defineGrader({
       'crash-detection',
       'A crashed node is pinged, suspected, and dropped by all within 32 s',
       dropsCrashedNodes,
-      { only: withCrashes, modes, expects: { dropWithinMs } },
+      { only: withCrashes, modes },
     ),
     check(
       'rejoin',
       'A node that restarts with no state is back on every list within 15 s',
       relistsRestartedNodes,
-      { only: withCrashes, modes, expects: { rejoinWithinMs } },
+      { only: withCrashes, modes },
     ),
     check('load', 'Sends at most 5 messages/s per node when there are no faults', limitsLoad, {
       only: ['fault-free'],

@@ -1,3 +1,4 @@
+import { membership } from '../1-swim/checks.ts'
 import { fail, format, type Problem, step } from '#checks'
 import {
   definePlans,
@@ -117,6 +118,7 @@ const slowLatencyMs = 700
 
 export const problem: Problem = {
   task: '5.1',
+  replicas: membership,
   name: 'Trusts healthy nodes on a slow network',
   plan: () => planSwim({ nodes: nodeIds(3), latency: { kind: 'constant', ms: slowLatencyMs }, readAt: 6000 }),
   *evaluate(run) {

@@ -1,6 +1,6 @@
 import { fail, format, type Run, step } from '#checks'
 import { convergeWithinMs, type ReplySchemas } from '#scenarios'
-import type { SetSpec, SetWorkload } from '#sets'
+import type { RemovableSetSpec, SetWorkload } from '#sets'
 import type { Contract } from '#trace'
 import { baseWorkload, findLargestMessage } from '../../shared/sets.ts'
 
@@ -15,7 +15,7 @@ export const replySchemas: ReplySchemas = {
 
 export const workload: SetWorkload = { ...baseWorkload, removeType: 'remove' }
 
-export const orSet: SetSpec = { workload, removeCancels: 'observed', convergeWithinMs }
+export const orSet: RemovableSetSpec = { kind: 'removable-set', workload, removeCancels: 'observed', convergeWithinMs }
 
 export const [earlyUntil, lateFrom] = [8000, 20_000]
 

@@ -25,6 +25,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'add',
+  replicas: orSet,
   scenarios,
   featuredScenario: 'partition',
   checks: [
@@ -42,7 +43,7 @@ export default defineGrader({
       'convergence',
       'Converges within 5 s of a write or of healing, and adds win',
       (run) => checkSetConvergence(run, orSet),
-      { deadlineMs: 5000, expects: { removeCancels: 'observed' } },
+      { deadlineMs: 5000 },
     ),
     star(
       'message-growth',

@@ -103,7 +103,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '4.2',
   name: 'An element can be added again',
-  expects: { removeCancels: 'observed', convergesByEnd: true },
+  expects: { convergesByEnd: true },
   plan: () =>
     plan({
       nodes: ['n1', 'n2', 'n3'],

@@ -1,5 +1,5 @@
 import { fail, failRequest, format, groupBy, memoizePerRun, type Run, step, sum } from '#checks'
-import { getStoreHistory } from '#stores'
+import { getDelta, getStoreHistory, sumDeltas } from '#stores'
 import { getBodyBytes, getContentKey, type Operation, type SentMessage, withoutIds } from '#trace'
 
 export const replyWithinMs = 1000
@@ -10,8 +10,6 @@ export const convergeWithinMs = 5000
 /** One entry per node takes about 100 bytes. A list of the missed deltas takes over 7,000. */
 const maxCatchUpBytes = 3000
 
-export const getDelta = ({ request }: Operation) => request.delta as number
-export const sumDeltas = (adds: Operation[]) => sum(adds.map(getDelta))
 export const findAddsUntil = (run: Run, at: number) =>
   run.requests('add').filter((add) => add.invokedAt <= at)
 

@@ -1,5 +1,6 @@
 import type { DebriefSpec } from '#checks'
-import { findAddsUntil, getChanges, sumDeltas } from './checks.ts'
+import { sumDeltas } from '#stores'
+import { findAddsUntil, getChanges } from './checks.ts'
 
 export const debrief: DebriefSpec = {
   scenarios: ['partition'],

@@ -21,6 +21,7 @@ export default defineGrader({
   contract,
   replySchemas,
   writeType: 'add',
+  replicas: { kind: 'counter' },
   scenarios,
   featuredScenario: 'partition',
   checks: [

@@ -1,6 +1,7 @@
 import { cite, format, type Mistake, type Run, sum } from '#checks'
 import { missingReply } from '#mistakes'
-import { findAddsUntil, getChanges, getDelta, sumDeltas } from './checks.ts'
+import { getDelta, sumDeltas } from '#stores'
+import { findAddsUntil, getChanges } from './checks.ts'
 
 /** The changes that a message from a peer caused. */
 const findMerges = (run: Run) =>

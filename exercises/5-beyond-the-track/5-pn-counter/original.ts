@@ -7,7 +7,8 @@ import {
   type OriginalChallenge,
   replyDeadline,
 } from '#original'
-import { getChanges, getDelta, sumDeltas } from './checks.ts'
+import { getDelta, sumDeltas } from '#stores'
+import { getChanges } from './checks.ts'
 
 /** Why a node that was written for Maelstrom may fail this task. */
 export const original: OriginalChallenge = {

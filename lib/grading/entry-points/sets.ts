@@ -1,12 +1,13 @@
 // `#sets`, an entry point for tasks that replicate a set of values, as broadcast and the set CRDTs do.
 
+export type { RemovableSetSpec, SetWorkload } from '../../simulator/trace/replica-spec.ts'
 export {
   checkSetConvergence,
   checkSetModel,
   checkSetReads,
   explainReappearance,
 } from '../checks/sets/set-checks.ts'
-export { type ElementVerdict, judgeElements, type SetSpec } from '../checks/sets/set-model.ts'
+export { type ElementVerdict, judgeElements } from '../checks/sets/set-model.ts'
 export { describeReorderedRemoval } from '../checks/spread-patterns/describe.ts'
 export { findReorderedRemoval } from '../checks/spread-patterns/reordered-removal.ts'
 export { checkAckedWritesVisible, findAckedWrites } from '../checks/values/acked-writes.ts'
@@ -32,7 +33,6 @@ export {
   checkNoPhantoms,
   findRemovals,
   findWrites,
-  type SetWorkload,
 } from '../checks/values/set-workload.ts'
 export { explainStalledLink } from '../checks/values/stalled-link.ts'
 export { findEmbeddedValues, findPayloadValues, findValuesInBody } from '../checks/values-in-message.ts'

@@ -1,4 +1,4 @@
-// `#stores`, an entry point for tasks that replicate a key-value store.
+// `#stores`, an entry point for tasks that replicate a key-value store or a counter.
 
 export { describeDeviation } from '../checks/deviation.ts'
 export { compareKey } from '../checks/state-comparison.ts'
@@ -16,6 +16,14 @@ export {
   type StoreEntry,
 } from '../checks/store/history.ts'
 export { findUnreadableStore, isKeyNotFound } from '../checks/store/replies.ts'
+export {
+  compareEntries,
+  findVersionedWrites,
+  hasSeenWrite,
+  isLwwMode,
+  type VersionedWrite,
+} from '../checks/store/write-order.ts'
+export { getDelta, sumDeltas } from '../replicas/counter.ts'
 export { checkCausalPaths } from '../checks/values/causal-paths.ts'
 export {
   areVectorsEqual,

@@ -1,3 +1,4 @@
+import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
 import type { NetworkModel } from '../../simulator/model-checker/schedule.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
@@ -18,6 +19,8 @@ export type Grader = {
   contract: Contract
   /** The reply to each request in `contract`. The learner's message types are generated from both. */
   replySchemas: ReplySchemas
+  /** What a node's state is, and what it should be. The checks and the table both use it. Without it, there's no table. */
+  replicas?: ReplicaSpec
   /** The scenario whose first run is shown after a pass. */
   featuredScenario: string
   /** Set if the links that a value takes are the task's lesson. Its runs then have a Network tab. */
@@ -145,7 +148,7 @@ export type Check = {
   modes: CheckMode[]
   /** Set if the rule is to converge this soon after the last write or fault. It then also judges a run that was stopped later. */
   deadlineMs?: number
-  /** What the rule requires of replicas, besides `deadlineMs`. `defineGrader` adds both to the plans that the check judges. */
+  /** When the rule requires replicas to be correct, besides `deadlineMs`. `defineGrader` adds both to the plans that the check judges. */
   expects?: ReplicaRules | ((plan: PlanDraft) => ReplicaRules)
   /** How a failure is drawn. It's a sequence by default, and a tally for a traffic rule that isn't about one value. */
   picture?: PictureKind

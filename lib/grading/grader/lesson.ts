@@ -1,3 +1,4 @@
+import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { PlanDraft, ReplicaRules } from '../../simulator/trace/plan.ts'
 import type { PictureKind, Rule } from '../checks/finding.ts'
@@ -15,6 +16,8 @@ export type Problem = {
   plan(rng: Rng): PlanDraft
   /** Must fail for our program. */
   evaluate: Rule
+  /** Replaces the grader's model, if the earlier program keeps another kind of state. */
+  replicas?: ReplicaSpec
   /** As for a check. */
   expects?: ReplicaRules
   picture?: PictureKind

@@ -2,18 +2,19 @@ import type { PlanDraft, ReplicaRules } from '../../simulator/trace/plan.ts'
 import type { Check, Grader } from './grader.ts'
 
 /**
- * Makes each plan say what the required checks of its scenario expect of replicas. A plan stays with its trace, so every
- * view of the run has the rules, and `teachesTopology`, without loading the grader.
+ * Copies the grader's replica model into each plan, with the deadlines of its scenario's required checks. A plan stays
+ * with its trace, so every view of the run has these, and `teachesTopology`, without loading the grader.
  */
 export function addReplicaRules(grader: Grader): Grader {
   const { checks, scenarios, schedules, problem, teachesTopology } = grader
-  const addRules = (scenario: string, plan: PlanDraft): PlanDraft => {
+  const annotate = (plan: PlanDraft, expects: ReplicaRules, replicas = grader.replicas): PlanDraft => ({
+    ...plan,
+    ...(plan.observe && replicas && { replicas, expects }),
+    ...(teachesTopology && { teachesTopology }),
+  })
+  const addRules = (scenario: string, plan: PlanDraft) => {
     const applicable = checks.filter((check) => check.scenarios.includes(scenario))
-    return {
-      ...plan,
-      ...(plan.observe && { expects: collectRules(applicable, plan) }),
-      ...(teachesTopology && { teachesTopology }),
-    }
+    return annotate(plan, collectRules(applicable, plan))
   }
   return {
     ...grader,
@@ -21,10 +22,9 @@ export function addReplicaRules(grader: Grader): Grader {
       ...scenario,
       plan: (rng, seed) => addRules(scenario.name, scenario.plan(rng, seed)),
     })),
-    ...(problem &&
-      teachesTopology && {
-        problem: { ...problem, plan: (...args) => ({ ...problem.plan(...args), teachesTopology }) },
-      }),
+    ...(problem && {
+ problem: { ...problem, plan: (rng) => annotate(problem.plan(rng), problem.expects ?? {}, problem.replicas) },
+}),
     ...(schedules && {
       schedules: { ...schedules, plan: (...args) => addRules(schedules.scenario, schedules.plan(...args)) },
     }),

@@ -23,9 +23,9 @@ export async function runProblem(
   problem: Problem,
   context: { passed: PassedPrograms; sandbox: ProgramRunner },
 ): Promise<ProblemRun> {
-  const { name, expects = {}, picture } = problem
+  const { name, picture } = problem
   const evaluate = (run: Run) => applyRule(problem.evaluate, run)
-  const plan = { ...buildSeededPlan({ name: 'problem', plan: problem.plan }, 1), expects }
+  const plan = buildSeededPlan({ name: 'problem', plan: problem.plan }, 1)
   const describe = (program: ProblemProgram, file: string, run: Run): ProblemRun => {
     const finding = evaluate(run)
     if (finding.kind !== 'fails')

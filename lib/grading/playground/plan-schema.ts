@@ -102,14 +102,32 @@ function createFaultSchema(node: z.ZodType<string>) {
     })
 }
 
+const workload = z.strictObject({
+  writeType: label,
+  valueField: label,
+  readType: label,
+  valuesField: label,
+  merge: z.strictObject({ writeType: label, valuesField: label, tombstonesField: label.optional() }).optional(),
+  removeType: label.optional(),
+})
+
+const replicas = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('value-set'), workload }),
+  z.strictObject({
+    kind: z.literal('removable-set'),
+    workload,
+    removeCancels: z.enum(['all', 'observed']),
+    convergeWithinMs: time,
+  }),
+  z.strictObject({ kind: z.literal('register-store'), conflicts: z.enum(['last-writer-wins', 'siblings']) }),
+  z.strictObject({ kind: z.literal('counter') }),
+  z.strictObject({ kind: z.literal('membership'), dropWithinMs: time, rejoinWithinMs: time }),
+])
+
 const replicaRules = z.strictObject({
   convergeWithinMs: time,
   convergesByEnd: z.boolean(),
   latency: z.strictObject({ maxMs: time, medianMs: time.optional(), from: time.optional() }),
-  removeCancels: z.enum(['all', 'observed']),
-  keepsConcurrentWrites: z.boolean(),
-  dropWithinMs: time,
-  rejoinWithinMs: time,
 } satisfies Record<keyof NonNullable<Plan['expects']>, z.ZodType>)
 
 function createPlanSchema(nodes: string[]) {
@@ -157,6 +175,7 @@ function createPlanSchema(nodes: string[]) {
     until: z.number().min(0).max(maxDurationMs),
     observe: observer.optional(),
     chart: chart.optional(),
+    replicas: replicas.optional(),
     expects: replicaRules.partial().optional(),
     contract: z.record(label, z.record(label, z.enum(fieldKindNames))),
     caps: caps.partial().optional(),

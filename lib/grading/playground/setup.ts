@@ -52,7 +52,7 @@ export function createTaskPlan(
   const { playground = {}, scenarios, featuredScenario, contract } = grader
   // A fixed seed, so that `seed` changes the run but not the setup.
   const featured = buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)
-  const { observe, chart, services, allowsAnyLink, teachesTopology } = featured
+  const { observe, chart, replicas, services, allowsAnyLink, teachesTopology } = featured
   const polls = listDocumentedPolls(featured)
   const { latency = { kind: 'constant', ms: 100 } } = playground
   const hasKeys = 'key' in (contract[grader.writeType ?? ''] ?? {})
@@ -65,6 +65,7 @@ export function createTaskPlan(
     latency,
     ...(observe && { observe: hasKeys ? { ...observe, keys: storeKeys } : observe }),
     ...(chart && { chart }),
+    ...(replicas && { replicas }),
     expects: getPlaygroundRules(grader, featured),
     ...(allowsAnyLink && { allowsAnyLink }),
     ...(teachesTopology && { teachesTopology }),

@@ -1,6 +1,7 @@
 import type { Contract } from '../protocol/contract.ts'
 import type { Body } from '../protocol/message.ts'
 import type { PartitionLinks } from './event.ts'
+import type { ReplicaSpec } from './replica-spec.ts'
 
 /**
  * All inputs to a run except the program. A plan is plain data, so it can be sent to another process, saved
@@ -54,6 +55,8 @@ export type Plan = {
   awaitsReplies?: boolean
   observe?: ObserverConfig
   chart?: ChartConfig
+  /** Copied from the grader, if the plan observes state. */
+  replicas?: ReplicaSpec
   expects?: ReplicaRules
   contract: Contract
   caps?: Partial<ResourceCaps>
@@ -158,8 +161,8 @@ export type ChartConfig =
   | { kind: 'count'; reply: string; limit: number; caption: string }
 
 /**
- * What the task's checks require of the observed state, so that a view can tell a correct replica from a wrong one. It
- * affects neither the run nor the verdict. A rule that is absent doesn't apply to this run.
+ * How soon the scenario's checks require replicas to be as their model expects, so that the table can tell late from wrong.
+ * It affects neither the run nor the verdict. A rule that is absent doesn't apply to this run.
  */
 export type ReplicaRules = {
   /** Replicas must converge this soon after the last write or fault. */
@@ -168,13 +171,6 @@ export type ReplicaRules = {
   convergesByEnd?: boolean
   /** Limits the time from a write until a node has its value. Writes before `from` are exempt. */
   latency?: { maxMs: number; medianMs?: number; from?: number }
-  /** In a 2P-Set, a remove cancels every add of its element. In an OR-Set, it cancels the adds that it observed. */
-  removeCancels?: 'all' | 'observed'
-  /** A write must survive until a node that has seen it overwrites it, whatever the timestamps say. */
-  keepsConcurrentWrites?: boolean
-  /** How soon every membership list must reflect a crash, and a restart. */
-  dropWithinMs?: number
-  rejoinWithinMs?: number
 }
 
 /** Whether the nodes should converge on the observed state. Tasks that plot a number, such as phi or seats sold, don't. */

@@ -1,11 +1,10 @@
+import { formatOffset } from '../../common/format.ts'
 import { capitalize, formatDuration, formatJson, formatList, formatMetric } from '../../common/format.ts'
 import type { LiveAction } from '../../grading/scenarios/live-plan.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Latency } from '../../simulator/trace/plan.ts'
 
 export const formatPercent = (probability: number) => `${formatMetric(probability * 100)}%`
-
-export const formatOffset = (ms: number) => `${ms < 0 ? '-' : '+'}${formatDuration(Math.abs(ms))}`
 
 export function formatLatency(latency: Latency): string {
   if (latency.kind === 'constant') return formatDuration(latency.ms)

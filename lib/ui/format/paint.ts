@@ -4,7 +4,6 @@ import { Chalk, type ChalkInstance } from 'chalk'
 export type Tone =
   | 'good'
   | 'bad'
-  | 'alarm'
   | 'star'
   | 'warn'
   | 'fresh'
@@ -49,7 +48,6 @@ const chalk = new Chalk({ level: 1 })
 const styles: Record<Tone, ChalkInstance> = {
   good: chalk.green,
   bad: chalk.red,
-  alarm: chalk.red.inverse,
   star: chalk.yellow,
   // Yellow text is hard to read on light themes.
   warn: chalk.magenta,

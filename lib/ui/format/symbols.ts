@@ -37,36 +37,25 @@ export type Symbols = {
   plusMinus: string
 }
 
-/** Every node and edge state has its own glyph, so diagrams work without color. */
+/** Each glyph has one meaning, so pictures work without color. A node that lacks a value is `empty`, and a wrong one `failed`. */
 type NetworkSymbols = {
-  /** A node that got the value from a client, just learned it, has it, or will get it later. */
+  /** A client wrote the value at this node. */
   origin: string
-  fresh: string
   present: string
-  pending: string
-  /** A node that never gets the value, dropped it, crashed, or is paused. */
-  never: string
-  forgot: string
-  down: string
-  paused: string
-  /** A value that misses its time limit. */
-  late: string
-  /** A node without a set element that a client removed. */
-  removed: string
-  /** A replica that holds a competing write to the same key. */
-  replaced: string
-  /** A replica whose version is concurrent with one that it lacks. */
-  concurrent: string
+  /** The node has something other than the expected state, but still has time. */
+  stale: string
   /** A member that a failure detector suspects. */
   suspect: string
+  down: string
+  paused: string
+  /** A dropped message. */
+  lost: string
+  partition: string
   /** Edge strokes, as [horizontal, vertical]. */
   used: readonly [string, string]
   heavy: readonly [string, string]
-  missing: readonly [string, string]
-  /** Edge markers: never sent, lost or partitioned. */
-  unsent: string
-  lost: string
-  partition: string
+  /** A limit on a chart, or a message that was never sent. */
+  dashed: string
   /**
    * Where lines meet. The index has a base-3 digit for each arm (none, light or heavy), from the lowest: up, right,
    * down and left.
@@ -74,8 +63,6 @@ type NetworkSymbols = {
   junctions: string
   /** The end of a link on which a value arrived. */
   arrivals: { up: string; down: string; left: string; right: string }
-  /** Messages in flight. */
-  arrowheads: { up: string; down: string; left: string; right: string }
 }
 
 /** A cross would claim a failure. */
@@ -104,27 +91,18 @@ export const unicodeSymbols: Symbols = {
   arrows: { up: '↑', down: '↓', left: '←', right: '→' },
   network: {
     origin: '◆',
-    fresh: '+',
     present: '●',
-    pending: '○',
-    never: '!',
-    late: 'L',
-    forgot: '◌',
-    removed: '⊖',
-    replaced: '◇',
-    concurrent: '≈',
+    stale: '○',
     down: '†',
     paused: '‖',
     suspect: '?',
     used: ['─', '│'],
     heavy: ['━', '┃'],
-    missing: ['╌', '┆'],
-    unsent: '∅',
+    dashed: '╌',
     lost: '×',
     partition: '░',
     junctions: ' ╵╹╶╰┖╺┕┗╷│╿╭├┞┍┝┡╻╽┃┎┟┠┏┢┣╴╯┚─┴┸╼┶┺╮┤┦┬┼╀┮┾╄┒┧┨┰╁╂┲╆╊╸┙┛╾┵┹━┷┻┑┥┩┭┽╃┯┿╇┓┪┫┱╅╉┳╈╋',
     arrivals: { up: '▲', down: '▼', left: '◀', right: '▶' },
-    arrowheads: { up: '▴', down: '▾', left: '«', right: '»' },
   },
   play: '▶',
   spinner: ['◐', '◓', '◑', '◒'],
@@ -155,27 +133,18 @@ export const asciiSymbols: Symbols = {
   arrows: { up: '^', down: 'v', left: '<', right: '>' },
   network: {
     origin: '@',
-    fresh: 'N',
     present: '#',
-    pending: 'w',
-    never: '!',
-    late: 'L',
-    forgot: 'F',
-    removed: '_',
-    replaced: '$',
-    concurrent: 'Y',
+    stale: 'o',
     down: 'D',
     paused: 'P',
     suspect: '?',
     used: ['-', '|'],
     heavy: ['=', 'H'],
-    missing: ['.', ':'],
-    unsent: '0',
+    dashed: '.',
     lost: '~',
     partition: '/',
     junctions: '+'.repeat(3 ** 4),
     arrivals: { up: '^', down: 'v', left: '<', right: '>' },
-    arrowheads: { up: '^', down: 'v', left: '<', right: '>' },
   },
   play: '>',
   spinner: ['|', '/', '-', '\\'],

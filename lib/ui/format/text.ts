@@ -1,9 +1,11 @@
+import { sanitize } from '../../common/sanitize.ts'
 import { relative } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import stringWidth from 'string-width'
 import wrapAnsi from 'wrap-ansi'
 import { localizeCommands } from '../../course/launcher.ts'
 
+export { sanitize } from '../../common/sanitize.ts'
 export { formatDuration, formatMetric, pluralize } from '../../common/format.ts'
 
 /** ASCII, and the arrows, box-drawing characters and shapes that the views use. All are one column wide. */
@@ -14,14 +16,6 @@ export function measureWidth(text: string): number {
   const plain = text.includes('\u001b') ? stripVTControlCharacters(text) : text
   return narrowText.test(plain) ? plain.length : stringWidth(text)
 }
-
-/** Strips terminal escapes and control characters, except newlines, from untrusted text. */
-export function sanitize(text: string): string {
-  return stripVTControlCharacters(text).replaceAll('\t', '  ').replace(controlCharacters, '')
-}
-
-// biome-ignore lint/suspicious/noControlCharactersInRegex: matching them is the purpose
-const controlCharacters = /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u2069]/g
 
 /**
  * Word-wraps text that may contain ANSI styles and newlines. Long words, such as URLs, and commands in backticks
@@ -136,3 +130,11 @@ export function wrapWithin(text: string, width: number, maxRows: number, ellipsi
   const rest = lines.splice(maxRows - 1).join(' ')
   return rest ? [...lines, truncate(rest, width, ellipsis)] : lines
 }
+
+/** Joins the parts, and drops the last ones until they fit in `width` columns. */
+export function joinWithin(parts: (string | false)[], separator: string, width: number): string {
+  const kept = parts.filter((part) => part !== false)
+  while (kept.length > 1 && measureWidth(kept.join(separator)) > width) kept.pop()
+  return kept.join(separator)
+}
+

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 import type { CheckResult } from '../../grading/report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { sanitize } from '../format/text.ts'
-import { formatShortTime } from '../models/cluster/delivery.ts'
+import { formatShortTime } from '../../common/format.ts'
 import {
   advancePreview,
   createPreview,
@@ -82,7 +82,7 @@ function RunPlayback({ latest, failure }: { latest: Trace; failure: CheckResult 
   if (preview === undefined) return null
   return (
     <Pane title={`${preview.source.plan.scenario} at ${formatShortTime(preview.viewer.at)}`}>
-      <PropagationTable viewer={preview.viewer} hasBanner={false} />
+      <PropagationTable viewer={preview.viewer} />
     </Pane>
   )
 }

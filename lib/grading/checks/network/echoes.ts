@@ -5,7 +5,8 @@ import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { findValueForwards, type ValueForward } from '../values/forwarded-values.ts'
-import { findWrites, type SetWorkload } from '../values/set-workload.ts'
+import { findWrites } from '../values/set-workload.ts'
+import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 /** A value that a node sent back to the node it came from. */
 export type Echo = {

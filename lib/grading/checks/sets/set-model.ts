@@ -2,7 +2,7 @@ import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Run } from '../run.ts'
 import type { StateReason } from '../state-comparison.ts'
 import { getHappensBefore } from '../values/causal-paths.ts'
-import type { SetWorkload } from '../values/set-workload.ts'
+import type { RemovableSetSpec } from '../../../simulator/trace/replica-spec.ts'
 import { type ElementHistory, findElementHistories, hadElement, type SetUpdate } from './element-histories.ts'
 
 // The reference model for replicated sets. Programs design their own messages, so it can't tell exactly which updates
@@ -10,13 +10,7 @@ import { type ElementHistory, findElementHistories, hadElement, type SetUpdate }
 // bound. The model expects a state only if both bounds agree on it.
 
 /** A G-Set is a 2P-Set whose workload has no removes. */
-export type SetSpec = {
-  workload: SetWorkload
-  /** In a 2P-Set, a remove cancels every add of its element. In an OR-Set, it cancels the adds that it observed. */
-  removeCancels: 'all' | 'observed'
-  /** After this long without a partition, every node has observed an update. */
-  convergeWithinMs: number
-}
+export type SetSpec = Omit<RemovableSetSpec, 'kind'>
 
 export type Presence = 'present' | 'absent'
 

@@ -1,40 +1,52 @@
-import { isRecord, type Value } from '../../../simulator/protocol/message.ts'
-import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { type IndexedTrace, memoizePerRun } from '../memoize-per-run.ts'
-import type { Version } from '../state-comparison.ts'
-import { isVersionVector } from '../version-vector.ts'
-import { getWritesByEntry } from './history.ts'
+import { findStoreWrites, type StoreWrite } from '../../../simulator/trace/writes.ts'
+import type { IndexedTrace } from '../memoize-per-run.ts'
+import { isVersionVector, type VersionVector } from '../version-vector.ts'
 
-/** `isMerge` means that the client chose the timestamp, so the entry may well lose. */
-export type WriteVersion = Version & { isMerge: boolean }
+// How the writes to one key are ordered. The stores' checks and their replica model both use these rules.
 
-const getOperations = memoizePerRun((run: IndexedTrace) => getWritesByEntry(run))
+export type Timestamp = { ts: number; node: string }
 
-/** Whether a store with version vectors was switched to last-writer-wins. */
-export const ignoresVectors = memoizePerRun(({ index }: IndexedTrace) =>
-  index.operations.some(({ request }) => request.type === 'set_mode' && request.mode === 'lww'),
-)
-
-/** The fields that decide an entry's conflicts, as far as clients saw them. Equal values share an ID, so those have none. */
-export function getWriteVersion(run: IndexedTrace, key: string, entryId: Value): WriteVersion | undefined {
-  const versions = (getOperations(run).get(entryId) ?? []).map((write) =>
-    readVersion(write, key, ignoresVectors(run)),
-  )
-  return new Set(versions.map((version) => JSON.stringify(version))).size === 1 ? versions[0] : undefined
+/** Orders last-writer-wins entries by timestamp, then by node ID. Positive if `a` wins. */
+export function compareEntries(a: Timestamp, b: Timestamp): number {
+  if (a.ts !== b.ts) return a.ts - b.ts
+  return a.node < b.node ? -1 : a.node > b.node ? 1 : 0
 }
 
-/** The fields that decide one write's conflicts, from its request and its reply. */
-export function readVersion(
-  { request, reply, node }: Operation,
-  key: string,
-  isLwwMode: boolean,
-): WriteVersion | undefined {
-  const merged = isRecord(request.entries) ? request.entries[key] : undefined
-  if (isRecord(merged) && typeof merged.ts === 'number')
-    return { value: merged.value ?? null, ts: merged.ts, node: String(merged.node), isMerge: true }
-  const { value = null } = request
-  const { ts, vc } = reply?.body ?? { ts: undefined, vc: undefined }
-  if (request.type === 'vv_write')
-    return isVersionVector(vc) && !isLwwMode ? { value, vc, isMerge: false } : undefined
-  return typeof ts === 'number' ? { value, ts, node, isMerge: false } : undefined
+/** Whether the node that accepted `write` had already acknowledged `earlier`, or stored it at the event `storedId`. */
+export function hasSeenWrite(write: StoreWrite, earlier: StoreWrite, storedId = Infinity): boolean {
+  const { node, key, received } = write
+  if (earlier.key !== key || earlier.received.id >= received.id) return false
+  const acknowledgedId = earlier.node === node ? earlier.acknowledged?.id : undefined
+  return Math.min(acknowledgedId ?? Infinity, storedId) < received.id
+}
+
+/** Whether a store with version vectors was switched to last-writer-wins. */
+export function isLwwMode({ index }: IndexedTrace): boolean {
+  return index.operations.some(({ request }) => request.type === 'set_mode' && request.mode === 'lww')
+}
+
+export type VersionedWrite = StoreWrite & {
+  context: VersionVector
+  /** The correct vector. In lww mode, where vectors don't decide conflicts, this is the reported one. */
+  vc: VersionVector
+  /** The vector in the reply, if it is well formed. */
+  reportedVc: VersionVector | undefined
+}
+
+/** Every `vv_write` that wasn't rejected, in order of arrival. */
+export function findVersionedWrites(run: IndexedTrace): VersionedWrite[] {
+  const isLww = isLwwMode(run)
+  // Each client writes through a single node, so that node can number the client's writes to each key.
+  const counters = new Map<string, number>()
+  return findStoreWrites(run.index, { writeType: 'vv_write', readType: 'vv_read' })
+    .filter(({ operation }) => operation.reply?.body.type !== 'error')
+    .map((write) => {
+      const { request, client, reply } = write.operation
+      const counter = (counters.get(`${client} ${write.key}`) ?? 0) + 1
+      counters.set(`${client} ${write.key}`, counter)
+      const context = isVersionVector(request.context) ? request.context : {}
+      const reportedVc = isVersionVector(reply?.body.vc) ? reply.body.vc : undefined
+      const vc = isLww && reportedVc ? reportedVc : { ...context, [client]: counter }
+      return { ...write, context, vc, reportedVc }
+    })
 }

@@ -5,7 +5,8 @@ import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
-import { findUnremovedWrites, findWrites, type SetWorkload } from './set-workload.ts'
+import { findUnremovedWrites, findWrites } from './set-workload.ts'
+import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 /** `isVisible` says whether the node had the value when the ack arrived. If not, `visibleValues` is what it had. */
 export type AckedWrite = { value: Value; operation: Operation; isVisible: boolean; visibleValues: Value[] }

@@ -7,7 +7,8 @@ import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
-import { checkNoLostValues, findUnremovedWrites, type SetWorkload } from './set-workload.ts'
+import { checkNoLostValues, findUnremovedWrites } from './set-workload.ts'
+import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 type OverdueValue = {
   value: Value
@@ -15,6 +16,11 @@ type OverdueValue = {
   deadline: number
   missing: string[]
   late: EventOf<'learn'>[]
+}
+
+/** When every node must have a value that was acknowledged at `ackedAt`. */
+export function getValueDeadline(run: Run, ackedAt: number, withinMs: number): number {
+  return Math.max(run.healedAt ?? 0, ackedAt, run.plan.faultFreeAt ?? 0) + withinMs
 }
 
 /** Requires each acknowledged value on every live node within `withinMs` of the last heal or its ack, whichever is later. */
@@ -25,7 +31,7 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
     const write = operations.find(isAcknowledged)
     if (write?.reply === undefined) continue
     const learned = run.replicas.learned(value)
-    const deadline = Math.max(healedAt, write.reply.at, run.trace.plan.faultFreeAt ?? 0) + withinMs
+    const deadline = getValueDeadline(run, write.reply.at, withinMs)
     const live = run.liveNodes
     const missing = run.trace.plan.until < deadline ? [] : live.filter((node) => !learned.has(node))
     const late = live.flatMap((node) => learned.get(node) ?? []).filter(({ at }) => at > deadline)

@@ -6,7 +6,8 @@ import type { Run } from '../run.ts'
 import type { Step } from '../steps.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
-import { findWrites, type SetWorkload } from './set-workload.ts'
+import { findWrites } from './set-workload.ts'
+import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 type OverdueValue = { value: Value; write: Operation; nodes: string[]; deadline: number }
 

@@ -3,7 +3,8 @@ import { getContentKey, memoizePerContent } from '../../../simulator/trace/lazy-
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { findPayloadValues } from '../values-in-message.ts'
-import { findWrites, type SetWorkload } from './set-workload.ts'
+import { findWrites } from './set-workload.ts'
+import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 /** A forward and the broadcast values that it carries. */
 export type ValueForward = { forward: SentMessage; values: readonly Value[] }

@@ -1,3 +1,4 @@
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import { formatList, formatValue } from '../../../common/format.ts'
 import type { Body, Json, Value } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
@@ -7,19 +8,6 @@ import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { checkCausalPaths } from './causal-paths.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
-
-/** The request types and field names of a task that replicates a set. */
-export type SetWorkload = {
-  writeType: string
-  /** The field of a write or remove request that holds the value. */
-  valueField: string
-  readType: string
-  /** The field of a read reply that holds the values. */
-  valuesField: string
-  /** A bulk write: its request type, and the fields that hold added and removed values. */
-  merge?: { writeType: string; valuesField: string; tombstonesField?: string }
-  removeType?: string
-}
 
 export const broadcastWorkload: SetWorkload = {
   writeType: 'broadcast',

@@ -1,9 +1,9 @@
 import { pairwise } from '../../../common/collections.ts'
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
-import { isCounter } from '../../models/cluster/network-view.ts'
+import { isCounter } from '../../../grading/cluster/network-view.ts'
 import { getNodeMarker } from '../../models/cluster/node-marker.ts'
-import { findPartitionSides } from '../../models/cluster/partition-sides.ts'
-import { healthAt } from '../../models/cluster/propagation.ts'
+import { findPartitionSides } from '../../../grading/cluster/partition-sides.ts'
+import { healthAt } from '../../../grading/cluster/propagation.ts'
 import { findPath, listFirstDeliveries } from '../../models/cluster/route.ts'
 import { isFullMesh } from '../../models/cluster/topology-shape.ts'
 import { listRivals } from '../../models/cluster/write-order.ts'
@@ -67,7 +67,7 @@ function buildNodeMarkers(viewer: RunViewerState): NodeMarkers {
 
   const listTimes = (node: string) => [
     // A node can become marked or stale without changing.
-    focus?.violation.at ?? 0,
+    focus?.at ?? 0,
     ...(propagation.health.get(member ?? '') ?? []).map(({ at }) => at),
     removedAt,
     value?.written?.at ?? 0,

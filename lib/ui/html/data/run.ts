@@ -1,7 +1,7 @@
 import { formatTime } from '../../../common/format.ts'
 import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
-import { listHolders } from '../../models/cluster/propagation.ts'
+import { listHolders } from '../../../grading/cluster/propagation.ts'
 import { findKeyframes } from '../../models/playback/keyframes.ts'
 import { buildTimeline } from '../../models/playback/timeline.ts'
 import { listNodeRows } from '../../models/table/node-rows.ts'
@@ -28,7 +28,7 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   const omissions = new Set<string>()
   const omit = (note: string) => omissions.add(note)
   const anchors = sortTimes([viewer.at, ...steps.map(({ at }) => at)])
-  const failureTimes = focus ? [focus.violation.at] : []
+  const failureTimes = focus ? [focus.at] : []
   // If the run continues long after the failure, the failure would get too little of the time axis.
   const until = focus ? Math.max((anchors.at(-1) ?? 0) * 1.25 + afterFailureMs, ...failureTimes) : Infinity
   // The viewer's keyframes also cover the other values, but the table has room for few of them.
@@ -60,7 +60,7 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   return {
     timeline,
     initial: { at: viewer.at, step: viewer.step },
-    failedAt: focus?.violation.at,
+    failedAt: focus?.at,
     status: buildStatus(viewer) ?? table?.summary ?? [],
     steps: steps.map((step, index) => {
       const other = rewindToStep(selectStep(viewer, index))

@@ -1,4 +1,4 @@
-import { hasPropagation, hasReplicaState } from '../../models/cluster/network-view.ts'
+import { hasPropagation, hasReplicaState } from '../../../grading/cluster/network-view.ts'
 import { buildPropagationModel, describeCells } from '../../models/table/build-table.ts'
 import type { PropagationModel } from '../../models/table/table-model.ts'
 import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'

@@ -1,6 +1,6 @@
 import type { MembershipEntry } from '../../../grading/checks/membership.ts'
-import type { NetworkView } from '../cluster/network-view.ts'
-import type { Propagation } from '../cluster/propagation.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
+import type { Propagation } from '../../../grading/cluster/propagation.ts'
 
 /** A whole chart as data, for the HTML report. Each point or state holds until the next one. */
 export type ChartPlot = { title: string } & (

@@ -1,7 +1,7 @@
 import { pluralize } from '../../../common/format.ts'
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
-import type { NetworkView } from '../cluster/network-view.ts'
-import { healthAt } from '../cluster/propagation.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
+import { healthAt } from '../../../grading/cluster/propagation.ts'
 import { getChartEnd, type RunChart } from './chart-model.ts'
 
 export const memberStates = ['alive', 'suspect', 'dropped']

@@ -1,7 +1,6 @@
 import { maxBy, pairwise } from '../../../common/collections.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
-import { tracePath } from './delivery.ts'
-import { type PropagatedValue, presenceAt } from './propagation.ts'
+import { type PresenceInterval, type PropagatedValue, presenceAt } from '../../../grading/cluster/propagation.ts'
 import type { ValueFlow } from './value-flow.ts'
 
 export type DirectedLink = { from: string; to: string }
@@ -22,6 +21,19 @@ export function findPath(value: PropagatedValue | undefined, node: string | unde
   if (value === undefined || node === undefined) return []
   const presence = presenceAt(value, node, at)
   return presence ? tracePath(value, node, presence) : []
+}
+
+/** The nodes from the origin to `node`. The path starts later if a relay never stored the value. */
+function tracePath(
+  value: PropagatedValue,
+  node: string,
+  { source, from, hops }: PresenceInterval,
+): string[] {
+  if (source === undefined || isClient(source)) return [node]
+  const previous = value.presence
+    .get(source)
+    ?.findLast((interval) => interval.from <= from && interval.hops < hops)
+  return [...(previous ? tracePath(value, source, previous) : [source]), node]
 }
 
 /** The node on `path` that had the value longest before it sent the copy that the next node stored, and for how many ms. */

@@ -1,3 +1,6 @@
+import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
+import { getTopologyInUse } from '../../../grading/checks/values/missing-values.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import { buildAdjacency, distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { Topology } from '../../../simulator/trace/plan.ts'
 
@@ -13,6 +16,12 @@ export type TopologyShape = {
   /** Set only for grids. */
   columns?: number
 }
+
+/** A topology that the task lets nodes ignore counts only if they follow it. */
+export const getRunShape = memoizePerRun((network: NetworkView) => {
+  const { nodes, topology, allowsAnyLink } = network.trace.plan
+  return detectShape(nodes, allowsAnyLink ? getTopologyInUse(network) : topology)
+})
 
 export function detectShape(nodes: string[], topology: Topology | undefined): TopologyShape {
   const edges = listEdges(nodes, topology ?? {})

@@ -1,10 +1,11 @@
+import { isAck } from '../../../grading/cluster/traffic.ts'
 import { type Body, isClient, type Value } from '../../../simulator/protocol/message.ts'
 import type { DropReason, EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { containsValue, type TraceIndex } from '../../../simulator/trace/trace-index.ts'
-import type { NetworkView } from './network-view.ts'
-import { getFirstAppearance, type PropagatedValue, removesElement } from './propagation.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
+import { getFirstAppearance, type PropagatedValue, toPayloadValue } from '../../../grading/cluster/propagation.ts'
 
 /** A message between two nodes. `endsAt` is Infinity if it's still in flight when the run ends. */
 export type ValueTransmission = {
@@ -19,9 +20,6 @@ export type ValueTransmission = {
   /** The message made its receiver drop the value, but doesn't contain it. */
   isEviction?: true
 }
-
-/** An ack names a value without being a copy of it. One that isn't a reply can only be recognized by its type. */
-export const isAck = (body: Body) => body.in_reply_to !== undefined || /(^|_)(ack|ok)$/.test(body.type)
 
 type FlowMessages = {
   /** Message numbers, including client traffic. Undefined means all messages. */
@@ -83,18 +81,8 @@ function foldFlowMessages(value: PropagatedValue | undefined, from: number): Tra
   return { append, read: () => flow }
 }
 
-/** The value to look for in message bodies. For a store entry, that's the stored value rather than its ID. */
-export function toPayloadValue({ value, record }: Pick<PropagatedValue, 'value' | 'record'>): Value {
-  const stored = record?.value
-  return typeof stored === 'string' || typeof stored === 'number' ? stored : value
-}
-
 /** The messages that carry one value, or all messages if `value` is undefined. */
-export type ValueFlow = FlowMessages & {
-  value: PropagatedValue | undefined
-  /** When a client first removed the value from a set. Infinity if none did. */
-  removedAt: number
-}
+export type ValueFlow = FlowMessages & { value: PropagatedValue | undefined }
 
 /** Only the selected value's flow is kept, because a long run has hundreds of large ones. */
 const lastFlows = new WeakMap<
@@ -113,13 +101,5 @@ export function buildValueFlow(
     last = { value, read: createTraceReader(foldFlowMessages(value, from)) }
     lastFlows.set(index, last)
   }
-  return { ...last.read(trace), value, removedAt: findRemovalTime(index, value) }
-}
-
-function findRemovalTime({ operations }: TraceIndex, tracked: PropagatedValue | undefined): number {
-  if (tracked === undefined) return Number.POSITIVE_INFINITY
-  const removals = operations.filter(
-    ({ request, reply }) => reply?.body.type !== 'error' && removesElement(request, tracked),
-  )
-  return Math.min(...removals.map(({ invokedAt }) => invokedAt))
+  return { ...last.read(trace), value }
 }

@@ -1,12 +1,12 @@
 import { buildAdjacency, Forest } from '../../../grading/checks/network/graph.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
-import { listCutLinks } from '../cluster/active-faults.ts'
-import type { NetworkView } from '../cluster/network-view.ts'
-import { formatValueLabel, healthAt, type PropagatedValue, presenceAt } from '../cluster/propagation.ts'
+import { listCutLinks } from '../../../grading/cluster/active-faults.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
+import { formatValueLabel, healthAt, type PropagatedValue, presenceAt } from '../../../grading/cluster/propagation.ts'
 import { type DirectedLink, getPairKey, listFirstDeliveries } from '../cluster/route.ts'
-import { detectShape, isFullMesh, type TopologyShape } from '../cluster/topology-shape.ts'
+import { detectShape, getRunShape, isFullMesh, type TopologyShape } from '../cluster/topology-shape.ts'
 import type { ValueFlow } from '../cluster/value-flow.ts'
-import { getFailureTime } from '../report/failure-time.ts'
+import { getFailureTime } from '../../../grading/cluster/failure.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 
 export type PictureNode = {
@@ -60,7 +60,8 @@ export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
   const carried = new Set(listCarryingLinks(flow, at).map(getPairKey))
   const cuts = new Set(listCutLinks(network, at).map(getPairKey))
   const drawn = new Set(links.map(getPairKey))
-  const knownLinks = [...listEdges(network.shape).map(getPairKey), ...carried]
+  const topology = getRunShape(network)
+  const knownLinks = [...listEdges(topology).map(getPairKey), ...carried]
   return {
     at,
     valueLabel: flow.value && formatValueLabel(flow.value),
@@ -75,7 +76,7 @@ export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
       return { from, to, hasCarried: carried.has(key), isCut: cuts.has(key) }
     }),
     omitsLinks:
-      (network.shape.kind === 'circle' && isFullMesh(network.shape)) ||
+      (topology.kind === 'circle' && isFullMesh(topology)) ||
       knownLinks.some((key) => !drawn.has(key)),
     hasMarks: listMarkedNodes({ ...viewer, at: Infinity }).length > 0,
     isPartitioned: cuts.size > 0,
@@ -88,9 +89,11 @@ export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
  * The choice covers the whole run, so that nodes don't move during playback.
  */
 function chooseShape(
-  { shape: topology, propagation: { nodes } }: NetworkView,
+  network: NetworkView,
   { value, links: attempts }: ValueFlow,
 ): { shape: NetworkPicture['shape']; order: string[]; links: DirectedLink[] } {
+  const { nodes } = network.propagation
+  const topology = getRunShape(network)
   const { kind, order, columns = 1 } = topology
   const edges = listEdges(topology)
   const edgeKeys = new Set(edges.map(getPairKey))
@@ -146,10 +149,8 @@ function getNodeState(
 }
 
 /** The nodes that the failed check names, once the clock has reached the failure, unless it's about another value. */
-export function listMarkedNodes({ focus, network, flow, at }: RunViewerState): string[] {
-  const check = focus?.check
-  if (check?.nodes === undefined) return []
-  const failedAt = getFailureTime(check.at ?? network.trace.end.at, check.steps ?? [])
-  const isAboutSelection = check.value === undefined || check.value === flow.value?.value
-  return at >= failedAt && isAboutSelection ? check.nodes : []
+function listMarkedNodes({ focus, flow, at }: RunViewerState): string[] {
+  if (focus === undefined || at < focus.at) return []
+  const { nodes = [], value } = focus.check
+  return value === undefined || value === flow.value?.value ? nodes : []
 }

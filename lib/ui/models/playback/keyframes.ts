@@ -1,6 +1,6 @@
-import type { NetworkView } from '../cluster/network-view.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import type { ValueFlow } from '../cluster/value-flow.ts'
-import type { FailureFocus } from './failure-focus.ts'
+import type { RunFailure } from '../../../grading/cluster/failure.ts'
 import type { Timeline } from './timeline.ts'
 
 /**
@@ -11,10 +11,10 @@ import type { Timeline } from './timeline.ts'
 export function findKeyframes(
   { propagation, partitions, trace }: NetworkView,
   { value, transmissions }: ValueFlow,
-  focus: FailureFocus | undefined,
+  focus: RunFailure | undefined,
 ): number[] {
   const failureTimes =
-    focus === undefined ? [] : [...focus.steps, focus.violation, trace.end].map(({ at }) => at)
+    focus === undefined ? [] : [...listFailureTimes(focus), trace.end.at]
   const presenceTimes = [...(value?.presence.values() ?? [])].flat().flatMap(({ from, to }) => [from, to])
   const lossTimes = transmissions
     .filter(({ outcome }) => value === undefined || outcome !== 'arrives')
@@ -40,6 +40,8 @@ export function findKeyframes(
   const faultTimes = [...healthTimes, ...partitions.flatMap(({ from, to }) => [from, to])]
   return [...finite, ...faultTimes.filter((at) => start <= at && at <= last)]
 }
+
+export const listFailureTimes = ({ check: { steps = [] }, at }: RunFailure) => [...steps.map((step) => step.at), at]
 
 /** Covers the whole run so far, to scale, so that its markers don't jump as the run grows. */
 export function buildLiveTimeline(network: NetworkView, flow: ValueFlow): Timeline {

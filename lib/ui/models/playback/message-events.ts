@@ -11,7 +11,7 @@ import {
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, foldEventsOfKind, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { formatOffset } from '../../format/actions.ts'
+import { formatOffset } from '../../../common/format.ts'
 import { formatDuration, pluralize, sanitize } from '../../format/text.ts'
 
 /** One row of a space-time diagram. */

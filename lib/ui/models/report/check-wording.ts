@@ -3,7 +3,7 @@ import { type CheckResult, failedChecks, type Report } from '../../../grading/re
 import type { RunSize } from '../../../simulator/trace/plan.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import { getFailureTime } from './failure-time.ts'
+import { getFailureTime } from '../../../grading/cluster/failure.ts'
 
 /** For example, "1 of 7 checks failed". The total excludes stars, and `isShort` omits it if that needs saying. */
 export function formatFailureCount({ checks }: Pick<Report, 'checks'>, { isShort = false } = {}): string {

@@ -1,25 +1,14 @@
 import { countPrefix } from '../../../common/collections.ts'
-import { rejectsEveryWrite } from '../../../grading/playground/rejected-writes.ts'
+import { rejectsEveryWrite } from '../../../grading/cluster/rejected-writes.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { createRunChart } from '../chart/create-chart.ts'
-import { hasLaggedFor, listLaggingNodes } from '../cluster/agreement.ts'
-import { buildLiveNetworkView, hasReplicaState, type NetworkView } from '../cluster/network-view.ts'
-import { listHolders, listRunningNodes, type PropagatedValue, valuesAt } from '../cluster/propagation.ts'
-import { buildPropagationModel } from '../table/build-table.ts'
+import { type Agreement, getAgreement, hasLaggedFor } from '../../../grading/replicas/agreement.ts'
+import { buildLiveNetworkView, hasReplicaState, type NetworkView } from '../../../grading/cluster/network-view.ts'
+import { listHolders, listRunningNodes, type PropagatedValue, valuesAt } from '../../../grading/cluster/propagation.ts'
 import { findSameValue, type RunViewerState, selectValue } from './viewer-state.ts'
 
-export type ClusterStatus = {
-  /**
-   * `nodes` are the nodes that are behind. Crashed nodes don't count. Replicas can also be equal for a bad reason: they
-   * rejected every write, or they share a state that isn't the expected one, which is `wrong` once it's overdue.
-   */
-  agreement:
-    | { kind: 'agree' | 'rejected' | 'incomplete' | 'wrong' }
-    | { kind: 'differ'; nodes: string[] }
-    | { kind: 'unobserved' }
-  messagesPerOperation: number | undefined
-}
+export type ClusterStatus = { agreement: Agreement; messagesPerOperation: number | undefined }
 
 /** A viewer for a run that is still in progress. */
 export function createLiveViewer(trace: Trace, at: number): RunViewerState {
@@ -119,22 +108,4 @@ export function getConvergence({
   const running = listRunningNodes(propagation, at)
   const hasState = propagation.values.some((value) => listHolders(value, at).length > 0)
   return running.length > 1 && hasState ? 'agree' : undefined
-}
-
-function getAgreement(network: NetworkView, at: number): ClusterStatus['agreement'] {
-  const { trace, index } = network
-  const isUnreadable = index.replicaState.size === 0 && trace.events.some(({ kind }) => kind === 'unreadable')
-  if (!hasReplicaState(network) || isUnreadable) return { kind: 'unobserved' }
-  const nodes = listLaggingNodes(network, at)
-  if (nodes.length > 0) return { kind: 'differ', nodes }
-  if (rejectsEveryWrite(network, at)) return { kind: 'rejected' }
-  const { marked, writtenColumns, describeExpected, isUpToDate } = buildPropagationModel(network, {
-    at,
-    since: at,
-  })
-  if (marked.length > 0) return { kind: 'wrong' }
-  const running = listRunningNodes(network.propagation, at)
-  const isComplete = (column: number) =>
-    !describeExpected(column) || running.some((node) => isUpToDate(node, column))
-  return { kind: writtenColumns.every(isComplete) ? 'agree' : 'incomplete' }
 }

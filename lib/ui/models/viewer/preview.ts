@@ -2,10 +2,12 @@ import type { CheckResult } from '../../../grading/report/report.ts'
 import { createCutoffEnd } from '../../../simulator/trace/event.ts'
 import { observesReplicas } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import type { NetworkView } from '../cluster/network-view.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import { buildValueFlow } from '../cluster/value-flow.ts'
 import { positionToTime, type Timeline } from '../playback/timeline.ts'
-import { getLatencyScale, hasLatencies } from '../table/latency.ts'
+import { getReplicaModel } from '../../../grading/replicas/models.ts'
+import { measureConcurrency } from '../../../grading/table/latency.ts'
+import { listFailureTimes } from '../playback/keyframes.ts'
 import { createViewer, type RunViewerState } from './viewer-state.ts'
 
 /** A short playback of a run's table while grading continues. `source` is the whole run, and `elapsedMs` is real time. */
@@ -21,15 +23,15 @@ const shownValues = 12
 const minFollowedValues = 5
 /** The most nodes that fit across 80 columns. */
 const maxVisibleNodes = 50
-const maxStoreNodes = 6
+/** The most nodes whose cells have room for text. */
+const maxTextNodes = 6
 
 /** How worthwhile a run is to watch: 0 if nothing can spread in it, and more for a larger cluster that still fits. */
 export function ratePreview({ plan, events }: Trace): number {
   const { length } = plan.nodes
-  if (length === 1 || !observesReplicas(plan) || !events.some(({ kind }) => kind === 'learn')) return 0
-  // A store's values only fit in the cells of a small cluster.
-  const isStore = plan.observe !== undefined && 'keys' in plan.observe
-  return length > (isStore ? maxStoreNodes : maxVisibleNodes) ? 1 : length
+  const model = getReplicaModel(plan)
+  if (length === 1 || !model || !events.some(({ kind }) => kind === 'learn')) return 0
+  return length > (model.hasText ? maxTextNodes : maxVisibleNodes) ? 1 : length
 }
 
 /** A preview that is still playing gives way only to a much larger cluster. */
@@ -81,8 +83,8 @@ function truncateTrace(trace: Trace): Trace {
 
 /** How many values a preview has time for. */
 function countPlayableValues(network: NetworkView): number {
-  return hasLatencies(network)
-    ? Math.ceil(2 * (shownValues + getLatencyScale(network).concurrency))
+  return getReplicaModel(network.trace.plan)?.isWriteOnce
+    ? Math.ceil(2 * (shownValues + measureConcurrency(network)))
     : Infinity
 }
 
@@ -95,8 +97,9 @@ function pickFollowedValues(
   source: Trace,
 ): { count: number; completedAt: number } | undefined {
   const { values, nodes, end } = network.propagation
-  const playable = values.slice(0, countPlayableValues(network))
-  if (!hasLatencies(network) || (network.trace === source && playable.length === values.length))
+  const maxCount = countPlayableValues(network)
+  const playable = values.slice(0, maxCount)
+  if (maxCount === Infinity || (network.trace === source && playable.length === values.length))
     return undefined
   const completions = playable.map(({ presence }) =>
     Math.max(...nodes.map((node) => presence.get(node)?.[0]?.from ?? Infinity)),
@@ -115,7 +118,7 @@ function pickFollowedValues(
 function buildPreviewTimeline({ network, focus }: RunViewerState, endsAt: number | undefined): Timeline {
   const { changeTimes, values, end } = network.propagation
   const valueCount = countPlayableValues(network)
-  const failureTimes = focus ? [focus.violation.at, ...focus.steps.map(({ at }) => at)] : []
+  const failureTimes = focus ? listFailureTimes(focus) : []
   const failed = focus?.value ? values.indexOf(focus.value) : 0
   const first = failed < valueCount ? 0 : failed - Math.floor(valueCount / 3)
   const from = first === 0 ? 0 : (values[first]?.written?.at ?? 0)

@@ -1,6 +1,6 @@
 import { createRunChart } from '../chart/create-chart.ts'
 import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../playback/timeline.ts'
-import { listNodesAsShown } from '../table/node-rows.ts'
+import { listNodesAsShown } from '../../../grading/table/nodes.ts'
 import { goToFailure, type RunViewerState, seek, selectValue } from './viewer-state.ts'
 
 export type RunViewerAction =
@@ -24,7 +24,7 @@ export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): R
     case 'node':
       return {
         ...viewer,
-        node: cycle(listNodesAsShown(network, viewer.at), viewer.node, action.by) ?? viewer.node,
+        node: cycle(listNodesAsShown(network), viewer.node, action.by) ?? viewer.node,
       }
   }
 }

@@ -4,18 +4,17 @@ import { isClient } from '../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RunChart } from '../chart/chart-model.ts'
 import { createRunChart } from '../chart/create-chart.ts'
-import { buildNetworkView, type NetworkView } from '../cluster/network-view.ts'
+import { buildNetworkView, type NetworkView } from '../../../grading/cluster/network-view.ts'
 import {
   hasUnusualKey,
   listHolders,
   type PropagatedValue,
   presenceAt,
   valuesAt,
-} from '../cluster/propagation.ts'
-import { supportsRemoval } from '../cluster/traffic.ts'
+} from '../../../grading/cluster/propagation.ts'
 import { buildValueFlow, type ValueFlow } from '../cluster/value-flow.ts'
-import { buildFailureFocus, type FailureFocus } from '../playback/failure-focus.ts'
-import { buildLiveTimeline, findKeyframes } from '../playback/keyframes.ts'
+import { locateFailure, type RunFailure } from '../../../grading/cluster/failure.ts'
+import { buildLiveTimeline, findKeyframes, listFailureTimes } from '../playback/keyframes.ts'
 import {
   buildTimeline,
   findAdjacentKeyframe,
@@ -23,13 +22,12 @@ import {
   type Timeline,
   timeToPosition,
 } from '../playback/timeline.ts'
-import type { TableCursor } from '../table/table-model.ts'
 
 /** One run with a clock, a selected node and a selected value. The terminal UI and the HTML report both render it. */
 export type RunViewerState = {
   network: NetworkView
   /** Undefined if the run passed. */
-  focus: FailureFocus | undefined
+  focus: RunFailure | undefined
   /** The task's own chart, which follows a node instead of a value. */
   chart: RunChart | undefined
   flow: ValueFlow
@@ -53,9 +51,9 @@ export function createViewer(
   { autoplay = false } = {},
 ): RunViewerState {
   const network = buildNetworkView(trace)
-  const focus = check && buildFailureFocus(check, network)
+  const focus = check && locateFailure(check, network)
   const chart = createRunChart(network, focus)
-  const value = chart ? undefined : (focus?.value ?? pickFeaturedValue(network, focus?.violation.at))
+  const value = chart ? undefined : (focus?.value ?? pickFeaturedValue(network, focus?.at))
   const viewer = selectValue(
     {
       network,
@@ -71,7 +69,7 @@ export function createViewer(
 }
 
 export function goToFailure(viewer: RunViewerState): RunViewerState {
-  const { at = viewer.at, node } = viewer.focus?.violation ?? {}
+  const { at = viewer.at, node } = viewer.focus ?? {}
   return seek(viewer, at, node)
 }
 
@@ -92,7 +90,7 @@ export function createRerunViewer(
       isChangedRerun: true,
       chart,
       node: previous.node,
-      at: previous.focus?.violation.at ?? previous.at,
+      at: previous.focus?.at ?? previous.at,
     },
     findSameValue(viewer.network, previous.flow.value),
   )
@@ -109,53 +107,6 @@ export function getHighlightStart({ network, timeline, at, isPlaying }: RunViewe
     ? positionToTime(timeline, timeToPosition(timeline, at) - 1 / 10)
     : findAdjacentKeyframe(timeline, at, -1)
   return start < at ? start : -1
-}
-
-export function getTableCursor(viewer: RunViewerState): TableCursor {
-  const { at, node, flow, chart, isPlaying } = viewer
-  // A chart's keyframes can be many seconds apart, which would mark half of a paused table as new.
-  const since = Math.max(getHighlightStart(viewer), chart && !isPlaying ? at - 1000 : -1)
-  const isFollowing = viewer.isFollowing ?? isPlaying
-  return {
-    at,
-    since,
-    node,
-    value: flow.value,
-    member: chart?.subject,
-    isFollowing,
-    valueCount: viewer.valueCount,
-    // During playback, a cell that turned red before its deadline would look like a false alarm.
-    failure: isPlaying && at < (viewer.focus?.violation.at ?? 0) ? undefined : getTableFailure(viewer),
-  }
-}
-
-/** The failure as the propagation table shows it, or undefined until the clock reaches it or its cause. */
-export function getTableFailure({ focus, network, at }: RunViewerState): TableCursor['failure'] {
-  if (focus === undefined) return undefined
-  const { violation, steps, value, check } = focus
-  if (at < Math.min(violation.at, steps[violation.step ?? -1]?.at ?? Infinity)) return undefined
-  const expected = check.steps?.[violation.step ?? -1]?.comparison?.rows.find(
-    ({ role }) => role === 'expected',
-  )
-  const node = findUnreachedNode(focus) ?? violation.node ?? ''
-  const failure = { at: violation.at, result: check, node, missing: undefined }
-  if (expected?.element === 'absent') return { ...failure, unexpected: value }
-  if (supportsRemoval(network) && expected === undefined) {
-    const overdue = check.steps?.findLast(({ kind }) => kind === 'missing')
-    // If two sets merely disagree, the one that lacks the element may be the correct one.
-    if (overdue === undefined) return failure
-    const holder = overdue.link?.to ?? overdue.node ?? ''
-    if (value && presenceAt(value, holder, violation.at))
-      return { ...failure, node: holder, unexpected: value }
-  }
-  // Otherwise, the value was only picked as something to follow.
-  const claims = [check, ...(check.steps ?? []).filter(({ kind, isCause }) => kind === 'missing' || isCause)]
-  const isMissing =
-    node !== '' &&
-    value?.written !== undefined &&
-    claims.some((claim) => claim.value === value.value) &&
-    (check.reason === 'missing-sibling' || !presenceAt(value, node, violation.at))
-  return { ...failure, missing: isMissing ? value : undefined }
 }
 
 export function seek(viewer: RunViewerState, at: number, node = viewer.node): RunViewerState {
@@ -175,7 +126,7 @@ export function selectValue(
   if (network.isLive) return { ...viewer, flow, timeline: buildLiveTimeline(network, flow) }
   const timeline = buildTimeline([
     ...(chart?.keyframes ?? findKeyframes(network, flow, focus)),
-    ...(focus ? [...focus.steps, focus.violation].map(({ at }) => at) : []),
+    ...(focus ? listFailureTimes(focus) : []),
     ...(focus || chart ? [] : sampleChangeTimes(network)),
   ])
   return { ...viewer, flow, timeline }
@@ -194,11 +145,6 @@ export function findSameValue(
   value: PropagatedValue | undefined,
 ): PropagatedValue | undefined {
   return propagation.values.find((other) => other.value === value?.value)
-}
-
-/** The receiver on the link that caused the failure, if it never got the value. */
-function findUnreachedNode({ violation: { link }, value }: FailureFocus): string | undefined {
-  return link && !isClient(link.to) && value?.presence.has(link.to) === false ? link.to : undefined
 }
 
 function findLastReceiver(value: PropagatedValue | undefined): string | undefined {

@@ -2,13 +2,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { formatDuration } from '../../../common/format.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
-import {
-  describeAction,
-  formatBody,
-  formatLatency,
-  formatOffset,
-  formatPercent,
-} from '../../format/actions.ts'
+import { describeAction, formatBody, formatLatency, formatPercent } from '../../format/actions.ts'
+import { formatOffset } from '../../../common/format.ts'
 import { describeFailedSearch } from '../../models/report/challenge-wording.ts'
 import { getSelectedNode, type PlayState } from '../state/play.ts'
 import { listMessages } from '../state/play-clock.ts'

@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path'
-import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
-import { hasReplicaState } from '../../models/cluster/network-view.ts'
-import { hasValueRows } from '../../models/table/node-rows.ts'
+import { hasRounds } from '../../../grading/cluster/gossip-rounds.ts'
+import { hasReplicaState } from '../../../grading/cluster/network-view.ts'
+import { hasItemRows } from '../../../grading/table/build-frame.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { type AppState, findScreen } from '../state/app.ts'
 import { getActiveTab, getDebrief, getReport, isProblemRun, listTabs, type RunState } from '../state/run.ts'
@@ -210,7 +210,7 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState): Ke
           run.tableMode === mode ? 'The table already shows this.' : reason,
           bindAction({ kind: 'table-mode', mode }, description, mode),
         )
-      const hasRows = run.tableMode === 'overview' && hasReplicaState(network) && hasValueRows(network)
+      const hasRows = run.tableMode === 'overview' && hasReplicaState(network) && hasItemRows(network)
       return [
         play,
         bindMode('overview', "Return to the table's overview"),
@@ -237,10 +237,8 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState): Ke
         hide(details),
         bindMode(
           'nodes',
-          'Show the state of the nodes, with a row for each',
-          hasReplicaState(network)
-            ? !hasValueRows(network) && 'The overview already shows this.'
-            : 'This run has no replica state.',
+          'Show a row for each node, with its traffic',
+          !hasReplicaState(network) && 'This run has no replica state.',
         ),
         ...(viewer.chart && hasReplicaState(network) ? [bindMode('chart', "Show the task's chart")] : []),
         scrollPages,

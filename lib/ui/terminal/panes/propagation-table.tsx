@@ -1,24 +1,28 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
-import type { TableMode } from '../../models/viewer/table-subject.ts'
-import { getTableCursor, type RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { renderRunTable, renderTableWithFailure } from '../../text/table/run-table.ts'
-import { describePropagation } from '../../text/table/table-view.ts'
+import { buildTableFrame } from '../../../grading/table/build-frame.ts'
+import { buildViewerFrame, getFrameOptions, type TableMode } from '../../models/viewer/table-subject.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { describeFrame } from '../../text/table/frame-text.ts'
+import { renderRunTable } from '../../text/table/run-table.ts'
 import { Lines } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 
-type PropagationTableProps = { viewer: RunViewerState; mode?: TableMode; hasBanner?: boolean }
-
-/** Fills its parent with the run's failure, if it has one, and its table at the viewer's clock. */
-export function PropagationTable({ viewer, mode = 'overview', hasBanner = true }: PropagationTableProps) {
+/** Fills its parent with a headline, the table at the viewer's clock, and a legend. */
+export function PropagationTable({ viewer, mode = 'overview' }: { viewer: RunViewerState; mode?: TableMode }) {
   const theme = useTheme()
   const [ref, size] = useBoxSize()
-  if (useIsScreenReaderEnabled() && mode !== 'rounds')
-    return <Text>{describePropagation(viewer.network, getTableCursor(viewer))}</Text>
-  const render = hasBanner ? renderTableWithFailure : renderRunTable
+  if (useIsScreenReaderEnabled()) {
+    // A whole overview takes too long to read out, so it has only the selected item.
+    const frame =
+      mode === 'overview'
+        ? buildTableFrame(viewer.network, viewer.at, { ...getFrameOptions(viewer), rows: 'items', maxRows: 1 })
+        : buildViewerFrame(viewer, mode, Infinity)
+    return <Text>{describeFrame(frame)}</Text>
+  }
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
-      {size.width > 0 && <Lines lines={render(viewer, mode, { ...theme, ...size })} />}
+      {size.width > 0 && <Lines lines={renderRunTable(viewer, mode, { ...theme, ...size })} />}
     </Box>
   )
 }

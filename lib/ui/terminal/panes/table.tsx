@@ -2,11 +2,8 @@ import { Box } from 'ink'
 import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import type { RunChart } from '../../models/chart/chart-model.ts'
-import { describeCuts } from '../../models/cluster/active-faults.ts'
-import { hasReplicaState } from '../../models/cluster/network-view.ts'
-import { describeCells } from '../../models/table/build-table.ts'
-import { hasLatencies } from '../../models/table/latency.ts'
-import { hasValueRows } from '../../models/table/node-rows.ts'
+import { describeCuts } from '../../../grading/cluster/active-faults.ts'
+import { hasReplicaState } from '../../../grading/cluster/network-view.ts'
 import type { TableMode } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { renderRunChart } from '../../text/chart/task-chart.ts'
@@ -18,23 +15,12 @@ import { PropagationTable } from './propagation-table.tsx'
 
 /** The replica table. A run without replica state shows the task's chart in every mode. */
 export function TablePane({ viewer, mode }: { viewer: RunViewerState; mode: TableMode }) {
-  const { symbols } = useTheme()
   const { network, chart } = viewer
   if (chart && (mode === 'chart' || !hasReplicaState(network)))
     return <ChartPane viewer={viewer} chart={chart} />
-  const name = chart ? 'Membership table' : 'Propagation table'
-  if (!hasReplicaState(network))
-    return (
-      <Pane title={name} isFocused>
-        <Paragraph>This run has no replica state.</Paragraph>
-      </Pane>
-    )
-  // One character can stand for a latency, but not for a stored value or an incarnation.
-  const hasCellText = mode === 'nodes' || !hasValueRows(network) || hasLatencies(network)
-  const hasCaption = mode !== 'rounds' && hasCellText
   return (
-    <Pane title={hasCaption ? name + symbols.separator + describeCells(network) : name} isFocused>
-      <PropagationTable viewer={viewer} mode={mode} hasBanner={!network.isLive} />
+    <Pane title="Propagation table" isFocused>
+      {hasReplicaState(network) ? <PropagationTable viewer={viewer} mode={mode} /> : <Paragraph>This run has no replica state.</Paragraph>}
     </Pane>
   )
 }

@@ -6,7 +6,7 @@ import {
   getVerdictTime,
 } from '../../../grading/challenges/rules.ts'
 import { explainFailure } from '../../../grading/explain/explain.ts'
-import { buildFailureFocus } from '../../models/playback/failure-focus.ts'
+import { locateFailure } from '../../../grading/cluster/failure.ts'
 import { type RunViewerState, selectValue } from '../../models/viewer/viewer-state.ts'
 import { getClock, getVerdict, isTraceCurrent, type PlayState } from './play.ts'
 import { toRun } from './why.ts'
@@ -122,6 +122,6 @@ export function getShownViewer(play: PlayState): RunViewerState | undefined {
   const { viewer } = play
   const verdict = getVerdict(play)
   if (viewer === undefined || verdict?.kind !== 'won') return viewer
-  const focus = buildFailureFocus(verdict.symptom, viewer.network)
+  const focus = locateFailure(verdict.symptom, viewer.network)
   return selectValue({ ...viewer, focus }, focus.value ?? viewer.flow.value)
 }

@@ -4,7 +4,7 @@ import { advancePlan } from '../../../grading/scenarios/live-plan.ts'
 import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
-import { toPayloadValue } from '../../models/cluster/value-flow.ts'
+import { toPayloadValue } from '../../../grading/cluster/propagation.ts'
 import {
   getAbnormalEnd,
   getActionTime,

@@ -130,7 +130,7 @@ export function listPlayTabs(play: PlayState) {
   const hasNetwork = hasPlaygroundPicture(plan)
   return playTabs
     .filter((tab) => tab !== (hasNetwork ? 'Node' : 'Network'))
-    .filter((tab) => tab !== 'Chart' || (plan.chart && observesReplicas(plan)))
+    .filter((tab) => tab !== 'Chart' || (plan.chart && plan.replicas))
     .filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
     .filter((tab) => tab !== 'Why' || getVerdict(play)?.kind === 'won')
     .filter((tab) => tab !== 'Program' || challenge?.listing)

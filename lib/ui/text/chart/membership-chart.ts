@@ -4,7 +4,7 @@ import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { formatDuration, justify, truncate } from '../../format/text.ts'
 import type { MembershipChart } from '../../models/chart/chart-model.ts'
 import { formatMemberState, memberStates } from '../../models/chart/membership-chart.ts'
-import { healthAt } from '../../models/cluster/propagation.ts'
+import { healthAt } from '../../../grading/cluster/propagation.ts'
 
 const minBlockWidth = 24
 

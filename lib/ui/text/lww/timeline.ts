@@ -50,7 +50,7 @@ export function renderRaceTimeline(
     })
 
   const partitioned = visible.filter(({ at }) => at >= raceTimeline.partitionAt && at < raceTimeline.healAt)
-  const dash = symbols.network.missing[0]
+  const dash = symbols.network.dashed
   const bandWidth = sum(partitioned.map(getWidth))
   const bandLabel = [' partition ', ' split '].find(({ length }) => length <= bandWidth) ?? ''
   const band = bandLabel.padStart((bandWidth + bandLabel.length) / 2, dash).padEnd(bandWidth, dash)
@@ -77,7 +77,7 @@ export function renderRaceTimeline(
     renderLane('n2'),
     renderClock('n2'),
     renderRow('', (step) => ({
-      text: step === current ? `${symbols.network.arrowheads.up} now` : '',
+      text: step === current ? `${symbols.arrows.up} now` : '',
       tone: 'selected',
     })),
     ...wrap(legend.map(makeNonBreaking).join('   '), width),

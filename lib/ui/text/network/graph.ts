@@ -44,7 +44,7 @@ export function formatNodeLabel(
   space: string,
   { symbols }: RenderOptions,
 ): { text: string; tone: Tone } {
-  const glyph = symbols.network[state === 'absent' ? 'pending' : state]
+  const glyph = state === 'absent' ? symbols.empty : symbols.network[state]
   const tone = ({ origin: 'accent', present: 'accent', absent: 'strong', down: 'warn' } as const)[state]
   return { text: glyph + space + id + (isMarked ? symbols.failed : ''), tone: isMarked ? 'bad' : tone }
 }

@@ -1,6 +1,6 @@
 import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
-import { measureWidth, padEnd, pluralize } from '../../format/text.ts'
+import { joinWithin, measureWidth, padEnd, pluralize } from '../../format/text.ts'
 import type { NetworkPicture, PictureNode } from '../../models/network/picture.ts'
 import { formatNodeLabel, renderGraph } from './graph.ts'
 
@@ -63,7 +63,7 @@ function addLegend(
   lines: string[],
   { nodes, links, valueLabel }: NetworkPicture,
   omission: string | false,
-  { width, height, paint, symbols: { network, failed } }: Canvas,
+  { width, height, paint, symbols: { network, failed, empty } }: Canvas,
 ): string[] {
   const has = (state: PictureNode['state']) => nodes.some((node) => node.state === state)
   const entries = [
@@ -74,16 +74,10 @@ function addLegend(
     links.some(({ hasCarried }) => hasCarried) && `${network.heavy[0]} carried it`,
     has('origin') && `${network.origin} origin`,
     has('present') && `${network.present} has it`,
-    has('absent') && valueLabel !== undefined && `${network.pending} lacks it`,
+    has('absent') && valueLabel !== undefined && `${empty} lacks it`,
   ]
   const legend = paint('quiet', joinWithin(entries, '  ', width))
   return [...lines, ...(lines.length + 1 < height ? [''] : []), legend]
-}
-
-function joinWithin(parts: (string | false)[], separator: string, width: number): string {
-  const kept = parts.filter((part) => part !== false)
-  while (kept.length > 1 && measureWidth(kept.join(separator)) > width) kept.pop()
-  return kept.join(separator)
 }
 
 /** The picture in words, for screen readers. */

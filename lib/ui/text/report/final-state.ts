@@ -1,12 +1,12 @@
 import { formatExactTime } from '../../../common/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { createRunChart } from '../../models/chart/create-chart.ts'
-import { hasPropagation, hasReplicaState, type NetworkView } from '../../models/cluster/network-view.ts'
+import { hasPropagation, hasReplicaState, type NetworkView } from '../../../grading/cluster/network-view.ts'
 import { findClearestMoment } from '../../models/viewer/table-subject.ts'
-import { getTableCursor, type RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { renderRunChart } from '../chart/task-chart.ts'
-import { buildReplicaView } from '../table/run-table.ts'
-import { renderView } from '../table/table-view.ts'
+import { countFrameRows, renderFrame } from '../table/frame-text.ts'
+import { buildTableFrame, isCompactRun } from '../../../grading/table/build-frame.ts'
 
 const chartHeight = 12
 
@@ -23,8 +23,7 @@ export function renderFinalState(network: NetworkView, style: RenderOptions): st
       ...renderRunChart(chart, end, observer, { ...style, height: chartHeight }),
     ]
   }
-  const canvas = { ...style, height: Number.POSITIVE_INFINITY }
-  return renderView(buildReplicaView(network, { at: end, since: end }, canvas), canvas)
+  return renderFrame(buildTableFrame(network, end), { ...style, height: Infinity })
 }
 
 /** A failing run's table, at the time that shows the failure best. Without replica state, it's the chart, if any. */
@@ -34,10 +33,9 @@ export function renderFailureTable(
   height = Infinity,
 ): string[] {
   if (!hasReplicaState(viewer.network)) return renderFinalState(viewer.network, style)
-  const canvas = { ...style, height }
-  const shown = findClearestMoment(viewer)
-  const cursor = { ...getTableCursor(shown), since: shown.at, node: undefined }
-  const view = buildReplicaView(shown.network, cursor, canvas)
-  const time = shown.at < viewer.network.propagation.end ? ` at ${formatExactTime(shown.at)}` : ''
-  return renderView({ ...view, summary: view.summary + time }, canvas)
+  const { network, at, focus } = findClearestMoment(viewer)
+  const maxRows = countFrameRows(height, isCompactRun(network))
+  const frame = buildTableFrame(network, at, { failure: focus, item: focus?.value, isFollowing: true, maxRows })
+  const time = at < network.propagation.end ? ` at ${formatExactTime(at)}` : ''
+  return renderFrame({ ...frame, headline: frame.headline + time }, { ...style, height })
 }

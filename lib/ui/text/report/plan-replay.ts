@@ -16,10 +16,10 @@ import {
   wrap,
   wrapIndented,
 } from '../../format/text.ts'
-import { buildNetworkView, type NetworkView, toPlaygroundView } from '../../models/cluster/network-view.ts'
+import { buildNetworkView, hasReplicaState, type NetworkView, toPlaygroundView } from '../../../grading/cluster/network-view.ts'
 import { describeChallengeVerdict } from '../../models/report/challenge-wording.ts'
 import { describeVerdict } from '../../models/report/verdict-wording.ts'
-import { buildPropagationModel } from '../../models/table/build-table.ts'
+import { compareReplicas, hasMarks } from '../../../grading/replicas/compare.ts'
 import { renderFinalState } from './final-state.ts'
 import { renderFatalError } from './report-text.ts'
 
@@ -78,8 +78,7 @@ function renderChallenge(
 }
 
 function endsWrong(network: NetworkView): boolean {
-  const { end } = network.propagation
-  return buildPropagationModel(network, { at: end, since: end }).marked.length > 0
+  return hasReplicaState(network) && hasMarks(compareReplicas(network, network.propagation.end))
 }
 
 function renderActions({ plan, end }: Trace, { paint, symbols, width }: RenderOptions): string[] {

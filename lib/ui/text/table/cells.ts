@@ -1,108 +1,51 @@
-import type { Paint, Tone } from '../../format/paint.ts'
-import type { RenderOptions } from '../../format/render-options.ts'
+import type { FrameCell, TableFrame } from '../../../grading/table/frame.ts'
+import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import { makeNonBreaking, truncate, truncateStart, wrap } from '../../format/text.ts'
-import { type CellState, isMark, type PropagationCell } from '../../models/table/table-model.ts'
 
-/** From widest to narrowest. `short` omits the longer names of states, and `glyph` omits all text. */
-export type CellDensity = 'text' | 'short' | 'glyph'
+// How a cell looks, in the terminal and in the browser. It can't import anything that needs Node.js.
 
-type Appearance = { tone: Tone; glyph(symbols: Symbols): string }
-
-const wrong: Appearance = { tone: 'alarm', glyph: ({ failed }) => failed }
-
-/** No state is green in itself. `getTone` makes a cell green only if it's correct. */
-const appearances: Record<CellState | 'new', Appearance> = {
-  lost: wrong,
-  resurrected: wrong,
-  'wrongly alive': wrong,
-  'still listed': wrong,
-  'wrongly removed': wrong,
-  'wrongly suspected': wrong,
-  wrong,
-  diverged: wrong,
-  duplicated: wrong,
-  missing: { tone: 'alarm', glyph: ({ network }) => network.never },
-  late: { tone: 'bad', glyph: ({ network }) => network.late },
-  origin: { tone: 'accent', glyph: ({ network }) => network.origin },
-  present: { tone: 'accent', glyph: ({ network }) => network.present },
-  'up to date': { tone: 'accent', glyph: ({ network }) => network.present },
-  new: { tone: 'accent', glyph: ({ network }) => network.fresh },
-  absent: { tone: 'quiet', glyph: ({ empty }) => empty },
-  'in flight': { tone: 'warn', glyph: ({ network }) => network.arrowheads.right },
-  dropped: { tone: 'warn', glyph: ({ network }) => network.lost },
-  removed: { tone: 'warn', glyph: ({ network }) => network.removed },
-  forgotten: { tone: 'warn', glyph: ({ network }) => network.forgot },
-  overwritten: { tone: 'warn', glyph: ({ network }) => network.forgot },
-  siblings: { tone: 'accent', glyph: () => '&' },
-  concurrent: { tone: 'accent', glyph: ({ network }) => network.concurrent },
-  stale: { tone: 'warn', glyph: ({ network }) => network.replaced },
-  alive: { tone: 'accent', glyph: ({ network }) => network.present },
-  suspect: { tone: 'warn', glyph: ({ network }) => network.suspect },
-  down: { tone: 'quiet', glyph: ({ network }) => network.down },
+const stateLabels: Record<NonNullable<FrameCell['state']>, string> = {
+  down: 'down',
+  suspect: 'suspected',
+  stale: 'out of date',
+  origin: 'written here',
+  present: 'has it',
+  absent: "doesn't have it",
 }
 
-/** A cell that changed after `since` flashes as new. */
-function getAppearanceName({ state, changedAt }: PropagationCell, since: number): CellState | 'new' {
-  const isNew =
-    ['present', 'up to date', 'alive'].includes(state) && changedAt !== undefined && changedAt > since
-  return isNew ? 'new' : state
+export function getGlyph({ state, status }: FrameCell, symbols: Symbols): string {
+  if (state === undefined) return ''
+  if (status === 'wrong') return symbols.failed
+  return state === 'absent' ? symbols.empty : symbols.network[state]
 }
 
-function getTone(cell: PropagationCell, since: number): Tone {
-  const name = getAppearanceName(cell, since)
-  if (!cell.isCorrect || name === 'origin') return appearances[name].tone
-  return name === 'new' ? 'fresh' : 'good'
+/** No state is green in itself. Only a correct one is. */
+export function getTone({ state, status }: FrameCell): Tone | undefined {
+  if (status !== 'pending') return status && (status === 'correct' ? 'good' : 'bad')
+  if (state === 'stale' || state === 'suspect') return 'warn'
+  return state === 'origin' || state === 'present' ? 'accent' : 'quiet'
 }
 
-type CellStyle = { density: CellDensity; since: number; width: number; symbols: Symbols }
-
-export function styleCell(
-  cell: PropagationCell,
-  { density, since, width, symbols }: CellStyle,
-): { glyph: string; label: string; tone: Tone } {
-  const { state, text = state === 'absent' ? '' : state, shortText = '' } = cell
-  const { glyph } = appearances[getAppearanceName(cell, since)]
-  const tone = getTone(cell, since)
-  if (density === 'glyph') return { glyph: glyph(symbols), label: '', tone }
-  // The legend names the state, and half of that name would only confuse.
-  if (density === 'text' && cell.text === undefined && text.length > width - 2)
-    return { glyph: glyph(symbols), label: '', tone }
-  // Stored values tend to differ at the end. Wide characters can make that too long as well.
-  const ending = truncateStart(density === 'text' ? text : shortText, width - 2, symbols.ellipsis)
-  return { glyph: glyph(symbols), label: truncate(ending, width - 2, symbols.ellipsis), tone }
+/** The cell in words, for screen readers. */
+export function describeCell({ state, status, text, detail }: FrameCell): string {
+  return [state && stateLabels[state], text, detail, state && status === 'wrong' && '(wrong)'].filter(Boolean).join(' ')
 }
 
-/** Whether the cell's full text makes a legend entry redundant. */
-export function namesItsState({ state, text }: PropagationCell): boolean {
-  return isMark(state) || (text === undefined && ['origin', 'down', 'removed'].includes(state))
-}
-
-/** Explains only the glyphs that these cells use, and then adds the `extra` entries. */
-export function renderLegend(
-  cells: PropagationCell[],
-  since: number,
-  { paint, symbols, width }: RenderOptions,
-  extra: string[] = [],
-): string[] {
-  const examples = new Map<string, PropagationCell>(
-    cells.map((cell) => [getAppearanceName(cell, since), cell]),
-  )
-  const entries = Object.entries(appearances).flatMap(([name, { glyph }]) => {
-    const cell = examples.get(name)
-    const label = name === 'absent' && !cell?.isCorrect ? 'not yet' : name
-    return cell ? `${paint(getTone(cell, since), glyph(symbols))} ${label}` : []
+/** Explains only the glyphs on display, starting with those that are the hardest to guess. The headline explains a cross. */
+export function listLegendEntries(frame: TableFrame, symbols: Symbols): string[] {
+  const { partition, caption, rows, columns, isCompact } = frame
+  const lines = [...rows, ...columns]
+  const shown = rows.flatMap(({ cells }) => cells).filter((cell) => cell.status !== 'wrong' && !(isCompact && cell.character))
+  const states = Object.entries(stateLabels).flatMap(([name, label]) => {
+    const example = shown.find(({ state }) => state === name)
+    return example ? `${getGlyph(example, symbols)} ${label}` : []
   })
-  return wrap([...entries, ...extra].map(makeNonBreaking).join('  '), width)
-}
-
-/** Ink's render time grows with the number of escape sequences, so neighbors of one color share them. */
-export function paintSpans(parts: { tone: Tone | undefined; text: string }[], paint: Paint): string {
-  const spans: typeof parts = []
-  for (const { tone, text } of parts) {
-    const last = spans.at(-1)
-    if (last && last.tone === tone) last.text += text
-    else spans.push({ tone, text })
-  }
-  return spans.map(({ tone, text }) => (tone ? paint(tone, text) : text)).join('')
+  const isDivided = lines.some(({ divider }) => divider === 'cut')
+  const paused = lines.filter(({ isPaused }) => isPaused).map(({ label }) => label)
+  return [
+    ...(partition ? [isDivided ? `${symbols.network.partition} ${partition}` : partition] : []),
+    ...(paused.length > 0 ? [`${symbols.network.paused} ${paused.join(', ')} paused`] : []),
+    ...(caption ? [caption] : []),
+    ...states,
+  ]
 }

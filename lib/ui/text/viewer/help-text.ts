@@ -36,39 +36,21 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
       label: paint('star', `${symbols.star} ${symbols.noStar} ${symbols.challenge}`),
       text: 'Star earned, missed; challenge',
     },
-    { label: `${symbols.empty} ${symbols.skipped}`, text: 'Nothing yet, skipped' },
+    { label: `${symbols.empty} ${symbols.skipped}`, text: 'Nothing there, skipped' },
   ]
 }
 
-const runGlyphs = {
-  origin: { tone: 'accent', text: 'A client wrote the value here' },
-  present: { tone: 'accent', text: 'The node has the value' },
-  fresh: { tone: 'title', text: 'The node just learned the value' },
-  pending: { tone: 'quiet', text: "The latest value hasn't arrived" },
-  forgot: { tone: 'warn', text: 'The node lost the value' },
-  removed: { tone: 'quiet', text: 'The node removed the value' },
-  replaced: { tone: 'quiet', text: 'The node has another value' },
-  lost: { tone: 'bad', text: 'The message was dropped' },
-  unsent: { tone: 'bad', text: 'A needed message is missing' },
-  partition: { tone: 'warn', text: 'The link is partitioned' },
-} as const
-
-/** The glyphs of the run screen's table, diagrams and timeline. */
-export function listRunGlyphs({
-  paint,
-  symbols: { network, executed, partlyExecuted },
-}: Omit<RenderOptions, 'width'>): HelpRow[] {
-  const names = Object.keys(runGlyphs) as (keyof typeof runGlyphs)[]
+/** The glyphs of the run screen's table, pictures and time axis. */
+export function listRunGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'>): HelpRow[] {
+  const { network, executed, partlyExecuted } = symbols
   return [
-    ...names.map((name) => ({
-      label: paint(runGlyphs[name].tone, network[name]),
-      text: runGlyphs[name].text,
-    })),
-    { label: paint('bad', `${network.never} ${network.late}`), text: 'The value is missing, late' },
-    { label: `${network.down} ${network.paused}`, text: 'The node is down, paused' },
-    { label: paint('warn', network.arrowheads.right), text: 'The message is in flight' },
+    { label: paint('good', network.origin), text: 'A client wrote it here' },
+    { label: paint('good', network.present), text: 'The node has it (green: correct)' },
+    { label: paint('warn', network.stale), text: 'The node is out of date' },
     { label: paint('warn', network.suspect), text: 'The member is suspected' },
-    { label: paint('accent', `& ${network.concurrent}`), text: 'All concurrent values, only some' },
+    { label: `${network.down} ${network.paused}`, text: 'The node is down, paused' },
+    { label: paint('bad', network.lost), text: 'The message was dropped' },
+    { label: paint('warn', network.partition), text: 'A partition' },
     { label: paint('accent', `${executed} ${partlyExecuted}`), text: 'The line ran, partly ran' },
   ]
 }

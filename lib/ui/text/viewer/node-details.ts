@@ -3,83 +3,47 @@ import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
-import { describeDelivery } from '../../models/cluster/delivery.ts'
-import { isCounter, type NetworkView } from '../../models/cluster/network-view.ts'
-import {
-  formatValueLabel,
-  hasDroppedValue,
-  healthAt,
-  type PresenceInterval,
-  type PropagatedValue,
-  presenceAt,
-  valuesAt,
-} from '../../models/cluster/propagation.ts'
+import { hasReplicaState, type NetworkView } from '../../../grading/cluster/network-view.ts'
+import { formatValueLabel, healthAt, presenceAt } from '../../../grading/cluster/propagation.ts'
+import { compareReplicas } from '../../../grading/replicas/compare.ts'
+import type { ComparedItem, Replica } from '../../../grading/replicas/model.ts'
+import { describeAbsence } from '../../models/cluster/delivery.ts'
 import { findLongestWait, findPath } from '../../models/cluster/route.ts'
 import type { ValueFlow } from '../../models/cluster/value-flow.ts'
 import { listLogs } from '../../models/playback/logs.ts'
-import { buildCounterModel } from '../../models/table/counter-table.ts'
-import { hasLatencies } from '../../models/table/latency.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 
-/** Lists the values that a node has, lacks and has dropped at time `at`, and its latest log line. */
-export function renderSelectedNode(
-  { network, flow, chart, node, at }: RunViewerState,
-  style: RenderOptions,
-): string[] {
-  const selected = flow.value
-  const stateSummary = chart?.describeState?.(at, node)
-  const { trace, index, propagation } = network
+/** What a node has at time `at`, how that differs from the expected state, and its latest log line. */
+export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions): string[] {
+  const { network, flow, node, at, focus } = viewer
   const { width, paint, symbols } = style
-  const isStore = trace.plan.observe !== undefined && 'keys' in trace.plan.observe
-  const selectedFirst = valuesAt(propagation, at).sort(
-    (a, b) => Number(b === selected) - Number(a === selected),
-  )
-  const known = selectedFirst.flatMap((value) => {
-    const interval = presenceAt(value, node, at)
-    return interval === undefined ? [] : [formatValueLabel(value) + describeSource(interval)]
-  })
-  const dropped = selectedFirst.filter((value) => hasDroppedValue(value, node, at))
-  const missing = selectedFirst.filter((value) => !value.presence.has(node) || arrivesLater(value, node, at))
-  const renderField = (name: string, text: string) =>
-    text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, text, width)
-  const describeMissing = (value: PropagatedValue) =>
-    network.isLive || value.presence.has(node)
-      ? formatValueLabel(value)
-      : `${formatValueLabel(value)} (for the whole run)`
-  const title = formatNodeHeading({ network, node, at }, paint)
-  const logs = renderField('logs', formatLastLog(network, node, at))
-  if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
-  if (isCounter(network)) {
-    const counter = buildCounterModel(network, { at, since: at })
-    const reading = counter.describeCell(node, 0, symbols.arrows.right)
-    return [
-      title,
-      ...renderField('reads', `${reading} The adds total ${counter.describeExpected(0)}.`),
-      ...logs,
-    ]
-  }
-  const reason =
-    selected && missing.includes(selected)
-      ? `${formatValueLabel(selected)}: ${describeDelivery(network, selected, { node, at, arrow: symbols.arrows.right })}`
-      : ''
-  const lacking = isStore ? [] : missing.filter((value) => value !== selected)
-  return [
-    title,
-    // The selected value comes first, because a short pane shows only a few lines.
-    ...renderField('lacks', reason),
-    ...renderField('route', formatRoute(flow, node, at, hasLatencies(network), style)),
+  const comparison = hasReplicaState(network) ? compareReplicas(network, at, focus) : undefined
+  const position = comparison?.running.indexOf(node) ?? -1
+  // Only a value that a client wrote can be followed through messages.
+  const selected = flow.value?.written && flow.value
+  // The selected value comes first, because a short pane shows only a few lines.
+  const rank = ({ entries }: ComparedItem) => Number(!entries.some((entry) => entry === selected))
+  const replicas = (comparison?.items ?? [])
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap((item) => item.replicas.slice(position, position + 1).map((replica) => ({ item, replica })))
+  const held = replicas.filter(({ replica }) => replica.state !== 'absent')
+  const behind = replicas.filter(({ item, replica }) => !replica.isExpected && item.expected !== '')
+  const lacksSelected = selected && !presenceAt(selected, node, at) && behind.some(({ item }) => rank(item) === 0)
+  const fields: [name: string, text: string][] = [
+    ['lacks', lacksSelected ? `${formatValueLabel(selected)}: ${describeAbsence(network, selected, node, at)}` : ''],
+    ['route', formatRoute(flow, node, at, comparison?.model.isWriteOnce === true, style)],
     // Only reads are observed, so the node may hold more, such as tombstones. A crashed node can't be read.
-    ...(propagation.values.length === 0 || healthAt(propagation, node, at) === 'down'
-      ? []
-      : renderField('reads', joinTruncated(known) || 'no values')),
-    ...renderField('lacks', paint('bad', joinTruncated(lacking.map(describeMissing)))),
-    ...renderField('had', joinTruncated(dropped.map((value) => describeDropped(value, node, at)))),
-    ...(selected === undefined
-      ? describeLastRequest(index.operations, node, at).flatMap(([name, text]) =>
-          renderField(name, truncate(text, maxMessageLines * (width - 9), symbols.ellipsis)),
-        )
-      : []),
-    ...logs,
+    ['reads', position === -1 ? '' : joinTruncated(held, ({ item, replica }) => describeReplica(item, replica, node, at)) || 'no values'],
+    ['behind', joinTruncated(behind, ({ item }) => `${item.label} should be ${item.expected}`)],
+    ...(selected ? [] : describeLastRequest(network.index.operations, node, at)),
+    ['logs', formatLastLog(network, node, at)],
+  ]
+  return [
+    formatNodeHeading(viewer, paint),
+    ...fields.flatMap(([name, text]) => {
+      const short = name === 'client' || name === 'reply' ? truncate(text, maxMessageLines * (width - 9), symbols.ellipsis) : text
+      return text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, short, width)
+    }),
   ]
 }
 
@@ -130,17 +94,11 @@ function describeLastRequest(operations: Operation[], node: string, at: number):
   ]
 }
 
-function arrivesLater({ presence }: PropagatedValue, node: string, at: number): boolean {
-  return (presence.get(node)?.[0]?.from ?? 0) > at
-}
-
-function describeSource({ from, source }: PresenceInterval): string {
-  return ` (${source === undefined ? 'local' : `from ${source}`}, ${formatExactTime(from)})`
-}
-
-function describeDropped(value: PropagatedValue, node: string, at: number): string {
-  const last = value.presence.get(node)?.findLast(({ from }) => from <= at)
-  return `${formatValueLabel(value)}, until ${formatExactTime(last?.to ?? at)}`
+/** For example, `"x" = 3 (from n2, 120 ms)`. */
+function describeReplica({ label, entries }: ComparedItem, { state, text, detail }: Replica, node: string, at: number): string {
+  const arrival = entries.map((entry) => presenceAt(entry, node, at)).findLast(Boolean)
+  const source = arrival && `(${arrival.source ? `from ${arrival.source}` : 'local'}, ${formatExactTime(arrival.from)})`
+  return [label, text && `= ${text}`, state === 'suspect' && 'suspected', detail, source].filter(Boolean).join(' ')
 }
 
 function formatLastLog(network: NetworkView, node: string, at: number): string {
@@ -148,9 +106,9 @@ function formatLastLog(network: NetworkView, node: string, at: number): string {
   return logged === undefined ? '' : sanitize(logged.text).replaceAll('\n', ' ')
 }
 
-function joinTruncated(texts: string[]): string {
-  const joined = texts.slice(0, maxValuesShown).join(', ')
-  return texts.length <= maxValuesShown ? joined : `${joined} and ${texts.length - maxValuesShown} more`
+function joinTruncated<Item>(items: Item[], describe: (item: Item) => string): string {
+  const joined = items.slice(0, maxValuesShown).map(describe).join(', ')
+  return items.length <= maxValuesShown ? joined : `${joined} and ${items.length - maxValuesShown} more`
 }
 
 const maxValuesShown = 4

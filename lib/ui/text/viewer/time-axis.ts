@@ -66,19 +66,19 @@ export function listTimelineMarkers(
   const lost = flow.transmissions.filter(({ outcome }) => outcome !== 'arrives')
   const markers: Marker[] = []
   for (const { from, to } of partitions)
-    markers.push({ at: from, until: to, glyph: symbols.shades[1] ?? '', tone: 'warn', label: 'partition' })
+    markers.push({ at: from, until: to, glyph: glyphs.partition, tone: 'warn', label: 'partition' })
   for (const { endsAt } of lost.length > maxLossMarkers ? [] : lost)
     markers.push({ at: endsAt, glyph: glyphs.lost, tone: 'bad', label: 'dropped' })
   for (const { at, state } of [...propagation.health.values()].flat()) {
-    if (state === 'up') markers.push({ at, glyph: symbols.arrows.up, tone: 'good', label: state })
-    else markers.push({ at, glyph: glyphs[state], tone: 'bad', label: state })
+    if (state === 'up') markers.push({ at, glyph: symbols.arrows.up, tone: 'accent', label: state })
+    else markers.push({ at, glyph: glyphs[state], tone: 'warn', label: state })
   }
   const written = flow.value?.written
   if (written !== undefined)
     markers.push({ at: written.at, glyph: glyphs.origin, tone: 'accent', label: 'write' })
   if (focus !== undefined)
     markers.push({
-      at: focus.violation.at,
+      at: focus.at,
       ...getCheckBadge(focus.check, symbols),
       label: 'fails',
     })

@@ -11,7 +11,8 @@ import {
   returnsContext,
 } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks.ts'
 import { findTransitions } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/model.ts'
-import { getWrites, isLwwMode } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/writes.ts'
+import { getWrites } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/writes.ts'
+import { isLwwMode } from '../../../../lib/grading/checks/store/write-order.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { definePlans } from '../../../../lib/grading/scenarios/define-plans.ts'
 import { VersionedWorkload, versionsContract } from '../../../../lib/grading/scenarios/versions.ts'

@@ -3,7 +3,7 @@ import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.t
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
-import { buildLiveNetworkView, buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { buildLiveNetworkView, buildNetworkView } from '../../../../lib/grading/cluster/network-view.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { pickValueRows } from '../../../../lib/ui/models/table/value-rows.ts'
 import { createLiveViewer, getConvergence } from '../../../../lib/ui/models/viewer/live-viewer.ts'

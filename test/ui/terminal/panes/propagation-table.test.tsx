@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import { expect, it } from 'vitest'
-import { buildNetworkView, type NetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { buildNetworkView, type NetworkView } from '../../../../lib/grading/cluster/network-view.ts'
 import { buildTimeline } from '../../../../lib/ui/models/playback/timeline.ts'
 import type { TableMode } from '../../../../lib/ui/models/viewer/table-subject.ts'
 import { createViewer, selectValue } from '../../../../lib/ui/models/viewer/viewer-state.ts'

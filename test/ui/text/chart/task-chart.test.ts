@@ -6,7 +6,7 @@ import mergedSet from '../../../../exercises/5-beyond-the-track/4-last-seat/stub
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { RunChart } from '../../../../lib/ui/models/chart/chart-model.ts'
 import { createRunChart } from '../../../../lib/ui/models/chart/create-chart.ts'
-import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { buildNetworkView } from '../../../../lib/grading/cluster/network-view.ts'
 import { renderRunChart } from '../../../../lib/ui/text/chart/task-chart.ts'
 import roundRobin from '../../../../solutions/5-beyond-the-track/1-swim/variants/round-robin.ts'
 import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/no-rebalancing.ts'

@@ -3,13 +3,13 @@ import { expect, it } from 'vitest'
 import { paintPlain } from '../../../../lib/ui/format/paint.ts'
 import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { formatTable } from '../../../../lib/ui/format/table.ts'
-import { hasRounds, listRounds } from '../../../../lib/ui/models/cluster/gossip-rounds.ts'
+import { hasRounds, listRounds } from '../../../../lib/grading/cluster/gossip-rounds.ts'
 import {
   buildNetworkView,
   hasPropagation,
   type NetworkView,
-} from '../../../../lib/ui/models/cluster/network-view.ts'
-import { countTraffic } from '../../../../lib/ui/models/cluster/traffic.ts'
+} from '../../../../lib/grading/cluster/network-view.ts'
+import { countTraffic } from '../../../../lib/grading/cluster/traffic.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { renderFinalState } from '../../../../lib/ui/text/report/final-state.ts'
 import { buildRoundsView } from '../../../../lib/ui/text/table/rounds-view.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { buildNetworkView } from '../../../../lib/grading/cluster/network-view.ts'
 import { layoutLogRows } from '../../../../lib/ui/text/viewer/logs-pane.ts'
 import { createPlan } from '../../../support/run.ts'
 

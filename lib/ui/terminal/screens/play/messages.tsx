@@ -127,7 +127,7 @@ function suggestNextStep(play: PlayState, isScreenReader: boolean): string {
   const { plan, hasTraffic, reached, challenge } = play
   if (challenge) return suggestChallengeStep({ play, challenge })
   const node = getSelectedNode(play)
-  const isQuiet = !hasTraffic && plan.chart?.kind !== 'members'
+  const isQuiet = !hasTraffic && !plan.chart
   if (isScreenReader) return 'Press space to advance 1 s, or : to list every action.'
   if (getClock(play) < reached - 1)
     return 'Rewound. Space replays, :present skips ahead, and a new action branches.'

@@ -81,10 +81,10 @@ export function TabPanes({ play }: { play: PlayState }) {
 
 function StatePane({ viewer }: { viewer: RunViewerState }) {
   if (hasTable(viewer)) return <TablePane viewer={viewer} mode="overview" />
-  if (!viewer.network.trace.plan.observe) return <MessagesPane viewer={viewer} />
+  if (!viewer.network.trace.plan.replicas) return <MessagesPane viewer={viewer} />
   return (
     <Pane title="Propagation table" isFocused>
-      <Paragraph>No node has stored anything yet. Each value gets a column here.</Paragraph>
+      <Paragraph>No node has stored anything yet. Each value appears here.</Paragraph>
     </Pane>
   )
 }

@@ -1,0 +1,43 @@
+import type { RunFailure } from '../cluster/failure.ts'
+import type { NetworkView } from '../cluster/network-view.ts'
+import { listRunningNodes } from '../cluster/propagation.ts'
+import { type ComparedItem, type Moment, marks, type ReplicaItem, type ReplicaModel } from './model.ts'
+import { getReplicaModel } from './models.ts'
+
+/** Every running replica, next to what the task's model expects at one moment. Crashed nodes count nowhere. */
+export type ReplicaComparison = Moment & { model: ReplicaModel; running: string[]; items: ComparedItem[] }
+
+/** The panes of one screen all ask about the same moment. */
+const lastComparisons = new WeakMap<NetworkView, ReplicaComparison>()
+
+/** The run's plan must have a replica model. A failure counts only from its own time on. */
+export function compareReplicas(network: NetworkView, at: number, failed?: RunFailure): ReplicaComparison {
+  const failure = failed && failed.at <= at ? failed : undefined
+  const last = lastComparisons.get(network)
+  if (last?.at === at && last.failure?.check === failure?.check) return last
+  const model = getReplicaModel(network.trace.plan)
+  if (model === undefined) throw new Error(`The scenario "${network.trace.plan.scenario}" has no replica model.`)
+  const moment = { network, at, failure }
+  const running = listRunningNodes(network.propagation, at)
+  const items = model.listItems(moment).map((item) => compareItem(item, running))
+  const comparison = { ...moment, model, running, items }
+  lastComparisons.set(network, comparison)
+  return comparison
+}
+
+function compareItem(item: ReplicaItem, running: string[]): ComparedItem {
+  const compared: ComparedItem = { ...item, replicas: [], expectedCount: 0, marked: undefined }
+  for (const node of item.exists ? running : []) {
+    const replica = item.read(node)
+    const { mark, isExpected } = replica
+    compared.replicas.push(replica)
+    if (isExpected) compared.expectedCount++
+    if (mark === undefined) continue
+    const { marked } = compared
+    if (mark === marked?.mark) marked.nodes.push(node)
+    else if (!marked || marks.indexOf(mark) < marks.indexOf(marked.mark)) compared.marked = { mark, nodes: [node] }
+  }
+  return compared
+}
+
+export const hasMarks = ({ items }: ReplicaComparison) => items.some(({ marked }) => marked)

@@ -1,0 +1,34 @@
+import { groupBy } from '../../common/collections.ts'
+import { formatList, pluralize } from '../../common/format.ts'
+import type { ReplicaComparison } from '../replicas/compare.ts'
+import type { ComparedItem } from '../replicas/model.ts'
+import { describeMedian } from './latency.ts'
+
+/** Describes the first of `marked`, or else how far the replicas have converged. */
+export function writeHeadline(comparison: ReplicaComparison, marked: ComparedItem[], isExcerpt: boolean): string {
+  const { network, model, items, running } = comparison
+  const [worst] = marked
+  if (worst?.marked === undefined) {
+    const summary = model.summarize(items.filter(({ exists }) => exists), running)
+    return `${summary}${isExcerpt ? ' (excerpt)' : ''}${describeMedian(comparison)}`
+  }
+  const { mark, nodes } = worst.marked
+  const sentence = worst.describeMark(mark, describeNodes(nodes, network.propagation.nodes.length), nodes)
+  return marked.length > 1 ? `${sentence} (${countMarks(marked, model.noun)})` : sentence
+}
+
+/** For example, "3 values missing, 5 late". */
+function countMarks(marked: ComparedItem[], noun: string): string {
+  const byMark = groupBy(marked, (item) => item.marked?.mark)
+  if (byMark.size === 1) return `${pluralize(marked.length, noun)} affected`
+  return [...byMark]
+    .map(([mark, { length }], index) => `${index === 0 ? pluralize(length, noun) : length} ${mark}`)
+    .join(', ')
+}
+
+const maxNamedNodes = 4
+
+function describeNodes(nodes: string[], clusterSize: number): string {
+  if (nodes.length === clusterSize && clusterSize > 2) return 'every node'
+  return nodes.length > maxNamedNodes ? pluralize(nodes.length, 'node') : formatList(nodes)
+}
