@@ -122,7 +122,11 @@ export function problemRun(): ProblemRun {
 }
 
 export function ringTrace(seed = 3): Trace {
-  return floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed })
+  return floodTrace(ring(6), [broadcast(100, 'n1', 42)], {
+    scenario: 'ring-of-6',
+    seed,
+    teachesTopology: true,
+  })
 }
 
 /** A clock that only advances when `advance` is called. */

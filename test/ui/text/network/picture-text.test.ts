@@ -54,11 +54,11 @@ it('draws a grid, and closes a ring with an odd number of nodes', () => {
   const draw = (topology: Topology) => renderNetworkPicture(build(topology, 115), { ...canvas, height: 6 })
   expect(['', draw(grid(3)), draw(ring(5))].flat().join('\n')).toMatchInlineSnapshot(`
     "
-    ◆ n1 ━━━━● n2 ────○ n3
-    ┃        │        │
-    ● n4 ────○ n5 ────○ n6
-    │        │        │
-    ○ n7 ────○ n8 ────○ n9
+    ◆ n1 ━━━● n2 ───○ n3
+    ┃       │       │
+    ● n4 ───○ n5 ───○ n6
+    │       │       │
+    ○ n7 ───○ n8 ───○ n9
     ━ carried it  ◆ origin  ● has it  ○ lacks it
     ◆ n1 ━━━━━━● n2 ──────○ n3
     ┃                     │

@@ -73,7 +73,7 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
 
   it('opens a running cluster without a workspace, and exits with 130 on Ctrl-C', async () => {
     const { terminal, press } = await startPaused([])
-    await press(`b\r${advance(5)}`, /Propagation table.*Network.*replicas differ/s)
+    await press(`b\r${advance(5)}`, /Propagation table.*partitioned since.*replicas differ/s)
     await press(`tb${advance(5)}`, /No faults .*replicas agree/)
     terminal.resize({ columns: 30, rows: 8 })
     await terminal.waitForText('too small')
