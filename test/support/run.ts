@@ -1,10 +1,10 @@
-import { broadcastWorkload } from '../../lib/grading/checks/values/set-workload.ts'
 import { Run } from '../../lib/grading/checks/run.ts'
-import type { SetWorkload } from '../../lib/simulator/trace/replica-spec.ts'
+import { broadcastWorkload } from '../../lib/grading/checks/values/set-workload.ts'
 import { createMemoryRecorder } from '../../lib/simulator/cluster/recorder.ts'
 import { simulate } from '../../lib/simulator/cluster/simulate.ts'
 import type { EventOf, TraceEventKind } from '../../lib/simulator/trace/event.ts'
 import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
+import type { SetWorkload } from '../../lib/simulator/trace/replica-spec.ts'
 import { createInProcessProgram, type ProgramMain } from './in-process-program.ts'
 
 export const workload: SetWorkload = {

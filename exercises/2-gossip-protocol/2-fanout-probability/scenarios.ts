@@ -1,4 +1,3 @@
-import { broadcastWorkload } from '#sets'
 import { fail, format, groupBy, type Problem, step } from '#checks'
 import {
   broadcastRequest,
@@ -14,6 +13,7 @@ import {
   times,
   toShuffled,
 } from '#scenarios'
+import { broadcastWorkload } from '#sets'
 import type { Body, Contract } from '#trace'
 import {
   allNodesTarget,

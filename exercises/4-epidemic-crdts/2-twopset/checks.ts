@@ -35,7 +35,12 @@ export const workload: SetWorkload = {
   removeType: 'remove',
 }
 
-export const twoPhaseSet: RemovableSetSpec = { kind: 'removable-set', workload, removeCancels: 'all', convergeWithinMs }
+export const twoPhaseSet: RemovableSetSpec = {
+  kind: 'removable-set',
+  workload,
+  removeCancels: 'all',
+  convergeWithinMs,
+}
 
 /** Splits a request into adds (+) and tombstones (-). A rejected remove has no effect. */
 export const laws: MergeLawsSpec = {

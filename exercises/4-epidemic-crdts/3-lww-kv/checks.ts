@@ -1,4 +1,3 @@
-import { compareEntries } from '#stores'
 import {
   fail,
   failRequest,
@@ -16,6 +15,7 @@ import {
 import { convergeWithinMs } from '#scenarios'
 import {
   checkCausalPaths,
+  compareEntries,
   compareKey,
   describeDeviation,
   describeStoreChange,
@@ -30,7 +30,7 @@ import {
 } from '#stores'
 import { canonicalJson, createClockReader, formatStoreEntry, type Json, type TraceEvent } from '#trace'
 import {
-    type Entry,
+  type Entry,
   findNextInputId,
   findRestampedUpdate,
   findStoredCandidates,

@@ -1,7 +1,6 @@
-import { compareEntries } from '#stores'
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { fireAndForget, neverForwards } from '#mistakes'
-import { formatKeyValue } from '#stores'
+import { compareEntries, formatKeyValue } from '#stores'
 import { createClockReader, modifiedPrototypeMessage } from '#trace'
 import {
   findInvisibleUpdates,
@@ -11,7 +10,7 @@ import {
   getLosingWrites,
 } from './checks.ts'
 import {
-    findRestampedUpdate,
+  findRestampedUpdate,
   formatEntry,
   getUpdates,
   isStoredAfter,

@@ -1,4 +1,3 @@
-import { baseWorkload } from '../../shared/sets.ts'
 import { fail, type Problem, step } from '#checks'
 import {
   type ClientRequest,
@@ -27,6 +26,7 @@ import {
   twoReplicaScenarios,
 } from '#scenarios'
 import { type Body, type Contract, epochMs, type Json, type ObserverConfig } from '#trace'
+import { baseWorkload } from '../../shared/sets.ts'
 
 export const contract: Contract = {
   write: { key: 'string', value: 'any' },

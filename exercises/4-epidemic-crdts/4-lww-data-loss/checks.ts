@@ -1,4 +1,3 @@
-import { isLwwMode } from '#stores'
 import { fail, format, formatExcerpt, type Run, type Step, skip, step } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import {
@@ -15,6 +14,7 @@ import {
   getStoreHistory,
   getWritesByEntry,
   isKeyNotFound,
+  isLwwMode,
   isVersionVector,
   mergeVectors,
   type VersionedValue,

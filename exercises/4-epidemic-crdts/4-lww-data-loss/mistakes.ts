@@ -1,7 +1,6 @@
-import { isLwwMode } from '#stores'
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { fireAndForget, neverForwards } from '#mistakes'
-import { dominates, getVectorEntry, mergeVectors } from '#stores'
+import { dominates, getVectorEntry, isLwwMode, mergeVectors } from '#stores'
 import { containsValue, type Value } from '#trace'
 import { findFinalReads } from './checks.ts'
 import {

@@ -1,5 +1,5 @@
 // The reference model: what clients wrote and read, and which versions a correct replica would keep.
-import { isLwwMode } from '#stores'
+
 import { format, groupBy, memoizePerRun, type Run, type Step } from '#checks'
 import {
   areVectorsEqual,
@@ -10,6 +10,7 @@ import {
   formatVector,
   getStoreHistory,
   isKeyNotFound,
+  isLwwMode,
   parseReadVersions,
   type VersionedValue,
 } from '#stores'

@@ -1,4 +1,3 @@
-import { membership } from '../1-swim/checks.ts'
 import { fail, format, type Problem, step } from '#checks'
 import {
   definePlans,
@@ -14,7 +13,7 @@ import {
   type Scenario,
 } from '#scenarios'
 import type { Contract, Fault } from '#trace'
-import { findSuspicions } from '../1-swim/checks.ts'
+import { findSuspicions, membership } from '../1-swim/checks.ts'
 import { plan as planSwim } from '../1-swim/scenarios.ts'
 
 export const contract: Contract = { suspicion: { threshold: 'number', 'model?': 'string' } }

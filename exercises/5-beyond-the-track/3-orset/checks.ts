@@ -15,7 +15,12 @@ export const replySchemas: ReplySchemas = {
 
 export const workload: SetWorkload = { ...baseWorkload, removeType: 'remove' }
 
-export const orSet: RemovableSetSpec = { kind: 'removable-set', workload, removeCancels: 'observed', convergeWithinMs }
+export const orSet: RemovableSetSpec = {
+  kind: 'removable-set',
+  workload,
+  removeCancels: 'observed',
+  convergeWithinMs,
+}
 
 export const [earlyUntil, lateFrom] = [8000, 20_000]
 

@@ -1,7 +1,6 @@
-import { findPartitionOnLink } from '../checks/partitions.ts'
 import { formatOffset, pluralize } from '../../common/format.ts'
+import { findPartitionOnLink } from '../checks/partitions.ts'
 import type { NetworkView } from './network-view.ts'
-import { healthAt } from './propagation.ts'
 
 /** If `isOneWay` is set, only messages from `from` to `to` are blocked. */
 export type CutLink = { from: string; to: string; isOneWay: boolean }

@@ -17,7 +17,8 @@ export function locateFailure(check: CheckResult, network: NetworkView): RunFail
   const { steps = [], at = network.trace.end.at } = check
   const { values } = network.propagation
   const cause = findCauseStep(steps)
-  const findNamed = (source: Pick<Step, 'value'> | undefined) => values.find(({ value }) => value === source?.value)
+  const findNamed = (source: Pick<Step, 'value'> | undefined) =>
+    values.find(({ value }) => value === source?.value)
   const findWritten = ({ eventId = -1 }: Step) => values.find(({ written }) => written?.eventId === eventId)
   const value =
     findNamed(check) ??

@@ -1,10 +1,10 @@
-import { type IndexedTrace, memoizePerRun } from '../checks/memoize-per-run.ts'
-import { findGossipRounds } from '../checks/rounds/rounds.ts'
 import { solveInfectAndDie } from '../../theory/exact/infect-and-die.ts'
 import { solveInfectForever } from '../../theory/exact/infect-forever.ts'
-import { getOriginTime } from './propagation.ts'
+import { type IndexedTrace, memoizePerRun } from '../checks/memoize-per-run.ts'
+import { findGossipRounds } from '../checks/rounds/rounds.ts'
 import { hasPropagation, type NetworkView } from './network-view.ts'
 import type { PropagatedValue } from './propagation.ts'
+import { getOriginTime } from './propagation.ts'
 import { carriesValue } from './traffic.ts'
 
 /** The times of one value's events in one round, and the number of nodes expected to have it afterward. */

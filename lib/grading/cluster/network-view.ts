@@ -1,14 +1,11 @@
-import { memoizeFold } from '../checks/memoize-per-run.ts'
-import { findPartitionIntervals, type PartitionInterval } from '../checks/partitions.ts'
-import { getTopologyInUse } from '../checks/values/missing-values.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { createTraceReader, foldEventsOfKind } from '../../simulator/trace/incremental.ts'
-import { observesReplicas } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { foldIndex, indexTrace, type TraceIndex } from '../../simulator/trace/trace-index.ts'
+import { memoizeFold } from '../checks/memoize-per-run.ts'
+import { findPartitionIntervals, type PartitionInterval } from '../checks/partitions.ts'
 import { foldPropagation } from './build-propagation.ts'
 import type { Propagation } from './propagation.ts'
-import { detectShape, type TopologyShape } from '../../ui/models/cluster/topology-shape.ts'
 
 /** Data derived once from a trace and shared by all views of the run. */
 export type NetworkView = {

@@ -1,7 +1,7 @@
 import { formatValue } from '../../common/format.ts'
+import { sanitize } from '../../common/sanitize.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { ReplicaRecord } from '../../simulator/trace/event.ts'
-import { sanitize } from '../../common/sanitize.ts'
 
 /** Which nodes had which values over the course of a run. Times are simulated ms, in ascending order. */
 export type Propagation = {
@@ -85,8 +85,9 @@ export function getFirstAppearance({ written, presence }: PropagatedValue): numb
   return Math.min(written?.at ?? Infinity, firstSeen(presence))
 }
 
+/** Nodes are in the order of their first arrival. */
 function firstSeen(presence: Map<string, PresenceInterval[]>): number {
-  return Math.min(...[...presence.values()].map(([first]) => first?.from ?? Number.POSITIVE_INFINITY))
+  return presence.values().next().value?.[0]?.from ?? Infinity
 }
 
 /** The last time, up to `at`, that a client wrote the value or a node stored or dropped it. */
@@ -113,7 +114,6 @@ export function getOriginTime({ presence, written }: PropagatedValue): number {
   return intervals?.[0]?.from ?? written?.at ?? 0
 }
 
-
 /** When a node last stopped having a value, up to time `at`. */
 export function findRemoval({ health }: Propagation, value: PropagatedValue, node: string, at: number) {
   const interval = value.presence.get(node)?.findLast(({ to }) => to <= at)
@@ -127,4 +127,3 @@ export function toPayloadValue({ value, record }: Pick<PropagatedValue, 'value' 
   const stored = record?.value
   return typeof stored === 'string' || typeof stored === 'number' ? stored : value
 }
-

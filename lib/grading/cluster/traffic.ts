@@ -1,11 +1,10 @@
 import { countPrefix } from '../../common/collections.ts'
-import { memoizeFold } from '../checks/memoize-per-run.ts'
 import { type Body, isClient, isHeader, type Json, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
+import { memoizeFold } from '../checks/memoize-per-run.ts'
 import type { NetworkView } from './network-view.ts'
-import { type PropagatedValue, presenceAt } from './propagation.ts'
-import { toPayloadValue } from './propagation.ts'
+import { type PropagatedValue, presenceAt, toPayloadValue } from './propagation.ts'
 
 /** The messages that a node had sent to peers by time `at`. */
 export function countSent(network: NetworkView, node: string, at: number): number {
@@ -31,10 +30,7 @@ export function deliveryStatusAt({ deliveries, drops }: SentMessage, at: number)
   return drops.some((drop) => drop.at <= at) ? 'dropped' : 'in flight'
 }
 
-export function carriesValue(
-  { event, isReply }: SentMessage,
-  value: PropagatedValue,
-): boolean {
+export function carriesValue({ event, isReply }: SentMessage, value: PropagatedValue): boolean {
   if (event.at < (value.written?.at ?? 0)) return false
   // A tombstone names a value without spreading it, and a count in an ack can equal one by coincidence.
   const isAmbiguous = isReply || isSmallNumber(value) || wasEverDropped(value)
@@ -101,4 +97,3 @@ function containsAny(json: Json | undefined, matches: (value: Value) => boolean)
 
 /** An ack names a value without being a copy of it. One that isn't a reply can only be recognized by its type. */
 export const isAck = (body: Body) => body.in_reply_to !== undefined || /(^|_)(ack|ok)$/.test(body.type)
-

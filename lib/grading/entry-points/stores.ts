@@ -23,7 +23,6 @@ export {
   isLwwMode,
   type VersionedWrite,
 } from '../checks/store/write-order.ts'
-export { getDelta, sumDeltas } from '../replicas/counter.ts'
 export { checkCausalPaths } from '../checks/values/causal-paths.ts'
 export {
   areVectorsEqual,
@@ -36,3 +35,4 @@ export {
   type VersionVector,
 } from '../checks/version-vector.ts'
 export { type ConflictMode, parseReadVersions, type VersionedValue } from '../checks/versions/versions.ts'
+export { getDelta, sumDeltas } from '../replicas/counter.ts'

@@ -1,6 +1,6 @@
-import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { PlanDraft, ReplicaRules } from '../../simulator/trace/plan.ts'
+import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
 import type { PictureKind, Rule } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
 

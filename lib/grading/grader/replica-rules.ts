@@ -23,8 +23,11 @@ export function addReplicaRules(grader: Grader): Grader {
       plan: (rng, seed) => addRules(scenario.name, scenario.plan(rng, seed)),
     })),
     ...(problem && {
- problem: { ...problem, plan: (rng) => annotate(problem.plan(rng), problem.expects ?? {}, problem.replicas) },
-}),
+      problem: {
+        ...problem,
+        plan: (rng) => annotate(problem.plan(rng), problem.expects ?? {}, problem.replicas),
+      },
+    }),
     ...(schedules && {
       schedules: { ...schedules, plan: (...args) => addRules(schedules.scenario, schedules.plan(...args)) },
     }),

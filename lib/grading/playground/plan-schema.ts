@@ -107,7 +107,9 @@ const workload = z.strictObject({
   valueField: label,
   readType: label,
   valuesField: label,
-  merge: z.strictObject({ writeType: label, valuesField: label, tombstonesField: label.optional() }).optional(),
+  merge: z
+    .strictObject({ writeType: label, valuesField: label, tombstonesField: label.optional() })
+    .optional(),
   removeType: label.optional(),
 })
 

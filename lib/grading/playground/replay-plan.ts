@@ -7,10 +7,10 @@ import { observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace, type ValueReplicas } from '../../simulator/trace/trace-index.ts'
 import { Run } from '../checks/run.ts'
+import { rejectsEveryWrite } from '../cluster/rejected-writes.ts'
 import { selectExecution } from '../grader/execution.ts'
 import { runBundle } from '../grader/run-plans.ts'
 import { explainBuildError, explainExit, type FatalError } from '../report/fatal-error.ts'
-import { rejectsEveryWrite } from '../cluster/rejected-writes.ts'
 
 /** How long replicas have to converge after the last request or fault. */
 export const settleMs = 5000

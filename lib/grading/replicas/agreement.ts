@@ -17,7 +17,8 @@ export function getAgreement(network: NetworkView, at: number): Agreement {
   if (!hasReplicaState(network) || isUnreadable) return { kind: 'unobserved' }
   const comparison = compareReplicas(network, at)
   const lagging = new Set([...findLaggingNodes(comparison).values()].flat())
-  if (lagging.size > 0) return { kind: 'differ', nodes: comparison.running.filter((node) => lagging.has(node)) }
+  if (lagging.size > 0)
+    return { kind: 'differ', nodes: comparison.running.filter((node) => lagging.has(node)) }
   if (rejectsEveryWrite(network, at)) return { kind: 'rejected' }
   if (hasMarks(comparison)) return { kind: 'wrong' }
   const isIncomplete = comparison.items.some(
@@ -39,7 +40,9 @@ function findLaggingNodes({ items, running }: ReplicaComparison): Map<string, st
   return new Map(
     items
       .filter(({ replicas, expectedCount }) => expectedCount < replicas.length)
-      .filter(({ replicas, expectedCount }) => expectedCount > 0 || new Set(replicas.map(getContents)).size > 1)
+      .filter(
+        ({ replicas, expectedCount }) => expectedCount > 0 || new Set(replicas.map(getContents)).size > 1,
+      )
       .map(({ label, expected, replicas }) => [
         `${label} ${expected}`,
         running.filter((_, index) => !replicas[index]?.isExpected),

@@ -25,7 +25,9 @@ export function findMissingValue(
 
 /** Whether the check lists the node among those that are wrong about `subject`. */
 export function isNamed(failure: RunFailure | undefined, subject: unknown, node: string): boolean {
-  return failure !== undefined && failure.check.value === subject && failure.check.nodes?.includes(node) === true
+  return (
+    failure !== undefined && failure.check.value === subject && failure.check.nodes?.includes(node) === true
+  )
 }
 
 /** The step in which the check found that the node listed a value twice. */

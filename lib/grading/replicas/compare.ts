@@ -16,7 +16,8 @@ export function compareReplicas(network: NetworkView, at: number, failed?: RunFa
   const last = lastComparisons.get(network)
   if (last?.at === at && last.failure?.check === failure?.check) return last
   const model = getReplicaModel(network.trace.plan)
-  if (model === undefined) throw new Error(`The scenario "${network.trace.plan.scenario}" has no replica model.`)
+  if (model === undefined)
+    throw new Error(`The scenario "${network.trace.plan.scenario}" has no replica model.`)
   const moment = { network, at, failure }
   const running = listRunningNodes(network.propagation, at)
   const items = model.listItems(moment).map((item) => compareItem(item, running))
@@ -26,18 +27,15 @@ export function compareReplicas(network: NetworkView, at: number, failed?: RunFa
 }
 
 function compareItem(item: ReplicaItem, running: string[]): ComparedItem {
-  const compared: ComparedItem = { ...item, replicas: [], expectedCount: 0, marked: undefined }
-  for (const node of item.exists ? running : []) {
-    const replica = item.read(node)
-    const { mark, isExpected } = replica
-    compared.replicas.push(replica)
-    if (isExpected) compared.expectedCount++
-    if (mark === undefined) continue
-    const { marked } = compared
-    if (mark === marked?.mark) marked.nodes.push(node)
-    else if (!marked || marks.indexOf(mark) < marks.indexOf(marked.mark)) compared.marked = { mark, nodes: [node] }
-  }
-  return compared
+  const replicas = item.exists ? running.map((node) => item.read(node)) : []
+  const found = replicas.some(({ mark }) => mark) ? marks : []
+  const mark = found.find((candidate) => replicas.some((replica) => replica.mark === candidate))
+  // Spreading is several times slower, which shows with 2,000 values.
+  return Object.assign(item, {
+    replicas,
+    expectedCount: replicas.reduce((count, { isExpected }) => count + Number(isExpected), 0),
+    marked: mark && { mark, nodes: running.filter((_, index) => replicas[index]?.mark === mark) },
+  })
 }
 
 export const hasMarks = ({ items }: ReplicaComparison) => items.some(({ marked }) => marked)

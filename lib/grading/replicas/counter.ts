@@ -20,14 +20,19 @@ export const counterModel: ReplicaModel = {
     return `${counter.expectedCount} of ${running.length} running nodes read the total`
   },
   nodeTotals: [
-    { heading: 'added here', count: (moment, node) => sumDeltas(listAdds(moment).filter((add) => add.node === node)) },
+    {
+      heading: 'added here',
+      count: (moment, node) => sumDeltas(listAdds(moment).filter((add) => add.node === node)),
+    },
   ],
 }
 
 function listAdds({ network, at }: Moment): Operation[] {
   return network.index.operations.filter(
     ({ request, reply, sent }) =>
-      request.type === 'add' && reply?.body.type !== 'error' && sent.deliveries.some((arrival) => arrival.at <= at),
+      request.type === 'add' &&
+      reply?.body.type !== 'error' &&
+      sent.deliveries.some((arrival) => arrival.at <= at),
   )
 }
 
@@ -38,7 +43,10 @@ function compareCounter(moment: Moment): ReplicaItem {
   const total = sumDeltas(adds)
   const deadline = createDeadline(network, at)(() => adds.at(-1)?.invokedAt ?? 0)
   const readings = new Map(
-    listRunningNodes(network.propagation, at).map((node) => [node, values.find((value) => presenceAt(value, node, at))]),
+    listRunningNodes(network.propagation, at).map((node) => [
+      node,
+      values.find((value) => presenceAt(value, node, at)),
+    ]),
   )
   return {
     label: 'sum',
@@ -54,7 +62,9 @@ function compareCounter(moment: Moment): ReplicaItem {
       const isDue = at >= deadline || failure?.check.nodes?.some((named) => readings.get(named) === reading)
       if (!isDue) return { state: 'stale', isExpected: false, text }
       const detail =
-        typeof number === 'number' ? `(${Math.abs(number - total)} too ${number > total ? 'high' : 'low'})` : undefined
+        typeof number === 'number'
+          ? `(${Math.abs(number - total)} too ${number > total ? 'high' : 'low'})`
+          : undefined
       return { state: 'stale', isExpected: false, mark: 'wrong', text, detail }
     },
     describeMark(_mark, where, nodes) {

@@ -1,11 +1,6 @@
-import { memoizePerRun } from '../checks/memoize-per-run.ts'
-import type { CheckResult } from '../report/report.ts'
-import type { Json } from '../../simulator/protocol/message.ts'
 import type { Fault } from '../../simulator/trace/plan.ts'
-import { isAcknowledged } from '../../simulator/trace/trace-index.ts'
+import { memoizePerRun } from '../checks/memoize-per-run.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
-import type { PropagatedValue } from '../cluster/propagation.ts'
-import { supportsRemoval } from '../cluster/traffic.ts'
 
 /**
  * Returns a function that says when all replicas must hold the expected state of a value or key, given the last time that

@@ -5,7 +5,12 @@ import { Run } from '../checks/run.ts'
 import { findSetUpdates, type SetUpdate } from '../checks/sets/element-histories.ts'
 import type { Presence } from '../checks/sets/set-model.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
-import { formatValueLabel, getFirstAppearance, getLastChange, type PropagatedValue } from '../cluster/propagation.ts'
+import {
+  formatValueLabel,
+  getFirstAppearance,
+  getLastChange,
+  type PropagatedValue,
+} from '../cluster/propagation.ts'
 import { createDeadline } from './deadline.ts'
 import { type ComparedItem, conjugateMark, isComplete, type Moment, type ReplicaItem } from './model.ts'
 
@@ -18,7 +23,12 @@ import { type ComparedItem, conjugateMark, isComplete, type Moment, type Replica
 export type Outcome = Presence | 'unwritten' | 'rejected' | 'either'
 
 /** `updates` are the clients' adds and removes so far, and `deadline` is when every replica must reflect them. */
-export type Element = { value: PropagatedValue; updates: SetUpdate[]; next: SetUpdate | undefined; deadline: number }
+export type Element = {
+  value: PropagatedValue
+  updates: SetUpdate[]
+  next: SetUpdate | undefined
+  deadline: number
+}
 
 export const getRun = memoizePerRun(({ trace, index }: NetworkView) => new Run(trace, index))
 

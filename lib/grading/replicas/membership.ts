@@ -9,9 +9,13 @@ import type { Mark, Moment, ReplicaItem, ReplicaModel } from './model.ts'
 export function createMembershipModel(spec: MembershipSpec): ReplicaModel {
   return {
     noun: 'member',
-    listItems: (moment) => moment.network.propagation.nodes.map((member) => compareMember(member, spec, moment)),
+    detailLegend: '# incarnation',
+    listItems: (moment) =>
+      moment.network.propagation.nodes.map((member) => compareMember(member, spec, moment)),
     summarize(members, running) {
-      const accurate = running.filter((_, index) => members.every(({ replicas }) => replicas[index]?.isExpected))
+      const accurate = running.filter((_, index) =>
+        members.every(({ replicas }) => replicas[index]?.isExpected),
+      )
       return `${accurate.length} of ${pluralize(running.length, 'running node')} have an accurate list`
     },
   }
@@ -25,7 +29,10 @@ function compareMember(member: string, spec: MembershipSpec, { network, at, fail
   const findOutage = (node: string) =>
     propagation.health
       .get(node)
-      ?.findLast((change, index, all) => change.at <= at && (change.state === 'down' || all[index - 1]?.state === 'down'))?.at
+      ?.findLast(
+        (change, index, all) =>
+          change.at <= at && (change.state === 'down' || all[index - 1]?.state === 'down'),
+      )?.at
 
   function findMark({ observer, state }: MembershipEntry): Mark | undefined {
     const outageAt = findOutage(member)
@@ -33,7 +40,8 @@ function compareMember(member: string, spec: MembershipSpec, { network, at, fail
     const since = Math.max(outageAt ?? 0, findOutage(observer) ?? 0)
     if (isDown) {
       const isOverdue = at >= since + spec.dropWithinMs
-      if (state === 'alive') return isOverdue || isNamed(failure, member, observer) ? 'wrongly alive' : undefined
+      if (state === 'alive')
+        return isOverdue || isNamed(failure, member, observer) ? 'wrongly alive' : undefined
       return isOverdue ? 'still listed' : undefined
     }
     if (state !== 'dropped') return isNamed(failure, member, observer) ? 'wrongly suspected' : undefined

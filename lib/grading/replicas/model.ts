@@ -10,6 +10,8 @@ export type ReplicaModel = {
   isWriteOnce?: true
   /** Set if a node's state is text, such as a stored value, which only a small cluster has room for. */
   hasText?: true
+  /** Explains the replicas' `detail`, if that isn't a phrase. */
+  detailLegend?: string
   /** Every item of the run, including those that are written after this moment. */
   listItems(moment: Moment): ReplicaItem[]
   /** The headline while no replica is marked. `items` are those that exist. */
@@ -81,4 +83,5 @@ export const isComplete = ({ replicas, expectedCount }: ComparedItem) =>
   replicas.length > 0 && expectedCount === replicas.length
 
 /** For example, "was lost" or "is late". */
-export const conjugateMark = (mark: Mark) => `${mark === 'lost' || mark === 'resurrected' ? 'was' : 'is'} ${mark}`
+export const conjugateMark = (mark: Mark) =>
+  `${mark === 'lost' || mark === 'resurrected' ? 'was' : 'is'} ${mark}`

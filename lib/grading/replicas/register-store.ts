@@ -7,10 +7,27 @@ import { memoizePerRun } from '../checks/memoize-per-run.ts'
 import { findCauseStep } from '../checks/steps.ts'
 import { isLwwMode } from '../checks/store/write-order.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
-import { findRemoval, formatStored, getLastChange, getOriginTime, hasUnusualKey, listHolders, type PropagatedValue, presenceAt } from '../cluster/propagation.ts'
+import {
+  findRemoval,
+  formatStored,
+  getLastChange,
+  getOriginTime,
+  hasUnusualKey,
+  listHolders,
+  type PropagatedValue,
+  presenceAt,
+} from '../cluster/propagation.ts'
 import { findMissingValue, findRepeat } from './blame.ts'
 import { createDeadline } from './deadline.ts'
-import { conjugateMark, isComplete, type Mark, type Moment, type Replica, type ReplicaItem, type ReplicaModel } from './model.ts'
+import {
+  conjugateMark,
+  isComplete,
+  type Mark,
+  type Moment,
+  type Replica,
+  type ReplicaItem,
+  type ReplicaModel,
+} from './model.ts'
 import { findSurvivingWrites, getRegisterWrites, type RegisterWrite } from './register-writes.ts'
 
 /** A key-value store. A replica is correct if it has exactly the writes that must survive. */
@@ -35,7 +52,9 @@ export function createRegisterStoreModel({ conflicts }: RegisterStoreSpec): Repl
 type Register = { key: string; entries: PropagatedValue[]; width: number }
 
 const listRegisters = memoizePerRun((network: NetworkView): Register[] => {
-  const ordered = network.propagation.values.toSorted((a, b) => Number(hasUnusualKey(a)) - Number(hasUnusualKey(b)))
+  const ordered = network.propagation.values.toSorted(
+    (a, b) => Number(hasUnusualKey(a)) - Number(hasUnusualKey(b)),
+  )
   return [...groupBy(ordered, ({ record }) => String(record?.key))].map(([key, entries]) => ({
     key,
     entries: entries.sort((a, b) => getOriginTime(a) - getOriginTime(b)),
@@ -47,7 +66,9 @@ const listRegisters = memoizePerRun((network: NetworkView): Register[] => {
 function measureWidestReplica(entries: PropagatedValue[]): number {
   const spans = entries.flatMap((entry) => {
     const width = formatStored(entry).length + ', '.length
-    return [...entry.presence].flatMap(([node, intervals]) => intervals.map(({ from, to }) => ({ node, from, to, width })))
+    return [...entry.presence].flatMap(([node, intervals]) =>
+      intervals.map(({ from, to }) => ({ node, from, to, width })),
+    )
   })
   let widest = Math.max(...entries.map((entry) => formatStored(entry).length))
   for (const own of groupBy(spans, ({ node }) => node).values()) {
@@ -73,7 +94,8 @@ function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, m
   const winners = listNamedWinners(entries, moment)
   const missing = findMissingValue(failure)
   const blamedNode = missing?.node ?? failure?.node
-  const blamed = winners.length > 1 ? undefined : (winners[0] ?? entries.find((entry) => entry === missing?.value))
+  const blamed =
+    winners.length > 1 ? undefined : (winners[0] ?? entries.find((entry) => entry === missing?.value))
   const survivors = [...new Set(findSurvivingWrites(writes, keepsSiblings).map(({ entry }) => entry))]
   const expected: ExpectedKey =
     winners.length === 0 && keepsSiblings
@@ -85,24 +107,34 @@ function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, m
   const discarded = network.isLive ? findDiscardedWrite(writes, current, at) : undefined
   const listHeld = (node: string) => current.filter((entry) => presenceAt(entry, node, at))
   const isExpected = (held: PropagatedValue[]) =>
-    !expected.isUndecided && held.length === expected.entries.length && held.every((entry) => expected.entries.includes(entry))
+    !expected.isUndecided &&
+    held.length === expected.entries.length &&
+    held.every((entry) => expected.entries.includes(entry))
 
   function findError(node: string): KeyError | undefined {
     const held = listHeld(node)
     const repeated = held.find(({ value }) => value === findRepeat(failure, node)?.value)
     if (repeated) return { mark: 'duplicated', entry: repeated }
     // Writes of equal values share one entry, so the node can appear to hold the write that it lost.
-    if (blamed && node === blamedNode && failure?.check.reason === 'missing-sibling' && presenceAt(blamed, node, failure.at))
+    if (
+      blamed &&
+      node === blamedNode &&
+      failure?.check.reason === 'missing-sibling' &&
+      presenceAt(blamed, node, failure.at)
+    )
       return { mark: 'lost', entry: blamed }
     if (isExpected(held)) return undefined
-    const wasDiscarded = (entry: PropagatedValue) => findRemoval(network.propagation, entry, node, at)?.isCrash === false
+    const wasDiscarded = (entry: PropagatedValue) =>
+      findRemoval(network.propagation, entry, node, at)?.isCrash === false
     const isDue =
       isOverdue ||
       winners.length > 1 ||
       (blamed && (node === blamedNode || !blamed.presence.has(node))) ||
       contradictsCheck(node, key, held, moment)
     const lacking = expected.isUndecided ? [] : expected.entries.filter((entry) => !held.includes(entry))
-    const lost = lacking.find((entry) => (isDue || entry === blamed) && (wasDiscarded(entry) || !current.includes(entry)))
+    const lost = lacking.find(
+      (entry) => (isDue || entry === blamed) && (wasDiscarded(entry) || !current.includes(entry)),
+    )
     if (lost) return { mark: 'lost', entry: lost }
     if (!isDue) return undefined
     const extras = held.filter((entry) => !expected.entries.includes(entry))
@@ -118,8 +150,13 @@ function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, m
   function read(node: string): Replica {
     const [held, error] = [listHeld(node), findError(node)]
     const [first] = held
-    const loss = error ?? (discarded?.node === node ? ({ mark: 'lost', entry: discarded.entry } as const) : undefined)
-    const replica = { isExpected: !error && isExpected(held), mark: error?.mark, detail: loss && describeError(loss, held) }
+    const loss =
+      error ?? (discarded?.node === node ? ({ mark: 'lost', entry: discarded.entry } as const) : undefined)
+    const replica = {
+      isExpected: !error && isExpected(held),
+      mark: error?.mark,
+      detail: loss && describeError(loss, held),
+    }
     if (first === undefined) return { ...replica, state: 'absent' }
     const isOrigin = held.length === 1 && presenceAt(first, node, at)?.hops === 0
     const state = !isExpected(held) ? 'stale' : isOrigin ? 'origin' : 'present'
@@ -139,7 +176,8 @@ function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, m
       const [entry, ...others] = new Set(nodes.flatMap((node) => findError(node)?.entry ?? []))
       if (mark === 'diverged') return `Nodes picked different winners for ${label}`
       if (mark === 'wrong' && others.length > 0) return `The replicas of ${label} didn't converge on ${where}`
-      const subject = entry && others.length === 0 ? `${label} = ${formatShort(entry)}` : `A write to ${label}`
+      const subject =
+        entry && others.length === 0 ? `${label} = ${formatShort(entry)}` : `A write to ${label}`
       return `${subject} ${conjugateMark(mark)} on ${where}`
     },
   }
@@ -179,11 +217,17 @@ function contradictsCheck(node: string, key: string, held: PropagatedValue[], { 
 }
 
 /** The newest write, if it was acknowledged and no node holds it. Last-writer-wins allows that, but it's worth seeing. */
-function findDiscardedWrite(writes: RegisterWrite[], current: PropagatedValue[], at: number): RegisterWrite | undefined {
+function findDiscardedWrite(
+  writes: RegisterWrite[],
+  current: PropagatedValue[],
+  at: number,
+): RegisterWrite | undefined {
   const newest = writes.at(-1)
   if (!newest?.acknowledged || newest.acknowledged.at > at || current.includes(newest.entry)) return undefined
   // A tie has no newer write, so either may rightly lose.
-  const isTie = writes.some((other) => other !== newest && other.timestamp && other.timestamp.ts === newest.timestamp?.ts)
+  const isTie = writes.some(
+    (other) => other !== newest && other.timestamp && other.timestamp.ts === newest.timestamp?.ts,
+  )
   return isTie || newest.isMerge ? undefined : newest
 }
 

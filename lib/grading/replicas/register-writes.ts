@@ -4,7 +4,13 @@ import { isAcknowledged, type Operation } from '../../simulator/trace/trace-inde
 import type { StoreWrite } from '../../simulator/trace/writes.ts'
 import { memoizePerRun } from '../checks/memoize-per-run.ts'
 import { getWritesByEntry } from '../checks/store/history.ts'
-import { compareEntries, findVersionedWrites, hasSeenWrite, isLwwMode, type Timestamp } from '../checks/store/write-order.ts'
+import {
+  compareEntries,
+  findVersionedWrites,
+  hasSeenWrite,
+  isLwwMode,
+  type Timestamp,
+} from '../checks/store/write-order.ts'
 import { findMaximalVersions, type VersionVector } from '../checks/version-vector.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import type { PropagatedValue } from '../cluster/propagation.ts'
@@ -77,7 +83,8 @@ export function findSurvivingWrites(writes: RegisterWrite[], keepsSiblings: bool
   return survivors
 }
 
-const hasVector = (write: RegisterWrite): write is RegisterWrite & { vc: VersionVector } => write.vc !== undefined
+const hasVector = (write: RegisterWrite): write is RegisterWrite & { vc: VersionVector } =>
+  write.vc !== undefined
 
 function overwrites(write: RegisterWrite, earlier: RegisterWrite): boolean {
   const [stored] = (earlier.isUnique && earlier.entry.presence.get(write.node)) || []

@@ -3,9 +3,23 @@ import { judgeElement, type Presence, type SetDeviation } from '../checks/sets/s
 import { findCauseStep } from '../checks/steps.ts'
 import type { RunFailure } from '../cluster/failure.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
-import { findRemoval, listRunningNodes, type PresenceInterval, type PropagatedValue, presenceAt } from '../cluster/propagation.ts'
+import {
+  findRemoval,
+  listRunningNodes,
+  type PresenceInterval,
+  type PropagatedValue,
+  presenceAt,
+} from '../cluster/propagation.ts'
 import { findMissingValue, findRepeat, isNamed } from './blame.ts'
-import { describeElement, type Element, expectAfterAdds, getRun, listElements, type Outcome, summarizeElements } from './elements.ts'
+import {
+  describeElement,
+  type Element,
+  expectAfterAdds,
+  getRun,
+  listElements,
+  type Outcome,
+  summarizeElements,
+} from './elements.ts'
 import type { Mark, Moment, ReplicaItem, ReplicaModel } from './model.ts'
 
 /** The 2P-Set and the OR-Set. `judgeElement` is their reference model, as it is for their checks. */
@@ -42,7 +56,11 @@ function expectElement(network: NetworkView, spec: RemovableSetSpec, element: El
   const key = [updates.length, updates.filter(({ ack }) => ack).length, changes.length].join()
   const cached = cache.get(key)
   if (cached) return cached
-  const { outcome, deviations } = judgeElement(getRun(network), spec, { value: value.value, updates, changes })
+  const { outcome, deviations } = judgeElement(getRun(network), spec, {
+    value: value.value,
+    updates,
+    changes,
+  })
   const expectation: Expectation = { outcome: outcome ?? 'either', deviations }
   expectations.set(value, cache.set(key, expectation))
   return expectation
@@ -72,7 +90,8 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
     isNamed(failure, value.value, node) || (blame?.node === node && blame.expected === expected)
   const findDeviation = (node: string, expected: Presence, sinceId = 0) =>
     deviations.find(
-      ({ event, ...other }) => other.node === node && other.expected === expected && event.id >= sinceId && event.at <= at,
+      ({ event, ...other }) =>
+        other.node === node && other.expected === expected && event.id >= sinceId && event.at <= at,
     )
 
   function markPresent(node: string, { from, startId }: PresenceInterval): Mark | undefined {
@@ -92,7 +111,10 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
     const isOwed = outcome === 'either' && isBlamed(node, 'present') && !hasRemoves(element)
     if (outcome !== 'present' && !isOwed) return undefined
     const removal = findRemoval(propagation, value, node, at)
-    if (findDeviation(node, 'present', removal?.eventId) || (removal?.isCrash === false && !hasRemoves(element)))
+    if (
+      findDeviation(node, 'present', removal?.eventId) ||
+      (removal?.isCrash === false && !hasRemoves(element))
+    )
       return 'lost'
     if (at < deadline && !isBlamed(node, 'present')) return undefined
     if (removal) return 'lost'
@@ -103,14 +125,17 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
   function isExpected(isPresent: boolean): boolean {
     if (outcome !== 'either') return outcome === (isPresent ? 'present' : 'absent')
     // Either state is correct, provided that the nodes agree on it.
-    return listRunningNodes(propagation, at).every((node) => Boolean(presenceAt(value, node, at)) === isPresent)
+    return listRunningNodes(propagation, at).every(
+      (node) => Boolean(presenceAt(value, node, at)) === isPresent,
+    )
   }
 
   return {
     ...describeElement(element, outcome, at),
     read(node) {
       const interval = presenceAt(value, node, at)
-      if (interval === undefined) return { state: 'absent', isExpected: isExpected(false), mark: markAbsent(node) }
+      if (interval === undefined)
+        return { state: 'absent', isExpected: isExpected(false), mark: markAbsent(node) }
       const state = outcome === 'absent' ? 'stale' : interval.hops === 0 ? 'origin' : 'present'
       return { state, isExpected: isExpected(true), mark: markPresent(node, interval) }
     },

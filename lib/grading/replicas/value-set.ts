@@ -2,7 +2,14 @@ import type { ValueSetSpec } from '../../simulator/trace/replica-spec.ts'
 import { getValueDeadline } from '../checks/values/convergence-after-heal.ts'
 import { findRemoval, type PresenceInterval, presenceAt } from '../cluster/propagation.ts'
 import { findMissingValue, findRepeat, isNamed } from './blame.ts'
-import { describeElement, type Element, expectAfterAdds, getRun, listElements, summarizeElements } from './elements.ts'
+import {
+  describeElement,
+  type Element,
+  expectAfterAdds,
+  getRun,
+  listElements,
+  summarizeElements,
+} from './elements.ts'
 import type { Mark, Moment, ReplicaItem, ReplicaModel } from './model.ts'
 
 /** Broadcast and the G-Set: every node must get every acknowledged value in time, and keep it. */
@@ -37,7 +44,11 @@ function shareDeadline(elements: Element[], { network, failure }: Moment): Eleme
   )
 }
 
-function judgeValue(element: Element, { network, at, failure }: Moment, blamedNode: string | undefined): ReplicaItem {
+function judgeValue(
+  element: Element,
+  { network, at, failure }: Moment,
+  blamedNode: string | undefined,
+): ReplicaItem {
   const { value, updates, deadline } = element
   const outcome = expectAfterAdds(element)
   const { latency } = network.trace.plan.expects ?? {}
@@ -49,7 +60,11 @@ function judgeValue(element: Element, { network, at, failure }: Moment, blamedNo
   function markPresent(node: string, { from }: PresenceInterval): Mark | undefined {
     if (failure?.check.value === value.value && findRepeat(failure, node)) return 'duplicated'
     if (outcome === 'unwritten') return 'wrong'
-    const dueAt = Math.min(lateAt, deadline, failure && isNamed(failure, value.value, node) ? failure.at : Infinity)
+    const dueAt = Math.min(
+      lateAt,
+      deadline,
+      failure && isNamed(failure, value.value, node) ? failure.at : Infinity,
+    )
     return outcome === 'present' && from > dueAt ? 'late' : undefined
   }
 

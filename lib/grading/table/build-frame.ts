@@ -7,7 +7,7 @@ import { compareReplicas, type ReplicaComparison } from '../replicas/compare.ts'
 import { type ComparedItem, marks } from '../replicas/model.ts'
 import { getReplicaModel } from '../replicas/models.ts'
 import { expectedColumn, listItemColumns, listNodeColumns, totalColumn } from './columns.ts'
-import type { FrameCell, FrameColumn, FrameRow, TableFrame } from './frame.ts'
+import { type FrameCell, type FrameColumn, type FrameRow, type TableFrame, toFrameCell } from './frame.ts'
 import { writeHeadline } from './headline.ts'
 import { getLatencyStep, measureLatency } from './latency.ts'
 import { describePartition, listNodeLines } from './nodes.ts'
@@ -55,13 +55,22 @@ export function buildTableFrame(network: NetworkView, at: number, options: Frame
     headline: writeHeadline(comparison, marked, items.length < whole.items.length),
     marks: marked.flatMap(({ label, marked: found }) => (found ? { label, ...found } : [])),
     partition: describePartition(network, at),
-    ...layOut(comparison, { ...options, maxRows: Math.max(1, Math.min(maxRows, maxLines)), selected, marked }),
+    ...layOut(comparison, {
+      ...options,
+      maxRows: Math.max(1, Math.min(maxRows, maxLines)),
+      selected,
+      marked,
+    }),
   }
 }
 
 type Layout = Omit<TableFrame, 'headline' | 'marks' | 'partition'>
 
-type LayoutOptions = FrameOptions & { maxRows: number; selected: ComparedItem | undefined; marked: ComparedItem[] }
+type LayoutOptions = FrameOptions & {
+  maxRows: number
+  selected: ComparedItem | undefined
+  marked: ComparedItem[]
+}
 
 const maxLabelWidth = 12
 const maxTextWidth = 24
@@ -72,13 +81,18 @@ function layOutByItem(comparison: ReplicaComparison, options: LayoutOptions): La
   const { selected, marked, isFollowing } = options
   const nodes = listNodeLines(network, at, options.node ?? marked[0]?.marked?.nodes[0])
   const isCompact = isCompactRun(network)
-  const cellWidth = isCompact ? 1 : items.reduce((widest, item) => Math.max(widest, measureCell(comparison, item)), 2)
+  const cellWidth = isCompact
+    ? 1
+    : items.reduce((widest, item) => Math.max(widest, measureCell(comparison, item)), 2)
   const summaries = listItemColumns(comparison)
   const shown = pickItems(comparison, options)
   const stepMs = getLatencyStep(comparison)
   return {
     corner: model.noun,
-    labelWidth: Math.min(maxLabelWidth, items.reduce((widest, { label }) => Math.max(widest, label.length), 0)),
+    labelWidth: Math.min(
+      maxLabelWidth,
+      items.reduce((widest, { label }) => Math.max(widest, label.length), 0),
+    ),
     columns: [
       ...nodes.map((node) => ({ ...node, width: cellWidth })),
       ...summaries.map(({ column }) => column),
@@ -101,14 +115,22 @@ function layOutByItem(comparison: ReplicaComparison, options: LayoutOptions): La
 function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): Layout {
   const { network, at, items } = comparison
   const { maxRows, marked, isFollowing } = options
-  const focus = (isFollowing ? marked[0] : undefined) ?? options.selected ?? marked[0] ?? items.findLast(({ exists }) => exists)
+  const focus =
+    (isFollowing ? marked[0] : undefined) ??
+    options.selected ??
+    marked[0] ??
+    items.findLast(({ exists }) => exists)
   const { before, visible, after } = sliceAround(items, focus ? items.indexOf(focus) : 0, maxLines)
   const summaries = listNodeColumns(comparison, options.rows === 'nodes')
   const allNodes = listNodeLines(network, at, options.node)
   const room = Math.max(1, maxRows - 2)
   const hasDividers = allNodes.length + allNodes.filter(({ divider }) => divider).length <= room
   const focusNode = options.node ?? focus?.marked?.nodes[0]
-  const nodes = sliceAround(allNodes, allNodes.findIndex(({ label }) => label === focusNode), room)
+  const nodes = sliceAround(
+    allNodes,
+    allNodes.findIndex(({ label }) => label === focusNode),
+    room,
+  )
   const buildSummaryRow = ({ column, getCell }: ReturnType<typeof totalColumn>): FrameRow => ({
     label: column.label,
     isSummary: true,
@@ -125,12 +147,20 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
       ],
     }),
   )
-  const rows = [buildSummaryRow(expectedColumn(comparison)), ...nodeRows, buildSummaryRow(totalColumn(comparison))]
+  const rows = [
+    buildSummaryRow(expectedColumn(comparison)),
+    ...nodeRows,
+    buildSummaryRow(totalColumn(comparison)),
+  ]
   const itemColumns = visible.map(
     (item): FrameColumn => ({
       label: item.label,
       isSelected: item === focus,
-      width: Math.max(measureCell(comparison, item), Math.min(item.width, maxTextWidth), Math.min(item.label.length, maxLabelWidth)),
+      width: Math.max(
+        measureCell(comparison, item),
+        Math.min(item.width, maxTextWidth),
+        Math.min(item.label.length, maxLabelWidth),
+      ),
       grows: comparison.model.hasText === true,
     }),
   )
@@ -141,6 +171,7 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
     rows: rows.slice(0, Math.max(2, maxRows)),
     isCompact: false,
     omittedColumns: [before, after],
+    caption: rows.some(({ cells }) => cells.some(({ detail }) => detail)) ? comparison.model.detailLegend : undefined,
     omittedRows: describeOmittedNodes(nodes.before, nodes.after),
   }
 }
@@ -155,7 +186,8 @@ function buildCell(comparison: ReplicaComparison, item: ComparedItem, node: stri
   if (position === -1) return { state: 'down', status: 'pending' }
   const replica = item.replicas[position]
   if (replica === undefined) return {}
-  const { state, isExpected, mark, text, detail } = replica
-  const status = mark ? 'wrong' : isExpected ? 'correct' : 'pending'
-  return { state, status, text, detail, ...(state === 'present' && measureLatency(comparison, item, node)) }
+  return {
+    ...toFrameCell(replica),
+    ...(replica.state === 'present' && measureLatency(comparison, item, node)),
+  }
 }

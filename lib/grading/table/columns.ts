@@ -30,7 +30,10 @@ export function listItemColumns(comparison: ReplicaComparison): Summary<Compared
 
 export function totalColumn({ model, network }: ReplicaComparison): Summary<ComparedItem> {
   return {
-    column: createNumeric(model.isWriteOnce ? 'reach' : 'correct', 2 * String(network.propagation.nodes.length).length + 1),
+    column: createNumeric(
+      model.isWriteOnce ? 'reach' : 'correct',
+      2 * String(network.propagation.nodes.length).length + 1,
+    ),
     getCell: ({ isUndecided, expectedCount, replicas }) =>
       isUndecided ? {} : { text: `${expectedCount}/${replicas.length}` },
   }
@@ -73,7 +76,9 @@ export function listNodeColumns(comparison: ReplicaComparison, hasTraffic: boole
   const hasDuplicates = hasTraffic && network.propagation.values.some(({ written }) => written)
   return [
     ...(items.length > 1 ? [correct] : []),
-    ...(model.nodeTotals ?? []).map(({ heading, count }) => countColumn(heading, (node) => count(comparison, node))),
+    ...(model.nodeTotals ?? []).map(({ heading, count }) =>
+      countColumn(heading, (node) => count(comparison, node)),
+    ),
     ...(hasTraffic ? [countColumn('sent', (node) => countSent(network, node, at))] : []),
     ...(hasDuplicates ? [countColumn('dups', (node) => countDuplicates(network, node, at))] : []),
   ]

@@ -32,7 +32,12 @@ export type FrameLine = {
 }
 
 /** A summary column follows the others, and gives way if there's no room. A `grows` column takes the width that's left. */
-export type FrameColumn = FrameLine & { width: number; isSummary?: boolean; grows?: boolean; isNumeric?: boolean }
+export type FrameColumn = FrameLine & {
+  width: number
+  isSummary?: boolean
+  grows?: boolean
+  isNumeric?: boolean
+}
 
 /** A summary row is the expected state, or the totals. */
 export type FrameRow = FrameLine & { cells: FrameCell[]; isSummary?: boolean }
@@ -41,7 +46,7 @@ export type FrameCell = {
   /** `pending` is neither right nor wrong yet. A cell without a status is a plain figure. */
   status?: 'correct' | 'pending' | 'wrong' | undefined
   /** Set for a replica. */
-  state?: Replica['state'] | 'down'
+  state?: Replica['state'] | 'down' | 'paused'
   text?: string | undefined
   /** Follows `text` if there's room. */
   detail?: string | undefined
@@ -49,4 +54,8 @@ export type FrameCell = {
   character?: string | undefined
   /** Draws a bar, and a line across it. Both are fractions of the column's width. */
   bar?: { length: number; line: number | undefined }
+}
+
+export function toFrameCell({ state, isExpected, mark, text, detail }: Replica): FrameCell {
+  return { state, status: mark ? 'wrong' : isExpected ? 'correct' : 'pending', text, detail }
 }

@@ -5,11 +5,18 @@ import type { ComparedItem } from '../replicas/model.ts'
 import { describeMedian } from './latency.ts'
 
 /** Describes the first of `marked`, or else how far the replicas have converged. */
-export function writeHeadline(comparison: ReplicaComparison, marked: ComparedItem[], isExcerpt: boolean): string {
+export function writeHeadline(
+  comparison: ReplicaComparison,
+  marked: ComparedItem[],
+  isExcerpt: boolean,
+): string {
   const { network, model, items, running } = comparison
   const [worst] = marked
   if (worst?.marked === undefined) {
-    const summary = model.summarize(items.filter(({ exists }) => exists), running)
+    const summary = model.summarize(
+      items.filter(({ exists }) => exists),
+      running,
+    )
     return `${summary}${isExcerpt ? ' (excerpt)' : ''}${describeMedian(comparison)}`
   }
   const { mark, nodes } = worst.marked

@@ -28,7 +28,10 @@ export function measureLatency(comparison: ReplicaComparison, item: ComparedItem
 }
 
 /** The time from the write until the last running node stored the value. If one hasn't yet, it's the time so far. */
-export function measureSpread({ running, at }: ReplicaComparison, { entries: [value] }: ComparedItem): number {
+export function measureSpread(
+  { running, at }: ReplicaComparison,
+  { entries: [value] }: ComparedItem,
+): number {
   return value ? measureValueSpread(value, running, at) : 0
 }
 
@@ -52,12 +55,15 @@ export function describeMedian(comparison: ReplicaComparison): string {
 
 function getMedian(numbers: number[]): number {
   const sorted = numbers.toSorted((a, b) => a - b)
-  return ((sorted[Math.floor((sorted.length - 1) / 2)] ?? 0) + (sorted[Math.floor(sorted.length / 2)] ?? 0)) / 2
+  return (
+    ((sorted[Math.floor((sorted.length - 1) / 2)] ?? 0) + (sorted[Math.floor(sorted.length / 2)] ?? 0)) / 2
+  )
 }
 
 /** How many values usually spread at once. It holds for the whole run, so that the table's rows keep their pace. */
 export const measureConcurrency = memoizePerRun(({ propagation: { values } }: NetworkView) => {
   const spreads = values.map((value) => measureValueSpread(value, [...value.presence.keys()], Infinity))
-  const duration = (values.findLast(({ written }) => written)?.written?.at ?? 0) - (values[0]?.written?.at ?? 0)
+  const duration =
+    (values.findLast(({ written }) => written)?.written?.at ?? 0) - (values[0]?.written?.at ?? 0)
   return values.length * Math.min(1, getMedian(spreads) / Math.max(1, duration))
 })

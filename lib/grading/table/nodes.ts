@@ -10,7 +10,9 @@ import type { FrameLine } from './frame.ts'
 type Sides = Map<string, number>
 
 function numberSides(network: NetworkView, at: number): Sides {
-  return new Map(findPartitionSides(network, at).flatMap((side, index) => side.map((node) => [node, index] as const)))
+  return new Map(
+    findPartitionSides(network, at).flatMap((side, index) => side.map((node) => [node, index] as const)),
+  )
 }
 
 /**
@@ -19,9 +21,12 @@ function numberSides(network: NetworkView, at: number): Sides {
  */
 const arrangeNodes = memoizePerRun((network: NetworkView) => {
   const { partitions, propagation, isLive } = network
-  const splits = (isLive ? partitions.slice(-2).reverse() : partitions).map(({ from }) => numberSides(network, from))
+  const splits = (isLive ? partitions.slice(-2).reverse() : partitions).map(({ from }) =>
+    numberSides(network, from),
+  )
   const compare = (a: string, b: string) =>
-    splits.map((sides) => (sides.get(a) ?? 0) - (sides.get(b) ?? 0)).find((difference) => difference !== 0) ?? 0
+    splits.map((sides) => (sides.get(a) ?? 0) - (sides.get(b) ?? 0)).find((difference) => difference !== 0) ??
+    0
   return propagation.nodes.toSorted(compare).map((node, index, order) => {
     const previous = order[index - 1] ?? node
     return { node, previous, startsGroup: compare(previous, node) !== 0 }

@@ -7,7 +7,12 @@ import type { FrameColumn, FrameRow, TableFrame } from './frame.ts'
 import { sliceAround } from './window.ts'
 
 /** One row for each gossip round of a value. Rounds after the clock show only the prediction. */
-export function buildRoundsFrame(network: NetworkView, at: number, value: PropagatedValue, maxRows: number): TableFrame {
+export function buildRoundsFrame(
+  network: NetworkView,
+  at: number,
+  value: PropagatedValue,
+  maxRows: number,
+): TableFrame {
   const size = network.propagation.nodes.length
   const rounds = listRounds(network, value)
   const hasPrediction = rounds[0]?.predicted !== undefined
@@ -38,7 +43,12 @@ export function buildRoundsFrame(network: NetworkView, at: number, value: Propag
   })
   const { before, visible, after } = sliceAround(rows, current, Math.max(1, maxRows))
   const inFlight = sum(
-    rounds.slice(1).map(({ sends, arrivals, duplicates, drops }) => count(sends) - count([...arrivals, ...duplicates, ...drops])),
+    rounds
+      .slice(1)
+      .map(
+        ({ sends, arrivals, duplicates, drops }) =>
+          count(sends) - count([...arrivals, ...duplicates, ...drops]),
+      ),
   )
   return {
     headline: `Value ${formatValueLabel(value)} reached ${reached} of ${size} nodes${inFlight > 0 ? `, with ${inFlight} in flight` : ''}`,
@@ -47,7 +57,9 @@ export function buildRoundsFrame(network: NetworkView, at: number, value: Propag
     labelWidth: 0,
     columns: [
       createColumn('reached', false),
-      ...[...(hasPrediction ? ['predicted'] : []), 'sent', 'new', 'dups', 'dropped'].map((label) => createColumn(label)),
+      ...[...(hasPrediction ? ['predicted'] : []), 'sent', 'new', 'dups', 'dropped'].map((label) =>
+        createColumn(label),
+      ),
       { label: '', width: 8, isSummary: true, grows: true },
     ],
     rows: visible,

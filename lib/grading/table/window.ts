@@ -28,7 +28,8 @@ export function pickItems(
 ): ComparedItem[] {
   const { network, model, items, failure } = comparison
   // Items without entries aren't written one after another, so none of them is the newest.
-  const followsNewest = (isFollowing || selected === undefined) && items.some(({ entries }) => entries.length > 0)
+  const followsNewest =
+    (isFollowing || selected === undefined) && items.some(({ entries }) => entries.length > 0)
   const all = items.filter((item) => item.exists || (item === selected && !followsNewest))
   const inOrder = (picked: ComparedItem[]) => all.filter((item) => picked.includes(item))
   const isOnlyLate = marked.every((item) => item.marked?.mark === 'late')
@@ -38,14 +39,21 @@ export function pickItems(
 
   // Under load, the newest few values have barely left their origin. A sample of them shows every stage of the spread.
   const concurrency = followsNewest && model.isWriteOnce ? measureConcurrency(network) : 0
-  const stride = Math.max(1, Math.min(Math.round(concurrency / Math.max(1, maxRows - 3)), Math.floor(all.length / maxRows)))
+  const stride = Math.max(
+    1,
+    Math.min(Math.round(concurrency / Math.max(1, maxRows - 3)), Math.floor(all.length / maxRows)),
+  )
   const candidates = all.filter((_, index) => index % stride === 0)
-  const focus = followsNewest ? candidates.length : candidates.indexOf(selected ?? (marked[0] as ComparedItem))
+  const focus = followsNewest
+    ? candidates.length
+    : candidates.indexOf(selected ?? (marked[0] as ComparedItem))
   const pick = (size: number) => sliceAround(candidates, focus, size).visible
   const isTimed = isOnlyLate && marked.length === 0 && getLatencyLimit(comparison) !== undefined
   const worst = isTimed ? maxBy(all, (item) => measureSpread(comparison, item)) : marked[0]
   const listed = pick(maxRows)
-  return worst === undefined || listed.includes(worst) || maxRows < 3 ? listed : inOrder([worst, ...pick(maxRows - 1)])
+  return worst === undefined || listed.includes(worst) || maxRows < 3
+    ? listed
+    : inOrder([worst, ...pick(maxRows - 1)])
 }
 
 /** For example, "6 more values, of which 1 is everywhere". */
@@ -54,7 +62,8 @@ export function describeOmittedItems({ model, items }: ReplicaComparison, shown:
   if (omitted.length === 0) return ''
   const { length } = omitted.filter(isComplete)
   const state = `${length === 1 ? 'is' : 'are'} ${model.isWriteOnce ? '' : 'as expected '}everywhere`
-  return `${pluralize(omitted.length, `more ${model.noun}`)}, of which ${formatNumber(length)} ${state}`
+  const share = length === omitted.length ? 'which' : `of which ${formatNumber(length)}`
+  return `${pluralize(omitted.length, `more ${model.noun}`)}, ${share} ${state}`
 }
 
 export function describeOmittedNodes(above: number, below: number): string {

@@ -37,4 +37,3 @@ export type SetWorkload = {
   merge?: { writeType: string; valuesField: string; tombstonesField?: string }
   removeType?: string
 }
-

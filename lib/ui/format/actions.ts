@@ -1,5 +1,11 @@
-import { formatOffset } from '../../common/format.ts'
-import { capitalize, formatDuration, formatJson, formatList, formatMetric } from '../../common/format.ts'
+import {
+  capitalize,
+  formatDuration,
+  formatJson,
+  formatList,
+  formatMetric,
+  formatOffset,
+} from '../../common/format.ts'
 import type { LiveAction } from '../../grading/scenarios/live-plan.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Latency } from '../../simulator/trace/plan.ts'

@@ -54,7 +54,7 @@ type NetworkSymbols = {
   /** Edge strokes, as [horizontal, vertical]. */
   used: readonly [string, string]
   heavy: readonly [string, string]
-  /** A limit on a chart, or a message that was never sent. */
+  /** A limit on a chart, or the path of a message in flight. */
   dashed: string
   /**
    * Where lines meet. The index has a base-3 digit for each arm (none, light or heavy), from the lowest: up, right,

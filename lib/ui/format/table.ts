@@ -1,5 +1,5 @@
 import type { RenderOptions } from './render-options.ts'
-import { measureWidth, padEnd, padStart, truncate } from './text.ts'
+import { measureWidth, padEnd, padStart } from './text.ts'
 
 /** Give a column a `width` if its cells change over time, so that the table doesn't shift. */
 export type TableColumn = { heading: string; width?: number; align?: 'left' | 'right' }

@@ -1,12 +1,11 @@
-import { sanitize } from '../../common/sanitize.ts'
 import { relative } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import stringWidth from 'string-width'
 import wrapAnsi from 'wrap-ansi'
 import { localizeCommands } from '../../course/launcher.ts'
 
-export { sanitize } from '../../common/sanitize.ts'
 export { formatDuration, formatMetric, pluralize } from '../../common/format.ts'
+export { sanitize } from '../../common/sanitize.ts'
 
 /** ASCII, and the arrows, box-drawing characters and shapes that the views use. All are one column wide. */
 const narrowText = /^[ -~·«»×‖†…←-↓─-◯✓✗]*$/
@@ -137,4 +136,3 @@ export function joinWithin(parts: (string | false)[], separator: string, width: 
   while (kept.length > 1 && measureWidth(kept.join(separator)) > width) kept.pop()
   return kept.join(separator)
 }
-

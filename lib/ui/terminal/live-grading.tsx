@@ -1,9 +1,9 @@
 import { Box, type Instance, render, Text } from 'ink'
 import { useEffect, useState } from 'react'
+import { formatShortTime } from '../../common/format.ts'
 import type { CheckResult } from '../../grading/report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { sanitize } from '../format/text.ts'
-import { formatShortTime } from '../../common/format.ts'
 import {
   advancePreview,
   createPreview,

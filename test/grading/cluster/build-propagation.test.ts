@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import type { TraceEvent } from '../../../lib/simulator/trace/event.ts'
-import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { buildPropagation } from '../../../lib/grading/cluster/build-propagation.ts'
 import {
   hasDroppedValue,
@@ -9,6 +7,8 @@ import {
   presenceAt,
   valuesAt,
 } from '../../../lib/grading/cluster/propagation.ts'
+import type { TraceEvent } from '../../../lib/simulator/trace/event.ts'
+import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { kvMerge, kvRead, runLwwStore, write } from '../../support/lww-store.ts'
 import { broadcast, floodTrace, line, ring } from '../../ui/flood.ts'
 

@@ -1,7 +1,12 @@
 import { expect, it } from 'vitest'
-import { formatDuration, formatExactTime, formatTime, formatTimestamp } from '../../../lib/common/format.ts'
+import {
+  formatDuration,
+  formatExactTime,
+  formatShortTime,
+  formatTime,
+  formatTimestamp,
+} from '../../../lib/common/format.ts'
 import { formatStepTime } from '../../../lib/grading/report/failure-details.ts'
-import { formatShortTime } from '../../../lib/common/format.ts'
 
 // Floating point stores each of these halves slightly low.
 it.each([

@@ -1,10 +1,10 @@
 import { formatTime, formatValue } from '../../../common/format.ts'
 import { valueKey } from '../../../simulator/protocol/message.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { cite } from '../evidence.ts'
 import type { Run } from '../run.ts'
 import { coerceToOtherType, findUnremovedWrites, findWrites } from '../values/set-workload.ts'
-import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Mistake } from './mistake.ts'
 
 /** Whether a node also lost a value that coercion, falsiness or an `Object.prototype` key can't account for. */

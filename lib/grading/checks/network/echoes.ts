@@ -1,12 +1,12 @@
 import { formatValue, pluralize } from '../../../common/format.ts'
 import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { findValueForwards, type ValueForward } from '../values/forwarded-values.ts'
 import { findWrites } from '../values/set-workload.ts'
-import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 /** A value that a node sent back to the node it came from. */
 export type Echo = {

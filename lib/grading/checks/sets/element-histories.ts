@@ -1,10 +1,10 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { findRemovals, findWrites } from '../values/set-workload.ts'
-import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 /** An add or remove of one element, from a client request that wasn't rejected. */
 export type SetUpdate = {

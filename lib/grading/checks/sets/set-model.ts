@@ -1,8 +1,8 @@
 import type { EventOf } from '../../../simulator/trace/event.ts'
+import type { RemovableSetSpec } from '../../../simulator/trace/replica-spec.ts'
 import type { Run } from '../run.ts'
 import type { StateReason } from '../state-comparison.ts'
 import { getHappensBefore } from '../values/causal-paths.ts'
-import type { RemovableSetSpec } from '../../../simulator/trace/replica-spec.ts'
 import { type ElementHistory, findElementHistories, hadElement, type SetUpdate } from './element-histories.ts'
 
 // The reference model for replicated sets. Programs design their own messages, so it can't tell exactly which updates

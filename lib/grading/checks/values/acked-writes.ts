@@ -1,12 +1,12 @@
 import { formatValue } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { findUnremovedWrites, findWrites } from './set-workload.ts'
-import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 /** `isVisible` says whether the node had the value when the ack arrived. If not, `visibleValues` is what it had. */
 export type AckedWrite = { value: Value; operation: Operation; isVisible: boolean; visibleValues: Value[] }

@@ -1,6 +1,7 @@
 import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
@@ -8,7 +9,6 @@ import type { Run } from '../run.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
 import { checkNoLostValues, findUnremovedWrites } from './set-workload.ts'
-import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 type OverdueValue = {
   value: Value

@@ -1,5 +1,6 @@
 import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
@@ -7,7 +8,6 @@ import type { Step } from '../steps.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
 import { findWrites } from './set-workload.ts'
-import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 type OverdueValue = { value: Value; write: Operation; nodes: string[]; deadline: number }
 

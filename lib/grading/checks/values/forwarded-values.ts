@@ -1,10 +1,10 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import { getContentKey, memoizePerContent } from '../../../simulator/trace/lazy-body.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { findPayloadValues } from '../values-in-message.ts'
 import { findWrites } from './set-workload.ts'
-import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 /** A forward and the broadcast values that it carries. */
 export type ValueForward = { forward: SentMessage; values: readonly Value[] }

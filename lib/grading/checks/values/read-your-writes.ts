@@ -1,9 +1,9 @@
 import { formatTime, formatValue } from '../../../common/format.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { findWrites } from './set-workload.ts'
-import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 /** Fails if a node acknowledges a value before its reads include it. */
 export function checkReadYourWrites(run: Run, workload: SetWorkload): Finding {

@@ -1,11 +1,11 @@
 import { formatValue } from '../../../common/format.ts'
 import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { findRemovals } from './set-workload.ts'
-import { type SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 
 export function checkReads(run: Run, workload: SetWorkload): Finding {
   const finding = checkReadsArePure(run, findRemovals(run, workload))

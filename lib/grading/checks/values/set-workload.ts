@@ -1,6 +1,6 @@
-import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import { formatList, formatValue } from '../../../common/format.ts'
 import type { Body, Json, Value } from '../../../simulator/protocol/message.ts'
+import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'

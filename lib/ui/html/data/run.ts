@@ -1,7 +1,7 @@
 import { formatTime } from '../../../common/format.ts'
+import { listHolders } from '../../../grading/cluster/propagation.ts'
 import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
-import { listHolders } from '../../../grading/cluster/propagation.ts'
 import { findKeyframes } from '../../models/playback/keyframes.ts'
 import { buildTimeline } from '../../models/playback/timeline.ts'
 import { listNodeRows } from '../../models/table/node-rows.ts'

@@ -1,5 +1,5 @@
-import { truncate } from '../../format/text.ts'
 import { formatValueLabel, type PropagatedValue } from '../../../grading/cluster/propagation.ts'
+import { truncate } from '../../format/text.ts'
 import type { TimeSeries } from '../player/run-data.ts'
 
 export function sortTimes(times: number[]): number[] {

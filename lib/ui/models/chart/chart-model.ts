@@ -1,6 +1,5 @@
-import type { MembershipEntry } from '../../../grading/checks/membership.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
-import type { Propagation } from '../../../grading/cluster/propagation.ts'
+import type { Lane } from '../../../grading/table/lanes.ts'
 
 /** A whole chart as data, for the HTML report. Each point or state holds until the next one. */
 export type ChartPlot = { title: string } & (
@@ -10,7 +9,7 @@ export type ChartPlot = { title: string } & (
       thresholds: number[]
       lines: { label: string; points: [at: number, value: number][] }[]
     }
-  | { kind: 'lanes'; lanes: { label: string; states: [at: number, state: string][] }[] }
+  | { kind: 'lanes'; lanes: Lane[] }
 )
 
 /** A task's own chart. `at` is a simulated time in ms, and `node` is the selected node. */
@@ -21,9 +20,7 @@ export type RunChart = {
   keyframes: number[]
   summary(at: number, node: string): string
   plot(node: string): ChartPlot
-  /** Replaces the list of values in the node details pane. */
-  describeState?(at: number, node: string): string
-} & (AreaChart | MembershipChart)
+} & (AreaChart | LaneChart)
 
 /** Up to two time series from 0 to `until` ms, on the same scale. */
 export type AreaChart = {
@@ -39,14 +36,7 @@ export type AreaChart = {
 export type AreaSeries = { label: string; valueAt(at: number): number }
 
 /** Each node's view of `subject` between two times. */
-export type MembershipChart = {
-  kind: 'membership'
-  subject: string
-  from: number
-  to: number
-  history: MembershipEntry[]
-  propagation: Propagation
-}
+export type LaneChart = { kind: 'lanes'; subject: string; from: number; to: number; listLanes(): Lane[] }
 
 const liveAxisStepMs = 10_000
 

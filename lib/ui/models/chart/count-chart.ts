@@ -1,6 +1,6 @@
 import { capitalize } from '../../../common/format.ts'
-import type { ChartConfig } from '../../../simulator/trace/plan.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
+import type { ChartConfig } from '../../../simulator/trace/plan.ts'
 import { getChartEnd, type RunChart } from './chart-model.ts'
 
 /** Plots the cumulative number of replies of one type against a limit. */

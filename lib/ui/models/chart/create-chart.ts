@@ -1,5 +1,5 @@
-import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import type { RunFailure } from '../../../grading/cluster/failure.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import type { RunChart } from './chart-model.ts'
 import { createCountChart } from './count-chart.ts'
 import { createLevelsChart } from './levels-chart.ts'
@@ -12,8 +12,7 @@ import { createMembershipChart } from './membership-chart.ts'
 export function createRunChart(
   network: NetworkView,
   focus: RunFailure | undefined,
-  preferredNode = network.trace.plan.nodes.find((node) => node === focus?.check.value) ??
-    focus?.node,
+  preferredNode = network.trace.plan.nodes.find((node) => node === focus?.check.value) ?? focus?.node,
 ): RunChart | undefined {
   const { chart, faults, nodes } = network.trace.plan
   const subject = preferredNode ?? faults.find((fault) => 'node' in fault)?.node ?? nodes[0] ?? ''
@@ -21,7 +20,7 @@ export function createRunChart(
     case undefined:
       return undefined
     case 'members':
-      return createMembershipChart(network, subject, focus?.at)
+      return createMembershipChart(network, subject, focus)
     case 'levels':
       return createLevelsChart(network, subject, chart)
     case 'count':

@@ -1,8 +1,8 @@
 import { formatNumber } from '../../../common/format.ts'
-import type { Json } from '../../../simulator/protocol/message.ts'
-import type { ChartConfig } from '../../../simulator/trace/plan.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import { healthAt } from '../../../grading/cluster/propagation.ts'
+import type { Json } from '../../../simulator/protocol/message.ts'
+import type { ChartConfig } from '../../../simulator/trace/plan.ts'
 import { getChartEnd, type RunChart } from './chart-model.ts'
 
 /**

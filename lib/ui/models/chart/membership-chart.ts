@@ -1,91 +1,60 @@
-import { pluralize } from '../../../common/format.ts'
-import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
+import { getMemberHistory } from '../../../grading/checks/membership.ts'
+import type { RunFailure } from '../../../grading/cluster/failure.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
-import { healthAt } from '../../../grading/cluster/propagation.ts'
+import { buildLanes, type Lane } from '../../../grading/table/lanes.ts'
 import { getChartEnd, type RunChart } from './chart-model.ts'
 
-export const memberStates = ['alive', 'suspect', 'dropped']
-/** Elsewhere on the screen, "dropped" describes a message. */
-export const formatMemberState = (state: string) => (state === 'dropped' ? 'removed' : state)
 /** Shown before the first change and after the last. */
 const marginMs = 2000
+/** A cell also changes when a deadline passes, which isn't an event. */
+const clockSamples = 80
 
-/** Each node's view of `subject` over time. Undefined if no membership list was observed. */
+/** The table's cells for the member `subject`, over time. Undefined if no membership list was observed. */
 export function createMembershipChart(
   network: NetworkView,
   subject: string,
-  failedAt?: number,
+  failure: RunFailure | undefined,
 ): RunChart | undefined {
-  const { propagation } = network
-  const { nodes, end } = propagation
+  const { health, end } = network.propagation
   const history = getMemberHistory(network, subject)
   if (history.length === 0) return undefined
-  const changes = [...history.filter(({ at }) => at > 0), ...(propagation.health.get(subject) ?? [])].map(
-    ({ at }) => at,
-  )
-  const times = changes.length === 0 ? [0, end] : [...changes, ...(failedAt === undefined ? [] : [failedAt])]
+  const changes = [...history.filter(({ at }) => at > 0), ...(health.get(subject) ?? [])].map(({ at }) => at)
+  const times = changes.length === 0 ? [0, end] : [...changes, ...(failure ? [failure.at] : [])]
   const from = network.isLive ? 0 : Math.max(0, Math.min(...times) - marginMs)
   const to = network.isLive ? getChartEnd(network) : Math.min(end, Math.max(...times) + marginMs)
-  const others = nodes.filter((node) => node !== subject)
 
-  function summary(at: number): string {
-    // The row of a node that is paused or down shows that instead of its view.
-    const views = others
-      .filter((node) => healthAt(propagation, node, at) === 'up')
-      .map((node) => membershipEntryAt(history, node, at)?.state)
-    const counts = memberStates
-      .filter((state) => views.includes(state))
-      .map((state) => `${views.filter((view) => view === state).length} ${formatMemberState(state)}`)
-    return `${subject} as its running peers see it: ${counts.join(', ')}`
+  function listLanes(): Lane[] {
+    const ticks = Array.from(
+      { length: clockSamples },
+      (_, index) => from + (index * (to - from)) / clockSamples,
+    )
+    const faults = [...health.values()].flat().map(({ at }) => at)
+    const samples = [...new Set([...ticks, ...times, ...faults])]
+      .filter((at) => at <= end)
+      .sort((a, b) => a - b)
+    return buildLanes(network, subject, samples, failure).sort(
+      (a, b) => Number(b.node === subject) - Number(a.node === subject),
+    )
   }
 
-  function listStates(node: string): [number, string][] {
-    const entries = history.filter(({ observer }) => observer === node)
-    const healthChanges = [node, subject].flatMap((member) => propagation.health.get(member) ?? [])
-    const times = new Set([...entries, ...healthChanges].map(({ at }) => at))
-    return [...times]
-      .sort((a, b) => a - b)
-      .map((at): [number, string] => {
-        const health = healthAt(propagation, node, at)
-        if (health !== 'up') return [at, health]
-        const state = membershipEntryAt(entries, node, at)?.state ?? 'unknown'
-        const isStale = state === 'alive' && healthAt(propagation, subject, at) === 'down'
-        return [at, isStale ? 'stale' : formatMemberState(state)]
-      })
-      .filter(([, state], index, all) => state !== all[index - 1]?.[1])
+  function summary(at: number): string {
+    const cells = buildLanes(network, subject, [at]).flatMap((lane) =>
+      lane.node === subject ? [] : lane.cells,
+    )
+    const count = (...states: string[]) => cells.filter(([, { state = '' }]) => states.includes(state)).length
+    const counts = { alive: count('present', 'stale'), suspect: count('suspect'), removed: count('absent') }
+    const parts = Object.entries(counts).flatMap(([name, total]) => (total > 0 ? `${total} ${name}` : []))
+    return `${subject} as its running peers see it: ${parts.join(', ')}`
   }
 
   return {
-    kind: 'membership',
+    kind: 'lanes',
     subject,
     from,
     to,
-    history,
-    propagation,
     keyframes: [from, ...changes, to],
     summary,
-    plot: () => ({
-      kind: 'lanes',
-      title: `Each node's view of ${subject}`,
-      lanes: [subject, ...others].map((label) => ({ label, states: listStates(label) })),
-    }),
-    describeState: (at, node) => describeMembers(network, node, at),
+    listLanes,
+    plot: () => ({ kind: 'lanes', title: `Each node's view of ${subject}`, lanes: listLanes() }),
   }
-}
-
-function describeMembers(network: NetworkView, node: string, at: number): string {
-  const { propagation } = network
-  if (healthAt(propagation, node, at) === 'down') return ''
-  const entries = propagation.nodes.flatMap(
-    (member) => membershipEntryAt(getMemberHistory(network, member), node, at) ?? [],
-  )
-  const changed = entries
-    .filter(({ state, incarnation }) => state !== 'alive' || incarnation !== 0)
-    .map(
-      ({ member, state, incarnation }) =>
-        `${member} ${formatMemberState(state)} (incarnation ${incarnation})`,
-    )
-  const rest = entries.length - changed.length
-  const alive = changed.length > 0 ? `${rest} more alive` : `${pluralize(rest, 'member')} alive`
-  return [...changed, ...(rest > 0 ? [alive] : [])].join(', ')
 }

@@ -1,16 +1,25 @@
-import { formatExactTime, formatFixedSeconds } from '../../../common/format.ts'
-import { isClient } from '../../../simulator/protocol/message.ts'
+import { formatExactTime } from '../../../common/format.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
+import {
+  findRemoval,
+  getOriginTime,
+  type PropagatedValue,
+  toPayloadValue,
+} from '../../../grading/cluster/propagation.ts'
+import { carriesValue, deliveryStatusAt, listInbound } from '../../../grading/cluster/traffic.ts'
 import type { DropReason } from '../../../simulator/trace/event.ts'
 import { pluralize } from '../../format/text.ts'
-import type { NetworkView } from '../../../grading/cluster/network-view.ts'
-import { findRemoval, getOriginTime, type PropagatedValue } from '../../../grading/cluster/propagation.ts'
-import { carriesValue, deliveryStatusAt, listInbound } from '../../../grading/cluster/traffic.ts'
-import { toPayloadValue } from '../../../grading/cluster/propagation.ts'
 
 /** Explains why a node doesn't have a value at time `at`. */
-export function describeAbsence(network: NetworkView, value: PropagatedValue, node: string, at: number): string {
+export function describeAbsence(
+  network: NetworkView,
+  value: PropagatedValue,
+  node: string,
+  at: number,
+): string {
   const removal = findRemoval(network.propagation, value, node, at)
-  if (removal) return `${removal.isCrash ? 'lost in a crash at' : 'had it until'} ${formatExactTime(removal.at)}.`
+  if (removal)
+    return `${removal.isCrash ? 'lost in a crash at' : 'had it until'} ${formatExactTime(removal.at)}.`
   if (at < (value.written?.at ?? getOriginTime(value))) return 'not written yet.'
 
   const attempts = listInbound(network, node, at, value.written?.at).filter((message) =>

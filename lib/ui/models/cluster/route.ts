@@ -1,6 +1,10 @@
 import { maxBy, pairwise } from '../../../common/collections.ts'
+import {
+  type PresenceInterval,
+  type PropagatedValue,
+  presenceAt,
+} from '../../../grading/cluster/propagation.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
-import { type PresenceInterval, type PropagatedValue, presenceAt } from '../../../grading/cluster/propagation.ts'
 import type { ValueFlow } from './value-flow.ts'
 
 export type DirectedLink = { from: string; to: string }
@@ -24,11 +28,7 @@ export function findPath(value: PropagatedValue | undefined, node: string | unde
 }
 
 /** The nodes from the origin to `node`. The path starts later if a relay never stored the value. */
-function tracePath(
-  value: PropagatedValue,
-  node: string,
-  { source, from, hops }: PresenceInterval,
-): string[] {
+function tracePath(value: PropagatedValue, node: string, { source, from, hops }: PresenceInterval): string[] {
   if (source === undefined || isClient(source)) return [node]
   const previous = value.presence
     .get(source)

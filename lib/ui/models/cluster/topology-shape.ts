@@ -1,7 +1,7 @@
 import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
+import { buildAdjacency, distancesFrom } from '../../../grading/checks/network/graph.ts'
 import { getTopologyInUse } from '../../../grading/checks/values/missing-values.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
-import { buildAdjacency, distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { Topology } from '../../../simulator/trace/plan.ts'
 
 /**

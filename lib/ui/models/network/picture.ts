@@ -1,12 +1,16 @@
 import { buildAdjacency, Forest } from '../../../grading/checks/network/graph.ts'
-import type { Plan } from '../../../simulator/trace/plan.ts'
 import { listCutLinks } from '../../../grading/cluster/active-faults.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
-import { formatValueLabel, healthAt, type PropagatedValue, presenceAt } from '../../../grading/cluster/propagation.ts'
+import {
+  formatValueLabel,
+  healthAt,
+  type PropagatedValue,
+  presenceAt,
+} from '../../../grading/cluster/propagation.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
 import { type DirectedLink, getPairKey, listFirstDeliveries } from '../cluster/route.ts'
 import { detectShape, getRunShape, isFullMesh, type TopologyShape } from '../cluster/topology-shape.ts'
 import type { ValueFlow } from '../cluster/value-flow.ts'
-import { getFailureTime } from '../../../grading/cluster/failure.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 
 export type PictureNode = {
@@ -76,8 +80,7 @@ export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
       return { from, to, hasCarried: carried.has(key), isCut: cuts.has(key) }
     }),
     omitsLinks:
-      (topology.kind === 'circle' && isFullMesh(topology)) ||
-      knownLinks.some((key) => !drawn.has(key)),
+      (topology.kind === 'circle' && isFullMesh(topology)) || knownLinks.some((key) => !drawn.has(key)),
     hasMarks: listMarkedNodes({ ...viewer, at: Infinity }).length > 0,
     isPartitioned: cuts.size > 0,
     selectedNode,

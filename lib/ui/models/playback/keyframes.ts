@@ -1,6 +1,6 @@
+import type { RunFailure } from '../../../grading/cluster/failure.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import type { ValueFlow } from '../cluster/value-flow.ts'
-import type { RunFailure } from '../../../grading/cluster/failure.ts'
 import type { Timeline } from './timeline.ts'
 
 /**
@@ -13,8 +13,7 @@ export function findKeyframes(
   { value, transmissions }: ValueFlow,
   focus: RunFailure | undefined,
 ): number[] {
-  const failureTimes =
-    focus === undefined ? [] : [...listFailureTimes(focus), trace.end.at]
+  const failureTimes = focus === undefined ? [] : [...listFailureTimes(focus), trace.end.at]
   const presenceTimes = [...(value?.presence.values() ?? [])].flat().flatMap(({ from, to }) => [from, to])
   const lossTimes = transmissions
     .filter(({ outcome }) => value === undefined || outcome !== 'arrives')
@@ -41,7 +40,10 @@ export function findKeyframes(
   return [...finite, ...faultTimes.filter((at) => start <= at && at <= last)]
 }
 
-export const listFailureTimes = ({ check: { steps = [] }, at }: RunFailure) => [...steps.map((step) => step.at), at]
+export const listFailureTimes = ({ check: { steps = [] }, at }: RunFailure) => [
+  ...steps.map((step) => step.at),
+  at,
+]
 
 /** Covers the whole run so far, to scale, so that its markers don't jump as the run grows. */
 export function buildLiveTimeline(network: NetworkView, flow: ValueFlow): Timeline {

@@ -1,4 +1,4 @@
-import { formatJson } from '../../../common/format.ts'
+import { formatJson, formatOffset } from '../../../common/format.ts'
 import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import {
   type Body,
@@ -11,7 +11,6 @@ import {
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, foldEventsOfKind, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { formatOffset } from '../../../common/format.ts'
 import { formatDuration, pluralize, sanitize } from '../../format/text.ts'
 
 /** One row of a space-time diagram. */

@@ -1,9 +1,9 @@
 import { formatTime, pluralize } from '../../../common/format.ts'
+import { getFailureTime } from '../../../grading/cluster/failure.ts'
 import { type CheckResult, failedChecks, type Report } from '../../../grading/report/report.ts'
 import type { RunSize } from '../../../simulator/trace/plan.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import { getFailureTime } from '../../../grading/cluster/failure.ts'
 
 /** For example, "1 of 7 checks failed". The total excludes stars, and `isShort` omits it if that needs saying. */
 export function formatFailureCount({ checks }: Pick<Report, 'checks'>, { isShort = false } = {}): string {

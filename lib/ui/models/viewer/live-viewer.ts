@@ -1,11 +1,15 @@
 import { countPrefix } from '../../../common/collections.ts'
-import { rejectsEveryWrite } from '../../../grading/cluster/rejected-writes.ts'
+import { buildLiveNetworkView, type NetworkView } from '../../../grading/cluster/network-view.ts'
+import {
+  listHolders,
+  listRunningNodes,
+  type PropagatedValue,
+  valuesAt,
+} from '../../../grading/cluster/propagation.ts'
+import { type Agreement, getAgreement, hasLaggedFor } from '../../../grading/replicas/agreement.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { createRunChart } from '../chart/create-chart.ts'
-import { type Agreement, getAgreement, hasLaggedFor } from '../../../grading/replicas/agreement.ts'
-import { buildLiveNetworkView, hasReplicaState, type NetworkView } from '../../../grading/cluster/network-view.ts'
-import { listHolders, listRunningNodes, type PropagatedValue, valuesAt } from '../../../grading/cluster/propagation.ts'
 import { findSameValue, type RunViewerState, selectValue } from './viewer-state.ts'
 
 export type ClusterStatus = { agreement: Agreement; messagesPerOperation: number | undefined }

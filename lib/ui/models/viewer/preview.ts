@@ -1,13 +1,12 @@
-import type { CheckResult } from '../../../grading/report/report.ts'
-import { createCutoffEnd } from '../../../simulator/trace/event.ts'
-import { observesReplicas } from '../../../simulator/trace/plan.ts'
-import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
-import { buildValueFlow } from '../cluster/value-flow.ts'
-import { positionToTime, type Timeline } from '../playback/timeline.ts'
 import { getReplicaModel } from '../../../grading/replicas/models.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
 import { measureConcurrency } from '../../../grading/table/latency.ts'
+import { createCutoffEnd } from '../../../simulator/trace/event.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { buildValueFlow } from '../cluster/value-flow.ts'
 import { listFailureTimes } from '../playback/keyframes.ts'
+import { positionToTime, type Timeline } from '../playback/timeline.ts'
 import { createViewer, type RunViewerState } from './viewer-state.ts'
 
 /** A short playback of a run's table while grading continues. `source` is the whole run, and `elapsedMs` is real time. */

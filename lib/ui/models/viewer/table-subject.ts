@@ -19,11 +19,24 @@ export function hasTable({ network, chart }: RunViewerState): boolean {
 /** The table at the viewer's clock, with its selection in view. */
 export function buildViewerFrame(viewer: RunViewerState, mode: TableMode, maxRows: number): TableFrame {
   const { network, at, flow } = viewer
-  if (mode === 'rounds' && flow.value && hasRounds(network)) return buildRoundsFrame(network, at, flow.value, maxRows)
-  return buildTableFrame(network, at, { ...getFrameOptions(viewer), maxRows, rows: mode === 'nodes' ? mode : undefined })
+  if (mode === 'rounds' && flow.value && hasRounds(network))
+    return buildRoundsFrame(network, at, flow.value, maxRows)
+  return buildTableFrame(network, at, {
+    ...getFrameOptions(viewer),
+    maxRows,
+    rows: mode === 'nodes' ? mode : undefined,
+  })
 }
 
-export function getFrameOptions({ focus, node, flow, chart, isPlaying, isFollowing, valueCount }: RunViewerState): FrameOptions {
+export function getFrameOptions({
+  focus,
+  node,
+  flow,
+  chart,
+  isPlaying,
+  isFollowing,
+  valueCount,
+}: RunViewerState): FrameOptions {
   return {
     failure: focus,
     node: isPlaying ? undefined : node,

@@ -1,6 +1,6 @@
+import { listNodesAsShown } from '../../../grading/table/nodes.ts'
 import { createRunChart } from '../chart/create-chart.ts'
 import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../playback/timeline.ts'
-import { listNodesAsShown } from '../../../grading/table/nodes.ts'
 import { goToFailure, type RunViewerState, seek, selectValue } from './viewer-state.ts'
 
 export type RunViewerAction =

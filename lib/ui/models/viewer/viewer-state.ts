@@ -1,19 +1,17 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { CheckResult } from '../../../grading/report/report.ts'
-import { isClient } from '../../../simulator/protocol/message.ts'
-import type { Trace } from '../../../simulator/trace/trace.ts'
-import type { RunChart } from '../chart/chart-model.ts'
-import { createRunChart } from '../chart/create-chart.ts'
+import { locateFailure, type RunFailure } from '../../../grading/cluster/failure.ts'
 import { buildNetworkView, type NetworkView } from '../../../grading/cluster/network-view.ts'
 import {
   hasUnusualKey,
   listHolders,
   type PropagatedValue,
-  presenceAt,
   valuesAt,
 } from '../../../grading/cluster/propagation.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { RunChart } from '../chart/chart-model.ts'
+import { createRunChart } from '../chart/create-chart.ts'
 import { buildValueFlow, type ValueFlow } from '../cluster/value-flow.ts'
-import { locateFailure, type RunFailure } from '../../../grading/cluster/failure.ts'
 import { buildLiveTimeline, findKeyframes, listFailureTimes } from '../playback/keyframes.ts'
 import {
   buildTimeline,

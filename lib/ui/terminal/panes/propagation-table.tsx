@@ -9,14 +9,24 @@ import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 
 /** Fills its parent with a headline, the table at the viewer's clock, and a legend. */
-export function PropagationTable({ viewer, mode = 'overview' }: { viewer: RunViewerState; mode?: TableMode }) {
+export function PropagationTable({
+  viewer,
+  mode = 'overview',
+}: {
+  viewer: RunViewerState
+  mode?: TableMode
+}) {
   const theme = useTheme()
   const [ref, size] = useBoxSize()
   if (useIsScreenReaderEnabled()) {
     // A whole overview takes too long to read out, so it has only the selected item.
     const frame =
       mode === 'overview'
-        ? buildTableFrame(viewer.network, viewer.at, { ...getFrameOptions(viewer), rows: 'items', maxRows: 1 })
+        ? buildTableFrame(viewer.network, viewer.at, {
+            ...getFrameOptions(viewer),
+            rows: 'items',
+            maxRows: 1,
+          })
         : buildViewerFrame(viewer, mode, Infinity)
     return <Text>{describeFrame(frame)}</Text>
   }

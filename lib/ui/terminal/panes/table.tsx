@@ -1,9 +1,9 @@
 import { Box } from 'ink'
 import { formatExactTime } from '../../../common/format.ts'
-import type { Canvas } from '../../format/render-options.ts'
-import type { RunChart } from '../../models/chart/chart-model.ts'
 import { describeCuts } from '../../../grading/cluster/active-faults.ts'
 import { hasReplicaState } from '../../../grading/cluster/network-view.ts'
+import type { Canvas } from '../../format/render-options.ts'
+import type { RunChart } from '../../models/chart/chart-model.ts'
 import type { TableMode } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { renderRunChart } from '../../text/chart/task-chart.ts'
@@ -20,7 +20,11 @@ export function TablePane({ viewer, mode }: { viewer: RunViewerState; mode: Tabl
     return <ChartPane viewer={viewer} chart={chart} />
   return (
     <Pane title="Propagation table" isFocused>
-      {hasReplicaState(network) ? <PropagationTable viewer={viewer} mode={mode} /> : <Paragraph>This run has no replica state.</Paragraph>}
+      {hasReplicaState(network) ? (
+        <PropagationTable viewer={viewer} mode={mode} />
+      ) : (
+        <Paragraph>This run has no replica state.</Paragraph>
+      )}
     </Pane>
   )
 }

@@ -5,8 +5,8 @@ import {
   getRecoveryMs,
   getVerdictTime,
 } from '../../../grading/challenges/rules.ts'
-import { explainFailure } from '../../../grading/explain/explain.ts'
 import { locateFailure } from '../../../grading/cluster/failure.ts'
+import { explainFailure } from '../../../grading/explain/explain.ts'
 import { type RunViewerState, selectValue } from '../../models/viewer/viewer-state.ts'
 import { getClock, getVerdict, isTraceCurrent, type PlayState } from './play.ts'
 import { toRun } from './why.ts'

@@ -1,10 +1,10 @@
+import { toPayloadValue } from '../../../grading/cluster/propagation.ts'
 import { listInFlight, type MessageInFlight } from '../../../grading/playground/messages.ts'
 import { advanceWithTraffic } from '../../../grading/playground/requests.ts'
 import { advancePlan } from '../../../grading/scenarios/live-plan.ts'
 import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
-import { toPayloadValue } from '../../../grading/cluster/propagation.ts'
 import {
   getAbnormalEnd,
   getActionTime,

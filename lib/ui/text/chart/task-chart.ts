@@ -1,7 +1,7 @@
 import type { Canvas } from '../../format/render-options.ts'
 import { formatDuration, formatMetric, padEnd, truncate } from '../../format/text.ts'
 import type { AreaChart, AreaSeries, RunChart } from '../../models/chart/chart-model.ts'
-import { renderMembershipChart } from './membership-chart.ts'
+import { renderLaneChart } from './lane-chart.ts'
 import { pickLevelGlyph } from './round-curve.ts'
 
 const maxRows = 10
@@ -9,7 +9,7 @@ const minSideBySideWidth = 56
 
 /** Draws a task's chart up to the time `at`. Returns no lines if the canvas is too small. */
 export function renderRunChart(chart: RunChart, at: number, node: string, canvas: Canvas): string[] {
-  if (chart.kind === 'membership') return renderMembershipChart(chart, at, node, canvas)
+  if (chart.kind === 'lanes') return renderLaneChart(chart, at, node, canvas)
   const series = chart.listSeries(node).slice(0, canvas.width < minSideBySideWidth ? 1 : 2)
   const width = Math.floor((canvas.width + 2) / series.length) - 2
   const [left = [], right = []] = series.map((one) => renderArea(chart, one, at, { ...canvas, width }))

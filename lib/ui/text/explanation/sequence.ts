@@ -123,12 +123,12 @@ function drawArrow(
   { symbols, width }: RenderOptions,
 ): number {
   const [left, right] = [Math.min(from, to), Math.max(from, to)]
-  const { arrivals, lost, missing } = symbols.network
+  const { arrivals, lost, dashed } = symbols.network
   const tone = arrow.outcome === 'dropped' ? 'bad' : isSelected ? 'strong' : undefined
   const head = arrow.outcome === 'dropped' ? lost : from < to ? arrivals.right : arrivals.left
   row.put(
     left + 1,
-    (arrow.outcome === 'in-flight' ? missing[0] : symbols.rule).repeat(right - left - 1),
+    (arrow.outcome === 'in-flight' ? dashed : symbols.rule).repeat(right - left - 1),
     tone,
   )
   row.put(from < to ? right - 1 : left + 1, head, tone)

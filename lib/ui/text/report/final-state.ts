@@ -1,12 +1,12 @@
 import { formatExactTime } from '../../../common/format.ts'
+import { hasPropagation, hasReplicaState, type NetworkView } from '../../../grading/cluster/network-view.ts'
+import { buildTableFrame, isCompactRun } from '../../../grading/table/build-frame.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { createRunChart } from '../../models/chart/create-chart.ts'
-import { hasPropagation, hasReplicaState, type NetworkView } from '../../../grading/cluster/network-view.ts'
 import { findClearestMoment } from '../../models/viewer/table-subject.ts'
-import { type RunViewerState } from '../../models/viewer/viewer-state.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { renderRunChart } from '../chart/task-chart.ts'
 import { countFrameRows, renderFrame } from '../table/frame-text.ts'
-import { buildTableFrame, isCompactRun } from '../../../grading/table/build-frame.ts'
 
 const chartHeight = 12
 
@@ -35,7 +35,12 @@ export function renderFailureTable(
   if (!hasReplicaState(viewer.network)) return renderFinalState(viewer.network, style)
   const { network, at, focus } = findClearestMoment(viewer)
   const maxRows = countFrameRows(height, isCompactRun(network))
-  const frame = buildTableFrame(network, at, { failure: focus, item: focus?.value, isFollowing: true, maxRows })
+  const frame = buildTableFrame(network, at, {
+    failure: focus,
+    item: focus?.value,
+    isFollowing: true,
+    maxRows,
+  })
   const time = at < network.propagation.end ? ` at ${formatExactTime(at)}` : ''
   return renderFrame({ ...frame, headline: frame.headline + time }, { ...style, height })
 }

@@ -1,8 +1,15 @@
 import { formatList, formatTime } from '../../../common/format.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { JudgedReplay } from '../../../grading/challenges/judge.ts'
+import {
+  buildNetworkView,
+  hasReplicaState,
+  type NetworkView,
+  toPlaygroundView,
+} from '../../../grading/cluster/network-view.ts'
 import { listActions } from '../../../grading/playground/actions.ts'
 import { isFailedOutcome, type PlanOutcome, settleMs } from '../../../grading/playground/replay-plan.ts'
+import { compareReplicas, hasMarks } from '../../../grading/replicas/compare.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { indexTrace } from '../../../simulator/trace/trace-index.ts'
 import { describeAction } from '../../format/actions.ts'
@@ -16,10 +23,8 @@ import {
   wrap,
   wrapIndented,
 } from '../../format/text.ts'
-import { buildNetworkView, hasReplicaState, type NetworkView, toPlaygroundView } from '../../../grading/cluster/network-view.ts'
 import { describeChallengeVerdict } from '../../models/report/challenge-wording.ts'
 import { describeVerdict } from '../../models/report/verdict-wording.ts'
-import { compareReplicas, hasMarks } from '../../../grading/replicas/compare.ts'
 import { renderFinalState } from './final-state.ts'
 import { renderFatalError } from './report-text.ts'
 

@@ -6,6 +6,7 @@ import type { Symbols } from '../../format/symbols.ts'
 
 const stateLabels: Record<NonNullable<FrameCell['state']>, string> = {
   down: 'down',
+  paused: 'paused',
   suspect: 'suspected',
   stale: 'out of date',
   origin: 'written here',
@@ -28,24 +29,32 @@ export function getTone({ state, status }: FrameCell): Tone | undefined {
 
 /** The cell in words, for screen readers. */
 export function describeCell({ state, status, text, detail }: FrameCell): string {
-  return [state && stateLabels[state], text, detail, state && status === 'wrong' && '(wrong)'].filter(Boolean).join(' ')
+  return [state && stateLabels[state], text, detail, state && status === 'wrong' && '(wrong)']
+    .filter(Boolean)
+    .join(' ')
 }
 
-/** Explains only the glyphs on display, starting with those that are the hardest to guess. The headline explains a cross. */
-export function listLegendEntries(frame: TableFrame, symbols: Symbols): string[] {
-  const { partition, caption, rows, columns, isCompact } = frame
-  const lines = [...rows, ...columns]
-  const shown = rows.flatMap(({ cells }) => cells).filter((cell) => cell.status !== 'wrong' && !(isCompact && cell.character))
-  const states = Object.entries(stateLabels).flatMap(([name, label]) => {
-    const example = shown.find(({ state }) => state === name)
+/** Explains only the glyphs of these cells, starting with those that are the hardest to guess. */
+export function explainGlyphs(cells: FrameCell[], symbols: Symbols): string[] {
+  return Object.entries(stateLabels).flatMap(([name, label]) => {
+    const example = cells.find(({ state, status }) => state === name && status !== 'wrong')
     return example ? `${getGlyph(example, symbols)} ${label}` : []
   })
+}
+
+/** A cross needs no entry, because the headline explains it. */
+export function listLegendEntries(
+  { partition, caption, rows, columns, isCompact }: TableFrame,
+  symbols: Symbols,
+): string[] {
+  const lines = [...rows, ...columns]
   const isDivided = lines.some(({ divider }) => divider === 'cut')
   const paused = lines.filter(({ isPaused }) => isPaused).map(({ label }) => label)
+  const cells = rows.flatMap((row) => row.cells).filter(({ character }) => !(isCompact && character))
   return [
     ...(partition ? [isDivided ? `${symbols.network.partition} ${partition}` : partition] : []),
     ...(paused.length > 0 ? [`${symbols.network.paused} ${paused.join(', ')} paused`] : []),
     ...(caption ? [caption] : []),
-    ...states,
+    ...explainGlyphs(cells, symbols),
   ]
 }

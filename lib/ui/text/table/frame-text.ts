@@ -1,7 +1,15 @@
 import type { FrameCell, FrameRow, TableFrame } from '../../../grading/table/frame.ts'
 import type { Paint, Tone } from '../../format/paint.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
-import { joinWithin, justify, measureWidth, padEnd, padStart, truncate, truncateStart } from '../../format/text.ts'
+import {
+  joinWithin,
+  justify,
+  measureWidth,
+  padEnd,
+  padStart,
+  truncate,
+  truncateStart,
+} from '../../format/text.ts'
 import { describeCell, getGlyph, getTone, listLegendEntries } from './cells.ts'
 import { type FittedColumn, fitColumns } from './fit-columns.ts'
 
@@ -20,20 +28,28 @@ export function renderFrame(frame: TableFrame, canvas: Canvas): string[] {
   // The first column is for the pointer.
   const labelWidth = 1 + Math.max(frame.labelWidth, frame.corner.length)
   const columns = fitColumns(frame, width - labelWidth - 1)
-  const headline = frame.marks.length > 0 ? paint('bad', `${symbols.failed} ${frame.headline}`) : frame.headline
+  const headline =
+    frame.marks.length > 0 ? paint('bad', `${symbols.failed} ${frame.headline}`) : frame.headline
   const tableWidth = columns.reduce((end, column) => end + column.gap + column.width, labelWidth + 1)
-  const omissions = [paint('quiet', ` ${frame.omittedRows}`), paint('accent', describeHiddenColumns(frame, columns, canvas))] as const
+  const omissions = [
+    paint('quiet', ` ${frame.omittedRows}`),
+    paint('accent', describeHiddenColumns(frame, columns, canvas)),
+  ] as const
   const lines = [
     paint('strong', headline),
     ...renderHeadings(frame, columns, labelWidth, frame.isCompact && hasLegend, canvas),
     ...frame.rows.flatMap((row) => [
-      ...(row.divider ? [row.divider === 'cut' ? paint('warn', ' '.padEnd(tableWidth, symbols.network.partition)) : ''] : []),
+      ...(row.divider
+        ? [row.divider === 'cut' ? paint('warn', ' '.padEnd(tableWidth, symbols.network.partition)) : '']
+        : []),
       renderRow(row, columns, labelWidth, frame.isCompact, canvas),
     ]),
     justify(...omissions, width, symbols.ellipsis),
   ]
   const legend = paint('quiet', joinWithin(listLegendEntries(frame, symbols), '  ', width))
-  const padding = Number.isFinite(height) ? Array<string>(Math.max(0, height - lines.length - 1)).fill('') : []
+  const padding = Number.isFinite(height)
+    ? Array<string>(Math.max(0, height - lines.length - 1)).fill('')
+    : []
   return [...lines, ...(hasLegend ? [...padding, legend] : [])]
     .slice(0, height)
     .map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
@@ -49,11 +65,11 @@ function renderHeadings(
 ): string[] {
   const lines = [paint('strong', ` ${corner}`), ...(isStaggered ? [''] : [])]
   let start = labelWidth + 1
-  for (const { label, gap, width, isNumeric, isSelected, isSummary } of columns) {
+  for (const { label, gap, width, isNumeric, isSelected } of columns) {
     start += gap
     const text = width === 1 ? label : truncate(label, width, symbols.ellipsis)
     const position = isNumeric ? start + width - measureWidth(text) : start
-    const line = lines.findIndex((other) => measureWidth(other) < position + Number(isSummary === true))
+    const line = lines.findIndex((other) => measureWidth(other) < position)
     if (line !== -1 && text !== '')
       lines[line] = padEnd(lines[line] ?? '', position) + paint(isSelected ? 'title' : 'strong', text)
     start += width
@@ -71,7 +87,11 @@ function renderRow(
   options: RenderOptions,
 ): string {
   const { symbols, paint } = options
-  const name = truncate(isPaused ? `${label} ${symbols.network.paused}` : label, labelWidth - 1, symbols.ellipsis)
+  const name = truncate(
+    isPaused ? `${label} ${symbols.network.paused}` : label,
+    labelWidth - 1,
+    symbols.ellipsis,
+  )
   const spans = columns.flatMap((column): Span[] => {
     const { gap, divider, index, width, isNumeric } = column
     const cell = cells[index] ?? {}
@@ -79,16 +99,25 @@ function renderRow(
     const space = ' '.repeat(gap)
     const cut = symbols.network.partition.padStart(Math.ceil(gap / 2)).padEnd(gap)
     const separator = divider === 'cut' ? { text: cut, tone: 'warn' as const } : { text: space }
-    return [separator, { text: (isNumeric ? padStart : padEnd)(text, width), tone: cell.bar ? 'accent' : getTone(cell) }]
+    return [
+      separator,
+      { text: (isNumeric ? padStart : padEnd)(text, width), tone: cell.bar ? 'accent' : getTone(cell) },
+    ]
   })
   const heading = padEnd((isSelected ? symbols.pointer : '').padEnd(1) + name, labelWidth + 1)
-  return paintSpans([{ text: heading, tone: isSelected ? 'title' : isSummary ? 'strong' : undefined }, ...spans], paint)
+  return paintSpans(
+    [{ text: heading, tone: isSelected ? 'title' : isSummary ? 'strong' : undefined }, ...spans],
+    paint,
+  )
 }
 
 function formatCell(cell: FrameCell, width: number, isCompact: boolean, { symbols }: RenderOptions): string {
   const { text = '', detail, bar, character, status } = cell
   if (bar) {
-    const [filled, line] = [''.padEnd(Math.ceil(bar.length * width), symbols.span).padEnd(width), Math.ceil((bar.line ?? 0) * width)]
+    const [filled, line] = [
+      ''.padEnd(Math.ceil(bar.length * width), symbols.span).padEnd(width),
+      Math.ceil((bar.line ?? 0) * width),
+    ]
     return line === 0 ? filled : filled.slice(0, line - 1) + symbols.axis.vertical + filled.slice(line)
   }
   const glyph = getGlyph(cell, symbols)
@@ -115,12 +144,20 @@ function paintSpans(parts: Span[], paint: Paint): string {
 }
 
 /** For example, "← 3 → 12 more  dups hidden". */
-function describeHiddenColumns(frame: TableFrame, fitted: FittedColumn[], { symbols: { arrows } }: RenderOptions): string {
-  const hidden = [...frame.columns.entries()].filter(([index]) => fitted.every((column) => column.index !== index))
+function describeHiddenColumns(
+  frame: TableFrame,
+  fitted: FittedColumn[],
+  { symbols: { arrows } }: RenderOptions,
+): string {
+  const hidden = [...frame.columns.entries()].filter(([index]) =>
+    fitted.every((column) => column.index !== index),
+  )
   const body = hidden.filter(([, { isSummary }]) => !isSummary)
   const before = body.filter(([index]) => index < (fitted[0]?.index ?? 0)).length
   const [left, right] = [frame.omittedColumns[0] + before, frame.omittedColumns[1] + body.length - before]
-  const counts = [left > 0 && `${arrows.left} ${left}`, right > 0 && `${arrows.right} ${right}`].filter(Boolean)
+  const counts = [left > 0 && `${arrows.left} ${left}`, right > 0 && `${arrows.right} ${right}`].filter(
+    Boolean,
+  )
   const names = hidden.flatMap(([, { isSummary, label }]) => (isSummary && label) || [])
   return [counts.length > 0 && `${counts.join(' ')} more`, names.length > 0 && `${names.join(', ')} hidden`]
     .filter(Boolean)
@@ -128,9 +165,18 @@ function describeHiddenColumns(frame: TableFrame, fitted: FittedColumn[], { symb
 }
 
 /** The frame in words, for screen readers. */
-export function describeFrame({ headline, partition, corner, columns, rows, omittedRows }: TableFrame): string {
+export function describeFrame({
+  headline,
+  partition,
+  corner,
+  columns,
+  rows,
+  omittedRows,
+}: TableFrame): string {
   const describeRow = ({ label, cells }: FrameRow) => {
-    const parts = cells.map(describeCell).flatMap((text, index) => (text ? `${columns[index]?.label} ${text}`.trim() : []))
+    const parts = cells
+      .map(describeCell)
+      .flatMap((text, index) => (text ? `${columns[index]?.label} ${text}`.trim() : []))
     return `${corner} ${label}: ${parts.join(', ')}`
   }
   return [headline, partition, ...rows.map(describeRow), omittedRows]

@@ -1,8 +1,8 @@
 import { formatExactTime } from '../../../common/format.ts'
+import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import type { TraceIndex } from '../../../simulator/trace/trace-index.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, sanitize, truncate, wrapPlain } from '../../format/text.ts'
-import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import { formatLogLocation, listLogs } from '../../models/playback/logs.ts'
 import { getHighlightStart, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 

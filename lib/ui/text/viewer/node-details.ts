@@ -1,12 +1,12 @@
 import { formatExactTime, formatJson } from '../../../common/format.ts'
-import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
-import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import type { RenderOptions } from '../../format/render-options.ts'
-import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import { hasReplicaState, type NetworkView } from '../../../grading/cluster/network-view.ts'
 import { formatValueLabel, healthAt, presenceAt } from '../../../grading/cluster/propagation.ts'
 import { compareReplicas } from '../../../grading/replicas/compare.ts'
 import type { ComparedItem, Replica } from '../../../grading/replicas/model.ts'
+import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
+import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import { describeAbsence } from '../../models/cluster/delivery.ts'
 import { findLongestWait, findPath } from '../../models/cluster/route.ts'
 import type { ValueFlow } from '../../models/cluster/value-flow.ts'
@@ -28,12 +28,21 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
     .flatMap((item) => item.replicas.slice(position, position + 1).map((replica) => ({ item, replica })))
   const held = replicas.filter(({ replica }) => replica.state !== 'absent')
   const behind = replicas.filter(({ item, replica }) => !replica.isExpected && item.expected !== '')
-  const lacksSelected = selected && !presenceAt(selected, node, at) && behind.some(({ item }) => rank(item) === 0)
+  const lacksSelected =
+    selected && !presenceAt(selected, node, at) && behind.some(({ item }) => rank(item) === 0)
   const fields: [name: string, text: string][] = [
-    ['lacks', lacksSelected ? `${formatValueLabel(selected)}: ${describeAbsence(network, selected, node, at)}` : ''],
+    [
+      'lacks',
+      lacksSelected ? `${formatValueLabel(selected)}: ${describeAbsence(network, selected, node, at)}` : '',
+    ],
     ['route', formatRoute(flow, node, at, comparison?.model.isWriteOnce === true, style)],
     // Only reads are observed, so the node may hold more, such as tombstones. A crashed node can't be read.
-    ['reads', position === -1 ? '' : joinTruncated(held, ({ item, replica }) => describeReplica(item, replica, node, at)) || 'no values'],
+    [
+      'reads',
+      position === -1
+        ? ''
+        : joinTruncated(held, ({ item, replica }) => describeReplica(item, replica, node, at)) || 'no values',
+    ],
     ['behind', joinTruncated(behind, ({ item }) => `${item.label} should be ${item.expected}`)],
     ...(selected ? [] : describeLastRequest(network.index.operations, node, at)),
     ['logs', formatLastLog(network, node, at)],
@@ -41,7 +50,10 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
   return [
     formatNodeHeading(viewer, paint),
     ...fields.flatMap(([name, text]) => {
-      const short = name === 'client' || name === 'reply' ? truncate(text, maxMessageLines * (width - 9), symbols.ellipsis) : text
+      const short =
+        name === 'client' || name === 'reply'
+          ? truncate(text, maxMessageLines * (width - 9), symbols.ellipsis)
+          : text
       return text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, short, width)
     }),
   ]
@@ -95,10 +107,18 @@ function describeLastRequest(operations: Operation[], node: string, at: number):
 }
 
 /** For example, `"x" = 3 (from n2, 120 ms)`. */
-function describeReplica({ label, entries }: ComparedItem, { state, text, detail }: Replica, node: string, at: number): string {
+function describeReplica(
+  { label, entries }: ComparedItem,
+  { state, text, detail }: Replica,
+  node: string,
+  at: number,
+): string {
   const arrival = entries.map((entry) => presenceAt(entry, node, at)).findLast(Boolean)
-  const source = arrival && `(${arrival.source ? `from ${arrival.source}` : 'local'}, ${formatExactTime(arrival.from)})`
-  return [label, text && `= ${text}`, state === 'suspect' && 'suspected', detail, source].filter(Boolean).join(' ')
+  const source =
+    arrival && `(${arrival.source ? `from ${arrival.source}` : 'local'}, ${formatExactTime(arrival.from)})`
+  return [label, text && `= ${text}`, state === 'suspect' && 'suspected', detail, source]
+    .filter(Boolean)
+    .join(' ')
 }
 
 function formatLastLog(network: NetworkView, node: string, at: number): string {

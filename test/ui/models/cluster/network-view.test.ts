@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { contract } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks.ts'
-import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { buildNetworkView } from '../../../../lib/grading/cluster/network-view.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { getNodeMarker } from '../../../../lib/ui/models/cluster/node-marker.ts'
 import { buildValueFlow } from '../../../../lib/ui/models/cluster/value-flow.ts'
 import { simulateProgram } from '../../../support/run.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { listLaggingNodes } from '../../../../lib/ui/models/cluster/agreement.ts'
 import { buildNetworkView } from '../../../../lib/grading/cluster/network-view.ts'
+import { listLaggingNodes } from '../../../../lib/ui/models/cluster/agreement.ts'
 import { getNodeMarker } from '../../../../lib/ui/models/cluster/node-marker.ts'
 import { buildValueFlow } from '../../../../lib/ui/models/cluster/value-flow.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'

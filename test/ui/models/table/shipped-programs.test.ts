@@ -1,9 +1,11 @@
+import { observesReplicas } from '../../../../lib/simulator/trace/plan.ts'
 import path from 'node:path'
 import { afterAll, assert, describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../../lib/course/track/task.ts'
+import { buildNetworkView, hasReplicaState } from '../../../../lib/grading/cluster/network-view.ts'
 import { gradeRuns } from '../../../../lib/grading/grade/grade.ts'
 import { loadGrader } from '../../../../lib/grading/grader/load-grader.ts'
 import { planRuns } from '../../../../lib/grading/grader/planned-runs.ts'
@@ -16,14 +18,11 @@ import { paintPlain } from '../../../../lib/ui/format/paint.ts'
 import { unicodeSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { measureWidth } from '../../../../lib/ui/format/text.ts'
 import { downsample } from '../../../../lib/ui/html/data/sampling.ts'
-import { buildNetworkView, hasReplicaState } from '../../../../lib/grading/cluster/network-view.ts'
 import { buildNetworkPicture, hasNetworkPicture } from '../../../../lib/ui/models/network/picture.ts'
 import { createCrashCheck } from '../../../../lib/ui/models/report/crash-check.ts'
-import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
-import { rewindToStep } from '../../../../lib/ui/models/viewer/rewind.ts'
+import { buildTableFrame } from '../../../../lib/grading/table/build-frame.ts'
 import {
   createViewer,
-  getTableCursor,
   type RunViewerState,
 } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { renderNetworkPicture } from '../../../../lib/ui/text/network/picture-text.ts'
@@ -72,13 +71,17 @@ function expectNetworkToFit(task: Task, viewer: RunViewerState): void {
   expect(renderNetworkPicture(buildNetworkPicture(viewer), canvas)).toBeDefined()
 }
 
-/** The pane also quotes the failure's message, which doesn't count here. */
 function expectMarked(task: Task, trace: Trace, check: CheckResult): void {
-  const viewer = rewindToStep(createViewer(trace, check))
+  const viewer = createViewer(trace, check)
   expectNetworkToFit(task, viewer)
+  // Only a task that plots a number, or has no state, may observe it without a replica model.
+  expect(trace.plan.replicas !== undefined).toBe(observesReplicas(trace.plan))
   if (!hasReplicaState(viewer.network)) return
-  const { marked } = buildPropagationModel(viewer.network, getTableCursor(viewer))
-  if (stateChecks.includes(check.id)) expect(marked).not.toEqual([])
+  const { marks, rows } = buildTableFrame(viewer.network, viewer.at, { failure: viewer.focus })
+  if (stateChecks.includes(check.id)) {
+    expect(marks).not.toEqual([])
+    expect(rows.flatMap(({ cells }) => cells).some(({ state, status }) => state && status === 'wrong')).toBe(true)
+  }
 
   for (const [width, height] of [
     [36, 6],
@@ -101,10 +104,10 @@ function listMarks(trace: Trace): string[] {
   if (!hasReplicaState(network)) return []
   const { changeTimes, end } = network.propagation
   return [...downsample(changeTimes, 12), end].flatMap((at) => {
-    const { marked, summary } = buildPropagationModel(network, { at, since: at })
-    return marked.length === 0
+    const { marks, headline } = buildTableFrame(network, at)
+    return marks.length === 0
       ? []
-      : `${trace.plan.scenario}, seed ${trace.plan.seed}, at ${at} ms: ${summary}`
+      : `${trace.plan.scenario}, seed ${trace.plan.seed}, at ${at} ms: ${headline}`
   })
 }
 

@@ -1,8 +1,5 @@
 import stringWidth from 'string-width'
 import { expect, it } from 'vitest'
-import { paintPlain } from '../../../../lib/ui/format/paint.ts'
-import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
-import { formatTable } from '../../../../lib/ui/format/table.ts'
 import { hasRounds, listRounds } from '../../../../lib/grading/cluster/gossip-rounds.ts'
 import {
   buildNetworkView,
@@ -10,6 +7,9 @@ import {
   type NetworkView,
 } from '../../../../lib/grading/cluster/network-view.ts'
 import { countTraffic } from '../../../../lib/grading/cluster/traffic.ts'
+import { paintPlain } from '../../../../lib/ui/format/paint.ts'
+import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
+import { formatTable } from '../../../../lib/ui/format/table.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { renderFinalState } from '../../../../lib/ui/text/report/final-state.ts'
 import { buildRoundsView } from '../../../../lib/ui/text/table/rounds-view.ts'

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatList, formatMetric } from '../../../../common/format.ts'
+import { formatList, formatMetric, formatOffset } from '../../../../common/format.ts'
 import { formatLatency, formatPercent } from '../../../format/actions.ts'
-import { formatOffset } from '../../../../common/format.ts'
 import { measureWidth, pluralize } from '../../../format/text.ts'
 import { getConvergence, getMessagesPerOperation } from '../../../models/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
