@@ -4,8 +4,9 @@ import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.t
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
-import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
-import { pickValueRows } from '../../../../lib/ui/models/table/value-rows.ts'
+import { locateFailure } from '../../../../lib/grading/cluster/failure.ts'
+import { buildTableFrame } from '../../../../lib/grading/table/build-frame.ts'
+import { findCell } from '../../../support/frames.ts'
 import { createLiveViewer, getConvergence } from '../../../../lib/ui/models/viewer/live-viewer.ts'
 import { runPlan } from '../../../support/run.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
@@ -35,10 +36,8 @@ async function play(
   }).trace
 }
 
-const modelAt = (trace: Trace, at: number) =>
-  buildPropagationModel(buildLiveNetworkView(trace), { at, since: at })
-const listMarks = (trace: Trace, at: number) =>
-  modelAt(trace, at).marked.map(({ mark, nodes }) => [mark, ...nodes])
+const frameAt = (trace: Trace, at: number) => buildTableFrame(buildLiveNetworkView(trace), at)
+const listMarks = (trace: Trace, at: number) => frameAt(trace, at).marks.map(({ mark, nodes }) => [mark, ...nodes])
 
 describe('a broadcast that a partition drops', () => {
   const faults: Plan['faults'] = [
@@ -60,14 +59,12 @@ describe('a broadcast that a partition drops', () => {
     const writes = [broadcast(100, 'n1', 7), broadcast(200, 'n1', 8), broadcast(3500, 'n1', 9)]
     const trace = floodTrace(line(3), writes, { faults, expects: { convergeWithinMs: 1000 }, until: 4200 })
     const network = buildNetworkView(trace)
-    const result = createCheck('convergence', 'Converges', { value: 7, nodes: ['n3'] })
-    const failure = { at, node: 'n3', missing: undefined, result }
-    const { marked } = buildPropagationModel(network, { at, since: at, failure })
-    expect(marked.map(({ column }) => network.propagation.values[column]?.value)).toEqual(values)
+    const failure = locateFailure(createCheck('convergence', 'Converges', { value: 7, nodes: ['n3'], at }), network)
+    expect(buildTableFrame(network, at, { failure }).marks.map(({ label }) => Number(label))).toEqual(values)
   })
 
   it("isn't marked if the task doesn't promise delivery", () => {
-    expect(buildPropagationModel(buildNetworkView(flood({})), { at: 9000, since: 9000 }).marked).toEqual([])
+    expect(buildTableFrame(buildNetworkView(flood({})), 9000).marks).toEqual([])
   })
 })
 
@@ -76,8 +73,8 @@ it('marks a counter on which all nodes agree, and never shows it as correct', as
     [100, 'n1', { type: 'add', delta: 3 }],
     [100, 'n2', { type: 'add', delta: 5 }],
   ])
-  expect(modelAt(trace, 4000).getCell('n1', 0)).toMatchObject({ state: 'stale', text: '5' })
-  expect(modelAt(trace, 4000).describeExpected(0)).toBe('8')
+  expect(findCell(frameAt(trace, 4000), 'n1', 'sum')).toMatchObject({ state: 'stale', status: 'pending', text: '5' })
+  expect(findCell(frameAt(trace, 4000), 'expected', 'sum').text).toBe('8')
   expect(listMarks(trace, 6000)).toEqual([['wrong', 'n1', 'n2', 'n3']])
   expect([4000, 6000].map((at) => getConvergence(createLiveViewer(trace, at)))).toEqual([undefined, 'wrong'])
 })
@@ -91,8 +88,9 @@ it.each([
   const requests = ['add', 'remove', 'add'].map(
     (type, index): Request => [100 + 1000 * index, 'n1', { type, element: 'x' }],
   )
-  const model = modelAt(await play(task, program, requests), 10_000)
-  expect([model.describeExpected(0), model.findMark('n1', 0)]).toEqual([expected, mark])
+  const frame = frameAt(await play(task, program, requests), 10_000)
+  expect([findCell(frame, 'expected', '"x"').text, frame.marks[0]?.mark]).toEqual([expected, mark])
+  expect(findCell(frame, 'n1', '"x"').status).toBe(mark ? 'wrong' : 'correct')
 })
 
 it('names the lost write in a cell, next to the value that the node holds', async () => {
@@ -102,10 +100,12 @@ it('names the lost write in a cell, next to the value that the node holds', asyn
   ]
   const trace = await play('4-epidemic-crdts/3-lww-kv', 'solution', writes)
   expect(listMarks(trace, 10_000)).toEqual([])
-  const plan = { ...trace.plan, expects: { ...trace.plan.expects, keepsConcurrentWrites: true } }
-  expect(modelAt({ ...trace, plan }, 10_000).getCell('n1', 0)).toMatchObject({
-    state: 'lost',
-    text: '"bread" (lost "milk")',
+  const plan: Plan = { ...trace.plan, replicas: { kind: 'register-store', conflicts: 'siblings' } }
+  expect(listMarks({ ...trace, plan }, 10_000)).toEqual([['lost', 'n1', 'n2', 'n3']])
+  expect(findCell(frameAt({ ...trace, plan }, 10_000), 'n1', '"x"')).toMatchObject({
+    status: 'wrong',
+    text: '"bread"',
+    detail: '(lost "milk")',
   })
 })
 
@@ -113,9 +113,9 @@ it('never shows a crashed member as correct, and marks it after the deadline', a
   const faults: Plan['faults'] = [{ kind: 'crash', node: 'n3', at: 100 }]
   const trace = await play('5-beyond-the-track/1-swim', 'solution', [], {
     faults,
-    expects: { dropWithinMs: 500 },
+    replicas: { kind: 'membership', dropWithinMs: 500, rejoinWithinMs: 500 },
   })
-  expect(modelAt(trace, 200).getCell('n1', 2)).toMatchObject({ state: 'stale', isCorrect: false })
+  expect(findCell(frameAt(trace, 200), 'n1', 'n3')).toMatchObject({ state: 'stale', status: 'pending' })
   expect(listMarks(trace, 600)).toEqual([['wrongly alive', 'n1', 'n2']])
 })
 
@@ -131,16 +131,15 @@ it('follows the newest values, and pins the worst one', () => {
   const writes = Array.from({ length: 20 }, (_, index) =>
     broadcast(100 * index, index === 2 ? 'n1' : 'n6', 1000 + index),
   )
-  const model = modelAt(floodTrace(line(11), writes, { expects: { latency: { maxMs: 60 } } }), 1550)
-  assert(model.marked.length === 1)
-  const rows = pickValueRows(model, { count: 4, isFollowing: true, concurrency: 1, getLatency: undefined })
-  expect(rows).toEqual({ pinned: 2, listed: [13, 14, 15], stride: 1 })
+  const network = buildLiveNetworkView(floodTrace(line(11), writes, { expects: { latency: { maxMs: 60 } } }))
+  const { marks, rows } = buildTableFrame(network, 1550, { maxRows: 4, isFollowing: true })
+  expect(marks).toHaveLength(1)
+  expect(rows.map(({ label }) => label)).toEqual(['1002', '1013', '1014', '1015'])
 })
 
 it('calls an overdue value late, and not missing, if it arrives later in the run', () => {
   const trace = floodTrace(line(9), [broadcast(100, 'n1', 7)], { expects: { convergeWithinMs: 45 } })
-  const model = buildPropagationModel(buildNetworkView(trace), { at: 170, since: 170 })
-  expect(model.findMark('n9', 0)).toBe('late')
+  expect(buildTableFrame(buildNetworkView(trace), 170).marks).toMatchObject([{ mark: 'late', nodes: expect.arrayContaining(['n9']) }])
 })
 
 it('takes no side while either of two writes may win', async () => {
@@ -150,12 +149,11 @@ it('takes no side while either of two writes may win', async () => {
   ])
   const network = buildNetworkView(await play('4-epidemic-crdts/4-lww-data-loss', 'solution', requests))
   const { values } = network.propagation
-  const cursor = { at: 101, since: 101 }
-  expect(buildPropagationModel(network, cursor).isUndecided?.(0)).toBe(true)
+  const frame = buildTableFrame(network, 101)
+  expect(findCell(frame, 'expected', '"x"').text).toBe('"n1" or "n2"')
+  expect(['n1', 'n2'].map((node) => findCell(frame, node, '"x"').status)).toEqual(['pending', 'pending'])
 
-  const result = createCheck('convergence', 'Converges', { winners: values.map(({ value }) => value) })
-  const failure = { at: 101, node: 'n2', missing: values[0], result }
-  expect(buildPropagationModel(network, { ...cursor, failure }).marked).toMatchObject([
-    { mark: 'diverged', nodes: ['n1', 'n2'] },
-  ])
+  const check = createCheck('convergence', 'Converges', { winners: values.map(({ value }) => value) })
+  const failure = { at: 101, node: 'n2', value: values[0], check }
+  expect(buildTableFrame(network, 101, { failure }).marks).toMatchObject([{ mark: 'diverged', nodes: ['n1', 'n2'] }])
 })
