@@ -41,7 +41,7 @@ export const attemptSchema = z.object({
 })
 
 /** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
-export const sectionFormat = 3
+export const sectionFormat = 4
 
 const entrySchema = z.object({
   /** Such as "canvas:11". See `identifyLearner`. */

@@ -1,7 +1,8 @@
 import { localizeCommands } from '../../course/launcher.ts'
 import type { DebriefFindings } from '../../grading/grader/lesson.ts'
+import type { Explanation } from '../../grading/report/explanation.ts'
 import { formatStep } from '../../grading/report/failure-details.ts'
-import type { CheckResult, Diagnosis, Report } from '../../grading/report/report.ts'
+import type { CheckResult, Report } from '../../grading/report/report.ts'
 import { failedChecks } from '../../grading/report/report.ts'
 import { paintPlain } from '../format/paint.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
@@ -15,9 +16,9 @@ import {
 import { renderDebriefTable } from '../models/report/debrief-table.ts'
 import { listMetrics } from '../models/report/metrics.ts'
 import { describeSearch } from '../models/report/search-wording.ts'
-import { tabulateComparison } from '../models/report/state-comparison.ts'
 import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../models/report/verdict-wording.ts'
-import { Comparison } from './player/lists.tsx'
+import { ExplanationView } from './explanation/explanation.tsx'
+import { Comparison } from './explanation/sequence.tsx'
 import { Panel, Prose } from './player/panel.tsx'
 
 type CardProps = { report: Report; fileArg?: string | undefined }
@@ -25,11 +26,21 @@ type CardProps = { report: Report; fileArg?: string | undefined }
 /** A fatal error comes before any failed check. */
 const findFeaturedCheck = (report: Report) => (report.fatalError === '' ? failedChecks(report)[0] : undefined)
 
-export function VerdictCard({ report, fileArg }: CardProps) {
+export function VerdictCard({
+  report,
+  explanation,
+  fileArg,
+}: CardProps & { explanation: Explanation | undefined }) {
   const { fatalError, frame, endedIn, stars, debrief, mistakes, differences, overBudget, notes } = report
   const hasPassed = report.verdict === 'passed'
   const { glyph, tone } = getVerdictBadge(report.verdict, { passed: '✓', failed: '✗' })
   const check = findFeaturedCheck(report)
+  const headline =
+    explanation?.headline ??
+    check?.message ??
+    (fatalError && [fatalError, ...(endedIn?.circumstances ?? [])].join(' '))
+  const [mistake] = mistakes
+  const cause = explanation ? explanation.cause : mistake && { ...mistake, observed: mistake.evidence }
   const replay = check?.replay ?? endedIn?.replay
   return (
     <div className={`card verdict ${hasPassed ? 'passed' : tone === 'bad' ? 'failed' : ''}`}>
@@ -37,14 +48,16 @@ export function VerdictCard({ report, fileArg }: CardProps) {
         {`${glyph} ${describeVerdict({ ...report, durationMs: 0 })} `}
         {stars > 0 && <span className="badge warn">{'★'.repeat(stars)}</span>}
       </h2>
+      {check && <h3>{explanation?.title ?? check.name}</h3>}
+      {headline && (
+        <p className="lead">
+          <Text>{headline}</Text>
+        </p>
+      )}
+      {explanation && <ExplanationView explanation={explanation} group={`event-${report.task}`} />}
       <div className="columns">
+        {cause && <LikelyCause cause={cause} slug={mistake?.slug} />}
         <div>
-          {check && <h3>{check.name}</h3>}
-          {(check || fatalError) && (
-            <p className="lead">
-              <Text>{check?.message ?? [fatalError, ...(endedIn?.circumstances ?? [])].join(' ')}</Text>
-            </p>
-          )}
           {frame && <pre className="frame">{frame}</pre>}
           {check && <CheckContext check={check} />}
           {replay && <Command label="Replay it" command={formatReplayCommand(replay, fileArg)} />}
@@ -72,10 +85,6 @@ export function VerdictCard({ report, fileArg }: CardProps) {
           )}
           {debrief?.findings.kind === 'measured' && <Findings findings={debrief.findings} />}
         </div>
-        {mistakes.map((mistake) => (
-          <LikelyCause key={mistake.slug} mistake={mistake} />
-        ))}
-        {check?.history && <VariableHistory history={check.history} file={report.file} />}
       </div>
     </div>
   )
@@ -103,23 +112,29 @@ function Remark({ label, text }: { label: string; text: string }) {
   )
 }
 
-function LikelyCause({ mistake: { slug, title, cause, fix, evidence } }: { mistake: Diagnosis }) {
+function LikelyCause({
+  cause: { title, fix, observed },
+  slug,
+}: {
+  cause: NonNullable<Explanation['cause']>
+  slug: string | undefined
+}) {
   return (
     <div className="cause">
       <h3>{`Likely cause: ${title}`}</h3>
-      {Object.entries({ Fix: fix, Why: cause, Observed: evidence }).map(([label, text]) => (
+      {Object.entries({ Fix: fix, Observed: observed }).map(([label, text]) => (
         <p key={label} className={label === 'Fix' ? undefined : 'aside'}>
           <strong>{`${label}: `}</strong>
           <Text>{text}</Text>
         </p>
       ))}
-      <Command label="More" command={formatMistakeCommand(slug)} />
+      {slug && <Command label="More" command={formatMistakeCommand(slug)} />}
     </div>
   )
 }
 
-export function Checks({ report, fileArg }: CardProps) {
-  const featured = findFeaturedCheck(report)
+export function Checks({ report, isExplained, fileArg }: CardProps & { isExplained: boolean }) {
+  const explained = isExplained ? findFeaturedCheck(report) : undefined
   if (report.checks.length === 0) return null
   return (
     <Panel name="checks" title="Checks">
@@ -135,16 +150,16 @@ export function Checks({ report, fileArg }: CardProps) {
               <div>
                 <strong>{check.name}</strong>
                 <p className="aside">
-                  <Text>{isRepeated ? '' : check.message}</Text>
+                  <Text>{isRepeated || check === findFeaturedCheck(report) ? '' : check.message}</Text>
                 </p>
-                {check.status === 'failed' && check !== featured && (
+                {check.status === 'failed' && check !== explained && (
                   <details>
                     <summary>Details</summary>
                     <ol>
                       {check.steps?.map((step, number) => (
                         <li key={number}>
-                          {`${formatStep(step)} ${describeOutcome(step, unicodeSymbols)}`.trimEnd()}
-                          {step.comparison && <Comparison {...tabulateComparison(step.comparison)} />}
+                          {formatStep(step)}
+                          {step.comparison && <Comparison comparison={step.comparison} />}
                         </li>
                       ))}
                     </ol>
@@ -213,6 +228,3 @@ function Command({ label, command }: { label: string; command: string }) {
 function Text({ children }: { children: string }) {
   return <Prose text={localizeCommands(children)} />
 }
-
-const describeOutcome = (..._: unknown[]) => ''
-const VariableHistory = () => null

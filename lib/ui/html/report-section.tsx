@@ -1,18 +1,19 @@
 import { basename } from 'node:path'
 import { renderToString } from 'react-dom/server'
+import { Run } from '../../grading/checks/run.ts'
+import { explainFailure } from '../../grading/explain/explain.ts'
+import type { ExplainedEvent, Explanation } from '../../grading/report/explanation.ts'
 import type { CheckResult, Report } from '../../grading/report/report.ts'
 import { failedChecks } from '../../grading/report/report.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { unicodeSymbols } from '../format/symbols.ts'
-import { crashCheckId, createCrashCheck } from '../models/report/crash-check.ts'
-import { tabulateComparison } from '../models/report/state-comparison.ts'
+import { createCrashCheck } from '../models/report/crash-check.ts'
 import { createViewer } from '../models/viewer/viewer-state.ts'
 import { buildRunData } from './data/run.ts'
 import { listPageSources } from './data/sources.ts'
 import { EmbeddedPlayer, sanitizeData } from './embed.tsx'
 import { Source } from './player/lists.tsx'
-import type { RunData } from './player/run-data.ts'
+import type { PageStep } from './player/run-data.ts'
 import { Checks, Measurements, VerdictCard } from './report-cards.tsx'
 
 export type ReportSectionInput = {
@@ -36,16 +37,19 @@ export function renderReportSection({
 }: ReportSectionInput): string {
   const report = sanitizeData(input.report)
   const crash = trace && createCrashCheck(input.report, trace)
-  const run = trace && buildReportRun(input.report, trace, crash ?? failedChecks(input.report)[0], bundle)
+  const check = crash ?? failedChecks(input.report)[0]
+  const explanation = input.report.explanation ?? (trace && explainReport(input.report, trace))
+  const steps = crash ? [toCrashStep(crash, report)] : (explanation?.events.map(toPageStep) ?? [])
+  const run = trace && buildRunData({ viewer: createViewer(trace, check), steps, bundle })
   const notes: string[] = []
   const [source] = run ? [] : sanitizeData(listPageSources(bundle, [], (note) => notes.push(note)))
   return renderToString(
     <section id={report.task} className="stack report">
       {title !== undefined && <h2 className="task">{`${report.task} ${title}`}</h2>}
-      <VerdictCard report={report} fileArg={fileArg} />
+      <VerdictCard report={report} explanation={explanation && sanitizeData(explanation)} fileArg={fileArg} />
       {run && <EmbeddedPlayer run={run} />}
       <div className="columns">
-        <Checks report={report} fileArg={fileArg} />
+        <Checks report={report} isExplained={explanation !== undefined} fileArg={fileArg} />
         <Measurements report={report} />
       </div>
       {source && <Source source={source} current={report.line} />}
@@ -54,28 +58,24 @@ export function renderReportSection({
   )
 }
 
-export function buildReportRun(
-  report: Report,
-  trace: Trace,
-  check: CheckResult | undefined,
-  bundle: Bundle | undefined,
-): RunData {
-  const viewer = createViewer(trace, check)
-  const crashSite =
-    check?.id === crashCheckId && report.line ? { file: basename(report.file), line: report.line } : undefined
-  const steps = (viewer.focus?.steps ?? []).map(({ at, text, node, focus }, index) => ({
-    at,
-    text,
-    node,
-    focus,
-    source: check?.steps?.[index]?.source,
-    outcome: check?.steps?.[index] && describeOutcome(check.steps[index], unicodeSymbols),
-    comparison: check?.steps?.[index]?.comparison && tabulateComparison(check.steps[index].comparison),
-    // The page quotes the line below the step, so the text omits it.
-    ...(crashSite && { text: check?.name ?? '', source: crashSite }),
-  }))
-  return buildRunData({ viewer, steps, bundle })
+/** Without a recording, so the explanation has no code. */
+function explainReport(report: Report, trace: Trace): Explanation | undefined {
+  const [check] = failedChecks(report)
+  if (check === undefined || report.fatalError !== '') return undefined
+  const diagnosis = report.mistakes.find((mistake) => mistake.check === check.id)
+  return explainFailure(check, new Run(trace), { diagnosis })
 }
 
-const describeOutcome = (..._: unknown[]) => ''
-const _VariableHistory = () => null
+function toPageStep({ at, node, arrow, code }: ExplainedEvent): PageStep {
+  const line = code?.lines.find(({ rank }) => rank === 0)
+  return {
+    at,
+    node,
+    focus: arrow && { from: arrow.from, to: arrow.to, unsent: false },
+    source: line && { file: line.file, line: line.line },
+  }
+}
+
+function toCrashStep({ at = 0, steps }: CheckResult, { file, line }: Report): PageStep {
+  return { at, node: steps?.[0]?.node, source: line ? { file: basename(file), line } : undefined }
+}

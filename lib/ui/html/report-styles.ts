@@ -20,10 +20,8 @@ const cards = `
 .verdict h2 { margin-bottom: .75rem; } .verdict h3 { font-size: 1.125rem; }
 .verdict > p:last-child { margin: 0; }
 .lead { white-space: pre-line; }
-.cause { padding: .875rem 1rem .5rem; border-radius: .5rem; background: var(--accent-soft); }
+.cause { align-self: start; padding: .875rem 1rem .5rem; border-radius: .5rem; background: var(--accent-soft); }
 .cause h3 { color: var(--accent); }
-.history table { width: 100%; font-size: .875rem; } .history :is(th, td) { padding: .125rem .75rem .125rem 0; border: 0; color: inherit; text-align: left; vertical-align: baseline; white-space: normal; }
-.history th, .history td:nth-child(-n + 2) { white-space: nowrap; } .history td:last-child { font-family: var(--mono); white-space: pre-line; overflow-wrap: anywhere; }
 .command { color: var(--text); user-select: all; }
 .frame { margin: .5rem 0; padding: .75rem; border-radius: .5rem; background: var(--background); white-space: pre-wrap; }
 .checks { flex-grow: 4; }
@@ -32,6 +30,48 @@ const cards = `
 .columns > .metrics { flex-basis: 16rem; align-self: start; }
 .metrics dl, .metrics dd { margin: 0; } .metrics dd { font-weight: 600; font-variant-numeric: tabular-nums; }
 .metrics dl div { display: flex; justify-content: space-between; gap: 1rem; padding: .375rem 0; border-top: 1px solid var(--line); }
+`
+
+const explanation = `
+.explanation { display: grid; grid-template-columns: minmax(0, 1fr); column-gap: 1.5rem; margin: 1rem 0; font-size: .9375rem; }
+.explanation > * { grid-column: 1; }
+.row { position: relative; display: grid; grid-template-columns: 4.5rem minmax(0, 1fr); column-gap: 1.25rem; padding-right: .5rem; }
+.row .time { padding-top: .4375rem; font-size: .8125rem; }
+.row input, .unseen { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; opacity: 0; }
+.event { --fill: var(--surface); border-radius: .5rem; background: var(--fill); } .event label { cursor: pointer; }
+.event:hover { --fill: var(--background); }
+.event:has(:checked) { --fill: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
+.event:has(:focus-visible) { outline: 2px solid var(--accent); z-index: 1; }
+.lanes { position: relative; display: flex; flex-direction: column; align-items: start; gap: .25rem; padding: .375rem 0; }
+.lanes > * { position: relative; } .lanes > .lifeline { position: absolute; inset-block: 0; border-left: 2px solid var(--strong-line); opacity: .5; }
+.sentence, .change { left: .5rem; padding: 0 .25rem; border-radius: .25rem; background: var(--fill); }
+.sentence.missing { color: var(--bad); font-weight: 600; } .sentence.fault { background: var(--warn-soft); color: var(--warn); }
+.change { border: 1px solid; color: var(--accent); font: .8125rem/1.5 var(--mono); }
+.arrow { margin-bottom: .375rem; padding: 0 .875rem .125rem; border-bottom: 2px solid; font: .8125rem/1.5 var(--mono); text-align: center; }
+.arrow::after { content: ''; position: absolute; bottom: -7px; width: 12px; height: 12px; background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); }
+.arrow.right::after { right: -1px; } .arrow.left::after { left: 0; scale: -1 1; }
+.arrow:not(.delivered) { border-bottom-style: dashed; } .arrow.dropped { color: var(--bad); }
+.arrow.dropped::after { content: '×'; bottom: -9px; width: 18px; height: 18px; margin-inline: 4px; background: var(--fill); clip-path: none; font: 700 26px/17px system-ui; }
+.cells { grid-column: 2; display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); place-items: start; }
+.cells > * { margin-left: -.5rem; } .cells .badge { margin-top: .375rem; white-space: normal; }
+.excerpt { display: none; order: 1; align-self: start; min-width: 0; margin-top: .75rem; padding: .75rem; border-radius: .5rem; background: var(--background); }
+.event:has(:checked) + .excerpt { display: block; }
+.excerpt p { margin: .25rem 0; font-size: .75rem; }
+.line { position: relative; display: flex; flex-wrap: wrap; column-gap: 1rem; padding-left: 3rem; color: var(--muted); font-size: .8125rem; }
+.line::before { content: attr(data-line); position: absolute; inset-block: 0; width: 2.5rem; left: 0; padding-right: .375rem; box-sizing: border-box; border-right: 3px solid transparent; color: var(--muted); text-align: right; }
+.line.ran { color: var(--text); } .line.ran::before { border-color: var(--accent); }
+.line code { font-size: 1em; white-space: pre-wrap; } .line em { margin-left: auto; color: var(--accent); }
+@media (min-width: 64rem) {
+  .has-code { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); } .has-code > :not(.excerpt) { align-self: start; }
+  .excerpt { grid-column: 2; grid-row: 1 / -1; position: sticky; top: 1rem; margin: 0; }
+}
+.figure { margin: 1rem 0; font-size: .875rem; }
+.figure ul:has(.bars) { display: grid; grid-template-columns: fit-content(30%) minmax(4rem, 1fr) fit-content(35%); column-gap: .75rem; }
+.bars { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; }
+.scale { position: relative; background: linear-gradient(var(--line) 0 0) center / 100% 1px no-repeat; } .scale > * { position: absolute; inset-block: 0; }
+.scale .bar { top: calc(50% - 5px); min-width: 4px; height: 10px; border-radius: 5px; background: var(--accent); } .bad .bar { background: var(--bad); }
+.shade { background: var(--warn-soft); } .limit { border-left: 2px dashed var(--warn); }
+.branch { font-family: var(--mono); }
 `
 
 const clock = `
@@ -58,17 +98,9 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 `
 
 const lists = `
-@media screen { .steps.long .scroll, .events .scroll, .source .scroll { max-height: 26rem; } }
-.steps button { display: grid; grid-template-columns: 1.5rem 3.75rem minmax(0, 1fr); gap: .625rem; align-items: baseline; width: 100%; padding: .5rem; border: 0; border-radius: .5rem; background: none; text-align: left; outline-offset: -2px; }
-.steps button:hover { background: var(--background); }
-.steps button[aria-current] { background: var(--accent-soft); }
-.steps .time { font-size: .875rem; }
-.number { border: 1px solid var(--strong-line); border-radius: 1rem; font-size: .8125rem; line-height: 1.375rem; font-weight: 600; text-align: center; }
-[aria-current] .number { border-color: var(--accent); background: var(--accent); color: var(--surface); }
+@media screen { .events .scroll, .source .scroll { max-height: 26rem; } }
 .comparison { display: block; overflow-x: auto; margin: .25rem 0 .5rem 2rem; font-size: .875rem; }
 .comparison :is(th, td) { padding: .125rem .625rem; border: 0; white-space: nowrap; } .comparison td:last-child { color: var(--accent); white-space: normal; }
-.steps .outcome { display: block; margin-top: .125rem; font-weight: 600; }
-.citation { display: block; margin-top: .125rem; color: var(--muted); font-size: .75rem; white-space: pre-wrap; }
 .events li { display: grid; grid-template-columns: 4.25rem minmax(0, 1fr); gap: .75rem; font: .8125rem/1.6 var(--mono); white-space: pre-wrap; }
 .events [aria-current] ~ li, .events ol:not(:has([aria-current])) li { color: var(--muted); }
 .source pre { margin: 0; min-width: max-content; font-size: .8125rem; line-height: 1.6; }
@@ -105,14 +137,7 @@ const drawings = `
 .plot svg { overflow: visible; }
 .partition { fill: var(--warn-soft); } .outage, .state { fill: currentColor; }
 .plot .state-name { fill: var(--surface); font-size: 11px; font-weight: 600; }
-.tick line { stroke: var(--line); } .axis, .lifeline { stroke: var(--strong-line); }
-.message line { stroke: currentColor; stroke-width: 1.5; } .message circle { fill: currentColor; }
-.message.bad line { stroke-dasharray: 4 3; } .message text { font-size: 15px; }
-.dense .message line { stroke-width: 1; opacity: .55; } .dense .message circle { r: 1.75px; } .dense .message text { font-size: 11px; }
-.dense .lifeline { stroke: var(--line); }
-.message:hover line { stroke-width: 3; opacity: 1; }
-.step-mark circle { fill: var(--surface); stroke: var(--strong-line); } .step-mark { color: var(--text); font-size: 11px; font-weight: 600; }
-.step-mark.current circle { fill: var(--accent); stroke: var(--accent); } .step-mark.current { color: var(--surface); }
+.tick line { stroke: var(--line); } .axis { stroke: var(--strong-line); }
 .future { fill: var(--surface); opacity: .55; pointer-events: none; }
 .cursor { stroke: var(--accent); stroke-width: 2; }
 .failure, .threshold { stroke: var(--bad); stroke-dasharray: 3 3; } .failure { stroke-width: 2; }
@@ -126,8 +151,6 @@ const media = `
   .plot { font-size: 11px; } 
   .controls { flex-wrap: wrap; row-gap: .125rem; } .status { flex-basis: 100%; font-size: .8125rem; }
   .checks ul > li { display: block; }
-  .steps button { grid-template-columns: 1.5rem minmax(0, 1fr); row-gap: 0; }
-  .steps .time { text-align: left; } .steps .text { grid-column: 2; }
 }
 @media (max-height: 30rem) { .clock { position: static; } }
 @media print, (scripting: none) {
@@ -136,10 +159,10 @@ const media = `
 }
 @media print {
   .report + .report { break-before: page; }
-  .verdict, .network, .chart, .space-time { break-inside: avoid; }
+  .verdict, .network, .chart { break-inside: avoid; }
   .source pre { min-width: 0; white-space: pre-wrap; }
   .propagation td { min-width: 0; white-space: normal; }
 }
 `
 
-export const reportStyles = [layout, cards, clock, lists, drawings, media].join('')
+export const reportStyles = [layout, cards, explanation, clock, lists, drawings, media].join('')

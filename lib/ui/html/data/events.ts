@@ -1,62 +1,61 @@
 import { formatNumber, formatTime } from '../../../common/format.ts'
-import { isClient } from '../../../simulator/protocol/message.ts'
-import type { DiagramEvent } from '../../models/playback/message-events.ts'
-import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { Run } from '../../../grading/checks/run.ts'
+import { describeEntry, listTimeline, type TimelineEntry } from '../../../grading/explain/timeline.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
+import { listLogs } from '../../models/playback/logs.ts'
 import type { PageEvent } from '../player/run-data.ts'
 import { clip } from './sampling.ts'
 
-const maxPageMessages = 500
-const limits = { messages: maxPageMessages, logs: 100, 'other events': 100 }
+const maxEvents = 500
+const maxLogs = 100
 
-const classify = ({ message, kind }: DiagramEvent): keyof typeof limits =>
-  message !== undefined ? 'messages' : kind === 'note' ? 'logs' : 'other events'
-
-/** The diagram's events and the logs, up to `until`. If there are too many, keeps those nearest to the `anchors` times. */
+/** The run's timeline and logs, up to `until`. If there are too many, keeps those nearest to the `anchors` times. */
 export function pickPageEvents(
-  { diagram, events, network, focus, showsAllMessages }: RunViewerState,
+  { trace, index }: NetworkView,
   anchors: number[],
   until: number,
   omit: (note: string) => void,
-): { events: PageEvent[]; hasGaps: boolean } {
-  const drawn = new Set(
-    diagram.rows.flatMap((row) => (row.kind === 'event' ? [row.event.message ?? row.event] : [])),
-  )
-  // Every later read returns the followed value, which would bury how it spread.
-  const hidesReplies = focus === undefined && !showsAllMessages
-  const candidates = events.filter(
-    (event) =>
-      event.kind === 'note' ||
-      (drawn.has(event.message ?? event) && !(hidesReplies && isClient(event.to ?? ''))),
-  )
-  if (candidates.some(({ at }) => at > until))
-    omit(`The run is truncated at ${formatTime(until)}, after the failure.`)
-  let hasGaps = false
-  const kept = new Set(
-    Object.entries(limits).flatMap(([group, limit]) => {
-      const members = candidates.filter((event) => classify(event) === group && event.at <= until)
-      if (members.length <= limit) return members
-      hasGaps ||= group === 'messages'
-      omit(
-        `Only ${limit} of ${formatNumber(members.length)} ${group} are shown, from around the key moments.`,
-      )
-      const measure = ({ at }: DiagramEvent) =>
-        anchors.reduce((min, time) => Math.min(min, Math.abs(at - time)), Infinity)
-      return members
-        .map((event) => ({ event, distance: measure(event) }))
-        .sort((a, b) => a.distance - b.distance)
-        .slice(0, limit)
-        .map(({ event }) => event)
-    }),
-  )
-  const picked = candidates
-    .filter((event) => kept.has(event))
-    .map(({ at, from, to, kind, text, message = -1 }) => ({
-      at,
-      from,
-      to: to && clip(to, 24),
-      kind,
-      text: clip(text, 160),
-      sentAt: network.index.sent[message]?.event.at,
-    }))
-  return { events: picked, hasGaps }
+): PageEvent[] {
+  function pick<T extends { at: number }>(all: readonly T[], limit: number, noun: string): T[] {
+    const items = all.filter(({ at }) => at <= until)
+    if (items.length < all.length) omit(`The run is truncated at ${formatTime(until)}, after the failure.`)
+    if (items.length <= limit) return items
+    omit(`Only ${limit} of ${formatNumber(items.length)} ${noun} are shown, from around the key moments.`)
+    return items
+      .map((item, order) => ({
+        item,
+        order,
+        distance: Math.min(...anchors.map((at) => Math.abs(item.at - at))),
+      }))
+      .sort((a, b) => a.distance - b.distance)
+      .slice(0, limit)
+      .sort((a, b) => a.order - b.order)
+      .map(({ item }) => item)
+  }
+  const run = new Run(trace, index)
+  const logs = pick(listLogs(trace), maxLogs, 'logs').map(({ id, at, node, text }) => ({
+    id,
+    at,
+    kind: 'note' as const,
+    text: clip(`${node} logged: ${text}`, 160),
+  }))
+  const events = pick(listTimeline(run), maxEvents, 'events').map((entry) => toPageEvent(entry, run))
+  return [...events, ...logs].sort((a, b) => a.id - b.id)
+}
+
+function toPageEvent(entry: TimelineEntry, run: Run): PageEvent {
+  const { at, kind, text, arrow, eventId: id = 0 } = describeEntry(entry, run)
+  const sent = entry.event && 'message' in entry.event ? run.index.sent[entry.event.message] : undefined
+  // A message that is still in flight when the run ends has no known speed to animate.
+  const end = arrow?.outcome === 'dropped' ? sent?.drops[0] : sent?.deliveries[0] && entry
+  const flight = arrow &&
+    sent &&
+    end && {
+      from: arrow.from,
+      to: clip(arrow.to, 24),
+      sentAt: sent.event.at,
+      endsAt: end.at,
+      isDropped: arrow.outcome === 'dropped',
+    }
+  return { id, at, kind, text: clip(text, 160), flight }
 }

@@ -24,7 +24,7 @@ const afterFailureMs = 2000
 
 /** Turns the viewer's models, which need the whole trace, into plain data of a bounded size. */
 export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
-  const { network, focus, chart, flow, diagram } = viewer
+  const { network, focus, chart, flow } = viewer
   const omissions = new Set<string>()
   const omit = (note: string) => omissions.add(note)
   const anchors = sortTimes([viewer.at, ...steps.map(({ at }) => at)])
@@ -40,11 +40,13 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   const keyMoments = focus
     ? anchors
     : [...downsample(keyframes, 6), ...downsample(steps, 12).map(({ at }) => at)]
-  const { events, hasGaps } = pickPageEvents(viewer, keyMoments, until, omit)
+  const events = pickPageEvents(network, keyMoments, until, omit)
   const plot = chart?.plot(viewer.node)
-  // The axis is stretched around messages so that their arrows slant, unless that would distort a line chart.
+  // The axis is stretched around messages so that they visibly travel, unless that would distort a line chart.
   const eventTimes =
-    plot?.kind === 'lines' ? [] : sortTimes(events.flatMap(({ at, sentAt = at }) => [sentAt, at]))
+    plot?.kind === 'lines'
+      ? []
+      : sortTimes(events.flatMap(({ at, flight }) => (flight ? [flight.sentAt, flight.endsAt] : [at])))
   const timeline = buildTimeline([
     ...anchors,
     ...failureTimes,
@@ -55,37 +57,19 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   const never = Math.max(network.trace.end.at, timeline.at(-1)?.at ?? 0) + 1
   const times = timeline.map(({ at }) => at)
   const table = buildPageTable(viewer, times, omit)
-  const subject =
-    flow.value && !viewer.showsAllMessages ? `Messages about ${formatValueName(flow.value)}` : 'Messages'
   return {
     timeline,
-    initial: { at: viewer.at, step: viewer.step },
+    initial: { at: viewer.at },
     failedAt: focus?.violation.at,
     status: buildStatus(viewer) ?? table?.summary ?? [],
-    steps: steps.map((step, index) => {
-      const other = rewindToStep(selectStep(viewer, index))
-      if (other.flow.value === flow.value) return step
-      const view = {
-        status: buildStatus(other) ?? [],
-        network: buildPageNetwork(other),
-        table: buildPageTable(other, times, omit),
-      }
-      return { ...step, view }
-    }),
+    steps,
     events,
-    eventsCaption: hasGaps ? `${subject}, only around the key moments` : subject,
-    lanes: ['clients', ...diagram.nodes],
     partitions: network.partitions.map(({ name, from, to, links }) => ({
       name,
       from,
       to: Math.min(to, never),
       links: [...links],
     })),
-    outages: diagram.nodes.flatMap((node) =>
-      (network.propagation.health.get(node) ?? []).flatMap(({ at, state }, index, changes) =>
-        state === 'up' ? [] : [{ node, from: at, to: changes[index + 1]?.at ?? never, state }],
-      ),
-    ),
     rows: sampleSeries(
       network.partitions.flatMap(({ from, to }) => [from, to]),
       (at) => listNodeRows(network, at, formatTime),

@@ -2,11 +2,16 @@
 export type PageElement = {
   textContent: string
   nextElementSibling: PageElement | null
+  parentElement: PageElement | null
   scrollTop: number
   clientHeight: number
   getBoundingClientRect(): { top: number; bottom: number }
   querySelector(selector: string): PageElement | null
+  addEventListener(type: 'click', listener: ClickListener): void
+  removeEventListener(type: 'click', listener: ClickListener): void
 }
+
+type ClickListener = (event: { target: { value?: string } }) => void
 
 export const browser = globalThis as unknown as {
   document: { querySelectorAll(selector: string): Iterable<PageElement> }

@@ -4,5 +4,5 @@ import { RunPlayer } from './player.tsx'
 
 for (const root of browser.document.querySelectorAll('[data-player]')) {
   const run = JSON.parse(root.nextElementSibling?.textContent ?? '')
-  hydrateRoot(root, <RunPlayer run={run} />)
+  hydrateRoot(root, <RunPlayer run={run} explanation={root.parentElement?.querySelector('.explanation')} />)
 }

@@ -50,18 +50,20 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
   }
 
   const toPosition = (time: number) => timeToPosition(run.timeline, time)
-  const messages = run.events.map(({ from = '', to = '', sentAt = Infinity, at: endsAt, kind }, index) => {
-    const isLost = kind === 'loss' && at >= endsAt
+  const messages = run.events.map(({ flight }, index) => {
+    if (flight === undefined) return null
+    const { from, to, sentAt, endsAt, isDropped } = flight
+    const isLost = isDropped && at >= endsAt
     // A partition drops a message at once, so the mark stays for a moment.
     if (at < sentAt || (isLost ? toPosition(at) > toPosition(endsAt) + dropMarkerDuration : at > endsAt))
       return null
     const length = toPosition(endsAt) - toPosition(sentAt)
     const progress = length === 0 || isLost ? 1 : (toPosition(at) - toPosition(sentAt)) / length
-    const fraction = kind === 'arrival' ? progress : progress * 0.3
+    const fraction = isDropped ? progress * 0.3 : progress
     const point = locate(from, to, fraction)
     return (
       point && (
-        <g key={index} className={kind === 'loss' ? 'packet bad' : 'packet accent'}>
+        <g key={index} className={isDropped ? 'packet bad' : 'packet accent'}>
           {drawLine(from, to, 'trail', fraction)}
           {isLost ? (
             <text className="glyph" x={point.x} y={point.y + 5}>
@@ -156,7 +158,7 @@ function listSymbols(run: RunData, network: PageNetwork): string[] {
       .flatMap((at) => listLinks(run, network, at).map(({ cutMark }) => cutMark)),
   )
   return [
-    run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '× dropped',
+    run.events.some(({ flight }) => flight?.isDropped && isNode(flight.to)) && '× dropped',
     network.deliveries.length > 0 && '─▶ first delivery',
     network.isFullMesh && 'Full mesh: idle links not drawn',
     cutMarks.has('//') && '// cut link',

@@ -1,8 +1,7 @@
+import type { ExplainedEvent } from '../../../grading/report/explanation.ts'
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import type { FocusedLink, NodeMarker } from '../../models/cluster/node-marker.ts'
-import type { DiagramEvent } from '../../models/playback/message-events.ts'
 import type { Timeline } from '../../models/playback/timeline.ts'
-import type { ComparisonTable } from '../../models/report/state-comparison.ts'
 import type { NodeRow } from '../../models/table/node-rows.ts'
 import type { CellState } from '../../models/table/table-model.ts'
 
@@ -24,11 +23,7 @@ export type RunData = {
   status: TimeSeries<string>
   steps: PageStep[]
   events: PageEvent[]
-  /** Describes which messages `events` includes. */
-  eventsCaption: string
-  lanes: string[]
   partitions: { name: string; from: number; to: number; links: string[] }[]
-  outages: { node: string; from: number; to: number; state: 'down' | 'paused' }[]
   /** The nodes, grouped by their side of a partition. */
   rows: TimeSeries<NodeRow[]>
   network: PageNetwork | undefined
@@ -42,23 +37,18 @@ export type RunData = {
 /** Several steps can share a time, so `step` says which one is selected. If undefined, it follows `at`. */
 export type PlayerClock = { at: number; step?: number | undefined }
 
+/** A stop of the clock: one of the explanation's events, or the crash. */
 export type PageStep = {
   at: number
-  text: string
   node?: string | undefined
   focus?: FocusedLink | undefined
   source?: { file: string; line: number } | undefined
-  outcome?: string | undefined
-  comparison?: ComparisonTable | undefined
-  /** Replaces the run's own views, if the step is about another value or shares its time with later changes. */
-  view?: Pick<RunData, 'status' | 'network' | 'table'>
 }
 
-/** Only messages have `sentAt`. */
-export type PageEvent = Pick<DiagramEvent, 'at' | 'kind' | 'text'> & {
-  from?: string | undefined
-  to?: string | undefined
-  sentAt?: number | undefined
+/** `id` is an index into `Trace.events`. Only a message between nodes has a `flight`. */
+export type PageEvent = Pick<ExplainedEvent, 'at' | 'kind' | 'text'> & {
+  id: number
+  flight?: { from: string; to: string; sentAt: number; endsAt: number; isDropped: boolean } | undefined
 }
 
 export type PageNodeState = NodeMarker | 'blamed' | 'stale' | 'up' | 'alive' | 'suspect'

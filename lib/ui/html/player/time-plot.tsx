@@ -32,12 +32,10 @@ type TimePlotProps = {
   label: string
   height: number
   children: ReactNode
-  /** Drawn above the cursor, and never dimmed. */
-  overlay?: ReactNode
 }
 
-/** The axis, partitions, failure and cursor that the diagram and the charts share. */
-export function TimePlot({ run, at, label, height, children, overlay }: TimePlotProps) {
+/** The axis, partitions, failure and cursor that the charts share. */
+export function TimePlot({ run, at, label, height, children }: TimePlotProps) {
   const { timeline, partitions, failedAt } = run
   const bottom = plotTop + height
   const getVerticalLine = (time: number) => ({ x1: toX(timeline, time), x2: toX(timeline, time), y2: bottom })
@@ -88,7 +86,6 @@ export function TimePlot({ run, at, label, height, children, overlay }: TimePlot
             ▼
           </text>
         )}
-        {overlay}
       </svg>
     </div>
   )
