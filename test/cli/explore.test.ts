@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Report } from '../../lib/grading/report/report.ts'
+import { renderExplanation } from '../../lib/ui/text/explanation/explanation.ts'
+import { plainStyle } from '../ui/style.ts'
 import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'
 
@@ -88,11 +90,15 @@ describe('the search during grading', () => {
     expect(report.verdict).toBe('violated')
     expect(failure).toMatchObject({ id: 'convergence', required: true, scenario: 'any-schedule' })
     expect(failure?.steps).toContainEqual(
-      expect.objectContaining({ kind: 'send', at: 200, link: expect.anything(), source: expect.anything() }),
+      expect.objectContaining({ kind: 'send', at: 200, link: expect.anything() }),
     )
     const replayed = await runWorkbench(['replay', `${failure?.replay}`, '--file', greetsOnce])
     expect(replayed.code).toBe(1)
-    for (const { text } of failure?.steps ?? []) expect(collapseWhitespace(replayed.stdout)).toContain(text)
+    const { explanation } = report
+    expect(explanation?.events).toContainEqual(expect.objectContaining({ at: 200, code: expect.anything() }))
+    expect(replayed.stdout).toContain(
+      explanation && renderExplanation(explanation, plainStyle(80)).join('\n'),
+    )
   })
 })
 

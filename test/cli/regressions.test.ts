@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { gradeRuns } from '../../lib/grading/grade/grade.ts'
 import { planRuns } from '../../lib/grading/grader/planned-runs.ts'
+import type { Report } from '../../lib/grading/report/report.ts'
 import { reportSchema } from '../../lib/grading/report/report-schema.ts'
 import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
@@ -22,6 +23,9 @@ async function gradeProgram(name: string, seed = 1, cwd = createTempDir()) {
   })
   return { report, failure: report.checks.find(({ status, required }) => required && status === 'failed') }
 }
+
+const listShownLines = ({ explanation }: Report) =>
+  explanation?.events.flatMap(({ code }) => code?.lines ?? []) ?? []
 
 const harness = await setUpHarness()
 
@@ -94,7 +98,6 @@ it.each([
 it('recognizes a second value that overwrites the pending one', async () => {
   const { report } = await gradeProgram('3.2-one-pending-per-neighbor')
   expect(report.mistakes).toMatchObject([{ slug: 'one-pending-per-neighbor' }])
-  expect(report.checks.filter(({ history }) => history)).toEqual([])
 })
 
 it.skipIf(!(await hasGoToolchain()))(
@@ -117,27 +120,24 @@ it('shows that a node had the refutation before it dropped the member', async ()
 })
 
 it('shows the tombstone that arrived and changed nothing', async () => {
-  const { failure } = await gradeProgram('4.2-early-tombstone-from-peer-dropped')
-  const ignored = failure?.steps?.find(({ effect }) => effect?.kind === 'unchanged')
-  expect(ignored?.effect).toMatchObject({
-    node: ignored?.link?.to,
-    lastLine: { file: 'program.ts', line: 35 },
-  })
+  const { report } = await gradeProgram('4.2-early-tombstone-from-peer-dropped')
+  expect(listShownLines(report)).toContainEqual(
+    expect.objectContaining({ file: 'program.ts', line: 35, hasRun: true }),
+  )
 })
 
 it('shows the message that made a node acknowledge past a gap', async () => {
-  const { failure } = await gradeProgram('2.5-ack-jumps-gap')
-  expect(failure?.steps?.find(({ passesIf }) => passesIf)).toMatchObject({
-    passesIf: 'lost',
-    effect: { changes: [{ path: ['streams', expect.any(String), 'got'] }] },
-  })
+  const { report, failure } = await gradeProgram('2.5-ack-jumps-gap')
+  expect(failure?.steps?.find(({ passesIf }) => passesIf)).toMatchObject({ passesIf: 'lost' })
+  expect(listShownLines(report).flatMap(({ notes }) => notes)).toContainEqual(expect.stringContaining('got'))
 })
 
 it('shows the timer that discarded a tombstone', async () => {
-  const { report, failure } = await gradeProgram('4.2-tombstones-expire')
-  expect(failure?.history?.find(({ trigger }) => trigger?.kind === 'timer')?.changes).toMatchObject([
-    { kind: 'removed', path: ['tombstones'], source: { file: 'program.ts', line: 17 } },
-  ])
+  const { report } = await gradeProgram('4.2-tombstones-expire')
+  const timers = report.explanation?.events.filter(({ kind }) => kind === 'timer') ?? []
+  expect(timers.flatMap(({ code }) => code?.lines ?? [])).toContainEqual(
+    expect.objectContaining({ file: 'program.ts', line: 17, hasRun: true }),
+  )
   expect(reportSchema.parse(report).checks).toEqual(report.checks)
 })
 

@@ -90,42 +90,35 @@ export const brokenReport: Report = {
   frame: '  6 | node.on("broadcast", ({ message }) => {\n> 7 |   seen.add(message)\n    |   ^\n  8 | })',
 }
 
-const history: NonNullable<CheckResult['history']> = [
-  {
-    at: 10,
-    node: 'n2',
-    trigger: { kind: 'message', type: 'append_ok', from: 'n1', eventId: 3 },
-    changes: [
+/** `violatedReport` as the grader builds it when it has the failing run. */
+export const explainedReport: Report = {
+  ...violatedReport,
+  explanation: {
+    title: 'Traffic stops when idle',
+    headline: violatedReport.checks[1]?.message ?? '',
+    isStar: false,
+    picture: { kind: 'sequence', nodes: ['n1', 'n2'] },
+    events: [
+      { at: 0, node: 'n1', kind: 'client', text: 'c1 broadcast 42 to n1.', changes: [] },
       {
-        kind: 'value',
-        path: ['cursor'],
-        from: '0',
-        to: '1',
-        source: { file: '1-basic-broadcast.ts', line: 20 },
-        rank: 1,
-      },
-      {
-        kind: 'added',
-        path: ['has', 'n1'],
-        members: ['42', '7'],
-        count: 5,
-        source: { file: 'peers.ts', line: 3 },
-        rank: 3,
+        at: 10,
+        node: 'n2',
+        kind: 'message',
+        text: 'n2 sent 42 back to n1.',
+        arrow: { from: 'n2', to: 'n1', label: 'gossip 42', outcome: 'delivered' },
+        changes: [],
+        code: {
+          title: 'n2 handles gossip from n1',
+          node: 'n2',
+          at: 10,
+          lines: [
+            { file: 'lib/peers.ts', line: 11, text: 'seen.add(value)', hasRun: true, notes: [], rank: 1 },
+            { file: 'lib/peers.ts', line: 12, text: 'forward(value)', hasRun: true, notes: [], rank: 0 },
+          ],
+        },
       },
     ],
+    opensOn: 1,
+    cause: violatedReport.mistakes.map(({ title, fix, evidence }) => ({ title, fix, observed: evidence }))[0],
   },
-  {
-    at: 20,
-    node: 'n2',
-    trigger: { kind: 'timer' },
-    changes: [{ kind: 'value', path: ['sent', '<b>'], from: '1', rank: 2 }],
-  },
-]
-
-export const undiagnosedReport: Report = {
-  ...violatedReport,
-  mistakes: [],
-  checks: violatedReport.checks.map((check) =>
-    check.required && check.status === 'failed' ? { ...check, history } : check,
-  ),
 }

@@ -2,7 +2,7 @@ import type { Report } from '../../grading/report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { CliContext } from '../process/context.ts'
 
-/** Prints a report. With `verbose`, a diagram follows it. */
+/** Prints a report. With `logs`, the run's logs come first. */
 export async function printReport(
   report: Report,
   trace: Trace | undefined,

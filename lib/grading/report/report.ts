@@ -152,6 +152,11 @@ export type Diagnosis = {
   size: RunSize
 }
 
+/** The check that `explanation` is about. */
+export function findExplainedCheck({ checks, explanation }: Report): CheckResult | undefined {
+  return checks.find(({ name, status }) => status === 'failed' && name === explanation?.title)
+}
+
 /** Excludes stars, which can't fail a task. Traffic rules come last, because correctness matters more. */
 export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
   const failed = checks.filter(({ required, status }) => required && status === 'failed')

@@ -75,12 +75,9 @@ describe('an ack that deletes a newer entry', () => {
     writeFileSync(join(cwd, 'program.ts'), readProgram(name))
     const { report } = await gradeAsJson(['4.2', '--file', 'program.ts', '--seed', '1'], { cwd })
     const [{ steps = [], replay: id = '' } = {}] = listFailures(report)
-    expect(steps.map(({ kind, effect }) => [kind, effect?.kind])).toEqual([
-      ['send', undefined],
-      ['send', undefined],
-      ['deliver', 'changed'],
-      ['missing', undefined],
-    ])
+    expect(steps.map(({ kind }) => kind)).toEqual(['send', 'send', 'deliver', 'missing'])
+    const ack = report.explanation?.events.find(({ eventId }) => eventId === steps[2]?.eventId)
+    expect(ack?.changes).toContainEqual(expect.objectContaining({ isVariable: true }))
     const options = await createOptions(name)
     const rebuilt = await replay(options, parseRunId(id) as RunId)
     const saved = await replay(options, parseRunId(id) as RunId, rebuilt.featuredRun?.plan)

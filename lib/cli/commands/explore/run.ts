@@ -23,7 +23,9 @@ export async function run({ args: [name = ''], options, context }: ExploreInvoca
   else {
     if (exploration)
       context.print(
-        ...renderExploration(task.number, exploration, context.style),
+        ...renderExploration(task.number, exploration, context.style, {
+          isExplained: gradeResult?.report.explanation !== undefined,
+        }),
         ...(gradeResult ? [''] : []),
       )
     if (gradeResult)

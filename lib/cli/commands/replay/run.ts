@@ -2,9 +2,11 @@ import { UserError } from '../../../common/user-error.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { locateWorkspace } from '../../../course/workspace/learner.ts'
 import { Run } from '../../../grading/checks/run.ts'
+import { explainFailure } from '../../../grading/explain/explain.ts'
 import { listTimeline } from '../../../grading/explain/timeline.ts'
 import { isPlanFilePath } from '../../../grading/playground/plan-file.ts'
 import { isFailedOutcome } from '../../../grading/playground/replay-plan.ts'
+import type { Explanation } from '../../../grading/report/explanation.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import { failedChecks } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -13,8 +15,8 @@ import { buildNetworkView } from '../../../ui/models/cluster/network-view.ts'
 import { createCrashCheck } from '../../../ui/models/report/crash-check.ts'
 import { createViewer } from '../../../ui/models/viewer/viewer-state.ts'
 import { renderProblemOutcome } from '../../../ui/text/course/task-overview.ts'
+import { renderExplanation } from '../../../ui/text/explanation/explanation.ts'
 import { renderTimeline } from '../../../ui/text/explanation/timeline.ts'
-import { renderSteps } from '../../../ui/text/report/check-text.ts'
 import { renderFailureTable, renderFinalState } from '../../../ui/text/report/final-state.ts'
 import { renderLogs } from '../../../ui/text/report/logs-text.ts'
 import { renderPlanReplay } from '../../../ui/text/report/plan-replay.ts'
@@ -42,8 +44,21 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
   if (featuredRun) printDetails(report.task, featuredRun, invocation)
   const finalState = featuredRun ? renderTable(report, featuredRun, context.style) : []
   if (finalState.length > 0) context.print(...finalState, '')
-  context.print(...renderReport(report, { ...context.style, base: context.cwd, fileArg: options.file }))
+  const explanation = report.explanation ?? explainMissedStar(report, featuredRun)
+  context.print(
+    ...renderReport(
+      { ...report, ...(explanation && { explanation }) },
+      { ...context.style, base: context.cwd, fileArg: options.file },
+    ),
+  )
   return getExitCode([report])
+}
+
+/** A report explains only a required check, but a replay may be of the run that missed a star. */
+function explainMissedStar(report: Report, trace: Trace | undefined): Explanation | undefined {
+  if (trace === undefined || report.verdict !== 'passed') return undefined
+  const star = report.checks.find(({ status }) => status === 'failed')
+  return star && explainFailure(star, new Run(trace))
 }
 
 function renderTable(report: Report, trace: Trace, style: RenderOptions): string[] {
@@ -68,7 +83,12 @@ async function replayProblem(name: string, invocation: ReplayInvocation): Promis
   printDetails(task.number, trace, invocation)
   const finalState = renderFailureTable(createViewer(trace, failure), style)
   if (finalState.length > 0) print(...finalState, '')
-  print(...renderProblemOutcome(problem, style), '', ...renderSteps(failure.steps ?? [], style.width))
+  const explanation = explainFailure(failure, new Run(trace))
+  print(
+    ...renderProblemOutcome(problem, style),
+    '',
+    ...renderExplanation(explanation, style, { hasHeadline: false }),
+  )
   return 0
 }
 
@@ -79,7 +99,12 @@ async function replayPlanFile(invocation: ReplayInvocation): Promise<number> {
   const { task, file } = resolved
   const { featuredRun } = result
   if (featuredRun) printDetails(task.number, featuredRun, invocation)
-  context.print(...renderPlanReplay({ task, file, result }, { ...context.style, base: context.cwd }))
+  const verdict = result.challenge?.verdict
+  const explanation =
+    featuredRun && verdict?.kind === 'won' ? explainFailure(verdict.symptom, new Run(featuredRun)) : undefined
+  context.print(
+    ...renderPlanReplay({ task, file, result, explanation }, { ...context.style, base: context.cwd }),
+  )
   if (result.outcome.kind === 'error') return getExitCode([result.outcome.error])
   if (result.challenge) return { survived: 0, won: 1, stopped: 1, illegal: 2 }[result.challenge.verdict.kind]
   return isFailedOutcome(result.outcome) ? 1 : 0

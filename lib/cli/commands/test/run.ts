@@ -1,6 +1,9 @@
 import { setFlagsFromString } from 'node:v8'
 import { UserError } from '../../../common/user-error.ts'
+import { Run } from '../../../grading/checks/run.ts'
+import { explainFailure } from '../../../grading/explain/explain.ts'
 import { getExitReason } from '../../../grading/report/exit-reason.ts'
+import type { Explanation } from '../../../grading/report/explanation.ts'
 import { explainTestRun } from '../../../grading/workloads/explain.ts'
 import { fitToMemory } from '../../../grading/workloads/memory-budget.ts'
 import { buildTestPlan } from '../../../grading/workloads/plan.ts'
@@ -83,13 +86,13 @@ async function runOnce(
   const exitReason = getExitReason(trace.end, file, { isRealTime: lateMs !== undefined })
   const isFinal = isLast || results.valid !== true
   const open = options.open && isFinal
-  const explanation =
+  const analysis: ReturnType<typeof explainTestRun> =
     open || results.valid !== true
       ? await runInterruptible(context.signal, () => explainTestRun(trace, results, lateMs !== undefined))
       : { trace }
   const uiExitCode = open
     ? await (await import('./open-run.ts')).openTestRun(
-        { ...explanation, results, exitReason, file: lateMs === undefined ? file : undefined },
+        { ...analysis, results, exitReason, file: lateMs === undefined ? file : undefined },
         context,
       )
     : 0
@@ -97,15 +100,25 @@ async function runOnce(
   const uninjectedFaults = unsupportedFaults.filter((fault) =>
     settings.nemesis.some((name) => name === fault),
   )
-  const details = { fatalError: exitReason?.fatalError, reason: explanation.reason, lateMs, uninjectedFaults }
-  if (!options.json)
+  const details = { fatalError: exitReason?.fatalError, reason: analysis.reason, lateMs, uninjectedFaults }
+  if (!options.json) {
+    const explanation = explainReason(analysis)
     context.print(
-      ...renderTestResults(results, { ...details, settings, elapsedMs }, context.style),
+      ...renderTestResults(results, { ...details, explanation, settings, elapsedMs }, context.style),
       ...(isFinal ? [] : ['']),
     )
+  }
   // Like `grade`, blame the machine rather than the program if it was too busy for a verdict.
   const exitCode = results.valid === true ? 0 : results.overload ? 3 : 1
   return { report: { ...results, ...details }, exitCode: uiExitCode || exitCode }
+}
+
+function explainReason({ trace, reason }: ReturnType<typeof explainTestRun>): Explanation | undefined {
+  if (!reason?.steps?.length) return undefined
+  return explainFailure(
+    { id: 'valid', name: '', required: true, status: 'failed', ...reason },
+    new Run(trace),
+  )
 }
 
 function notifyIgnoredOptions({ options, context }: TestInvocation): void {

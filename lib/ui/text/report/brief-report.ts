@@ -50,7 +50,10 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
   return [
     report.explanation
       ? renderExplanation(report.explanation, style)
-      : [...renderFatalError(report, style), ...renderCause(report.mistakes[0], style)],
+      : [
+          ...(first ? renderFinding(first, style) : renderFatalError(report, style)),
+          ...renderCause(report.mistakes[0], style),
+        ],
     [
       ...renderDifference(report, style),
       ...(first ? renderReplay(first, style) : []),

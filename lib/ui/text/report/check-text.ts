@@ -30,10 +30,16 @@ function renderDetails(check: CheckResult, style: ReportRenderOptions): string[]
   const innerWidth = Math.max(10, width - indent)
   if (check.status !== 'failed')
     return indentLines(check.message === '' ? [] : wrap(paint('quiet', sanitize(check.message)), innerWidth))
-  const rule = check.rule === undefined ? [] : wrapIndented('Rule: ', check.rule, innerWidth)
-  const lines = [...rule.map((line) => paint('quiet', line)), ...wrap(sanitize(check.message), innerWidth)]
+  const lines = [
+    ...renderCheckRule(check, { ...style, width: innerWidth }),
+    ...wrap(sanitize(check.message), innerWidth),
+  ]
   const steps = renderSteps(check.steps ?? [], innerWidth, style.symbols, paint)
   return indentLines([...lines, ...steps, ...renderReproduction(check, { ...style, width: innerWidth })])
+}
+
+export function renderCheckRule({ rule }: CheckResult, { width, paint }: RenderOptions): string[] {
+  return rule === undefined ? [] : wrapIndented('Rule: ', rule, width).map((line) => paint('quiet', line))
 }
 
 export function renderSteps(
@@ -52,14 +58,14 @@ export function renderSteps(
 }
 
 /** Pads the times to equal width so that they line up. */
-export function formatStepTimes(steps: { at: number }[], format = formatStepTime): string[] {
-  const times = steps.map(({ at }) => format(at))
+function formatStepTimes(steps: Step[]): string[] {
+  const times = steps.map(({ at }) => formatStepTime(at))
   const width = Math.max(...times.map(({ length }) => length))
   return times.map((time) => time.padStart(width))
 }
 
 /** Identifies the failing run and the command that replays it. */
-function renderReproduction(check: CheckResult, style: ReportRenderOptions): string[] {
+export function renderReproduction(check: CheckResult, style: ReportRenderOptions): string[] {
   const run = describeRun(check)
   const lines = run === '' ? [] : wrap(style.paint('quiet', run), style.width)
   if (check.replay === undefined) return lines

@@ -10,11 +10,15 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { noVerdictGlyph } from '../../format/symbols.ts'
 import { sanitize, wrap, wrapIndented } from '../../format/text.ts'
 
-/** The model checker's result. Only sizes that were searched exhaustively are reported as verified. */
+/**
+ * The model checker's result. Only sizes that were searched exhaustively are reported as verified. A counterexample's
+ * schedule is listed only if no explanation follows.
+ */
 export function renderExploration(
   task: string,
   { finished, end, model }: Exploration,
   style: RenderOptions,
+  { isExplained = false } = {},
 ): string[] {
   const { width, paint, symbols } = style
   const verified = renderVerifiedSizes(finished, style)
@@ -24,7 +28,7 @@ export function renderExploration(
   switch (end.kind) {
     case 'counterexample': {
       const headline = `A schedule with ${formatSearchSize(end.size)} breaks this program for ${task}.`
-      return [...renderError(headline), ...renderSchedule(end.steps, width)]
+      return [...renderError(headline), ...(isExplained ? [] : renderSchedule(end.steps, width))]
     }
     case 'complete':
       return [...verified, ...assumptions]

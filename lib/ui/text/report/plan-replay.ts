@@ -3,6 +3,7 @@ import type { Task } from '../../../course/track/task.ts'
 import type { JudgedReplay } from '../../../grading/challenges/judge.ts'
 import { listActions } from '../../../grading/playground/actions.ts'
 import { isFailedOutcome, type PlanOutcome, settleMs } from '../../../grading/playground/replay-plan.ts'
+import type { Explanation } from '../../../grading/report/explanation.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { indexTrace } from '../../../simulator/trace/trace-index.ts'
 import { describeAction } from '../../format/actions.ts'
@@ -20,15 +21,19 @@ import { buildNetworkView, type NetworkView, toPlaygroundView } from '../../mode
 import { describeChallengeVerdict } from '../../models/report/challenge-wording.ts'
 import { describeVerdict } from '../../models/report/verdict-wording.ts'
 import { buildPropagationModel } from '../../models/table/build-table.ts'
+import { renderExplanation } from '../explanation/explanation.ts'
 import { renderFinalState } from './final-state.ts'
 import { renderFatalError } from './report-text.ts'
 
 /** More consecutive requests than this are shown as a count. */
 const maxListedRequests = 5
 
+/** `explanation` is about the symptom of a challenge that the plan wins. */
+type ReplayedPlan = { task: Task; file: string; result: JudgedReplay; explanation?: Explanation | undefined }
+
 /** The output of `replay` for a plan file: the actions, the final state and the outcome. */
 export function renderPlanReplay(
-  { task, file, result }: { task: Task; file: string; result: JudgedReplay },
+  { task, file, result, explanation }: ReplayedPlan,
   style: RenderOptions & { base: string },
 ): string[] {
   const { paint, symbols, width, base } = style
@@ -56,6 +61,7 @@ export function renderPlanReplay(
     errorReplies,
     renderDetails(outcome, style),
     result.challenge ? renderChallenge(result.challenge, style) : [],
+    explanation ? renderExplanation(explanation, style, { hasHeadline: false }) : [],
   ]
   return sections
     .filter((lines) => lines.length > 0)

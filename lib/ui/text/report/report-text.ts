@@ -1,6 +1,6 @@
 import { localizeCommands } from '../../../course/launcher.ts'
-import type { CheckResult, Diagnosis, Report, UninjectedFaults } from '../../../grading/report/report.ts'
-import { failedChecks } from '../../../grading/report/report.ts'
+import type { CheckResult, Report, UninjectedFaults } from '../../../grading/report/report.ts'
+import { failedChecks, findExplainedCheck } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
@@ -22,7 +22,8 @@ import {
 import { listMetrics } from '../../models/report/metrics.ts'
 import { describeSearch } from '../../models/report/search-wording.ts'
 import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../../models/report/verdict-wording.ts'
-import { type ReportRenderOptions, renderCheck } from './check-text.ts'
+import { renderCause, renderExplanation } from '../explanation/explanation.ts'
+import { type ReportRenderOptions, renderCheck, renderCheckRule, renderReproduction } from './check-text.ts'
 import { renderFindings, renderNotes } from './debrief-text.ts'
 
 /** The full report, with every check and diagnosis. */
@@ -62,16 +63,19 @@ export function renderOutdatedVerdict(report: Report, style: RenderOptions): str
 
 /** The sections below the verdict: failures and diagnoses first, then the other checks and the metrics. */
 export function renderReportDetails(report: Report, style: ReportRenderOptions): string[][] {
+  const { explanation } = report
+  const explained = findExplainedCheck(report)
   const failed = failedChecks(report)
   const sections = [
     renderFatalError(report, style),
-    ...failed.map((check) => renderCheck(check, style)),
-    ...report.mistakes.map((mistake) => renderDiagnosis(mistake, style)),
+    [...(explanation ? renderExplanation(explanation, style) : []), ...renderDiagnoses(report, style)],
+    explained ? [...renderCheckRule(explained, style), ...renderReproduction(explained, style)] : [],
+    ...failed.filter((check) => check !== explained).map((check) => renderCheck(check, style)),
     renderDifference(report, style),
     renderNotes(report, style),
-    dedupeSkipMessages(report.checks.filter((check) => !failed.includes(check))).flatMap((check) =>
-      renderCheck(check, style),
-    ),
+    dedupeSkipMessages(
+      report.checks.filter((check) => check !== explained && !failed.includes(check)),
+    ).flatMap((check) => renderCheck(check, style)),
     renderSearch(report, style),
     renderMetrics(report, style),
     ...(report.debrief ? renderFindings(report.debrief, style) : []),
@@ -121,18 +125,21 @@ export function renderFatalError(
   return [...lines, '', ...command]
 }
 
-function renderDiagnosis(mistake: Diagnosis, style: RenderOptions): string[] {
-  const { slug, title, evidence, cause, fix } = mistake
+/** Leaves out the title and the fix if the explanation has them. */
+function renderDiagnoses({ mistakes, explanation }: Report, style: RenderOptions): string[] {
   const { width, paint } = style
   const renderField = (name: string, text: string) =>
     wrapIndented(`  ${paint('strong', padEnd(name, 10))}`, sanitize(text), width)
-  return [
-    ...wrapIndented(paint('warn', 'Likely cause: '), `${paint('strong', sanitize(title))} (${slug})`, width),
-    ...renderField('Observed', evidence),
-    ...renderField('Why', cause),
-    ...renderField('Fix', fix),
-    ...renderSuggestedCommand(`  ${paint('strong', padEnd('More', 9))}`, formatMistakeCommand(slug), style),
-  ]
+  return mistakes.flatMap((mistake) => [
+    ...(explanation?.cause ? [] : renderCause(mistake, style)),
+    ...renderField('Observed', mistake.evidence),
+    ...renderField('Why', mistake.cause),
+    ...renderSuggestedCommand(
+      `  ${paint('strong', padEnd('More', 9))}`,
+      formatMistakeCommand(mistake.slug),
+      style,
+    ),
+  ])
 }
 
 /** A search that crashed appears among the notes instead. */

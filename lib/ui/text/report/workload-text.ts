@@ -1,4 +1,5 @@
 import { formatPercent } from '../../../common/format.ts'
+import type { Explanation } from '../../../grading/report/explanation.ts'
 import type { UninjectedFaults } from '../../../grading/report/report.ts'
 import { describeSchemaViolation } from '../../../grading/workloads/reply-schema.ts'
 import type { StricterCheck, TestResults } from '../../../grading/workloads/results.ts'
@@ -18,7 +19,7 @@ import {
   wrap,
   wrapIndented,
 } from '../../format/text.ts'
-import { renderSteps } from './check-text.ts'
+import { renderExplanation } from '../explanation/explanation.ts'
 import { renderUninjectedFaults } from './report-text.ts'
 
 type TestRunDetails = {
@@ -26,6 +27,7 @@ type TestRunDetails = {
   fatalError: string | undefined
   elapsedMs: number
   reason: TestFailureReason | undefined
+  explanation: Explanation | undefined
   lateMs: TimedTrace['lateMs'] | undefined
   uninjectedFaults: UninjectedFaults
 }
@@ -33,7 +35,7 @@ type TestRunDetails = {
 /** Renders test results using Maelstrom's field names. */
 export function renderTestResults(
   results: TestResults,
-  { settings, fatalError, elapsedMs, reason, lateMs, uninjectedFaults }: TestRunDetails,
+  { settings, fatalError, elapsedMs, reason, explanation, lateMs, uninjectedFaults }: TestRunDetails,
   style: RenderOptions,
 ): string[] {
   const { width, paint, symbols } = style
@@ -66,7 +68,7 @@ export function renderTestResults(
     ...renderUninjectedFaults(uninjectedFaults, style),
     ...(fatalError === undefined ? [] : ['', ...wrap(sanitize(fatalError), width)]),
     ...(reason === undefined ? [] : ['', ...wrap(sanitize(reason.message), width)]),
-    ...renderSteps(reason?.steps ?? [], width),
+    ...(explanation ? renderExplanation(explanation, style, { hasHeadline: false }) : []),
     ...renderTestNotes(results, reason, style),
   ]
   // Omit the statistics: without final reads, values still in flight would be listed as lost.

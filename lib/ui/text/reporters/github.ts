@@ -10,14 +10,15 @@ export function renderGithubAnnotations(reports: ReporterInput[]): string[] {
   return reports.flatMap((input) => {
     const { report, path } = input
     const failed = buildTestCases(input).filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
+    const leading = failed.find(({ isExcerpt }) => isExcerpt) ?? failed[0]
     const title = (name: string) => `${report.task} ${name}`
     return [
       `${report.task} ${describeVerdict(report)}`,
       ...report.mistakes.map(({ title: name, evidence, cause, fix }) =>
         formatCommand(
           'warning',
-          { file: failed[0]?.path ?? path, line: failed[0]?.line, title: title(`Likely cause: ${name}`) },
-          [evidence, cause, fix, ...explainLine(failed[0])],
+          { file: leading?.path ?? path, line: leading?.line, title: title(`Likely cause: ${name}`) },
+          [evidence, cause, fix, ...explainLine(leading)],
         ),
       ),
       ...failed.map((failure) =>
@@ -36,9 +37,7 @@ export function renderGithubAnnotations(reports: ReporterInput[]): string[] {
 }
 
 function explainLine(failure: ReporterTestCase | undefined): string[] {
-  return failure?.stepNumber === undefined
-    ? []
-    : [`This line sent or handled the message in step ${failure.stepNumber}. The bug may be elsewhere.`]
+  return failure?.isExcerpt ? ['This line is related to the failure. The bug may be elsewhere.'] : []
 }
 
 type Properties = { file: string; line: number | undefined; title: string }

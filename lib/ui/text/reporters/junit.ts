@@ -21,11 +21,9 @@ export function renderJunit(reports: ReporterInput[]): string[] {
 
 /** `namePrefix` identifies the learner in a class report. */
 export function buildJunitSuite(input: ReporterInput, namePrefix = ''): JunitSuite {
-  const { task, slug, durationMs, mistakes } = input.report
-  const details = renderReportDetails(
-    { ...input.report, fatalError: '', checks: [], metrics: {} },
-    plainStyle,
-  )
+  const { explanation: _, ...rest } = input.report
+  const { task, slug, durationMs, mistakes } = rest
+  const details = renderReportDetails({ ...rest, fatalError: '', checks: [], metrics: {} }, plainStyle)
   return {
     name: `${namePrefix}${task} ${slug}`,
     file: input.path,

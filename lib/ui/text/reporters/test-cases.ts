@@ -1,10 +1,11 @@
 import { posix } from 'node:path'
-import { findCauseStep, type Step } from '../../../grading/checks/steps.ts'
-import type { Report } from '../../../grading/report/report.ts'
+import type { Explanation } from '../../../grading/report/explanation.ts'
+import { type CheckResult, findExplainedCheck, type Report } from '../../../grading/report/report.ts'
 import { paintPlain } from '../../format/paint.ts'
 import { unicodeSymbols } from '../../format/symbols.ts'
 import { sanitize } from '../../format/text.ts'
-import { renderCheck } from '../report/check-text.ts'
+import { renderExplanation } from '../explanation/explanation.ts'
+import { renderCheck, renderCheckRule, renderReproduction } from '../report/check-text.ts'
 import { renderFatalError } from '../report/report-text.ts'
 
 export type ReporterInput = {
@@ -21,19 +22,41 @@ export type ReporterTestCase = {
   /** `error` means no verdict. Reporting that as skipped would let a CI system show the task as passed. */
   outcome: 'passed' | 'failed' | 'skipped' | 'error'
   message: string
-  /** The full failure details, without line wrapping. */
+  /** The full failure details. Only an explanation is wrapped. */
   text: string
   /** The file that `line` is in, as the CI system should show it. */
   path: string
   line?: number | undefined
-  /** The number of the step that cites `line`. Absent if `line` is the location of an error. */
-  stepNumber?: number
+  /** Set if `line` comes from the explanation, and isn't the location of an error. */
+  isExcerpt?: boolean
 }
+
+const pictureWidth = 100
 
 /** One case for building and running the program, then one per check, so that every submission has the same cases. */
 export function buildTestCases({ report, path, fileArg }: ReporterInput): ReporterTestCase[] {
   const style = { width: Number.POSITIVE_INFINITY, paint: paintPlain, symbols: unicodeSymbols, fileArg }
-  const { fatalError, line } = report
+  const { fatalError, line, explanation } = report
+  const explained = findExplainedCheck(report)
+  const describe = (check: CheckResult) => {
+    if (explanation === undefined || check !== explained) {
+      // Drop the heading, which repeats the name and outcome.
+      const lines = renderCheck(check, style).slice(1)
+      return { text: lines.map((text) => text.trim()).join('\n') }
+    }
+    const lines = [
+      ...renderCheckRule(check, style),
+      sanitize(explanation.headline),
+      // Reporters give the likely cause its own place.
+      ...renderExplanation(
+        { ...explanation, cause: undefined },
+        { ...style, width: pictureWidth },
+        { hasHeadline: false },
+      ),
+      ...renderReproduction(check, style),
+    ]
+    return { text: lines.join('\n'), ...locateOpeningLine(explanation, path) }
+  }
   const buildAndRun: ReporterTestCase = {
     name: 'The program builds and runs without errors',
     outcome: fatalError === '' ? 'passed' : report.verdict === 'inconclusive' ? 'error' : 'failed',
@@ -48,30 +71,13 @@ export function buildTestCases({ report, path, fileArg }: ReporterInput): Report
       name: sanitize(check.name),
       outcome: check.status === 'failed' && !check.required ? 'skipped' : check.status,
       message: sanitize(check.message),
-      // Drop the heading, which repeats the name and outcome.
-      text: renderCheck(check, style)
-        .slice(1)
-        .map((text) => text.trim())
-        .join('\n'),
       path,
-      ...findCitation(check.steps ?? [], path),
+      ...describe(check),
     })),
   ]
 }
 
-/** Picks the cited line nearest to the step that shows the failure, preferably on the same node. */
-function findCitation(steps: Step[], path: string) {
-  const cause = findCauseStep(steps)
-  const upToCause = cause === undefined ? steps : steps.slice(0, steps.indexOf(cause) + 1)
-  const step =
-    upToCause.findLast(({ source, node }) => source && node === cause?.node) ??
-    upToCause.findLast(({ source }) => source) ??
-    steps.find(({ source }) => source)
-  return (
-    step?.source && {
-      path: posix.join(posix.dirname(path), step.source.file),
-      line: step.source.line,
-      stepNumber: steps.indexOf(step) + 1,
-    }
-  )
+function locateOpeningLine({ events, opensOn }: Explanation, path: string) {
+  const first = events[opensOn]?.code?.lines.find(({ rank }) => rank === 0)
+  return first && { path: posix.join(posix.dirname(path), first.file), line: first.line, isExcerpt: true }
 }

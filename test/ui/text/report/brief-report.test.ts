@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Report } from '../../../../lib/grading/report/report.ts'
 import { renderBriefReport } from '../../../../lib/ui/text/report/brief-report.ts'
-import { brokenReport, createCheck, passedReport, violatedReport } from '../../reports.ts'
+import { brokenReport, createCheck, explainedReport, passedReport, violatedReport } from '../../reports.ts'
 import { plainStyle } from '../../style.ts'
 import { findOverflowingLines } from '../overflow.ts'
 
@@ -10,31 +10,12 @@ const render = (report: Report, width = 80) =>
 
 it('explains the first failure and only names the others', () => {
   const second = createCheck('second', 'Second check', { status: 'failed', message: 'Hidden.' })
-  const lines = render({ ...violatedReport, checks: [...violatedReport.checks, second] })
-  expect(lines.join('\n')).toMatchInlineSnapshot(`
-    "✗ 1.1 Not yet: 2 of 4 required checks failed. (412 ms)
-    gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts
+  const lines = render({ ...explainedReport, checks: [...violatedReport.checks, second] })
+  expect(lines.join('\n')).toMatchInlineSnapshot()
+})
 
-    ✗ Traffic stops when idle
-      A client broadcast 42 at n1. Once every node knew it, at 30 ms, no more
-      messages were expected; instead n2 sent the 50,000th at 812 ms, and the run
-      was ended there.
-
-      1. 0.00 s  c1 broadcast 42 to n1.
-      2. 0.01 s  n1 sent 42 to n2.
-      3. 0.01 s  n2 sent 42 back to n1.
-      4. 0.02 s  n1 sent 42 to n2 again.
-
-      Observed: n2 sent 42 to n1 at 10 ms and again at 30 ms.
-      Likely cause: Missing deduplication. Keep a Set of the values seen, and
-      forward a value only when it is not in it.
-      Replay: npx workbench replay 1.1-ring-of-6-3
-      Get a hint: npx workbench hint 1.1
-
-    ☆ Exactly 2E−(n−1) forwards per value (no star)
-    ✗ Second check
-    1 check passed. 1 check skipped. Add --verbose for details."
-  `)
+it('states a failure that has no explanation', () => {
+  expect(render(violatedReport).join('\n')).toContain('A client broadcast 42')
 })
 
 it('shows the code frame of a fatal error', () => {
@@ -42,6 +23,6 @@ it('shows the code frame of a fatal error', () => {
 })
 
 it.each([40, 80])('fits %i columns', (width) => {
-  const lines = [passedReport, violatedReport, brokenReport].flatMap((report) => render(report, width))
+  const lines = [passedReport, explainedReport, brokenReport].flatMap((report) => render(report, width))
   expect(findOverflowingLines(lines, width)).toEqual([])
 })

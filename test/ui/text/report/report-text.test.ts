@@ -6,7 +6,7 @@ import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { formatPath } from '../../../../lib/ui/format/text.ts'
 import { describeVerdict } from '../../../../lib/ui/models/report/verdict-wording.ts'
 import { renderReport } from '../../../../lib/ui/text/report/report-text.ts'
-import { brokenReport, passedReport, violatedReport } from '../../reports.ts'
+import { brokenReport, explainedReport, passedReport, violatedReport } from '../../reports.ts'
 import { plainStyle } from '../../style.ts'
 import { findOverflowingLines } from '../overflow.ts'
 
@@ -66,7 +66,7 @@ describe('a failing report', () => {
     ['the next step and its time', '2. 0.01 s  n1 sent 42 to n2.\n'],
     ['an unshrunk run without calling it the smallest', 'Failing run: ring-of-6, seed 3; fails at 40 ms.'],
     ['the replay command', 'Replay it: npx workbench replay 1.1-ring-of-6-3'],
-    ['the mistake', 'Missing deduplication (no-dedup)'],
+    ['the mistake', 'Likely cause: Missing deduplication. Keep a Set'],
     ['its evidence', '  Observed  n2 sent 42 to n1 at 10 ms and again at 30 ms.'],
     ['its cause', '  Why       The handler does not check whether the value is new.'],
   ])('shows %s', (_, text) => {
@@ -74,10 +74,24 @@ describe('a failing report', () => {
   })
 
   it('lists failures and diagnoses before the other checks', () => {
-    const order = ['FAILED', 'Likely cause', 'Fix', '✓ passed', 'no star', 'skipped', 'Measured']
-    const offsets = order.map((word) => render(violatedReport).indexOf(word))
+    const order = [
+      '✗ Traffic stops',
+      'Likely cause',
+      'Observed',
+      'Replay it',
+      '✓ passed',
+      'no star',
+      'skipped',
+      'Measured',
+    ]
+    const offsets = order.map((word) => render(explainedReport).indexOf(word))
     expect(offsets).toEqual([...offsets].sort((a, b) => a - b))
     expect(offsets).not.toContain(-1)
+  })
+
+  it('tells an explained failure once', () => {
+    const parts = ['Traffic stops', 'A client broadcast', 'c1 broadcast 42', 'forward(value)', 'Keep a Set']
+    for (const part of parts) expect(render(explainedReport).split(part)).toHaveLength(2)
   })
 
   it("quotes a failed check's rule above its message", () => {
@@ -132,7 +146,7 @@ describe('a report with a fatal error', () => {
 
 describe('wrapping', () => {
   it.each([40, 80, 120])('fits %i columns without losing text', (width) => {
-    for (const report of [passedReport, violatedReport, brokenReport]) {
+    for (const report of [passedReport, violatedReport, explainedReport, brokenReport]) {
       for (const paint of [paintPlain, paintAnsi]) {
         const lines = renderReport(report, { ...createStyle(width), paint })
         expect(findOverflowingLines(lines, width)).toEqual([])

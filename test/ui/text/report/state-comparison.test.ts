@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { compareKey } from '../../../../lib/grading/checks/state-comparison.ts'
-import { renderComparison } from '../../../../lib/ui/text/table/comparison-view.ts'
+import { renderComparison } from '../../../../lib/ui/text/explanation/comparison.ts'
 import { plainStyle } from '../../style.ts'
 
 it('lists siblings under one label, and marks only the wrong state', () => {

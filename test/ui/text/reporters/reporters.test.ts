@@ -1,22 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { renderGithubAnnotations } from '../../../../lib/ui/text/reporters/github.ts'
 import { renderJunit } from '../../../../lib/ui/text/reporters/junit.ts'
-import { brokenReport, passedReport, violatedReport } from '../../reports.ts'
+import { brokenReport, explainedReport, passedReport, violatedReport } from '../../reports.ts'
 
 const toInput = (report: typeof passedReport) => ({
   report,
   path: 'src/a,b.ts',
   fileArg: undefined,
 })
-const source = { file: 'lib/peers.ts', line: 12 }
-const citedReport = {
-  ...violatedReport,
-  checks: violatedReport.checks.map((check) => ({
-    ...check,
-    steps: (check.steps ?? []).map((step, index) => (index === 1 ? { ...step, source } : step)),
-  })),
-}
-const reports = [passedReport, citedReport, brokenReport].map(toInput)
+const reports = [passedReport, explainedReport, brokenReport].map(toInput)
 
 /** Program output that tries to inject XML and a workflow command. */
 const hostile = '</failure><script>"&\']]>\n::error::100%\u0000\uffff'
@@ -36,6 +28,12 @@ describe('JUnit', () => {
       ),
       expect.stringMatching(/^<testcase name="The program builds.* line="7"><failure message="n1 threw at/),
     ])
+  })
+
+  it('tells the failure and its cause once each', () => {
+    const text = renderJunit([toInput(explainedReport)]).join('\n')
+    for (const part of ['c1 broadcast 42', 'forward(value)', 'Keep a Set'])
+      expect(text.split(part)).toHaveLength(2)
   })
 
   it('escapes program output', () => {
@@ -62,10 +60,12 @@ describe('GitHub', () => {
     ])
   })
 
-  it("shows the cited line in its step, and doesn't claim that the bug is there", () => {
-    const error = renderGithubAnnotations([toInput(citedReport)]).find((line) => line.startsWith('::error'))
-    expect(error).toContain('n1 sent 42 to n2. (lib/peers.ts:12)%0A')
-    expect(error).toMatch(/in step 2\. The bug may be elsewhere\.$/)
+  it("draws the explanation, and doesn't claim that the bug is there", () => {
+    const error = renderGithubAnnotations([toInput(explainedReport)]).find((line) =>
+      line.startsWith('::error'),
+    )
+    expect(error).toMatch(/─ gossip 42 ─.*12▌ forward\(value\)%0A/)
+    expect(error).toMatch(/The bug may be elsewhere\.$/)
   })
 
   it('prevents program output from injecting commands', () => {
