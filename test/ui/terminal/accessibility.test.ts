@@ -12,7 +12,7 @@ it('screen-reader mode prints static text without borders on the normal screen',
   await terminal.waitForText('started; in Naive broadcast')
   expect(terminal.isAlternateScreen()).toBe(false)
   await gradeTask(terminal)
-  await terminal.waitForText('Why tab, 1 of 6.')
+  await terminal.waitForText('Why tab, 1 of 4.')
   await terminal.waitForText('at 20 ms, ring-of-6, seed 3')
   await terminal.pressAndWait(' ', 'Playback is off for screen readers.')
   expect(terminal.output()).not.toMatch(/playing|[▶╭]/)
@@ -21,7 +21,7 @@ it('screen-reader mode prints static text without borders on the normal screen',
 it('screen-reader mode reads the debrief after a pass, and quitting prints it', async () => {
   const terminal = await start('passed', { env: { INK_SCREEN_READER: 'true' } })
   await openTask(terminal)
-  await terminal.pressAndWait('g', /Debrief tab, 1 of 6.*56 forwards.*Why flood\?/s)
+  await terminal.pressAndWait('g', /Debrief tab, 1 of 4.*56 forwards.*Why flood\?/s)
   terminal.press('q')
   await terminal.exited
   expect(terminal.output()).toContain('workbench interview --task 1.1')

@@ -50,7 +50,6 @@ export function fakeServices(
     gradeExample: async (_mistake, onEvent) => gradeImmediately(violatedReport, onEvent),
     runComparison: async () => comparisonResult,
     compare: async () => ({ entries: [], comparison: { seed: 1, broadcasts: [], crdts: [], escrow: [] } }),
-    readSource: () => 'const draft = 1',
     recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }),
     revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
     lastResult: () => undefined,

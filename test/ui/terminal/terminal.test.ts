@@ -35,11 +35,12 @@ it.each(sizes)('every frame of a tour of the screens fits $columns by $rows', as
   await terminal.pressAndWait(esc, /n1 ── n2.*g grade/s)
 
   await terminal.pressAndWait('g', /1 (of 3 required checks|check) failed/)
-  await terminal.waitForText('✗ Traffic stops when idle')
-  await terminal.pressAndWait(':step 3\r', '▸ 3. 10 ms  n2 sent 42 back to n1')
-  await terminal.pressAndWait(left, '▸ 2. 10 ms  n1 sent 42 to n2')
-  await terminal.pressAndWait(right.repeat(2), '▸ 4. 20 ms  n1 sent 42 to n2 again')
-  for (const name of ['Table', 'Network', 'Messages', 'Code', 'Checks']) {
+  await terminal.waitForText('✗ A client broadcast 42')
+  await terminal.pressAndWait(up.repeat(3), /▸.{0,12}c1 broadcast 42 to n1/)
+  await terminal.pressAndWait(down.repeat(2), /▸.{0,12}n2 sent 42 back to n1/)
+  await terminal.pressAndWait('\r', 'Every event of this run')
+  await terminal.pressAndWait(esc, '[Why]')
+  for (const name of ['Table', 'Checks', 'Network']) {
     await terminal.pressAndWait(tab, `[${name}]`)
   }
   terminal.press('q')

@@ -20,7 +20,6 @@ import { buildNetworkView, hasReplicaState } from '../../../../lib/ui/models/clu
 import { buildNetworkPicture, hasNetworkPicture } from '../../../../lib/ui/models/network/picture.ts'
 import { createCrashCheck } from '../../../../lib/ui/models/report/crash-check.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
-import { rewindToStep } from '../../../../lib/ui/models/viewer/rewind.ts'
 import {
   createViewer,
   getTableCursor,
@@ -74,7 +73,7 @@ function expectNetworkToFit(task: Task, viewer: RunViewerState): void {
 
 /** The pane also quotes the failure's message, which doesn't count here. */
 function expectMarked(task: Task, trace: Trace, check: CheckResult): void {
-  const viewer = rewindToStep(createViewer(trace, check))
+  const viewer = createViewer(trace, check)
   expectNetworkToFit(task, viewer)
   if (!hasReplicaState(viewer.network)) return
   const { marked } = buildPropagationModel(viewer.network, getTableCursor(viewer))

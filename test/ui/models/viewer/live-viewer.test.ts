@@ -41,13 +41,11 @@ function sliceTrace(trace: Trace, until: number): Trace {
 }
 
 function snapshot(viewer: RunViewerState) {
-  const { network, flow, timeline, events, diagram } = viewer
+  const { network, flow, timeline } = viewer
   return {
     network: { ...network, trace: undefined, index: network.index.sent.length },
     flow,
     timeline,
-    events: events.map(({ at, kind, text }) => `${at} ${kind} ${text}`),
-    rows: diagram.rows.length,
     status: getClusterStatus(viewer),
     table: buildPropagationView(network, getTableCursor(viewer), canvas),
     picture: buildNetworkPicture(viewer),

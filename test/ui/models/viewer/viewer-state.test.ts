@@ -23,15 +23,6 @@ describe('a store whose keys are overwritten', () => {
   assert(milk && eggs && a)
   const overwrittenAt = milk.presence.get('n1')?.[0]?.to
 
-  it("filters the diagram to state changes of the selected value's key", () => {
-    const listForgotten = (showsAllMessages: boolean) =>
-      selectValue({ ...viewer, showsAllMessages }, eggs).diagram.rows.flatMap((row) =>
-        row.kind === 'event' && row.event.about && 'value' in row.event.about ? row.event.about.value : [],
-      )
-    expect(listForgotten(true)).toEqual([milk.value, a.value])
-    expect(listForgotten(false)).toEqual([milk.value])
-  })
-
   it('shows an overwrite at the time of the removal, not of the write', () => {
     const events = buildPropagationModel(network, { at: 900, since: 900 }).listEvents(0)
     expect(listEventsUntil(events, 900).map(({ at, label }) => [at, label])).toEqual([

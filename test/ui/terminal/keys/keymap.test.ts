@@ -102,6 +102,7 @@ it('reaches every screen, and the tabs of a run', () => {
     'task',
     'result',
     'run',
+    'stepper',
     'hints',
     'solution',
     'play',
@@ -114,7 +115,7 @@ it('reaches every screen, and the tabs of a run', () => {
   ]
   expect(new Set(states.map((state) => getScreen(state).kind))).toEqual(new Set(screens))
   const tabs = states.flatMap((state) => getRun(state) ?? []).map(getActiveTab)
-  expect(tabs).toEqual(expect.arrayContaining(['Debrief', 'Why', 'Table', 'Messages', 'Code', 'Checks']))
+  expect(tabs).toEqual(expect.arrayContaining(['Debrief', 'Why', 'Table', 'Checks', 'Network']))
 })
 
 it('lists each key under one meaning', () => {
@@ -142,7 +143,7 @@ it('runs the same command for a character key on every screen', () => {
     '/': new Set(['track-search', 'study-focus']),
     e: new Set(['edit-task', 'edit']),
     q: new Set(['quit', 'pop']),
-    v: new Set(['value', 'play-value']),
+    v: new Set(['value', 'play-value', 'stepper-variable']),
   })
 })
 

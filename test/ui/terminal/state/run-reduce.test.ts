@@ -39,21 +39,18 @@ it('cycles through the other failures and runs', () => {
   expect(viewAfter(...failing, { kind: 'cycle-run', by: 1 })?.network.trace.plan.seed).toBe(4)
 })
 
-it('returns to the step that shows the bug', () => {
-  expect(viewAfter(...failing, { kind: 'clock', to: 'last' }, { kind: 'go-to-violation' })).toMatchObject({
-    at: 20,
-    step: 3,
-  })
+it('opens at the failure, and returns there', () => {
+  const rewind: RunAction = { kind: 'clock', to: 'first' }
+  const times = [[], [rewind], [rewind, { kind: 'go-to-violation' } as const]].map(
+    (actions) => viewAfter(...failing, ...actions)?.at,
+  )
+  expect(times).toEqual([20, 0, 20])
 })
 
 it('stops at the deadline after the last step, and returns from there', () => {
   const forward: RunAction = { kind: 'step', by: 1 }
-  expect(viewAfter(...failing, forward, forward)).toMatchObject({ at: 40, step: undefined })
-  expect(viewAfter(...failing, forward, { kind: 'step', by: -1 })).toMatchObject({ at: 20, step: 3 })
-})
-
-it.each(['node', 'value'] as const)('deselects the step when the learner picks another %s', (kind) => {
-  expect(viewAfter(...failing, { kind, by: 1 })).toMatchObject({ at: 20, step: undefined })
+  expect(viewAfter(...failing, forward)?.at).toBe(40)
+  expect(viewAfter(...failing, forward, { kind: 'step', by: -1 })?.at).toBe(20)
 })
 
 it('has a Logs tab only for a run with logs', () => {

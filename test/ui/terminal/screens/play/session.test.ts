@@ -328,7 +328,7 @@ it('releases its resources on esc, and opens a graded run at the time on screen'
 
 it("opens from a run's detail pane", async () => {
   const { session, press } = await startPlayground()
-  await press('esc', 'g', 'enter', 'enter')
+  await press('esc', 'g', 'enter', ':node state')
   expect(inspect(session).run?.overlay).toBe('details')
   await press('p')
   expect(inspect(session).screen).toBe('play')

@@ -61,7 +61,7 @@ it('offers a key for its demo, which returns to the debrief', async () => {
 it('explains a missed star in Why, and stays reachable', async () => {
   const { press } = await renderPass({}, {}, [createMissedStar('Skips the sender')])
   expect(await press()).toMatch(/☆ Skips the sender\s+It took 8 forwards/)
-  expect(await press(']')).toMatch(/\[Why].*☆ Skips the sender/s)
+  expect(await press(']')).toMatch(/\[Why].*☆ It took 8 forwards/s)
   expect(await press('shift-tab')).toContain('[Debrief]')
 })
 
@@ -150,6 +150,6 @@ describe('the ending', () => {
 it('says in Checks what the schedule search covered', async () => {
   const report: Report = { ...debriefedReport, search: { kind: 'too-many-schedules' } }
   const { press, text } = await renderGraded([gradeEvents(report)])
-  await press('shift-tab')
+  await press('tab', 'tab')
   expect(text()).toContain("The schedule search didn't finish")
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../../../../lib/grading/report/report.ts'
 import { failedChecks } from '../../../../../lib/grading/report/report.ts'
 import { broadcast, floodTrace, ring } from '../../../flood.ts'
-import { brokenReport, passedReport, undiagnosedReport, violatedReport } from '../../../reports.ts'
+import { brokenReport, passedReport, violatedReport } from '../../../reports.ts'
 import { gradeEvents } from '../../fakes.ts'
 import { renderGraded } from './render-graded.ts'
 
@@ -12,16 +12,14 @@ const passing = gradeEvents(passedReport)
 const triangle = floodTrace(ring(3), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed: 3 })
 
 describe('a failure', () => {
-  it('opens on Why with the check, the cause and the fix', async () => {
-    const { text } = await renderGraded([failing])
-    expect(text()).toMatch(
-      /\[Why].*✓{8}✗✓{3} run 3\/12.*✗ Traffic stops.*Missing deduplication.*Keep a Set.*e edit/s,
-    )
+  it('opens on Why with the headline, the cause and the fix', async () => {
+    const { text, press } = await renderGraded([failing])
+    expect(text()).toMatch(/\[Why].*ring-of-6, seed 3.*✗ A client broadcast 42.*Missing deduplication.*Keep a Set.*e edit/s)
+    expect(await press('tab')).toMatch(/✓{8}✗✓{3} run 3\/12/)
   })
 
-  it('shows what the variables did, below the steps', async () => {
-    const { text } = await renderGraded([gradeEvents(undiagnosedReport)], wide)
-    expect(text()).toMatch(/What your variables did.*cursor: 0 → 1 \(line 20\)/s)
+  it('names the check in a tall window', async () => {
+    expect((await renderGraded([failing], wide)).text()).toMatch(/✗ Traffic stops when idle\s+A client/)
   })
 
   it.each([violatedReport, brokenReport])(
@@ -48,25 +46,24 @@ describe('a failure', () => {
 
   it('appears before grading ends', async () => {
     const { text } = await renderGraded([failing.slice(0, 10)])
-    expect(text()).toMatch(/grading.*\[Why].*✗···.*✗ Traffic stops/s)
+    expect(text()).toMatch(/grading.*\[Why].*✗ A client broadcast 42/s)
   })
 
-  it('shares one clock between the tabs, with Why alongside in a wide window', async () => {
+  it('shares one clock between the tabs', async () => {
     const { press } = await renderGraded([failing], wide)
-    expect(await press(':step 2', 'tab', 'tab')).toMatch(/\[Network].*at 10 ms.*▸ 2/s)
-    expect(await press('right', 'tab')).toMatch(/\[Messages].*▸ 3.*at 10 ms/s)
-    expect(await press('shift-tab', 'shift-tab')).toMatch(/\[Table].*at 10 ms/s)
+    expect(await press('tab', 'left')).toMatch(/\[Table].*at 10 ms/s)
+    expect(await press('tab', 'tab')).toMatch(/\[Network].*at 10 ms/s)
   })
 
-  it('scrolls the selected step into view', async () => {
+  it('scrolls the selected event into view', async () => {
     const { press } = await renderGraded([failing], { columns: 40, rows: 12 })
-    expect(await press(':step 2')).toContain('▸ 2')
+    expect(await press('up', 'up', 'up')).toMatch(/▸.*c1 broadcast/)
   })
 
-  it('shows full message bodies until esc closes them', async () => {
+  it('shows full message bodies in the stepper, until esc closes it', async () => {
     const { press } = await renderGraded([failing])
-    expect(await press(':end', 'tab', 'tab', 'tab', 'enter')).toContain("{ type: 'broadcast', message: 42")
-    expect(await press('esc')).toContain('Messages about 42')
+    expect(await press('enter', 'end')).toMatch(/the message: .*broadcast.*42/)
+    expect(await press('esc')).toContain('[Why]')
   })
 
   it('says that the run was shrunk', async () => {
@@ -74,10 +71,10 @@ describe('a failure', () => {
     const plan = { ...triangle.plan, shrunkFrom }
     const report = {
       ...violatedReport,
-      checks: violatedReport.checks.map((check) => ({ ...check, shrunkFrom })),
+      checks: violatedReport.checks.map((check) => ({ ...check, shrunkFrom, size: { ...shrunkFrom, nodes: 3 } })),
     }
     const { text } = await renderGraded([[{ kind: 'done', report, featuredRun: { ...triangle, plan } }]])
-    expect(text()).toContain('shrunk to 3 nodes from ring-of-6')
+    expect(text()).toMatch(/shrunk from 6 nodes to 3/)
   })
 
   it.each([triangle, undefined])(
