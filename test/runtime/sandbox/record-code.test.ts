@@ -1,5 +1,7 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { Run } from '../../../lib/grading/checks/run.ts'
+import { CallIndex } from '../../../lib/grading/explain/calls.ts'
 import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
 import type { Verdict } from '../../../lib/grading/report/report.ts'
 import type { CodeStep } from '../../../lib/runtime/program/code-recording.ts'
@@ -10,8 +12,7 @@ import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
 import { getHandlerLabel, timerLabel } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { listSkippedRanges } from '../../../lib/ui/models/code/skipped-code.ts'
-import { findPendingTimer, listTimers } from '../../../lib/ui/models/code/timers.ts'
+import { listSkippedRanges } from '../../../lib/ui/text/explanation/listing.ts'
 import { broadcast, createPlan, request } from '../../support/run.ts'
 import { attacksByVerdict, inHandler } from './attacks.ts'
 import { setUpHarness } from './harness.ts'
@@ -268,27 +269,18 @@ describe('a recording is unavailable', () => {
 
 describe('timers', () => {
   it('have the line of their call, unless the runtime set them', async () => {
-    const { steps, handled } = await record(
+    const { trace, handled, ...recording } = await record(
       inHandler(`const pickDelay = () => 30
         const timer = setTimeout(() => {}, pickDelay())
         node.rpc('n1', { type: 'read' })
         clearTimeout(timer)
         node.every(40, () => {})`),
     )
-    expect(listTimers(steps)).toMatchObject([
-      { line: { line: 8 }, delayMs: 30, firings: [], canceled: { step: handled, line: { line: 10 } } },
+    expect(new CallIndex(new Run(trace), recording).timersOf('n1')).toMatchObject([
+      { line: { line: 8 }, delayMs: 30, firings: [], canceled: { call: handled, line: { line: 10 } } },
       { line: undefined },
       { line: { line: 11 }, firings: [{ at: 40 }, { at: 80 }] },
     ])
-  })
-
-  it("are pending if they follow the step's RPC timeout and outlast the run", async () => {
-    const { steps, handled } = await record(
-      inHandler(`node.on('ping', () => new Promise(() => {}))
-        node.rpc('n1', { type: 'ping' }, { timeoutMs: 20 }).catch(() => node.after(500, () => {}))`),
-    )
-    expect(findPendingTimer(steps, handled, 100)).toMatchObject({ delayMs: 500, setBy: { at: 20 } })
-    expect(findPendingTimer(steps, handled, 600)).toBeUndefined()
   })
 })
 

@@ -47,7 +47,7 @@ export function renderCallListing(call: CodeStep, calls: CallIndex, style: Rende
 }
 
 /** The parts of an executed line that didn't run, such as the `return` after a false condition. They may overlap. */
-function listSkippedRanges(
+export function listSkippedRanges(
   { line, statements = [] }: ExecutedLine,
   outline: SourceOutline | undefined,
 ): ColumnRange[] {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { Run } from '../../../lib/grading/checks/run.ts'
 import { step } from '../../../lib/grading/checks/steps.ts'
-import { selectVariableHistory } from '../../../lib/grading/explain/select-history.ts'
-import { listVariableEdits } from '../../../lib/grading/explain/variable-edits.ts'
+import { CallIndex } from '../../../lib/grading/explain/calls.ts'
+import { explainFailure } from '../../../lib/grading/explain/explain.ts'
 import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
 import type { CheckResult } from '../../../lib/grading/report/report.ts'
 import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
@@ -24,7 +24,9 @@ async function record(declarations: string, statements: string[]) {
   const [trace] = (await runBundle(harness.sandbox, bundle, [plan])) as [Trace]
   const recording = await recordCode(harness.sandbox, bundle, trace, { auditsWrites: true })
   if (recording.kind !== 'recorded') throw new Error(recording.reason)
-  return { trace, steps: recording.steps }
+  const run = new Run(trace)
+  const calls = new CallIndex(run, recording)
+  return { run, recording, edits: calls.callsOf('n1').flatMap((call) => calls.editsOf(call)) }
 }
 
 describe('an edit', () => {
@@ -45,12 +47,12 @@ describe('an edit', () => {
     ['const s = { a: 0 }', ['s.a = 0', 'Object.assign(s, { a: 1 })'], [unknown]],
     ['let a = 0', ['a = 0', '[a] = [1]'], [unknown]],
   ])('has a line only if one line wrote there: `%s; %s`', async (declarations, statements, lines) => {
-    const { steps } = await record(declarations, statements)
-    expect(listVariableEdits(steps).map(({ line }) => line?.line)).toEqual(lines)
+    const { edits } = await record(declarations, statements)
+    expect(edits.map(({ line }) => line?.line)).toEqual(lines)
   })
 
   it.each([
-    ['const s = [1, 2, 1]', 's.shift()', { kind: 'removed', path: ['s'], members: ['1'], count: 1 }],
+    ['const s = [1, 2, 1]', 's.shift()', { kind: 'removed', path: ['s'], members: ['1'] }],
     ['const s = [0, 0]', 's.fill(4)', { kind: 'value', path: ['s'], from: '[0, 0]', to: '[4, 4]' }],
     ['const s = [0, 0]', 's[1] = 4', { kind: 'value', path: ['s'], from: '[0, 0]', to: '[0, 4]' }],
     [
@@ -65,15 +67,15 @@ describe('an edit', () => {
       { kind: 'value', path: ['s'], from: 'Array(2500)', to: 'Array(2501)' },
     ],
   ])('describes `%s; %s`', async (declarations, statement, edit) => {
-    const { steps } = await record(declarations, [statement])
-    expect(listVariableEdits(steps).map((recorded) => recorded.edit)).toEqual([edit])
+    const { edits } = await record(declarations, [statement])
+    expect(edits.map(({ line, ...rest }) => rest)).toEqual([edit])
   })
 })
 
-describe('a history', () => {
+describe("an explanation's variable changes", () => {
   /** For a failure in which n1 should have sent 7 to n2 by 500 ms. */
   async function select(declarations: string, statements: string[]) {
-    const { trace, steps } = await record(declarations, statements)
+    const { run, recording } = await record(declarations, statements)
     const check: CheckResult = {
       id: '',
       name: '',
@@ -82,42 +84,32 @@ describe('a history', () => {
       message: '',
       at: 500,
       value: 7,
-      steps: [step.neverSent(100, 'n1', 'n2', 7)],
+      steps: [
+        ...run.requests().map((request) => step.requested(request, 7)),
+        step.neverSent(100, 'n1', 'n2', 7),
+      ],
     }
-    return selectVariableHistory(check, new Run(trace), steps, (line) => line)
+    return explainFailure(check, run, { recording }).events.flatMap(({ changes }) => changes)
   }
 
-  it('has what a node believes about its peer, and not its counters or the stored value', async () => {
-    const history = await select('let count = 0; const seen = new Set(), has = { n2: new Set() }', [
+  it('have what a node believes about its peer, and not its counters or the stored value', async () => {
+    const changes = await select('let count = 0; const seen = new Set(), has = { n2: new Set() }', [
       'count++',
       'seen.add(message)',
       'has.n2.add(message)',
     ])
-    expect(history).toMatchObject([
-      { node: 'n1', trigger: { kind: 'message', type: 'broadcast' }, changes: [{ path: ['has', 'n2'] }] },
-    ])
+    expect(changes).toEqual([{ node: 'n1', text: 'has.n2 = [7]', isVariable: true }])
   })
 
-  it('never shows a change without the changes that undid it', async () => {
-    const history = await select('const busy = new Set()', [
-      "busy.add('n2'); busy.add(message)",
-      'setTimeout(() => busy.delete(message), 50)',
-      "setTimeout(() => busy.delete('n2'), 100)",
-    ])
-    const changes = history.flatMap((entry) => entry.changes)
-    expect(changes.map(({ kind }) => kind)).toEqual(['added', 'removed', 'removed'])
-    expect(Math.max(...changes.map(({ rank }) => rank))).toBe(changes[0]?.rank)
-  })
-
-  it('ends at the failure', async () => {
+  it('end at the failure', async () => {
     expect(await select('const acked = { n2: 0 }', ['setTimeout(() => acked.n2++, 600)'])).toEqual([])
   })
 })
 
 describe('an executed line', () => {
   async function recordLine(statement: string) {
-    const { steps } = await record('const s = [1, 2, 3]', [statement])
-    return steps.flatMap(({ lines }) => lines).find(({ line }) => line === 3)
+    const { recording } = await record('const s = [1, 2, 3]', [statement])
+    return recording.steps.flatMap(({ lines }) => lines).find(({ line }) => line === 3)
   }
 
   it("doesn't count the calls of its callback", async () => {
