@@ -118,6 +118,7 @@ export function runKvStore(
   return simulateProgram(createKvStore(overrides), {
     nodes: ['n1', 'n2', 'n3'],
     contract: {},
+    replicas: { kind: 'register-store', conflicts: 'last-writer-wins' },
     observe: { request: { type: 'bench_read' }, reply: 'bench_read_ok', field: 'value', keys },
     operations: operations.map((operation, index) => ({ ...operation, client: `c${index + 1}` })),
     until: 12_000,

@@ -107,6 +107,7 @@ export function runLwwStore(
 ): Run {
   return simulateProgram(createLwwStore(overrides), {
     operations,
+    replicas: { kind: 'register-store', conflicts: 'last-writer-wins' },
     observe: observeKeys(['x', 'y']),
     contract,
     until: 7000,

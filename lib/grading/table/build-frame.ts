@@ -171,7 +171,9 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
     rows: rows.slice(0, Math.max(2, maxRows)),
     isCompact: false,
     omittedColumns: [before, after],
-    caption: rows.some(({ cells }) => cells.some(({ detail }) => detail)) ? comparison.model.detailLegend : undefined,
+    caption: rows.some(({ cells }) => cells.some(({ detail }) => detail))
+      ? comparison.model.detailLegend
+      : undefined,
     omittedRows: describeOmittedNodes(nodes.before, nodes.after),
   }
 }

@@ -46,7 +46,7 @@ export type FrameCell = {
   /** `pending` is neither right nor wrong yet. A cell without a status is a plain figure. */
   status?: 'correct' | 'pending' | 'wrong' | undefined
   /** Set for a replica. */
-  state?: Replica['state'] | 'down' | 'paused'
+  state?: Replica['state'] | 'down' | 'paused' | undefined
   text?: string | undefined
   /** Follows `text` if there's room. */
   detail?: string | undefined

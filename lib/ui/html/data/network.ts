@@ -1,22 +1,19 @@
 import { pairwise } from '../../../common/collections.ts'
-import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
-import { isCounter } from '../../../grading/cluster/network-view.ts'
 import { findPartitionSides } from '../../../grading/cluster/partition-sides.ts'
 import { healthAt } from '../../../grading/cluster/propagation.ts'
-import { getNodeMarker } from '../../models/cluster/node-marker.ts'
+import type { FrameCell } from '../../../grading/table/frame.ts'
 import { findPath, listFirstDeliveries } from '../../models/cluster/route.ts'
-import { isFullMesh } from '../../models/cluster/topology-shape.ts'
-import { listRivals } from '../../models/cluster/write-order.ts'
-import { listMarkedNodes } from '../../models/network/picture.ts'
+import { getRunShape, isFullMesh } from '../../models/cluster/topology-shape.ts'
+import { getNodeState, listMarkedNodes } from '../../models/network/picture.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import type { PageNetwork, PageNodeState, TimeSeries } from '../player/run-data.ts'
+import type { PageNetwork, TimeSeries } from '../player/run-data.ts'
 import { networkMargin, networkWidth, placeNodes } from './network-layout.ts'
 import { formatValueName, sampleSeries } from './sampling.ts'
 
 export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefined {
-  const { shape } = viewer.network
-  // A counter's readings aren't values that spread.
-  const flow = isCounter(viewer.network) ? { ...viewer.flow, value: undefined } : viewer.flow
+  const shape = getRunShape(viewer.network)
+  // Only a value that a client wrote spreads from node to node.
+  const flow = viewer.flow.value?.written ? viewer.flow : { ...viewer.flow, value: undefined }
   const { value } = flow
   const { order } = shape
   if (order.length < 2) return undefined
@@ -45,41 +42,30 @@ export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefine
   }
 }
 
-type NodeMarkers = { caption: string; getStates(node: string): TimeSeries<PageNodeState> }
+type NodeMarkers = { caption: string; getStates(node: string): TimeSeries<FrameCell> }
 
-/** A node's marker shows its view of the followed member, or else whether it has the followed value. */
+/** A node's marker is its lane in the chart, or else whether it has the followed value, as in the terminal's picture. */
 function buildNodeMarkers(viewer: RunViewerState): NodeMarkers {
   const { network, flow, chart, focus } = viewer
-  const { propagation, trace } = network
-  const { value, removedAt } = flow
-  const member = trace.plan.chart?.kind === 'members' ? chart?.subject : undefined
-  const history = member === undefined ? [] : getMemberHistory(network, member)
+  const { value } = flow
+  const plot = chart?.plot(viewer.node)
+  if (plot?.kind === 'lanes')
+    return { caption: plot.title, getStates: (id) => plot.lanes.find(({ node }) => node === id)?.cells ?? [] }
 
-  function getState(node: string, at: number): PageNodeState {
-    const marker = getNodeMarker(network, flow, node, at)
-    if (marker !== 'down' && listMarkedNodes({ ...viewer, at }).includes(node)) return 'blamed'
-    if (value || marker !== 'pending') return marker
-    const state = membershipEntryAt(history, node, at)?.state
-    if (state === undefined) return 'up'
-    if (state === 'alive' && healthAt(propagation, member ?? '', at) === 'down') return 'stale'
-    return state === 'alive' || state === 'suspect' ? state : 'removed'
+  function getCell(node: string, at: number): FrameCell {
+    const health = healthAt(network.propagation, node, at)
+    const isMarked = health !== 'down' && listMarkedNodes({ ...viewer, at }).includes(node)
+    const state = health === 'up' ? getNodeState(network, value, node, at) : health
+    return value || isMarked || health !== 'up' ? { state, status: isMarked ? 'wrong' : 'pending' } : {}
   }
 
   const listTimes = (node: string) => [
-    // A node can become marked or stale without changing.
     focus?.at ?? 0,
-    ...(propagation.health.get(member ?? '') ?? []).map(({ at }) => at),
-    removedAt,
-    value?.written?.at ?? 0,
-    ...(value ? [value, ...listRivals(network, value)] : [])
-      .flatMap(({ presence }) => presence.get(node) ?? [])
-      .flatMap(({ from, to }) => [from, to]),
-    ...(propagation.health.get(node) ?? []).map(({ at }) => at),
-    ...history.filter(({ observer }) => observer === node).map(({ at }) => at),
+    ...(value?.presence.get(node) ?? []).flatMap(({ from, to }) => [from, to]),
+    ...(network.propagation.health.get(node) ?? []).map(({ at }) => at),
   ]
-  const subject = value ? `Which nodes have ${formatValueName(value)}` : ''
   return {
-    caption: member === undefined ? subject : `Each node's view of ${member}`,
-    getStates: (node) => sampleSeries(listTimes(node), (at) => getState(node, at)),
+    caption: value ? `Which nodes have ${formatValueName(value)}` : '',
+    getStates: (node) => sampleSeries(listTimes(node), (at) => getCell(node, at)),
   }
 }

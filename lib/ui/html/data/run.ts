@@ -1,17 +1,16 @@
-import { formatTime } from '../../../common/format.ts'
+import { findPartitionSides } from '../../../grading/cluster/partition-sides.ts'
 import { listHolders } from '../../../grading/cluster/propagation.ts'
 import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import { findKeyframes } from '../../models/playback/keyframes.ts'
 import { buildTimeline } from '../../models/playback/timeline.ts'
-import { listNodeRows } from '../../models/table/node-rows.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { PageStep, RunData, TimeSeries } from '../player/run-data.ts'
 import { pickPageEvents } from './events.ts'
 import { buildPageNetwork } from './network.ts'
 import { downsample, formatValueName, sampleSeries, sortTimes } from './sampling.ts'
 import { listPageSources } from './sources.ts'
-import { buildPageTable, maxColumns } from './table.ts'
+import { buildPageTable, maxRows } from './table.ts'
 
 type RunDataInput = {
   viewer: RunViewerState
@@ -24,7 +23,7 @@ const afterFailureMs = 2000
 
 /** Turns the viewer's models, which need the whole trace, into plain data of a bounded size. */
 export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
-  const { network, focus, chart, flow, diagram } = viewer
+  const { network, focus, chart, flow } = viewer
   const omissions = new Set<string>()
   const omit = (note: string) => omissions.add(note)
   const anchors = sortTimes([viewer.at, ...steps.map(({ at }) => at)])
@@ -32,7 +31,7 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   // If the run continues long after the failure, the failure would get too little of the time axis.
   const until = focus ? Math.max((anchors.at(-1) ?? 0) * 1.25 + afterFailureMs, ...failureTimes) : Infinity
   // The viewer's keyframes also cover the other values, but the table has room for few of them.
-  const hasManyValues = flow.value !== undefined && network.propagation.values.length > maxColumns.value
+  const hasManyValues = flow.value !== undefined && network.propagation.values.length > maxRows
   const allKeyframes = hasManyValues
     ? findKeyframes(network, flow, focus)
     : viewer.timeline.map(({ at }) => at)
@@ -40,11 +39,13 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   const keyMoments = focus
     ? anchors
     : [...downsample(keyframes, 6), ...downsample(steps, 12).map(({ at }) => at)]
-  const { events, hasGaps } = pickPageEvents(viewer, keyMoments, until, omit)
+  const events = pickPageEvents(network, keyMoments, until, omit)
   const plot = chart?.plot(viewer.node)
-  // The axis is stretched around messages so that their arrows slant, unless that would distort a line chart.
+  // The axis is stretched around messages so that they visibly travel, unless that would distort a line chart.
   const eventTimes =
-    plot?.kind === 'lines' ? [] : sortTimes(events.flatMap(({ at, sentAt = at }) => [sentAt, at]))
+    plot?.kind === 'lines'
+      ? []
+      : sortTimes(events.flatMap(({ at, flight }) => (flight ? [flight.sentAt, flight.endsAt] : [at])))
   const timeline = buildTimeline([
     ...anchors,
     ...failureTimes,
@@ -55,40 +56,22 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   const never = Math.max(network.trace.end.at, timeline.at(-1)?.at ?? 0) + 1
   const times = timeline.map(({ at }) => at)
   const table = buildPageTable(viewer, times, omit)
-  const subject =
-    flow.value && !viewer.showsAllMessages ? `Messages about ${formatValueName(flow.value)}` : 'Messages'
   return {
     timeline,
-    initial: { at: viewer.at, step: viewer.step },
+    initial: { at: viewer.at },
     failedAt: focus?.at,
-    status: buildStatus(viewer) ?? table?.summary ?? [],
-    steps: steps.map((step, index) => {
-      const other = rewindToStep(selectStep(viewer, index))
-      if (other.flow.value === flow.value) return step
-      const view = {
-        status: buildStatus(other) ?? [],
-        network: buildPageNetwork(other),
-        table: buildPageTable(other, times, omit),
-      }
-      return { ...step, view }
-    }),
+    status: buildStatus(viewer) ?? table?.frames.map(([at, { headline }]) => [at, headline]) ?? [],
+    steps,
     events,
-    eventsCaption: hasGaps ? `${subject}, only around the key moments` : subject,
-    lanes: ['clients', ...diagram.nodes],
     partitions: network.partitions.map(({ name, from, to, links }) => ({
       name,
       from,
       to: Math.min(to, never),
       links: [...links],
     })),
-    outages: diagram.nodes.flatMap((node) =>
-      (network.propagation.health.get(node) ?? []).flatMap(({ at, state }, index, changes) =>
-        state === 'up' ? [] : [{ node, from: at, to: changes[index + 1]?.at ?? never, state }],
-      ),
-    ),
-    rows: sampleSeries(
+    sides: sampleSeries(
       network.partitions.flatMap(({ from, to }) => [from, to]),
-      (at) => listNodeRows(network, at, formatTime),
+      (at) => findPartitionSides(network, at),
     ),
     network: buildPageNetwork(viewer),
     table,
@@ -109,7 +92,7 @@ function trimPlot(plot: ChartPlot, until: number, omit: (note: string) => void):
   }
   return plot.kind === 'lines'
     ? { ...plot, lines: plot.lines.map(({ label, points }) => ({ label, points: trim(points) })) }
-    : { ...plot, lanes: plot.lanes.map(({ label, states }) => ({ label, states: trim(states) })) }
+    : { ...plot, lanes: plot.lanes.map(({ node, cells }) => ({ node, cells: trim(cells) })) }
 }
 
 function buildStatus({

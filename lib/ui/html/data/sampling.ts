@@ -16,7 +16,7 @@ export function downsample<T>(items: T[], max: number): T[] {
 }
 
 /** Does nothing if the series already has this value. */
-export function appendChange<T>(series: TimeSeries<T>, at: number, value: T): void {
+function appendChange<T>(series: TimeSeries<T>, at: number, value: T): void {
   if (JSON.stringify(series.at(-1)?.[1]) !== JSON.stringify(value)) series.push([at, value])
 }
 

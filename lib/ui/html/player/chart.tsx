@@ -1,9 +1,12 @@
 import { memo } from 'react'
 import { formatMetric } from '../../../common/format.ts'
+import type { FrameCell } from '../../../grading/table/frame.ts'
+import { describeCell } from '../../format/cells.ts'
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import { timeToPosition } from '../../models/playback/timeline.ts'
 import { Panel } from './panel.tsx'
 import type { RunData } from './run-data.ts'
+import { getCellClass } from './states.tsx'
 import { Band, plotTop, TimePlot, toX } from './time-plot.tsx'
 
 type ChartProps<Kind> = { run: RunData; chart: ChartPlot & { kind: Kind } }
@@ -11,14 +14,7 @@ type ChartProps<Kind> = { run: RunData; chart: ChartPlot & { kind: Kind } }
 const linesHeight = 180
 const laneHeight = 20
 const lineTones = ['accent', 'good dashed']
-const laneTones: Record<string, string> = {
-  alive: 'good',
-  suspect: 'warn',
-  stale: 'warn',
-  paused: 'muted',
-  down: 'muted',
-}
-const getLaneTone = (state: string) => (Object.hasOwn(laneTones, state) ? laneTones[state] : 'bad')
+const describeState = ({ state, status }: FrameCell) => describeCell({ state, status })
 
 export function Chart({ run, chart, at }: ChartProps<string> & { at: number }) {
   const isLines = chart.kind === 'lines'
@@ -28,10 +24,14 @@ export function Chart({ run, chart, at }: ChartProps<string> & { at: number }) {
         tone: lineTones[index],
         glyph: index === 0 ? '──' : '╌╌',
       }))
-    : [...new Set(chart.lanes.flatMap(({ states }) => states.map(([, state]) => state)))].map((label) => ({
+    : [
+        ...new Map(
+          chart.lanes.flatMap(({ cells }) => cells.map(([, cell]) => [describeState(cell), cell] as const)),
+        ),
+      ].map(([label, cell]) => ({
         label,
-        tone: getLaneTone(label),
-        glyph: label === 'alive' ? '──' : '▬',
+        tone: getCellClass(cell),
+        glyph: cell.status === 'correct' ? '──' : '▬',
       }))
   return (
     <Panel name="chart" title={chart.title}>
@@ -90,19 +90,19 @@ const Lines = memo(({ run: { timeline }, chart }: ChartProps<'lines'>) => {
 })
 
 const StateLanes = memo(({ run: { timeline }, chart }: ChartProps<'lanes'>) =>
-  chart.lanes.map(({ label, states }, lane) => {
+  chart.lanes.map(({ node, cells }, lane) => {
     const y = plotTop + (lane + 0.5) * laneHeight
     return (
-      <g key={label}>
+      <g key={node}>
         <text x={-12} y={y + 4} textAnchor="end">
-          {label}
+          {node}
         </text>
-        {states.map(([from, state], index) => {
-          const to = states[index + 1]?.[0] ?? Infinity
-          const height = state === 'alive' ? 2 : 16
+        {cells.map(([from, cell], index) => {
+          const to = cells[index + 1]?.[0] ?? Infinity
+          const height = cell.status === 'correct' ? 2 : 16
           const isWide = timeToPosition(timeline, to) - timeToPosition(timeline, from) > 0.06
           return (
-            <g key={from} className={getLaneTone(state)}>
+            <g key={from} className={getCellClass(cell)}>
               <Band
                 timeline={timeline}
                 from={from}
@@ -111,9 +111,9 @@ const StateLanes = memo(({ run: { timeline }, chart }: ChartProps<'lanes'>) =>
                 height={height}
                 className="state"
               />
-              {state !== 'alive' && isWide && (
+              {cell.status !== 'correct' && isWide && (
                 <text className="state-name" x={toX(timeline, from)} dx={4} y={y + 4}>
-                  {state}
+                  {describeState(cell)}
                 </text>
               )}
             </g>

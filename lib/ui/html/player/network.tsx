@@ -1,9 +1,10 @@
 import { useMemo } from 'react'
+import { describeCell, explainGlyphs, getGlyph } from '../../format/cells.ts'
+import { unicodeSymbols } from '../../format/symbols.ts'
 import { timeToPosition } from '../../models/playback/timeline.ts'
-import type { NodeRow } from '../../models/table/node-rows.ts'
 import { Panel } from './panel.tsx'
 import { type PageNetwork, type PageStep, type RunData, sampleAt } from './run-data.ts'
-import { appearances, Legend } from './states.tsx'
+import { getCellClass, Legend } from './states.tsx'
 
 type NetworkProps = { run: RunData; network: PageNetwork; at: number } & Pick<PageStep, 'node' | 'focus'>
 
@@ -15,9 +16,7 @@ const dropMarkerDuration = 0.04
 export function Network({ run, network, at, node: selected, focus }: NetworkProps) {
   const { width, height, radius, nodes } = network
   const positions = new Map(nodes.map((node) => [node.id, node]))
-  const rows = sampleAt(run.rows, at) ?? []
-  const getSide = (id: string) =>
-    rows.slice(0, rows.indexOf(id)).filter((row) => typeof row !== 'string').length
+  const sides = sampleAt(run.sides, at) ?? []
 
   /** A point on the link, from 0 at the edge of the sender's circle to 1 at the receiver's. */
   function locate(from: string, to: string, fraction: number) {
@@ -50,18 +49,20 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
   }
 
   const toPosition = (time: number) => timeToPosition(run.timeline, time)
-  const messages = run.events.map(({ from = '', to = '', sentAt = Infinity, at: endsAt, kind }, index) => {
-    const isLost = kind === 'loss' && at >= endsAt
+  const messages = run.events.map(({ flight }, index) => {
+    if (flight === undefined) return null
+    const { from, to, sentAt, endsAt, isDropped } = flight
+    const isLost = isDropped && at >= endsAt
     // A partition drops a message at once, so the mark stays for a moment.
     if (at < sentAt || (isLost ? toPosition(at) > toPosition(endsAt) + dropMarkerDuration : at > endsAt))
       return null
     const length = toPosition(endsAt) - toPosition(sentAt)
     const progress = length === 0 || isLost ? 1 : (toPosition(at) - toPosition(sentAt)) / length
-    const fraction = kind === 'arrival' ? progress : progress * 0.3
+    const fraction = isDropped ? progress * 0.3 : progress
     const point = locate(from, to, fraction)
     return (
       point && (
-        <g key={index} className={kind === 'loss' ? 'packet bad' : 'packet accent'}>
+        <g key={index} className={isDropped ? 'packet bad' : 'packet accent'}>
           {drawLine(from, to, 'trail', fraction)}
           {isLost ? (
             <text className="glyph" x={point.x} y={point.y + 5}>
@@ -75,8 +76,10 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
     )
   })
   const symbols = useMemo(() => listSymbols(run, network), [run, network])
-  const states = nodes.map((node) => sampleAt(node.states, at) ?? 'up')
-  const description = nodes.map(({ id }, index) => `${id} ${states[index]}`).join(', ')
+  const states = nodes.map((node) => sampleAt(node.states, at) ?? {})
+  const description = nodes
+    .map(({ id }, index) => `${id} ${describeCell(states[index] ?? {})}`.trim())
+    .join(', ')
   return (
     <Panel name="network" title="Network" caption={network.caption}>
       <svg viewBox={`0 0 ${width} ${height}`} role="img" aria-label={description}>
@@ -99,22 +102,25 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
         )}
         {path.slice(1).map((to, index) => drawArrow(path[index] ?? '', to, 'delivery selected-path'))}
         {nodes.map(({ id, x, y }, index) => {
-          const state = states[index] ?? 'up'
-          const { glyph, tone } = appearances[state]
+          const cell = states[index] ?? {}
           const corner = Math.round(radius * 0.8)
           return (
-            <g key={id} className={`node ${tone} ${state}`} transform={`translate(${x} ${y})`}>
+            <g
+              key={id}
+              className={`node ${getCellClass(cell) ?? 'muted'} ${cell.state ?? ''}`}
+              transform={`translate(${x} ${y})`}
+            >
               {selected === id && <circle className="halo" r={radius + 5} />}
               <circle r={radius} />
               <text className="name" dy=".35em" fontSize={Math.round(radius * 0.75)}>
                 {id}
               </text>
               <text className="glyph" x={corner} y={-corner} dy=".35em">
-                {glyph}
+                {getGlyph(cell, unicodeSymbols)}
               </text>
-              {hasSides(rows) && (
+              {hasSides(sides) && (
                 <text className="side" x={-corner - 3} y={corner + 3} dy=".35em">
-                  {'ABC'[getSide(id)]}
+                  {'ABC'[sides.findIndex((side) => side.includes(id))]}
                 </text>
               )}
             </g>
@@ -125,13 +131,12 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
       {network.deliveries.length > 0 && (
         <div className="route">{path.length > 1 && `Route to ${target}: ${path.join(' → ')}`}</div>
       )}
-      <Legend states={nodes.flatMap((node) => node.states.map(([, state]) => state))} extra={symbols} />
+      <Legend entries={symbols} />
     </Panel>
   )
 }
 
-const hasSides = (rows: NodeRow[]) =>
-  typeof rows[0] === 'string' && rows.some((row) => typeof row !== 'string')
+const hasSides = ({ length }: string[][]) => length === 2 || length === 3
 
 /** The links to draw. `cutMark` has a slash for each blocked direction. */
 function listLinks({ partitions }: RunData, { edges }: PageNetwork, at: number) {
@@ -147,7 +152,7 @@ function listLinks({ partitions }: RunData, { edges }: PageNetwork, at: number) 
   })
 }
 
-/** The legend's entries for the faults that are drawn at some time in the run. */
+/** The legend's entries for all that is drawn at some time in the run, so that it keeps its size. */
 function listSymbols(run: RunData, network: PageNetwork): string[] {
   const isNode = (name: string | undefined) => network.nodes.some(({ id }) => id === name)
   const cutMarks = new Set(
@@ -155,12 +160,15 @@ function listSymbols(run: RunData, network: PageNetwork): string[] {
       .flatMap(({ from, to }) => [from, to])
       .flatMap((at) => listLinks(run, network, at).map(({ cutMark }) => cutMark)),
   )
+  const cells = network.nodes.flatMap(({ states }) => states.map(([, cell]) => cell))
   return [
-    run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '× dropped',
+    ...explainGlyphs(cells, unicodeSymbols),
+    cells.some(({ status }) => status === 'wrong') && '✗ breaks a rule',
+    run.events.some(({ flight }) => flight?.isDropped && isNode(flight.to)) && '× dropped',
     network.deliveries.length > 0 && '─▶ first delivery',
     network.isFullMesh && 'Full mesh: idle links not drawn',
     cutMarks.has('//') && '// cut link',
     cutMarks.has('/') && '/ cut one way',
-    run.rows.some(([, rows]) => hasSides(rows)) && 'A, B: sides of the partition',
+    run.sides.some(([, sides]) => hasSides(sides)) && 'A, B: sides of the partition',
   ].filter((text) => text !== false)
 }

@@ -1,10 +1,7 @@
+import type { ExplainedEvent } from '../../../grading/report/explanation.ts'
+import type { FrameCell, FrameColumn, FrameRow, TableFrame } from '../../../grading/table/frame.ts'
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
-import type { FocusedLink, NodeMarker } from '../../models/cluster/node-marker.ts'
-import type { DiagramEvent } from '../../models/playback/message-events.ts'
 import type { Timeline } from '../../models/playback/timeline.ts'
-import type { ComparisonTable } from '../../models/report/state-comparison.ts'
-import type { NodeRow } from '../../models/table/node-rows.ts'
-import type { CellState } from '../../models/table/table-model.ts'
 
 // The code in this folder runs in the browser too, so it can't import anything that needs Node.js.
 
@@ -24,13 +21,9 @@ export type RunData = {
   status: TimeSeries<string>
   steps: PageStep[]
   events: PageEvent[]
-  /** Describes which messages `events` includes. */
-  eventsCaption: string
-  lanes: string[]
   partitions: { name: string; from: number; to: number; links: string[] }[]
-  outages: { node: string; from: number; to: number; state: 'down' | 'paused' }[]
   /** The nodes, grouped by their side of a partition. */
-  rows: TimeSeries<NodeRow[]>
+  sides: TimeSeries<string[][]>
   network: PageNetwork | undefined
   table: PageTable | undefined
   chart: ChartPlot | undefined
@@ -42,26 +35,20 @@ export type RunData = {
 /** Several steps can share a time, so `step` says which one is selected. If undefined, it follows `at`. */
 export type PlayerClock = { at: number; step?: number | undefined }
 
+/** A stop of the clock: one of the explanation's events, or the crash. */
 export type PageStep = {
   at: number
-  text: string
   node?: string | undefined
-  focus?: FocusedLink | undefined
+  /** The highlighted link. `unsent` means that an expected message was never sent on it. */
+  focus?: { from: string; to: string; unsent: boolean } | undefined
   source?: { file: string; line: number } | undefined
-  outcome?: string | undefined
-  comparison?: ComparisonTable | undefined
-  /** Replaces the run's own views, if the step is about another value or shares its time with later changes. */
-  view?: Pick<RunData, 'status' | 'network' | 'table'>
 }
 
-/** Only messages have `sentAt`. */
-export type PageEvent = Pick<DiagramEvent, 'at' | 'kind' | 'text'> & {
-  from?: string | undefined
-  to?: string | undefined
-  sentAt?: number | undefined
+/** `id` is an index into `Trace.events`. Only a message between nodes has a `flight`. */
+export type PageEvent = Pick<ExplainedEvent, 'at' | 'kind' | 'text'> & {
+  id: number
+  flight?: { from: string; to: string; sentAt: number; endsAt: number; isDropped: boolean } | undefined
 }
-
-export type PageNodeState = NodeMarker | 'blamed' | 'stale' | 'up' | 'alive' | 'suspect'
 
 export type PageNetwork = {
   caption: string
@@ -69,24 +56,32 @@ export type PageNetwork = {
   width: number
   height: number
   radius: number
-  nodes: { id: string; x: number; y: number; states: TimeSeries<PageNodeState>; path: TimeSeries<string[]> }[]
+  nodes: { id: string; x: number; y: number; states: TimeSeries<FrameCell>; path: TimeSeries<string[]> }[]
   /** The topology. Empty for a full mesh, where only the links that were used are drawn. */
   edges: [string, string][]
   /** The link on which each node first got the followed value, and when. */
   deliveries: { from: string; to: string; at: number }[]
 }
 
-export type PageCell = [state: CellState, text: string, isUpToDate: boolean]
-
+/** Frames mostly repeat each other, so they refer to their parts by index. */
 export type PageTable = {
-  caption: string
-  columns: string[]
-  focusColumn: number
-  totalHeading: string
-  summary: TimeSeries<string>
-  /** What each column's replicas must converge to. */
-  expected: TimeSeries<string>[]
-  rows: { node: string; cells: TimeSeries<PageCell>[] }[]
+  frames: TimeSeries<Omit<TableFrame, 'columns' | 'rows'> & { columns: number; rows: number[] }>
+  columns: FrameColumn[][]
+  rows: (Omit<FrameRow, 'cells'> & { cells: number[] })[]
+  cells: FrameCell[]
+}
+
+export function unpackFrame({ frames, columns, rows, cells }: PageTable, at: number): TableFrame | undefined {
+  const frame = sampleAt(frames, at)
+  return (
+    frame && {
+      ...frame,
+      columns: columns[frame.columns] ?? [],
+      rows: frame.rows
+        .flatMap((index) => rows[index] ?? [])
+        .map((row) => ({ ...row, cells: row.cells.map((index) => cells[index] ?? {}) })),
+    }
+  )
 }
 
 /** An excerpt that starts at `firstLine`. `file` is relative to the graded file's folder. */

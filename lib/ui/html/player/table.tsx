@@ -1,83 +1,78 @@
-import { isMark } from '../../models/table/table-model.ts'
+import type { FrameCell, FrameLine } from '../../../grading/table/frame.ts'
+import { describeCell, getGlyph, listLegendEntries } from '../../format/cells.ts'
+import { unicodeSymbols } from '../../format/symbols.ts'
 import { Panel, Scroller } from './panel.tsx'
-import { type PageCell, type PageTable, type RunData, sampleAt } from './run-data.ts'
-import { appearances, Legend } from './states.tsx'
+import { type PageTable, unpackFrame } from './run-data.ts'
+import { getCellClass, Legend } from './states.tsx'
 
-const maxColumnsWithText = 10
+type TableProps = { table: PageTable; at: number; node: string | undefined }
 
-type TableProps = { run: RunData; table: PageTable; at: number; node: string | undefined }
-
-export function PropagationTable({ run, table, at, node: selected }: TableProps) {
-  const { columns, focusColumn } = table
-  const isCompact = columns.length > maxColumnsWithText
-  const cellsByNode = new Map(
-    table.rows.map(({ node, cells }) => [node, cells.map((series) => sampleAt(series, at) as PageCell)]),
-  )
-  const rows = (sampleAt(run.rows, at) ?? []).filter((row) => typeof row !== 'string' || cellsByNode.has(row))
+export function PropagationTable({ table, at, node }: TableProps) {
+  const frame = unpackFrame(table, at)
+  if (frame === undefined) return null
+  const { headline, marks, corner, columns, rows, isCompact, omittedRows, omittedColumns } = frame
+  const hiddenColumns = omittedColumns[0] + omittedColumns[1]
+  const getClass = ({ label, isSelected }: FrameLine) =>
+    isSelected || label === node ? 'followed' : undefined
   return (
     <Panel
-      name={columns.length > 3 ? 'propagation wide' : 'propagation'}
+      name={columns.length > 4 ? 'propagation wide' : 'propagation'}
       title="Propagation table"
-      caption={sampleAt(table.summary, at)}
+      caption={marks.length > 0 ? `${unicodeSymbols.failed} ${headline}` : headline}
     >
       <Scroller label="Propagation table">
         <table className={isCompact ? 'compact' : undefined}>
           <thead>
             <tr>
-              <th scope="col">node</th>
-              {columns.map((label, column) => (
-                <th key={column} scope="col" className={column === focusColumn ? 'followed' : undefined}>
-                  {label}
-                </th>
-              ))}
+              <th scope="col">{corner}</th>
+              {columns.map((column, index) =>
+                column.label === '' ? (
+                  <td key={index} />
+                ) : (
+                  <th key={index} scope="col" className={getClass(column)} data-divider={column.divider}>
+                    {column.label}
+                  </th>
+                ),
+              )}
             </tr>
           </thead>
           <tbody>
-            <tr>
-              <th scope="row">expected</th>
-              {table.expected.map((series, column) => (
-                <td key={column}>{sampleAt(series, at)}</td>
-              ))}
-            </tr>
-            {rows.map((row, index) =>
-              typeof row === 'string' ? (
-                <tr key={row}>
-                  <th scope="row" className={row === selected ? 'followed' : undefined}>
-                    {row}
-                  </th>
-                  {cellsByNode.get(row)?.map(([state, text, isUpToDate], column) => (
-                    <td
-                      key={column}
-                      className={isUpToDate && !isMark(state) ? 'good' : appearances[state].tone}
-                      title={isCompact ? text : undefined}
-                    >
-                      <span role="img" aria-label={state}>
-                        {appearances[state].glyph}
-                      </span>
-                      {!isCompact && ` ${text}`}
-                    </td>
-                  ))}
-                </tr>
-              ) : (
-                <tr key={index} className="divider">
-                  <td colSpan={columns.length + 1}>{row.divider}</td>
-                </tr>
-              ),
-            )}
+            {rows.map((row, index) => (
+              <tr key={index} data-divider={row.divider}>
+                <th scope="row" className={getClass(row)}>
+                  {row.label}
+                </th>
+                {columns.map(({ divider }, column) => (
+                  <Cell key={column} cell={row.cells[column] ?? {}} divider={divider} isCompact={isCompact} />
+                ))}
+              </tr>
+            ))}
           </tbody>
-          <tfoot>
-            <tr>
-              <th scope="row">{table.totalHeading}</th>
-              {columns.map((_, column) => {
-                const count = [...cellsByNode.values()].filter((cells) => cells[column]?.[2]).length
-                return <td key={column}>{isCompact ? count : `${count}/${cellsByNode.size}`}</td>
-              })}
-            </tr>
-          </tfoot>
         </table>
       </Scroller>
-      <p className="caption">{`Cells: ${table.caption}`}</p>
-      <Legend states={table.rows.flatMap(({ cells }) => cells.flat().map(([, [state]]) => state))} />
+      <p className="caption">
+        {[omittedRows, hiddenColumns > 0 && `${hiddenColumns} more columns`].filter(Boolean).join(', ')}
+      </p>
+      <Legend entries={listLegendEntries(frame, unicodeSymbols)} />
     </Panel>
+  )
+}
+
+function Cell({
+  cell,
+  divider,
+  isCompact,
+}: { cell: FrameCell; isCompact: boolean } & Pick<FrameLine, 'divider'>) {
+  const glyph = getGlyph(cell, unicodeSymbols, isCompact)
+  const text = isCompact && glyph ? '' : [cell.text, cell.detail].filter(Boolean).join(' ')
+  return (
+    <td className={getCellClass(cell)} data-divider={divider} title={glyph ? describeCell(cell) : undefined}>
+      {glyph && (
+        <span role="img" aria-label={describeCell({ state: cell.state, status: cell.status })}>
+          {glyph}
+        </span>
+      )}
+      {text && ` ${text}`}
+    </td>
   )
 }

@@ -139,7 +139,7 @@ function listCarryingLinks({ value, transmissions }: ValueFlow, at: number): Dir
   return [...listFirstDeliveries(value).filter((delivery) => delivery.at <= at), ...copies]
 }
 
-function getNodeState(
+export function getNodeState(
   { propagation }: NetworkView,
   value: PropagatedValue | undefined,
   node: string,
@@ -152,7 +152,7 @@ function getNodeState(
 }
 
 /** The nodes that the failed check names, once the clock has reached the failure, unless it's about another value. */
-function listMarkedNodes({ focus, flow, at }: RunViewerState): string[] {
+export function listMarkedNodes({ focus, flow, at }: RunViewerState): string[] {
   if (focus === undefined || at < focus.at) return []
   const { nodes = [], value } = focus.check
   return value === undefined || value === flow.value?.value ? nodes : []

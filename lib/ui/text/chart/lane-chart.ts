@@ -1,9 +1,9 @@
 import type { FrameCell } from '../../../grading/table/frame.ts'
 import type { Lane } from '../../../grading/table/lanes.ts'
+import { explainGlyphs, getGlyph, getTone } from '../../format/cells.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { formatDuration, joinWithin, justify } from '../../format/text.ts'
 import type { LaneChart } from '../../models/chart/chart-model.ts'
-import { explainGlyphs, getGlyph, getTone } from '../table/cells.ts'
 
 const minBlockWidth = 24
 

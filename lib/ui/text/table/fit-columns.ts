@@ -16,7 +16,8 @@ const measure = (columns: FittedColumn[]) => sum(columns.map(({ gap, width }) =>
 export function fitColumns(frame: TableFrame, width: number): FittedColumn[] {
   const bodyCount = frame.columns.filter(({ isSummary }) => !isSummary).length
   const [wide, narrow] = [spaceColumns(frame, 1), spaceColumns(frame, 0)]
-  const fits = (layout: FittedColumn[], summaryCount: number) => measure(layout.slice(0, bodyCount + summaryCount)) <= width
+  const fits = (layout: FittedColumn[], summaryCount: number) =>
+    measure(layout.slice(0, bodyCount + summaryCount)) <= width
   const isNarrow = !fits(wide, 2) && (frame.isCompact || fits(narrow, 0))
   const columns = isNarrow ? narrow : wide
   const [body, summaries] = [columns.slice(0, bodyCount), columns.slice(bodyCount)]
@@ -31,7 +32,11 @@ function spaceColumns({ columns, isCompact }: TableFrame, padding: number): Fitt
   return columns.map((column, index) => {
     // The name of a one-character column overhangs it.
     if (column.isSummary) return { ...column, index, gap: columns[index - 1]?.width === 1 ? 3 : 2 }
-    return { ...column, index, gap: index === 0 ? 1 : gap + (column.divider ? 1 + padding * Number(!isCompact) : 0) }
+    return {
+      ...column,
+      index,
+      gap: index === 0 ? 1 : gap + (column.divider ? 1 + padding * Number(!isCompact) : 0),
+    }
   })
 }
 

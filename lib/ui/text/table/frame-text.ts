@@ -1,4 +1,5 @@
 import type { FrameCell, FrameRow, TableFrame } from '../../../grading/table/frame.ts'
+import { describeCell, getGlyph, getTone, listLegendEntries } from '../../format/cells.ts'
 import type { Paint, Tone } from '../../format/paint.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import {
@@ -10,7 +11,6 @@ import {
   truncate,
   truncateStart,
 } from '../../format/text.ts'
-import { describeCell, getGlyph, getTone, listLegendEntries } from './cells.ts'
 import { type FittedColumn, fitColumns } from './fit-columns.ts'
 
 /** Below this height, rows matter more than the legend. */
@@ -112,7 +112,7 @@ function renderRow(
 }
 
 function formatCell(cell: FrameCell, width: number, isCompact: boolean, { symbols }: RenderOptions): string {
-  const { text = '', detail, bar, character, status } = cell
+  const { text = '', detail, bar } = cell
   if (bar) {
     const [filled, line] = [
       ''.padEnd(Math.ceil(bar.length * width), symbols.span).padEnd(width),
@@ -120,8 +120,8 @@ function formatCell(cell: FrameCell, width: number, isCompact: boolean, { symbol
     ]
     return line === 0 ? filled : filled.slice(0, line - 1) + symbols.axis.vertical + filled.slice(line)
   }
-  const glyph = getGlyph(cell, symbols)
-  if (glyph && (isCompact || width < 3)) return (status !== 'wrong' && character) || glyph
+  const glyph = getGlyph(cell, symbols, isCompact)
+  if (glyph && (isCompact || width < 3)) return glyph
   const detailed = [glyph, text, detail].filter(Boolean).join(' ')
   if (measureWidth(detailed) <= width) return detailed
   if (!glyph) return truncate(text, width, symbols.ellipsis)

@@ -1,13 +1,13 @@
-import { assert, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { locateFailure } from '../../../../lib/grading/cluster/failure.ts'
 import { buildLiveNetworkView, buildNetworkView } from '../../../../lib/grading/cluster/network-view.ts'
 import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.ts'
+import { buildTableFrame } from '../../../../lib/grading/table/build-frame.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
-import { locateFailure } from '../../../../lib/grading/cluster/failure.ts'
-import { buildTableFrame } from '../../../../lib/grading/table/build-frame.ts'
-import { findCell } from '../../../support/frames.ts'
 import { createLiveViewer, getConvergence } from '../../../../lib/ui/models/viewer/live-viewer.ts'
+import { findCell } from '../../../support/frames.ts'
 import { runPlan } from '../../../support/run.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
 import { createCheck } from '../../reports.ts'
@@ -37,7 +37,8 @@ async function play(
 }
 
 const frameAt = (trace: Trace, at: number) => buildTableFrame(buildLiveNetworkView(trace), at)
-const listMarks = (trace: Trace, at: number) => frameAt(trace, at).marks.map(({ mark, nodes }) => [mark, ...nodes])
+const listMarks = (trace: Trace, at: number) =>
+  frameAt(trace, at).marks.map(({ mark, nodes }) => [mark, ...nodes])
 
 describe('a broadcast that a partition drops', () => {
   const faults: Plan['faults'] = [
@@ -59,7 +60,10 @@ describe('a broadcast that a partition drops', () => {
     const writes = [broadcast(100, 'n1', 7), broadcast(200, 'n1', 8), broadcast(3500, 'n1', 9)]
     const trace = floodTrace(line(3), writes, { faults, expects: { convergeWithinMs: 1000 }, until: 4200 })
     const network = buildNetworkView(trace)
-    const failure = locateFailure(createCheck('convergence', 'Converges', { value: 7, nodes: ['n3'], at }), network)
+    const failure = locateFailure(
+      createCheck('convergence', 'Converges', { value: 7, nodes: ['n3'], at }),
+      network,
+    )
     expect(buildTableFrame(network, at, { failure }).marks.map(({ label }) => Number(label))).toEqual(values)
   })
 
@@ -73,7 +77,11 @@ it('marks a counter on which all nodes agree, and never shows it as correct', as
     [100, 'n1', { type: 'add', delta: 3 }],
     [100, 'n2', { type: 'add', delta: 5 }],
   ])
-  expect(findCell(frameAt(trace, 4000), 'n1', 'sum')).toMatchObject({ state: 'stale', status: 'pending', text: '5' })
+  expect(findCell(frameAt(trace, 4000), 'n1', 'sum')).toMatchObject({
+    state: 'stale',
+    status: 'pending',
+    text: '5',
+  })
   expect(findCell(frameAt(trace, 4000), 'expected', 'sum').text).toBe('8')
   expect(listMarks(trace, 6000)).toEqual([['wrong', 'n1', 'n2', 'n3']])
   expect([4000, 6000].map((at) => getConvergence(createLiveViewer(trace, at)))).toEqual([undefined, 'wrong'])
@@ -139,7 +147,9 @@ it('follows the newest values, and pins the worst one', () => {
 
 it('calls an overdue value late, and not missing, if it arrives later in the run', () => {
   const trace = floodTrace(line(9), [broadcast(100, 'n1', 7)], { expects: { convergeWithinMs: 45 } })
-  expect(buildTableFrame(buildNetworkView(trace), 170).marks).toMatchObject([{ mark: 'late', nodes: expect.arrayContaining(['n9']) }])
+  expect(buildTableFrame(buildNetworkView(trace), 170).marks).toMatchObject([
+    { mark: 'late', nodes: expect.arrayContaining(['n9']) },
+  ])
 })
 
 it('takes no side while either of two writes may win', async () => {
@@ -155,5 +165,7 @@ it('takes no side while either of two writes may win', async () => {
 
   const check = createCheck('convergence', 'Converges', { winners: values.map(({ value }) => value) })
   const failure = { at: 101, node: 'n2', value: values[0], check }
-  expect(buildTableFrame(network, 101, { failure }).marks).toMatchObject([{ mark: 'diverged', nodes: ['n1', 'n2'] }])
+  expect(buildTableFrame(network, 101, { failure }).marks).toMatchObject([
+    { mark: 'diverged', nodes: ['n1', 'n2'] },
+  ])
 })

@@ -1,4 +1,3 @@
-import { observesReplicas } from '../../../../lib/simulator/trace/plan.ts'
 import path from 'node:path'
 import { afterAll, assert, describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
@@ -12,7 +11,9 @@ import { planRuns } from '../../../../lib/grading/grader/planned-runs.ts'
 import { runProblem } from '../../../../lib/grading/lesson/run-problem.ts'
 import type { CheckResult } from '../../../../lib/grading/report/report.ts'
 import { failedChecks } from '../../../../lib/grading/report/report.ts'
+import { buildTableFrame } from '../../../../lib/grading/table/build-frame.ts'
 import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
+import { observesReplicas } from '../../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { paintPlain } from '../../../../lib/ui/format/paint.ts'
 import { unicodeSymbols } from '../../../../lib/ui/format/symbols.ts'
@@ -20,11 +21,7 @@ import { measureWidth } from '../../../../lib/ui/format/text.ts'
 import { downsample } from '../../../../lib/ui/html/data/sampling.ts'
 import { buildNetworkPicture, hasNetworkPicture } from '../../../../lib/ui/models/network/picture.ts'
 import { createCrashCheck } from '../../../../lib/ui/models/report/crash-check.ts'
-import { buildTableFrame } from '../../../../lib/grading/table/build-frame.ts'
-import {
-  createViewer,
-  type RunViewerState,
-} from '../../../../lib/ui/models/viewer/viewer-state.ts'
+import { createViewer, type RunViewerState } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { renderNetworkPicture } from '../../../../lib/ui/text/network/picture-text.ts'
 import { renderRunTable } from '../../../../lib/ui/text/table/run-table.ts'
 
@@ -80,7 +77,9 @@ function expectMarked(task: Task, trace: Trace, check: CheckResult): void {
   const { marks, rows } = buildTableFrame(viewer.network, viewer.at, { failure: viewer.focus })
   if (stateChecks.includes(check.id)) {
     expect(marks).not.toEqual([])
-    expect(rows.flatMap(({ cells }) => cells).some(({ state, status }) => state && status === 'wrong')).toBe(true)
+    expect(rows.flatMap(({ cells }) => cells).some(({ state, status }) => state && status === 'wrong')).toBe(
+      true,
+    )
   }
 
   for (const [width, height] of [

@@ -1,6 +1,6 @@
-import type { FrameCell, TableFrame } from '../../../grading/table/frame.ts'
-import type { Tone } from '../../format/paint.ts'
-import type { Symbols } from '../../format/symbols.ts'
+import type { FrameCell, TableFrame } from '../../grading/table/frame.ts'
+import type { Tone } from './paint.ts'
+import type { Symbols } from './symbols.ts'
 
 // How a cell looks, in the terminal and in the browser. It can't import anything that needs Node.js.
 
@@ -14,9 +14,14 @@ const stateLabels: Record<NonNullable<FrameCell['state']>, string> = {
   absent: "doesn't have it",
 }
 
-export function getGlyph({ state, status }: FrameCell, symbols: Symbols): string {
+export function getGlyph(
+  { state, status, character }: FrameCell,
+  symbols: Symbols,
+  isCompact = false,
+): string {
   if (state === undefined) return ''
   if (status === 'wrong') return symbols.failed
+  if (isCompact && character) return character
   return state === 'absent' ? symbols.empty : symbols.network[state]
 }
 
@@ -29,9 +34,8 @@ export function getTone({ state, status }: FrameCell): Tone | undefined {
 
 /** The cell in words, for screen readers. */
 export function describeCell({ state, status, text, detail }: FrameCell): string {
-  return [state && stateLabels[state], text, detail, state && status === 'wrong' && '(wrong)']
-    .filter(Boolean)
-    .join(' ')
+  const verdict = state && status !== 'pending' && status && `(${status})`
+  return [state && stateLabels[state], text, detail, verdict].filter(Boolean).join(' ')
 }
 
 /** Explains only the glyphs of these cells, starting with those that are the hardest to guess. */
