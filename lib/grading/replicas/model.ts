@@ -33,6 +33,8 @@ export type ReplicaItem = {
   expected: string
   /** Set while several concurrent writes may still win, so that no replica is right or wrong. */
   isUndecided?: boolean
+  /** Replaces the summary, for something that's allowed but worth seeing. */
+  notice?: string | undefined
   /** The longest that `expected` or a replica's `text` gets in this run, so that the table's layout can stay still. */
   width: number
   /** The state of a running node. */

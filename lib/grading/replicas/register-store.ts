@@ -6,6 +6,7 @@ import type { RegisterStoreSpec } from '../../simulator/trace/replica-spec.ts'
 import { memoizePerRun } from '../checks/memoize-per-run.ts'
 import { findCauseStep } from '../checks/steps.ts'
 import { isLwwMode } from '../checks/store/write-order.ts'
+import { formatClockSkew } from '../cluster/active-faults.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import {
   findRemoval,
@@ -170,6 +171,13 @@ function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, m
     exists: entries.some((entry) => getOriginTime(entry) <= at),
     expected: formatExpected(expected),
     isUndecided: expected.isUndecided,
+    notice:
+      discarded &&
+      describeDiscardedWrite(
+        discarded,
+        writes.findLast(({ entry }) => current.includes(entry)),
+        network,
+      ),
     width,
     read,
     describeMark(mark, where, nodes) {
@@ -229,6 +237,21 @@ function findDiscardedWrite(
     (other) => other !== newest && other.timestamp && other.timestamp.ts === newest.timestamp?.ts,
   )
   return isTie || newest.isMerge ? undefined : newest
+}
+
+function describeDiscardedWrite(
+  lost: RegisterWrite,
+  survivor: RegisterWrite | undefined,
+  network: NetworkView,
+): string {
+  const describe = ({ entry, node, received }: RegisterWrite) => {
+    const skew = formatClockSkew(network, node, received.at)
+    return `${formatShort(entry)} (${node}${skew && `, clock ${skew}`})`
+  }
+  // Otherwise, it was lost in a crash or to a bug.
+  const isOutranked =
+    survivor && findSurvivingWrites([survivor, lost], false).every((write) => write !== lost)
+  return `Lost write: ${sanitize(lost.key)} = ${describe(lost)}${isOutranked ? ` lost to the older write ${describe(survivor)}` : ''}`
 }
 
 function formatExpected({ entries, isUndecided }: ExpectedKey): string {

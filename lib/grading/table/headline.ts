@@ -13,6 +13,8 @@ export function writeHeadline(
   const { network, model, items, running } = comparison
   const [worst] = marked
   if (worst?.marked === undefined) {
+    const notice = items.find((item) => item.notice)?.notice
+    if (notice) return notice
     const summary = model.summarize(
       items.filter(({ exists }) => exists),
       running,

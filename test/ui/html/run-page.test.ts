@@ -8,12 +8,13 @@ import swimGrader from '../../../exercises/5-beyond-the-track/1-swim/grader.ts'
 import { advanceWithTraffic, sendRequest } from '../../../lib/grading/playground/requests.ts'
 import { createPlaygroundPlan } from '../../../lib/grading/playground/setup.ts'
 import { advancePlan, applyAction } from '../../../lib/grading/scenarios/live-plan.ts'
+import { buildTableFrame } from '../../../lib/grading/table/build-frame.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { buildRunData } from '../../../lib/ui/html/data/run.ts'
-import { sampleAt } from '../../../lib/ui/html/player/run-data.ts'
+import { sampleAt, unpackFrame } from '../../../lib/ui/html/player/run-data.ts'
 import { renderReportPage } from '../../../lib/ui/html/report-page.ts'
 import { renderReportSection } from '../../../lib/ui/html/report-section.tsx'
-import { buildPropagationModel } from '../../../lib/ui/models/table/build-table.ts'
+import { getFrameOptions } from '../../../lib/ui/models/viewer/table-subject.ts'
 import { createViewer } from '../../../lib/ui/models/viewer/viewer-state.ts'
 import solution from '../../../solutions/1-naive-broadcast/5-partition-healing/variants/batched-acks.ts'
 import store from '../../../solutions/4-epidemic-crdts/3-lww-kv/solution.ts'
@@ -49,15 +50,13 @@ function buildHealingPlan(): Plan {
   return advancePlan(applyAction(advancePlan(plan, 1000), { kind: 'heal' }), 3000)
 }
 
-it("a small run's table matches the terminal's model at every event", () => {
+it("a small run's table has the terminal's frame at every event", () => {
   const viewer = createViewer(simulate(buildHealingPlan()), undefined)
   const { table, omissions } = buildRunData({ viewer, steps: [], bundle: undefined })
   expect(omissions).toEqual([])
   for (const { at } of viewer.network.trace.events) {
-    const model = buildPropagationModel(viewer.network, { at, since: at })
-    expect(table?.rows.map(({ cells: [series = []] }) => sampleAt(series, at)?.[0])).toEqual(
-      viewer.network.propagation.nodes.map((node) => model.getCell(node, 0).state),
-    )
+    const frame = buildTableFrame(viewer.network, at, { ...getFrameOptions(viewer), node: undefined })
+    expect(table && unpackFrame(table, at)).toEqual(frame)
   }
 })
 
@@ -73,7 +72,8 @@ it('a busy run stays under 1 MB, and says what it left out', () => {
   const plan = advanceWithTraffic(grader, createPlaygroundPlan(grader, { nodes: 25, seed: 1 }), 10_000, 10)
   const html = renderPage(plan)
   expect(Buffer.byteLength(html)).toBeLessThan(1_000_000)
-  expect(html).toMatch(/To keep this page small:[^<]*The table shows 10 of \d+ values/)
+  expect(html).toMatch(/To keep this page small:[^<]*The table was sampled/)
+  expect(html).toMatch(/\d+ more values/)
 })
 
 describe.skipIf(!hasBrowser)('in a browser', () => {
@@ -98,7 +98,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     await page.getByRole('slider').press('End')
     await expect
       .poll(() => read('.propagation tbody td'))
-      .toEqual(Array(4).fill(expect.stringContaining('"old"')))
+      .toEqual([...Array(4).fill(expect.stringContaining('"old"')), ' 3/3'])
     expect(await read('.network .link.cut')).toEqual([])
     expect(await read('.network .legend li')).toContain('// cut link')
     expect(await read('.network .legend li')).not.toContain('/ cut one way')
@@ -111,7 +111,9 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const plan = advancePlan(applyAction(start, { kind: 'crash', node: 'n2' }), 5000)
     const { page, problems } = await open(plan, scriptedMembership)
     expect(await page.locator('.chart h3').textContent()).toBe("Each node's view of n2")
-    expect(await page.locator('.chart .legend').textContent()).toMatch(/down.*stale.*suspect.*removed/)
+    expect(await page.locator('.chart .legend').textContent()).toMatch(
+      /down.*out of date.*suspected.*doesn't have it \(correct\)/,
+    )
     expect(await page.locator('.network .down .name').textContent()).toBe('n2')
     const slider = page.getByRole('slider')
     await slider.fill('0.3')
@@ -120,7 +122,10 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const cursor = await page.evaluate<number>(
       "(({ left, right }) => (left + right) / 2)(document.querySelector('.cursor').getBoundingClientRect())",
     )
-    expect(cursor).toBeCloseTo(x + thumbWidth / 2 + Number(await slider.inputValue()) * (width - thumbWidth), 0)
+    expect(cursor).toBeCloseTo(
+      x + thumbWidth / 2 + Number(await slider.inputValue()) * (width - thumbWidth),
+      0,
+    )
     expect(await findAxeViolations(page)).toEqual([])
     expect(await measurePhoneOverflow(page)).toBe(0)
     expect(problems).toEqual([])

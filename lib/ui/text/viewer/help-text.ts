@@ -34,7 +34,7 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
     { label: `${paint('good', symbols.passed)} ${paint('bad', symbols.failed)}`, text: 'Passed, failed' },
     {
       label: paint('star', `${symbols.star} ${symbols.noStar} ${symbols.challenge}`),
-      text: 'Star earned, missed; challenge',
+      text: 'Star, no star, challenge',
     },
     { label: `${symbols.empty} ${symbols.skipped}`, text: 'Nothing there, skipped' },
   ]
@@ -45,12 +45,12 @@ export function listRunGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'>):
   const { network, executed, partlyExecuted } = symbols
   return [
     { label: paint('good', network.origin), text: 'A client wrote it here' },
-    { label: paint('good', network.present), text: 'The node has it (green: correct)' },
-    { label: paint('warn', network.stale), text: 'The node is out of date' },
-    { label: paint('warn', network.suspect), text: 'The member is suspected' },
-    { label: `${network.down} ${network.paused}`, text: 'The node is down, paused' },
-    { label: paint('bad', network.lost), text: 'The message was dropped' },
-    { label: paint('warn', network.partition), text: 'A partition' },
-    { label: paint('accent', `${executed} ${partlyExecuted}`), text: 'The line ran, partly ran' },
+    { label: paint('good', network.present), text: 'Has it (green if correct)' },
+    { label: paint('warn', network.stale), text: 'Out of date' },
+    { label: paint('warn', network.suspect), text: 'Suspected' },
+    { label: `${network.down} ${network.paused}`, text: 'Node down, paused' },
+    { label: paint('bad', network.lost), text: 'Message dropped' },
+    { label: paint('warn', network.partition), text: 'Partition' },
+    { label: paint('accent', `${executed} ${partlyExecuted}`), text: 'Line ran, partly ran' },
   ]
 }

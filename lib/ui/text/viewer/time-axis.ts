@@ -67,12 +67,18 @@ export function listTimelineMarkers(
   const markers: Marker[] = []
   for (const { from, to } of partitions)
     markers.push({ at: from, until: to, glyph: glyphs.partition, tone: 'warn', label: 'partition' })
+  for (const changes of propagation.health.values())
+    for (const [index, { at, state }] of changes.entries())
+      if (state !== 'up')
+        markers.push({
+          at,
+          until: changes[index + 1]?.at ?? Infinity,
+          glyph: glyphs[state],
+          tone: 'warn',
+          label: state,
+        })
   for (const { endsAt } of lost.length > maxLossMarkers ? [] : lost)
     markers.push({ at: endsAt, glyph: glyphs.lost, tone: 'bad', label: 'dropped' })
-  for (const { at, state } of [...propagation.health.values()].flat()) {
-    if (state === 'up') markers.push({ at, glyph: symbols.arrows.up, tone: 'accent', label: state })
-    else markers.push({ at, glyph: glyphs[state], tone: 'warn', label: state })
-  }
   const written = flow.value?.written
   if (written !== undefined)
     markers.push({ at: written.at, glyph: glyphs.origin, tone: 'accent', label: 'write' })

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
-import { contract } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks.ts'
+import { contract, twoPhaseSet } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks.ts'
 import { buildNetworkView } from '../../../../lib/grading/cluster/network-view.ts'
+import { buildTableFrame } from '../../../../lib/grading/table/build-frame.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
-import { getNodeMarker } from '../../../../lib/ui/models/cluster/node-marker.ts'
-import { buildValueFlow } from '../../../../lib/ui/models/cluster/value-flow.ts'
+import { getRunShape } from '../../../../lib/ui/models/cluster/topology-shape.ts'
+import { findCell } from '../../../support/frames.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { broadcast, floodTrace, line, ring } from '../../flood.ts'
 
@@ -24,6 +25,7 @@ const clearsOnRemove = (node: Node) => {
 it('distinguishes an element that a client removed from one that the node lost', () => {
   const { trace } = simulateProgram(clearsOnRemove, {
     contract,
+    replicas: twoPhaseSet,
     observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
     operations: [
       { at: 100, client: 'c1', node: 'n1', body: { type: 'add', element: 1 } },
@@ -31,19 +33,17 @@ it('distinguishes an element that a client removed from one that the node lost',
       { at: 300, client: 'c1', node: 'n1', body: { type: 'remove', element: 1 } },
     ],
   })
-  const network = buildNetworkView(trace)
-  const getMarkers = (node: string) =>
-    network.propagation.values.map((value) =>
-      getNodeMarker(network, buildValueFlow(network, value), node, 400),
-    )
-  expect(getMarkers('n1')).toEqual(['removed', 'forgot'])
-  expect(getMarkers('n2')).toEqual(['removed', 'never'])
+  const frame = buildTableFrame(buildNetworkView(trace), 400)
+  const getStatuses = (node: string) => ['1', '2'].map((element) => findCell(frame, node, element).status)
+  expect(frame.marks).toEqual([{ label: '2', mark: 'lost', nodes: ['n1'] }])
+  expect(getStatuses('n1')).toEqual(['correct', 'wrong'])
+  expect(getStatuses('n2')).toEqual(['correct', 'pending'])
 })
 
 it('draws an optional topology only if the program follows it', () => {
   const trace = floodTrace(ring(4), [broadcast(100, 'n1', 42)])
   const countEdges = (topology: ReturnType<typeof line>, allowsAnyLink: boolean) =>
-    buildNetworkView({ ...trace, plan: { ...trace.plan, topology, allowsAnyLink } }).shape.edges.length
+    getRunShape(buildNetworkView({ ...trace, plan: { ...trace.plan, topology, allowsAnyLink } })).edges.length
   expect(countEdges(line(4), false)).toBe(3)
   expect(countEdges(line(4), true)).toBe(0)
   expect(countEdges(ring(4), true)).toBe(4)

@@ -1,22 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { describeActiveFaults } from '../../../../lib/grading/cluster/active-faults.ts'
 import type { LiveAction } from '../../../../lib/grading/scenarios/live-plan.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { buildNetworkPicture } from '../../../../lib/ui/models/network/picture.ts'
-import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
-import { listNodeRows } from '../../../../lib/ui/models/table/node-rows.ts'
 import {
   createLiveViewer,
   getClusterStatus,
   getConvergence,
   updateLiveViewer,
 } from '../../../../lib/ui/models/viewer/live-viewer.ts'
+import { buildViewerFrame } from '../../../../lib/ui/models/viewer/table-subject.ts'
 import { reduceViewer } from '../../../../lib/ui/models/viewer/viewer-actions.ts'
-import { getTableCursor, type RunViewerState } from '../../../../lib/ui/models/viewer/viewer-state.ts'
-import { buildPropagationView, describePropagation } from '../../../../lib/ui/text/table/table-view.ts'
+import type { RunViewerState } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { layoutLogRows } from '../../../../lib/ui/text/viewer/logs-pane.ts'
 import { renderSelectedNode } from '../../../../lib/ui/text/viewer/node-details.ts'
+import { findCell } from '../../../support/frames.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createLwwStore, runLwwStore } from '../../../support/lww-store.ts'
 import { createPlan } from '../../../support/run.ts'
@@ -47,7 +45,7 @@ function snapshot(viewer: RunViewerState) {
     flow,
     timeline,
     status: getClusterStatus(viewer),
-    table: buildPropagationView(network, getTableCursor(viewer), canvas),
+    table: buildViewerFrame(viewer, 'nodes', 20),
     picture: buildNetworkPicture(viewer),
     node: renderSelectedNode(viewer, canvas),
     logs: layoutLogRows(network, canvas.width),
@@ -73,6 +71,7 @@ const failureDetector: ProgramMain = (node) => {
 const memberSetup = createPlan({
   nodes: ['n1', 'n2', 'n3'],
   chart: { kind: 'members' },
+  replicas: { kind: 'membership', dropWithinMs: 32_000, rejoinWithinMs: 15_000 },
   observe: {
     request: { type: 'read' },
     reply: 'read_ok',
@@ -141,7 +140,7 @@ test('a branch replaces the old future, and keeps the selected node', () => {
 test('an empty run has a table, and its clock keeps going', () => {
   const viewer = openFlood(3000)
   expect(viewer.timeline.at(-1)?.at).toBe(3001)
-  expect(describePropagation(viewer.network, getTableCursor(viewer))).toBe('No values written yet.')
+  expect(buildViewerFrame(viewer, 'overview', 10).headline).toBe('No values written yet')
   expect(getClusterStatus(viewer)).toEqual({ agreement: { kind: 'agree' }, messagesPerOperation: undefined })
 })
 
@@ -190,13 +189,6 @@ test('steady traffic counts as propagating, and only a stalled value as a differ
   ])
 })
 
-test('a narrow table shortens its scroll indicators to keep its summary whole', () => {
-  const viewer = openFlood(...[1, 2, 3, 4, 5].flatMap((value) => [broadcast('n1', value), 700]))
-  const getOverflow = (width: number) =>
-    buildPropagationView(viewer.network, getTableCursor(viewer), { ...canvas, width }).overflow
-  expect([44, 36].map(getOverflow)).toEqual(['← 2 columns', '← 3'])
-})
-
 test('active faults show in the table and the network, and not before they begin', () => {
   const viewer = openFlood(
     100,
@@ -207,18 +199,17 @@ test('active faults show in the table and the network, and not before they begin
     { kind: 'loss', probability: 0.2 },
     100,
   )
-  const { network, at } = viewer
-  expect(describeActiveFaults(network, at)).toEqual([
-    'cut n2 to n1 (one way)',
-    'n1 clock -2 s',
-    'n2 paused',
-    'n3 down',
-    '20% loss',
+  const { partition, rows } = buildViewerFrame(viewer, 'nodes', 10)
+  expect(partition).toMatch(/^cut n2 to n1 \(one way\) since/)
+  expect(rows.slice(1, 4)).toMatchObject([
+    { label: 'n1 -2 s' },
+    { label: 'n2', isPaused: true },
+    { label: 'n3' },
   ])
-  expect(describeActiveFaults(network, 50)).toEqual([])
-  expect(listNodeRows(network, at)[0]).toEqual({ divider: 'cut n2 to n1 (one way)' })
-  const { rows } = buildPropagationView(network, getTableCursor(viewer), canvas).table
-  expect(rows.slice(2, 5).map((row) => Array.isArray(row) && row[0])).toEqual(['n1 -2 s', 'n2 ‖', 'n3 †'])
+  expect(buildViewerFrame({ ...viewer, at: 50 }, 'nodes', 10)).toMatchObject({
+    partition: undefined,
+    rows: [{}, { label: 'n1' }, { isPaused: false }, {}, {}],
+  })
   expect(buildNetworkPicture(viewer).links.filter(({ isCut }) => isCut)).toMatchObject([
     { from: 'n1', to: 'n2' },
   ])
@@ -238,19 +229,19 @@ test("a store's table shows a write that lost to an older one from a fast clock"
   const inspect = (at: number) => {
     const viewer = createLiveViewer(trace, at)
     return {
-      model: buildPropagationModel(viewer.network, getTableCursor(viewer)),
+      frame: buildViewerFrame(viewer, 'overview', 10),
       ...getClusterStatus(viewer),
     }
   }
   const [partitioned, healed] = [inspect(1000), inspect(1500)]
   expect(partitioned.agreement).toEqual({ kind: 'differ', nodes: ['n2', 'n3'] })
-  expect(partitioned.model.getCell('n2', 0).state).toBe('stale')
+  expect(findCell(partitioned.frame, 'n2', '"x"').state).toBe('stale')
   expect(healed.agreement).toEqual({ kind: 'agree' })
-  expect(healed.model.summary).toBe('Lost write: x = "new"')
-  expect(healed.model.getCell('n2', 0)).toMatchObject({ state: 'overwritten', text: 'lost "new"' })
-  expect(healed.model.describeCell('n2', 0, '')).toContain(
-    'lost to the older write "old" (n1, 3 ms, clock +5 s)',
+  expect(healed.frame.headline).toBe(
+    'Lost write: x = "new" (n2) lost to the older write "old" (n1, clock +5 s)',
   )
+  expect(healed.frame.marks).toEqual([])
+  expect(findCell(healed.frame, 'n2', '"x"')).toMatchObject({ text: '"old"', detail: '(lost "new")' })
 })
 
 test('the membership chart follows the latest crash, which the survivors suspect but still list', () => {

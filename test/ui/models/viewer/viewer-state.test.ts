@@ -1,14 +1,12 @@
-import { assert, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { buildTableFrame } from '../../../../lib/grading/table/build-frame.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { buildNetworkPicture } from '../../../../lib/ui/models/network/picture.ts'
 import { findKeyframes } from '../../../../lib/ui/models/playback/keyframes.ts'
-import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
-import { listEventsUntil } from '../../../../lib/ui/models/table/column-history.ts'
-import { createViewer, selectValue } from '../../../../lib/ui/models/viewer/viewer-state.ts'
-import { listRunGlyphs } from '../../../../lib/ui/text/viewer/help-text.ts'
+import { createViewer } from '../../../../lib/ui/models/viewer/viewer-state.ts'
+import { findCell } from '../../../support/frames.ts'
 import { runIsolatedLwwStore, write } from '../../../support/lww-store.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
-import { plainStyle } from '../../style.ts'
 
 describe('a store whose keys are overwritten', () => {
   const writes = [
@@ -19,23 +17,11 @@ describe('a store whose keys are overwritten', () => {
   ]
   const viewer = createViewer(runIsolatedLwwStore({}, writes, { until: 1000 }).trace, undefined)
   const { network } = viewer
-  const [milk, eggs, a] = network.propagation.values
-  assert(milk && eggs && a)
-  const overwrittenAt = milk.presence.get('n1')?.[0]?.to
-
-  it('shows an overwrite at the time of the removal, not of the write', () => {
-    const events = buildPropagationModel(network, { at: 900, since: 900 }).listEvents(0)
-    expect(listEventsUntil(events, 900).map(({ at, label }) => [at, label])).toEqual([
-      [milk.presence.get('n1')?.[0]?.from, 'written'],
-      [overwrittenAt, 'written'],
-      [overwrittenAt, 'overwritten'],
-    ])
-  })
 
   it("doesn't mark a write that was rightly overwritten", () => {
-    const model = buildPropagationModel(network, { at: 900, since: 900 })
-    expect(model.marked).toEqual([])
-    expect(model.getCell('n1', 0).isCorrect).toBe(true)
+    const frame = buildTableFrame(network, 900)
+    expect(frame.marks).toEqual([])
+    expect(findCell(frame, 'n1', '"x"')).toMatchObject({ status: 'correct', text: '"eggs"' })
   })
 })
 
@@ -59,42 +45,21 @@ describe.each<[string, Plan['faults']]>([
   })
 })
 
-it("explains each of the run screen's glyphs once", () => {
-  const labels = listRunGlyphs(plainStyle(80)).flatMap(({ label }) => label.split(' '))
-  expect(labels).toEqual(expect.arrayContaining([...'◆×!∅']))
-  expect(new Set(labels).size).toBe(labels.length)
-})
-
 describe('the table of a broadcast', () => {
-  const partition = {
-    kind: 'partition',
-    name: 'p',
-    from: 40,
-    to: 500,
-    links: [{ from: ['n2'], to: ['n1'] }],
-  } satisfies Plan['faults'][number]
   const writes = [broadcast(100, 'n2', 1), broadcast(600, 'n2', 2), broadcast(700, 'n2', 3)]
-  const modelAt = (at: number, faults: Plan['faults']) =>
-    buildPropagationModel(createViewer(floodTrace(line(2), writes, { faults }), undefined).network, {
-      at,
-      since: at,
-    })
+  const frameAt = (at: number, faults: Plan['faults']) =>
+    buildTableFrame(createViewer(floodTrace(line(2), writes, { faults }), undefined).network, at)
 
-  it('lists a write before a drop at the same time', () => {
-    const labels = listEventsUntil(modelAt(100, [partition]).listEvents(0), 100).map(({ label }) => label)
-    expect(labels).toEqual(['partition', 'written', 'dropped'])
-  })
-
-  it('counts the values written so far, in the summary and in each row', () => {
-    expect(modelAt(601, [])).toMatchObject({
-      summary: '1 of 2 values on all nodes so far',
-      writtenColumns: [0, 1],
+  it('counts the values written so far, in the headline and in its rows', () => {
+    expect(frameAt(601, [])).toMatchObject({
+      headline: '1 of 2 values on every running node',
+      rows: [{ label: '1' }, { label: '2' }],
     })
   })
 
   it("doesn't count a crashed node against the others", () => {
-    expect(modelAt(900, [{ kind: 'crash', node: 'n1', at: 40 }]).summary).toBe(
-      '3 of 3 values on all running nodes',
-    )
+    const frame = frameAt(900, [{ kind: 'crash', node: 'n1', at: 40 }])
+    expect(frame.headline).toBe('3 of 3 values on every running node')
+    expect(findCell(frame, '1', 'reach').text).toBe('1/1')
   })
 })

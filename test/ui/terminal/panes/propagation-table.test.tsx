@@ -13,7 +13,7 @@ async function renderTable(
   at: number,
   node: string,
   column = 0,
-  mode: TableMode = 'nodes',
+  mode: TableMode = 'overview',
 ) {
   const opened = createViewer(network.trace, undefined)
   const selected = selectValue(opened, opened.network.propagation.values[column])
@@ -33,55 +33,41 @@ const partitioned = buildNetworkView(
   }),
 )
 
-it('shows latencies, new cells, messages in flight and the selected path', async () => {
+it('shows each cell as on or off, if latency has no limit', async () => {
   const text = await renderTable(partitioned, 125, 'n3')
-  expect(text).toMatch(
-    /n1 +◆ origin.*\nn2 +● {2}10 ms.*\nn3 +\[\+ {2}20 ms\].*\nn4 +» in flight.*\nreach +3\/4/,
-  )
-  expect(text).toContain('2 hops in 20 ms, n1 → n2 → n3')
+  expect(text).toMatch(/value +n1 +n2 +n3 +n4 +reach\n▸7 +◆ +● +● +· +3\/4/)
+  expect(text).not.toMatch(/\d ms/)
 })
 
-it('divides the sides of a partition and explains a dropped message', async () => {
+it('shows times if latency has a limit', async () => {
+  const trace = floodTrace(line(3), [broadcast(100, 'n1', 7)], { expects: { latency: { maxMs: 180 } } })
+  expect(await renderTable(buildNetworkView(trace), 900, 'n1')).toMatch(/◆ +● 10 ms +● 20 ms +3\/3 +20 ms/)
+})
+
+it('divides the sides of a partition, while it lasts', async () => {
   const text = await renderTable(partitioned, 400, 'n3', 1)
-  expect(text).toMatch(/n2 .*\n╌+ partitioned since 200 ms ╌+\nn3 .*\[× dropped\]/)
-  expect(text).toContain('n2 sent it at 310 ms. The partition dropped it.')
-  expect(text).toMatch(/History of value 8.*dropped +from n2 to n3/s)
+  expect(text).toMatch(/▸8 +◆ +● +░ +· +· +2\/4/)
+  expect(text).toContain('░ partitioned since 200 ms')
+  expect(await renderTable(partitioned, 400, 'n3', 1, 'nodes')).toMatch(/n2 .*\n ░+\n▸n3/)
+  expect(await renderTable(partitioned, 900, 'n3', 1)).not.toContain('░')
 })
 
 it('scrolls 100 nodes and 200 values to the selection', async () => {
   const writes = Array.from({ length: 200 }, (_, index) => broadcast(index, 'n50', 1000 + index))
-  const text = await renderTable(buildNetworkView(floodTrace(line(100), writes)), 300, 'n70', 100)
-  expect(text).toMatch(/← \d+ → \d+ columns {2}↑ \d+ ↓ \d+ nodes/)
-  expect(text).toMatch(/▸n70 +(● )+(\+ )+(» )+(· )+ +101\/200/)
-})
-
-it('keeps labeled, timed cells when 25 nodes and 20 values need to scroll', async () => {
-  const writes = Array.from({ length: 20 }, (_, index) => broadcast(index, 'n1', 1000 + index))
-  const text = await renderTable(buildNetworkView(floodTrace(line(25), writes)), 900, 'n20', 10)
-  expect(text).toMatch(/node .*1009 +1010 +1011/)
-  expect(text.match(/\[.*?\]/g)).toEqual(['[● 190 ms]'])
-  expect(text).not.toContain('dropped')
+  const text = await renderTable(buildNetworkView(floodTrace(line(100), writes)), 300, 'n70', 100, 'nodes')
+  expect(text).toMatch(/\d+ nodes above, \d+ nodes below +← \d+ → \d+ more/)
+  expect(text).toMatch(/node .* 1100 /)
+  expect(text).toMatch(/▸n70 +(● +)+101\/200/)
 })
 
 it('gives each of 25 nodes one character, and shows which were past the latency limit', async () => {
   const trace = floodTrace(line(25), [broadcast(100, 'n1', 7)], { expects: { latency: { maxMs: 180 } } })
-  const text = await renderTable(buildNetworkView(trace), 900, 'n1', 0, 'overview')
+  const text = await renderTable(buildNetworkView(trace), 900, 'n1')
   expect(text).toContain('✗ Value 7 is late on 6 nodes')
-  expect(text).toMatch(/◆1122 33445 56677 8899L LLLLL +25\/25 +240 ms +━+┼━+/)
+  expect(text).toMatch(/◆ 1 1 2 2 3 3 4 4 5 5 6 6 7 7 8 8 9 9 ✗ ✗ ✗ ✗ ✗ ✗ +25\/25 +240 ms/)
 })
 
 it('counts the nodes that are too many even for one character each', async () => {
-  const text = await renderTable(
-    buildNetworkView(floodTrace(line(100), [broadcast(100, 'n1', 7)])),
-    2000,
-    'n50',
-    0,
-    'overview',
-  )
-  expect(text).toMatch(/← \d+ → \d+ nodes.*100\/100/s)
-})
-
-it('shortens a long route in the middle, so that no node ID is clipped', async () => {
-  const network = buildNetworkView(floodTrace(line(25), [broadcast(100, 'n1', 7)]))
-  expect(await renderTable(network, 900, 'n25', 0, 'overview')).toContain('n1 → n2 → ... → n24 → n25.')
+  const network = buildNetworkView(floodTrace(line(100), [broadcast(100, 'n1', 7)]))
+  expect(await renderTable(network, 2000, 'n80')).toMatch(/100\/100.*← \d+ → \d+ more/s)
 })

@@ -45,8 +45,7 @@ it.each([
     expectTablesToMatch(terminal.frames.filter(isGrading), JSON.parse(readFileSync(traceFile, 'utf8')))
 
     await terminal.pressAndWait('g', '[Debrief]')
-    // Without a row per node, the cells have no exact times.
-    await terminal.pressAndWait(task === '4.3' ? '\t ' : '\t:nodes\r ', 'space pause')
+    await terminal.pressAndWait('\t ', 'space pause')
     const frames = await watchPlayback(hasPassed)
     terminal.press('q')
     await terminal.exited
@@ -60,7 +59,7 @@ function expectTablesToMatch(frames: Frame[], trace: Trace): void {
   expect(new Set(tables.map(({ cells }) => JSON.stringify(cells))).size).toBeGreaterThanOrEqual(3)
   const changes = trace.events.filter((event) => event.kind === 'learn' || event.kind === 'forget')
   for (const { at, precision, cells } of tables) {
-    expect(new Set(cells.map(({ node }) => node))).toEqual(new Set(trace.plan.nodes))
+    if (cells.length > 0) expect(new Set(cells.map(({ node }) => node))).toEqual(new Set(trace.plan.nodes))
     for (const { node, heading, text } of cells) {
       const column = changes.filter(({ value, record }) => matchesJson(heading, record ? record.key : value))
       expect(column, heading).not.toEqual([])
@@ -70,15 +69,9 @@ function expectTablesToMatch(frames: Frame[], trace: Trace): void {
       const held = findHeld(history.filter((event) => event.at <= at))
       const message = `${node} shows "${text}" for ${heading} at ${at} ms`
       const label = text.slice(2)
-      if (held === undefined) expect(text, message).toMatch(/^[·»×]/)
+      if (held === undefined) expect(text, message).toMatch(/^·/)
       else if (held.record) expect(matchesJson(label, held.record.value), message).toBe(true)
-      else if (held === column[0]) expect(text, message).toMatch(/^◆/)
-      else {
-        const latency = parseTime(label)
-        expect(Math.abs(held.at - (column[0]?.at ?? 0) - latency.at), message).toBeLessThanOrEqual(
-          latency.precision,
-        )
-      }
+      else expect(text, message).toBe(held === column[0] ? '◆' : '●')
     }
   }
 }
@@ -92,9 +85,12 @@ function hasLooped(frames: Frame[]): boolean {
 
 const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n next task'))
 
+const headerPattern = /│ {2}(node|value) /
+
 /** After the panes change, the first frame still uses the table's previous size. */
 const showsEveryRow = ({ lines }: Frame) =>
-  lines.some((line) => /│ (reach|correct) /.test(line)) && !lines.some((line) => /[↑↓] \d+ node/.test(line))
+  lines.some((line) => headerPattern.test(line)) &&
+  !lines.some((line) => /\d nodes? (above|below)|[←→] \d+ more/.test(line))
 
 async function reproduceSavedRun(folder: string, task: string): Promise<Trace> {
   const saved = loadLastResult(resolveTask(task, { cwd: folder }), { folder }) as SavedResult
@@ -122,23 +118,24 @@ function parseTime(text: string) {
   return { at: Number.parseFloat(text) * unit, precision: (0.501 * unit) / 10 ** decimals }
 }
 
+/** Reads either layout. In a large cluster, the nodes' names take turns on two lines. */
 function parseTable({ lines }: Frame) {
-  const top = lines.findIndex((line) => line.includes('│ node '))
-  const bottom = lines.findIndex((line) => /│ (reach|correct) /.test(line))
-  const left = (lines[top] ?? '').indexOf('│ node ') + 2
-  const [header = '', ...rows] = lines.slice(top, bottom).map((line) => line.slice(left))
-  const headings = [...header.matchAll(/(-?\d+|"[^"…]*["…])|has|correct/g)]
-  const cells = rows
-    .filter((row) => /^n\d/.test(row))
-    .flatMap((row) =>
-      headings.slice(0, -1).map(({ 1: heading = '', index }, column) => {
-        const [cell = ''] = row
-          .slice(index, (headings[column + 1]?.index ?? 0) - 1)
-          .split(/(?<=..) {2}(?! *\d+ ms)/)
-        const text = row[index - 1] === '[' ? cell.slice(0, cell.lastIndexOf(']')) : cell.trimEnd()
-        return { node: row.split(' ')[0], heading, text }
-      }),
-    )
+  const top = lines.findIndex((line) => headerPattern.test(line))
+  const hasNodeRows = lines[top]?.includes('│  node ')
+  const headingPattern = hasNodeRows ? /"[^"…]*["…]/g : /\bn\d+\b/g
+  const headings = lines
+    .slice(/^│ +n\d/.test(lines[top - 1] ?? '') ? top - 1 : top, top + 1)
+    .flatMap((line) => [...line.matchAll(headingPattern)])
+  const cells = lines.slice(top + 1).flatMap((row) => {
+    const [, label] = (hasNodeRows ? /^│ .(n\d+) /u : /^│ .(-?\d+|"\S*) +[◆●·]/u).exec(row) ?? []
+    if (label === undefined) return []
+    return headings.flatMap(({ 0: heading, index }) => {
+      if (!hasNodeRows) return { node: heading, heading: label, text: row.charAt(index) }
+      const [text = ''] = row.slice(index).split('  ')
+      // A key's column is blank until its first write.
+      return { node: label, heading, text: text || '·' }
+    })
+  })
   const [, clock = ''] = /^ (?:▶|at) ([\d.]+ m?s)/m.exec(lines.join('\n')) ?? []
   expect(clock).not.toBe('')
   return { ...parseTime(clock), cells }

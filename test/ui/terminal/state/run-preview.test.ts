@@ -2,9 +2,8 @@ import { expect, it } from 'vitest'
 import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
 import type { CheckResult } from '../../../../lib/grading/report/report.ts'
 import { failedChecks } from '../../../../lib/grading/report/report.ts'
-import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { advancePreview, createPreview } from '../../../../lib/ui/models/viewer/preview.ts'
-import { getTableCursor } from '../../../../lib/ui/models/viewer/viewer-state.ts'
+import { buildViewerFrame } from '../../../../lib/ui/models/viewer/table-subject.ts'
 import { getActiveTab, getReport, type RunState } from '../../../../lib/ui/terminal/state/run.ts'
 import { reduceRun, startRun } from '../../../../lib/ui/terminal/state/run-reduce.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
@@ -62,8 +61,9 @@ it("doesn't cover the result with a run that has already played once", () => {
 it('follows the first values of steady traffic until every node has them', () => {
   const writes = Array.from({ length: 200 }, (_, index) => broadcast(5 * index, 'n1', 1000 + index))
   const { viewer } = advancePreview(createPreview(floodTrace(line(6), writes)), Infinity)
-  const { writtenColumns, isUpToDate } = buildPropagationModel(viewer.network, getTableCursor(viewer))
-  expect(writtenColumns.length).toBeGreaterThan(12)
-  expect(writtenColumns.length).toBeLessThan(writes.length)
-  expect(writtenColumns.filter((column) => !isUpToDate('n6', column))).toEqual([])
+  const { rows, omittedRows } = buildViewerFrame(viewer, 'overview', Infinity)
+  expect(rows.length).toBeGreaterThan(12)
+  expect(viewer.valueCount).toBeLessThan(writes.length)
+  expect(rows.flatMap(({ cells }) => cells).filter(({ status }) => status === 'pending')).toEqual([])
+  expect(omittedRows).not.toContain('of which')
 })

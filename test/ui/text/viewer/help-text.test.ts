@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest'
-import { renderHelp } from '../../../../lib/ui/text/viewer/help-text.ts'
+import { keyTable } from '../../../../lib/ui/terminal/keys/key-table.ts'
+import { formatKeys } from '../../../../lib/ui/terminal/keys/keymap.ts'
+import { listRunGlyphs, listStatusGlyphs, renderHelp } from '../../../../lib/ui/text/viewer/help-text.ts'
+import { plainStyle } from '../../style.ts'
 
 const keys = [
   { label: 'g', text: 'Grade the program again' },
@@ -19,4 +22,24 @@ it('wraps the descriptions, and puts the glyphs below them, in a narrow window',
     '',
     '*  Star',
   ])
+})
+
+const style = plainStyle(78)
+const allGlyphs = [...listStatusGlyphs(style), ...listRunGlyphs(style)]
+
+it('explains each glyph of a node, a link or a message once', () => {
+  const labels = allGlyphs.flatMap(({ label }) => label.split(' '))
+  const { dashed: _line, junctions: _lines, ...network } = style.symbols.network
+  expect(labels).toEqual(
+    expect.arrayContaining(Object.values(network).filter((glyph) => typeof glyph === 'string')),
+  )
+  expect(new Set(labels).size).toBe(labels.length)
+})
+
+it('has room for the glyphs beside any of the keys at 80 columns', () => {
+  const rows = Object.values(keyTable).map((key) => ({
+    label: formatKeys(key.keys, style.symbols),
+    text: key.help,
+  }))
+  expect(renderHelp(rows, allGlyphs, style.width)).toHaveLength(rows.length)
 })

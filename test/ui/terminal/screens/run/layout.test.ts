@@ -5,10 +5,11 @@ import { allTasks } from '../../../../../lib/course/track/load.ts'
 import { listPrograms } from '../../../../../lib/course/track/solutions.ts'
 import { hasPropagation } from '../../../../../lib/grading/cluster/network-view.ts'
 import type { Report } from '../../../../../lib/grading/report/report.ts'
-import { buildPropagationModel } from '../../../../../lib/ui/models/table/build-table.ts'
-import { getTableFailure, type RunViewerState } from '../../../../../lib/ui/models/viewer/viewer-state.ts'
+import { buildViewerFrame } from '../../../../../lib/ui/models/viewer/table-subject.ts'
+import type { RunViewerState } from '../../../../../lib/ui/models/viewer/viewer-state.ts'
 import type { TerminalSize } from '../../../../../lib/ui/terminal/state/app.ts'
 import { listTabs, type RunState, type RunTab } from '../../../../../lib/ui/terminal/state/run.ts'
+import { findCell } from '../../../../support/frames.ts'
 import { inspect } from '../../start-session.ts'
 import { gradeMistake, track, waitForStepper } from './grade-mistake.ts'
 import { renderGraded } from './render-graded.ts'
@@ -30,17 +31,11 @@ it.each(['merge-drops-siblings', 'overwrites-siblings'])(
     const { session, press } = await renderGraded([events])
     const viewer = inspect(session).run?.viewer
     assert(viewer)
-    const { network, at, node, flow } = viewer
-    const model = buildPropagationModel(network, {
-      at,
-      since: at,
-      value: flow.value,
-      failure: getTableFailure(viewer),
-    })
-    expect(model.getCell(node, model.focusColumn).state).toBe(
-      name === 'overwrites-siblings' ? 'lost' : 'missing',
-    )
-    expect(model.isUpToDate(node, model.focusColumn)).toBe(false)
+    const frame = buildViewerFrame(viewer, 'overview', 12)
+    const [worst] = frame.marks
+    assert(worst)
+    expect(worst.mark).toBe(name === 'overwrites-siblings' ? 'lost' : 'missing')
+    expect(findCell(frame, viewer.node, worst.label).status).toBe('wrong')
     expect(await press('tab')).toMatch(/" (is missing|was lost) on n1/)
   },
 )
@@ -69,7 +64,7 @@ it.each(mistakes)(
         expectToFit(frame, size)
         expect(frame.split('\n').at(-1)).toMatch(/e edit.*tab view.*: actions/)
         const [pane = ''] = readPanes(frame)
-        if (!/[↑↓]\d+(more|node)/.test(pane))
+        if (!/[↑↓←→]\d+more|\dnodes?(above|below)/.test(pane))
           for (const content of listContents(tab, viewer, report))
             expect(pane, frame).toContain(compact(content))
         await press('tab')

@@ -6,14 +6,16 @@ import {
   hasPropagation,
   type NetworkView,
 } from '../../../../lib/grading/cluster/network-view.ts'
-import { countTraffic } from '../../../../lib/grading/cluster/traffic.ts'
+import { countDuplicates } from '../../../../lib/grading/cluster/traffic.ts'
+import { buildTableFrame } from '../../../../lib/grading/table/build-frame.ts'
 import { paintPlain } from '../../../../lib/ui/format/paint.ts'
 import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
-import { formatTable } from '../../../../lib/ui/format/table.ts'
-import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
+import { downsample } from '../../../../lib/ui/html/data/sampling.ts'
+import { createViewer } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { renderFinalState } from '../../../../lib/ui/text/report/final-state.ts'
-import { buildRoundsView } from '../../../../lib/ui/text/table/rounds-view.ts'
-import { buildPropagationView } from '../../../../lib/ui/text/table/table-view.ts'
+import { renderFrame } from '../../../../lib/ui/text/table/frame-text.ts'
+import { renderRunTable } from '../../../../lib/ui/text/table/run-table.ts'
+import { findCell } from '../../../support/frames.ts'
 import { runPlan, simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 import { broadcast, floodTrace, ring } from '../../flood.ts'
@@ -33,39 +35,52 @@ async function simulateTask(folder: string): Promise<NetworkView[]> {
 }
 
 function listStates(network: NetworkView): string[] {
-  const { nodes, changeTimes } = network.propagation
-  return changeTimes.slice(0, 60).flatMap((at) => {
-    const model = buildPropagationModel(network, { at, since: at })
-    return nodes.flatMap((node) => model.columns.map((_, column) => model.getCell(node, column).state))
-  })
+  return network.propagation.changeTimes
+    .slice(0, 60)
+    .flatMap((at) => buildTableFrame(network, at).rows.flatMap(({ cells }) => cells))
+    .flatMap(({ state, status }) => (state ? `${status} ${state}` : []))
 }
 
-function expectToFit(network: NetworkView, width: number, height: number) {
-  const cursor = { at: network.propagation.end / 2, since: 0, node: 'n2' }
-  for (const buildView of hasRounds(network)
-    ? [buildPropagationView, buildRoundsView]
-    : [buildPropagationView]) {
-    const { caption, table, notes } = buildView(network, cursor, { ...style, width, height })
-    const lines = [...caption, ...formatTable(table, style), ...notes]
-    expect(Math.max(...lines.map((line) => stringWidth(line)))).toBeLessThanOrEqual(width)
-    expect(lines.length).toBeLessThan(height)
-  }
+function expectToFit(network: NetworkView) {
+  const viewer = { ...createViewer(network.trace, undefined), at: network.propagation.end / 2, node: 'n2' }
+  for (const mode of ['overview', 'nodes', 'rounds'] as const)
+    for (const width of [36, 60, 76, 116])
+      for (const height of [5, 16, 32]) {
+        const lines = renderRunTable(viewer, mode, { ...style, width, height })
+        expect(Math.max(...lines.map((line) => stringWidth(line)))).toBeLessThanOrEqual(width)
+        expect(lines.length).toBeLessThanOrEqual(height)
+      }
 }
 
 it.each([
-  ['2-gossip-protocol/3-gossip-timer', ['origin', 'present', 'in flight', 'dropped']],
-  ['4-epidemic-crdts/2-twopset', ['present', 'removed']],
-  ['4-epidemic-crdts/4-lww-data-loss', ['siblings', 'concurrent']],
+  '1-naive-broadcast/5-partition-healing',
+  '2-gossip-protocol/3-gossip-timer',
+  '5-beyond-the-track/5-pn-counter',
+])('the headings and the legend of %s stay in place as the clock advances', async (folder) => {
+  for (const network of (await simulateTask(folder)).filter(hasPropagation)) {
+    const viewer = { ...createViewer(network.trace, undefined), isPlaying: true }
+    const layouts = downsample(network.propagation.changeTimes, 30).map((at) => {
+      const lines = renderRunTable({ ...viewer, at }, 'overview', { ...style, height: 16 })
+      return `${lines.length} ${lines.find((line) => /^ (value|node) /.test(line))}`
+    })
+    expect([...new Set(layouts)]).toEqual([expect.stringMatching(/^16 {2}(value|node)/)])
+  }
+})
+
+it.each([
+  ['2-gossip-protocol/3-gossip-timer', ['correct origin', 'correct present', 'pending absent']],
+  ['4-epidemic-crdts/2-twopset', ['correct present', 'correct absent', 'pending stale']],
+  ['4-epidemic-crdts/4-lww-data-loss', ['correct present', 'pending stale']],
 ])('the table for %s shows %j and fits any pane', async (folder, states) => {
   const networks = (await simulateTask(folder)).filter(hasPropagation)
   expect([...new Set(networks.flatMap(listStates))]).toEqual(expect.arrayContaining(states))
-  for (const network of networks)
-    for (const width of [36, 60, 76, 116])
-      for (const height of [5, 16, 32]) expectToFit(network, width, height)
+  for (const network of networks) expectToFit(network)
 })
 
 it("shows each node's view of each member", () => {
-  const { trace } = simulateProgram(() => {}, { chart: { kind: 'members' } })
+  const { trace } = simulateProgram(() => {}, {
+    replicas: { kind: 'membership', dropWithinMs: 1, rejoinWithinMs: 1 },
+  })
   const change = (id: number, kind: 'learn' | 'forget', state: string) => ({
     id,
     at: id,
@@ -76,23 +91,30 @@ it("shows each node's view of each member", () => {
   })
   const events = [change(0, 'learn', 'alive'), change(1, 'learn', 'suspect'), change(2, 'forget', 'suspect')]
   const network = buildNetworkView({ ...trace, events })
-  const states = events.map(
-    ({ at }) => buildPropagationModel(network, { at, since: at }).getCell('n1', 1).state,
-  )
-  expect(states).toEqual(['alive', 'suspect', 'wrongly removed'])
+  const cells = events.map(({ at }) => findCell(buildTableFrame(network, at), 'n1', 'n2'))
+  expect(cells.map(({ state, status }) => `${status} ${state}`)).toEqual([
+    'correct present',
+    'pending suspect',
+    'wrong absent',
+  ])
 })
 
 it('names every counter that a narrow table hides', () => {
   const writes = [1, 2, 3].map((value) => broadcast(100, 'n1', value))
   const network = buildNetworkView(floodTrace(ring(3), writes))
-  const hiddenCounts = [30, 42, 48, 54].map((width) => {
-    const { table, overflow, caption } = buildPropagationView(
-      network,
-      { at: 200, since: 200 },
-      { ...style, width, height: 20 },
-    )
-    const hidden = ['sent', 'dups'].filter((name) => !table.columns.some(({ heading }) => heading === name))
-    expect(`${overflow} ${caption}`.match(/sent|dups/g) ?? []).toEqual(hidden)
+  const hiddenCounts = [44, 48, 54, 70].map((width) => {
+    const lines = renderFrame(buildTableFrame(network, 200, { rows: 'nodes' }), {
+      ...style,
+      width,
+      height: 20,
+    })
+    const hidden = ['sent', 'dups'].filter((name) => !lines[1]?.includes(name))
+    expect(
+      lines
+        .slice(2)
+        .join()
+        .match(/sent|dups/g) ?? [],
+    ).toEqual(hidden)
     return hidden.length
   })
   expect(new Set(hiddenCounts)).toEqual(new Set([0, 1, 2]))
@@ -100,7 +122,7 @@ it('names every counter that a narrow table hides', () => {
 
 it('counts a forward as a duplicate once it reaches a node that has the value', () => {
   const network = buildNetworkView(floodTrace(ring(3), [broadcast(100, 'n1', 7)]))
-  expect([119, 120].map((at) => countTraffic(network, 'n2', at).duplicates)).toEqual([0, 1])
+  expect([119, 120].map((at) => countDuplicates(network, 'n2', at))).toEqual([0, 1])
   expect(hasRounds(network)).toBe(false)
 })
 
@@ -131,12 +153,14 @@ it("shows each node's value of a counter, and compares it with the sum of the ad
     NetworkView,
   ]
   const listCells = (at: number) => {
-    const model = buildPropagationModel(network, { at, since: at })
-    return network.propagation.nodes.map((node) => [model.getCell(node, 0).text, model.isUpToDate(node, 0)])
+    const frame = buildTableFrame(network, at)
+    return network.propagation.nodes
+      .map((node) => findCell(frame, node, 'sum'))
+      .map(({ text, status }) => [text, status === 'correct'])
   }
   const total = String(network.index.operations.at(-1)?.reply?.body.value)
   expect(listCells(network.propagation.end)).toEqual(Array(5).fill([total, true]))
   // During the partition, the nodes of each side agree, but none has the total.
   expect(listCells(11_000).map(([, agrees]) => agrees)).toEqual(Array(5).fill(false))
-  expect(new Set(listStates(network))).toEqual(new Set(['up to date', 'stale']))
+  expect(new Set(listStates(network))).toEqual(new Set(['correct present', 'pending stale']))
 })
