@@ -7,14 +7,15 @@ import { getReplicaModel } from './models.ts'
 /** Every running replica, next to what the task's model expects at one moment. Crashed nodes count nowhere. */
 export type ReplicaComparison = Moment & { model: ReplicaModel; running: string[]; items: ComparedItem[] }
 
-/** The panes of one screen all ask about the same moment. */
-const lastComparisons = new WeakMap<NetworkView, ReplicaComparison>()
+/** The panes of one screen all ask about the same moment, and the playground's status also about an earlier one. */
+const recentComparisons = new WeakMap<NetworkView, ReplicaComparison[]>()
 
 /** The run's plan must have a replica model. A failure counts only from its own time on. */
 export function compareReplicas(network: NetworkView, at: number, failed?: RunFailure): ReplicaComparison {
   const failure = failed && failed.at <= at ? failed : undefined
-  const last = lastComparisons.get(network)
-  if (last?.at === at && last.failure?.check === failure?.check) return last
+  const recent = recentComparisons.get(network) ?? []
+  const known = recent.find((other) => other.at === at && other.failure?.check === failure?.check)
+  if (known) return known
   const model = getReplicaModel(network.trace.plan)
   if (model === undefined)
     throw new Error(`The scenario "${network.trace.plan.scenario}" has no replica model.`)
@@ -22,7 +23,7 @@ export function compareReplicas(network: NetworkView, at: number, failed?: RunFa
   const running = listRunningNodes(network.propagation, at)
   const items = model.listItems(moment).map((item) => compareItem(item, running))
   const comparison = { ...moment, model, running, items }
-  lastComparisons.set(network, comparison)
+  recentComparisons.set(network, [comparison, ...recent.slice(0, 1)])
   return comparison
 }
 

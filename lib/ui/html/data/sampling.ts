@@ -33,5 +33,5 @@ export function clip(text: string, maxLength: number): string {
 }
 
 export function formatValueName(value: PropagatedValue): string {
-  return `${value.record ? '' : 'value '}${clip(formatValueLabel(value), 40)}`
+  return clip(formatValueLabel(value), 40)
 }
