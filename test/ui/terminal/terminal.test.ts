@@ -133,7 +133,7 @@ describe('resizing', () => {
     }
     terminal.resize(medium)
     await terminal.waitForFrame(isIntact)
-    await terminal.waitForText('✗ Traffic stops when idle')
+    await terminal.waitForText('✗ A client broadcast 42')
   })
 
   it.each([
