@@ -4,7 +4,7 @@ import { render } from 'ink-testing-library'
 import { act, type ReactElement } from 'react'
 import { onTestFinished } from 'vitest'
 import { paintPlain } from '../../../lib/ui/format/paint.ts'
-import { unicodeSymbols } from '../../../lib/ui/format/symbols.ts'
+import { screenReaderSymbols, unicodeSymbols } from '../../../lib/ui/format/symbols.ts'
 import { App } from '../../../lib/ui/terminal/app.tsx'
 import type { TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
 import { preloadMarkdown } from '../../../lib/ui/terminal/hooks/use-markdown.ts'
@@ -45,7 +45,10 @@ export async function renderApp(
   const session = createSession(services, { size, isScreenReader, onLeave() {} })
   onTestFinished(session.close)
   const ink = await renderAt(
-    <App session={session} theme={{ paint: paintPlain, symbols: unicodeSymbols }} />,
+    <App
+      session={session}
+      theme={{ paint: paintPlain, symbols: isScreenReader ? screenReaderSymbols : unicodeSymbols }}
+    />,
     size,
   )
   const press = async (...keys: string[]) => {

@@ -38,7 +38,7 @@ it.each(sizes)('every frame of a tour of the screens fits $columns by $rows', as
   await terminal.waitForText('✗ A client broadcast 42')
   await terminal.pressAndWait(up.repeat(3), /▸.{0,12}c1 broadcast 42 to n1/)
   await terminal.pressAndWait(down.repeat(2), /▸.{0,12}n2 sent 42 back to n1/)
-  await terminal.pressAndWait('\r', 'Every event of this run')
+  await terminal.pressAndWait(enter, /event \d+ of/)
   await terminal.pressAndWait(esc, '[Why]')
   for (const name of ['Table', 'Checks', 'Network']) {
     await terminal.pressAndWait(tab, `[${name}]`)

@@ -141,17 +141,16 @@ function listRunKeys(run: RunState, state: AppState, task: TaskState | undefined
   )
   const fixing = [bindEdit(task, state, findShownLine(run, task)), bindHint(task)]
   const primary = isPassed ? [bindNextTask(task, state), solution] : [...fixing, keyIf(showsResult, cause)]
-  // The other tabs need an 80-column footer for their own keys.
-  const leading = showsResult ? primary : primary.slice(0, 1)
+  // An 80-column footer must have room for the tab's own keys, and for the key that switches tabs.
+  const hasEvents = tab === 'Why' && run.why !== undefined
+  const leading = primary.slice(0, hasEvents ? 2 : showsResult ? primary.length : 1)
   return [
     ...(debrief?.completesTrack ? [comparison] : []),
-    ...(tab === 'Why' && run.why ? tabKeys : []),
+    ...(hasEvents ? tabKeys : []),
     ...leading,
     ...(debrief?.challenge ? [keyIf(tab === 'Debrief', bindChallenge(task.task))] : []),
     switchTab,
-    ...(showsResult
-      ? [rerun, failure, ...(tab === 'Why' && run.why ? [] : tabKeys)]
-      : [...tabKeys, rerun, failure]),
+    ...(showsResult ? [rerun, failure, ...(hasEvents ? [] : tabKeys)] : [...tabKeys, rerun, failure]),
     back,
     ...primary.slice(leading.length),
     keyIf(tab === 'Debrief', unless(unlessRunning, question)),

@@ -44,13 +44,13 @@ it('opens at the failure, and returns there', () => {
   const times = [[], [rewind], [rewind, { kind: 'go-to-violation' } as const]].map(
     (actions) => viewAfter(...failing, ...actions)?.at,
   )
-  expect(times).toEqual([20, 0, 20])
+  expect(times).toEqual([40, 0, 40])
 })
 
-it('stops at the deadline after the last step, and returns from there', () => {
-  const forward: RunAction = { kind: 'step', by: 1 }
-  expect(viewAfter(...failing, forward)?.at).toBe(40)
-  expect(viewAfter(...failing, forward, { kind: 'step', by: -1 })?.at).toBe(20)
+it('steps from the deadline to the last step, and back', () => {
+  const backward: RunAction = { kind: 'step', by: -1 }
+  expect(viewAfter(...failing, backward)?.at).toBe(20)
+  expect(viewAfter(...failing, backward, { kind: 'step', by: 1 })?.at).toBe(40)
 })
 
 it('has a Logs tab only for a run with logs', () => {

@@ -15,19 +15,32 @@ import type { TuiSession } from '../../../../../lib/ui/terminal/session.ts'
 import { inspect } from '../../start-session.ts'
 
 const root = findPackageRoot()
-const sandbox = new Sandbox(path.join(root, 'dist'), 1)
-afterAll(() => sandbox.close())
 
 export const track = loadTrack(root)
 
+/** Test files share their modules, so each one needs its own sandbox. */
+export function setUpGrading() {
+  const sandbox = new Sandbox(path.join(root, 'dist'), 1)
+  afterAll(() => sandbox.close())
+  return (number: string, name: string) => gradeMistake(sandbox, number, name)
+}
+
 /** Grades a shipped mistake with the real grader. `recordCode` reruns that program. */
-export async function gradeMistake(number: string, name: string) {
+async function gradeMistake(sandbox: Sandbox, number: string, name: string) {
   const task = requireTask(track, number, root)
   const file = listPrograms(task, 'mistakes').find((other) => path.parse(other).name === name)
   assert(file)
   const events: GradeEvent[] = []
   const grader = await loadGrader(root, task)
-  const { report } = await grade({ task, grader, file, seed: 1, sandbox, now: () => 0, onEvent: (event) => events.push(event) })
+  const { report } = await grade({
+    task,
+    grader,
+    file,
+    seed: 1,
+    sandbox,
+    now: () => 0,
+    onEvent: (event) => events.push(event),
+  })
   const bundled = await bundleProgram(file)
   assert(bundled.kind === 'built')
   const record: TuiServices['recordCode'] = (_file, trace, maxEvents = Infinity) =>

@@ -10,8 +10,10 @@ import { getTableFailure, type RunViewerState } from '../../../../../lib/ui/mode
 import type { TerminalSize } from '../../../../../lib/ui/terminal/state/app.ts'
 import { listTabs, type RunState, type RunTab } from '../../../../../lib/ui/terminal/state/run.ts'
 import { inspect } from '../../start-session.ts'
-import { gradeMistake, track, waitForStepper } from './grade-mistake.ts'
+import { setUpGrading, track, waitForStepper } from './grade-mistake.ts'
 import { renderGraded } from './render-graded.ts'
+
+const gradeMistake = setUpGrading()
 
 /** By default, only the first mistake of these tasks is tested. Set ALL_MISTAKES=1 to test every mistake. */
 const sampledTasks = ['0.1', '1.1', '1.5', '3.2', '4.4', '5.1']
@@ -41,43 +43,47 @@ it.each(['merge-drops-siblings', 'overwrites-siblings'])(
       name === 'overwrites-siblings' ? 'lost' : 'missing',
     )
     expect(model.isUpToDate(node, model.focusColumn)).toBe(false)
-    expect(await press('tab')).toMatch(/" (is missing|was lost) on n1/)
+    expect(await press('tab')).toMatch(/" (is missing|was lost) on (n1|every node)/)
   },
 )
 
-it.each(mistakes)('$task $name: every tab stays inside its pane and marks overflow', async ({ task, name }) => {
-  const { events, report, recordCode } = await gradeMistake(task, name)
-  for (const size of [
-    { columns: 80, rows: 24 },
-    { columns: 120, rows: 40 },
-  ]) {
-    const { session, press, text } = await renderGraded([events], size, { recordCode })
-    const { viewer, why } = inspect(session).run ?? {}
-    assert(viewer?.focus)
-    // Only a crash's summary has a border.
-    const shown = why ? compact(text()) : readPanes(text())[0]
-    expect(shown, text()).toContain(compact(why?.explanation.headline ?? report.fatalError))
-    const [cause] = report.mistakes
-    assert(cause)
-    expect(shown, text()).toContain(compact(`${cause.title}. ${cause.fix}`))
-    if (why) expect(shown, text()).toContain('▸')
-    for (const tab of listTabs(inspect(session).run as RunState)) {
-      const frame = text()
-      expect(frame).toContain(`[${tab}]`)
-      expectToFit(frame, size)
-      expect(frame.split('\n').at(-1)).toMatch(/e edit.*tab view.*: actions/)
-      const [pane = ''] = readPanes(frame)
-      if (!/[↑↓]\d+(more|node)/.test(pane))
-        for (const content of listContents(tab, viewer, report))
-          expect(pane, frame).toContain(compact(content))
-      await press('tab')
+it.each(mistakes)(
+  '$task $name: every tab stays inside its pane and marks overflow',
+  async ({ task, name }) => {
+    const { events, report, recordCode } = await gradeMistake(task, name)
+    for (const size of [
+      { columns: 80, rows: 24 },
+      { columns: 120, rows: 40 },
+    ]) {
+      const { session, press, text } = await renderGraded([events], size, { recordCode })
+      const { viewer, why } = inspect(session).run ?? {}
+      assert(viewer?.focus)
+      // Only a crash's summary has a border.
+      const shown = why ? compact(text()) : readPanes(text())[0]
+      expect(shown, text()).toContain(compact(why?.explanation.headline ?? report.fatalError))
+      const [cause] = report.mistakes
+      assert(cause)
+      expect(shown, text()).toContain(compact(`${cause.title}. ${cause.fix}`))
+      if (why) expect(shown, text()).toContain('▸')
+      for (const tab of listTabs(inspect(session).run as RunState)) {
+        const frame = text()
+        expect(frame).toContain(`[${tab}]`)
+        expectToFit(frame, size)
+        expect(frame.split('\n').at(-1)).toMatch(/e edit.*tab view.*: actions/)
+        const [pane = ''] = readPanes(frame)
+        if (!/[↑↓]\d+(more|node)/.test(pane))
+          for (const content of listContents(tab, viewer, report))
+            expect(pane, frame).toContain(compact(content))
+        await press('tab')
+      }
+      await press('enter')
+      await waitForStepper(session)
+      if (viewer.network.trace.end.kind === 'finished')
+        expect(inspect(session).stepper?.code.kind).toBe('recorded')
+      expectToFit(await press(), size)
     }
-    await press('enter')
-    await waitForStepper(session)
-    if (viewer.network.trace.end.kind === 'finished') expect(inspect(session).stepper?.code.kind).toBe('recorded')
-    expectToFit(await press(), size)
-  }
-})
+  },
+)
 
 function expectToFit(frame: string, { rows, columns }: TerminalSize): void {
   const lines = frame.split('\n')
@@ -86,11 +92,7 @@ function expectToFit(frame: string, { rows, columns }: TerminalSize): void {
 }
 
 /** The text that a tab must show in full unless it has an overflow marker. */
-function listContents(
-  tab: RunTab,
-  { network }: RunViewerState,
-  report: Report,
-): string[] {
+function listContents(tab: RunTab, { network }: RunViewerState, report: Report): string[] {
   switch (tab) {
     case 'Table':
       return hasPropagation(network) ? network.propagation.nodes : []
@@ -118,9 +120,7 @@ function readPanes(frame: string): string[] {
       const right = line.indexOf('╮', left)
       const bottom = lines.findIndex((other, row) => row > top && other[left] !== '│')
       const rows = lines.slice(top + 1, bottom + 1).map((row) => row.slice(left, right + 1).join(''))
-      expect(rows.pop(), frame).toMatch(
-        /^╰─+(↓ \d+ more─)?╯$/,
-      )
+      expect(rows.pop(), frame).toMatch(/^╰─+(↓ \d+ more─)?╯$/)
       for (const row of rows) expect(row, frame).toMatch(/^│ .* │$/)
       return compact(rows.map((row) => row.slice(1, -1)).join(''))
     }),

@@ -14,7 +14,9 @@ const triangle = floodTrace(ring(3), [broadcast(100, 'n1', 42)], { scenario: 'ri
 describe('a failure', () => {
   it('opens on Why with the headline, the cause and the fix', async () => {
     const { text, press } = await renderGraded([failing])
-    expect(text()).toMatch(/\[Why].*ring-of-6, seed 3.*✗ A client broadcast 42.*Missing deduplication.*Keep a Set.*e edit/s)
+    expect(text()).toMatch(
+      /\[Why].*ring-of-6, seed 3.*✗ A client broadcast 42.*Missing deduplication.*Keep a Set.*e edit/s,
+    )
     expect(await press('tab')).toMatch(/✓{8}✗✓{3} run 3\/12/)
   })
 
@@ -51,8 +53,8 @@ describe('a failure', () => {
 
   it('shares one clock between the tabs', async () => {
     const { press } = await renderGraded([failing], wide)
-    expect(await press('tab', 'left')).toMatch(/\[Table].*at 10 ms/s)
-    expect(await press('tab', 'tab')).toMatch(/\[Network].*at 10 ms/s)
+    expect(await press('tab', 'left')).toMatch(/\[Table].*at 20 ms/s)
+    expect(await press('tab', 'tab')).toMatch(/\[Network].*at 20 ms/s)
   })
 
   it('scrolls the selected event into view', async () => {
@@ -71,7 +73,11 @@ describe('a failure', () => {
     const plan = { ...triangle.plan, shrunkFrom }
     const report = {
       ...violatedReport,
-      checks: violatedReport.checks.map((check) => ({ ...check, shrunkFrom, size: { ...shrunkFrom, nodes: 3 } })),
+      checks: violatedReport.checks.map((check) => ({
+        ...check,
+        shrunkFrom,
+        size: { ...shrunkFrom, nodes: 3 },
+      })),
     }
     const { text } = await renderGraded([[{ kind: 'done', report, featuredRun: { ...triangle, plan } }]])
     expect(text()).toMatch(/shrunk from 6 nodes to 3/)

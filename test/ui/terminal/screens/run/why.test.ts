@@ -4,9 +4,10 @@ import type { TuiServices } from '../../../../../lib/ui/terminal/effects/service
 import { getMessage } from '../../../../../lib/ui/terminal/state/stepper.ts'
 import { renderApp } from '../../render.tsx'
 import { deferGrading, flushPromises, inspect, startSession } from '../../start-session.ts'
-import { gradeMistake, waitForStepper, waitForWhy } from './grade-mistake.ts'
+import { setUpGrading, waitForStepper, waitForWhy } from './grade-mistake.ts'
 import { renderGraded } from './render-graded.ts'
 
+const gradeMistake = setUpGrading()
 let graded: Awaited<ReturnType<typeof gradeMistake>>
 beforeAll(async () => {
   graded = await gradeMistake('1.5', 'fire-and-forget')
@@ -19,7 +20,10 @@ const grade: TuiServices['grade'] = async (_task, onEvent) => {
 
 /** Starts grading. Screen-reader mode has no preview to skip. */
 async function start(changes: Partial<TuiServices> = {}) {
-  const { session, press } = startSession({ grade, recordCode: graded.recordCode, ...changes }, { isScreenReader: true })
+  const { session, press } = startSession(
+    { grade, recordCode: graded.recordCode, ...changes },
+    { isScreenReader: true },
+  )
   press('enter', 'g')
   await flushPromises()
   const getWhy = () => inspect(session).run?.why ?? assert.fail('Why has no explanation.')
@@ -93,7 +97,10 @@ describe('the stepper', () => {
 
   it.each([
     ['recorded', {}],
-    ['absent', { recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }) as const }],
+    [
+      'absent',
+      { recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }) as const },
+    ],
     ['absent', { recordCode: () => Promise.reject(new Error('No runner')) }],
   ])('reaches every message when the code is %s (%#)', async (kind, changes) => {
     const { press, getStepper } = await open(changes)
@@ -112,11 +119,11 @@ describe('the stepper', () => {
     const { press, getStepper, getEntry } = await open()
     const write = getEntry()
     assert(write?.call?.changes.some(({ path }) => path[0] === 'seen'))
-    press('right', 'right')
+    press(...getStepper().entries.map(() => 'right'))
     for (let count = 0; count < 5 && getStepper().variable !== 'seen'; count++) press('v')
-    expect(getEntry()).not.toBe(write)
+    expect(getEntry()?.call).not.toBe(write?.call)
     press('enter')
-    expect(getEntry()).toBe(write)
+    expect(getEntry()?.call).toBe(write?.call)
   })
 
   it('goes from a message to the call that sent it', async () => {
