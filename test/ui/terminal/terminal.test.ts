@@ -14,7 +14,7 @@ const folder = createTempDir()
 
 afterEach(killAllTerminals)
 
-const { enter, esc, tab, ctrlC, up, down, left, right, end } = keys
+const { enter, esc, tab, ctrlC, up, down, right, end } = keys
 
 const isIntact = (frame: Frame) => fitsWindow(frame, /^(Gossip Workbench|The lost write|1\.1 |Keys|Actions)/)
 

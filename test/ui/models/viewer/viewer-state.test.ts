@@ -4,7 +4,7 @@ import { buildNetworkPicture } from '../../../../lib/ui/models/network/picture.t
 import { findKeyframes } from '../../../../lib/ui/models/playback/keyframes.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { listEventsUntil } from '../../../../lib/ui/models/table/column-history.ts'
-import { createViewer, selectValue } from '../../../../lib/ui/models/viewer/viewer-state.ts'
+import { createViewer } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { listRunGlyphs } from '../../../../lib/ui/text/viewer/help-text.ts'
 import { runIsolatedLwwStore, write } from '../../../support/lww-store.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
