@@ -81,7 +81,10 @@ describe.concurrent('a plan file', () => {
     const result = await runWorkbench(['replay', 'partition.plan.json', '--diagram', '--file', floods], {
       cwd,
     })
-    expect(result).toMatchObject({ code: 1, stdout: expect.stringContaining('Network: n1-n2') })
+    expect(result).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/─ broadcast 7 \(partitioned\) ─+×/),
+    })
   })
 
   it('is a usage error if it is invalid', async () => {

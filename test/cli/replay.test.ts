@@ -30,9 +30,7 @@ describe.concurrent('a shrunk run', () => {
     setProgram('solution.ts')
     const after = await replay('--diagram')
     expect(after.stderr).toContain('changed')
-    const network = /^Network: .*$/m.exec(before.stdout)?.[0]
-    expect(network).toBe('Network: n1-n2')
-    expect(after.stdout).toContain(network)
+    for (const { stdout } of [before, after]) expect(stdout).toMatch(/^ +n1 +n2\n.*n1 started/)
     const replayed = await replay()
     expect(replayed).toMatchObject({ code: 0, stderr: after.stderr })
     expect(replayed.stdout).toMatch(/1 of 1 value on all nodes.*✓ 1\.1/s)
@@ -56,7 +54,7 @@ describe.concurrent('a shrunk run', () => {
     const after = await replay('--diagram')
     // The verdict line after the diagram has the elapsed time.
     const [diagram] = before.stdout.split(/^✗ 1\.1 /m)
-    expect(diagram).toContain('Network: ')
+    expect(diagram).toContain('n1 started')
     expect(after.code).toBe(1)
     expect(after.stdout.split(/^✗ 1\.1 /m)[0]).toBe(diagram)
     expect(after.stderr).toContain(id)
@@ -68,7 +66,7 @@ describe.concurrent('a shrunk run', () => {
   })
 })
 
-it("draws a task's problem only with --diagram", async () => {
-  expect(await expectSuccess('replay 1.2-problem --diagram')).toMatch(/^Network: /m)
-  expect(await expectSuccess('replay 1.2-problem')).not.toMatch(/^Network: /m)
+it("prints a problem's whole timeline only with --diagram", async () => {
+  expect(await expectSuccess('replay 1.2-problem --diagram')).toContain('n1 started')
+  expect(await expectSuccess('replay 1.2-problem')).not.toContain('n1 started')
 })

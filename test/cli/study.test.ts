@@ -148,7 +148,7 @@ describe.concurrent('mistakes', () => {
     const cwd = createTempDir()
     const { code, stdout } = await runWorkbench('mistakes never-forwards --run', { cwd })
     expect(code).toBe(0)
-    expect(stdout).toMatch(/^✗ 1\.1 .*\(never-forwards\)/ms)
+    expect(stdout).toMatch(/^✗ 1\.1 .*Likely cause: .*mistakes never-forwards/ms)
     expect(collapseWhitespace(stdout)).toMatch(/npx workbench replay 1\.1-\S+ --file /)
     const [before = ''] = stdout.split(/^✗ 1\.1 /m)
     expect(before).toContain('example')

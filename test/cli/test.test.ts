@@ -15,7 +15,7 @@ it("prints the results under Maelstrom's names", async () => {
 it('injects a partition even in a short test, and explains the lost value', async () => {
   const faults = ['--nemesis', 'partition', '--topology', 'line']
   const { stdout, code } = await runWorkbench([...broadcastArgs, ...faults])
-  expect(collapseWhitespace(stdout)).toMatch(/read.* partition .*dropped/)
+  expect(collapseWhitespace(stdout)).toMatch(/last read.*\(partitioned\)/)
   expect(code).toBe(1)
 })
 

@@ -11,7 +11,30 @@ const render = (report: Report, width = 80) =>
 it('explains the first failure and only names the others', () => {
   const second = createCheck('second', 'Second check', { status: 'failed', message: 'Hidden.' })
   const lines = render({ ...explainedReport, checks: [...violatedReport.checks, second] })
-  expect(lines.join('\n')).toMatchInlineSnapshot()
+  expect(lines.join('\n')).toMatchInlineSnapshot(`
+    "✗ 1.1 Not yet: 2 of 4 required checks failed. (412 ms)
+    gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts
+
+    ✗ Traffic stops when idle
+      A client broadcast 42 at n1. Once every node knew it, at 30 ms, no more
+      messages were expected; instead n2 sent the 50,000th at 812 ms, and the run
+      was ended there.
+                n1                                   n2
+         0 ms   ◆ c1 broadcast 42 to n1.             │
+    ▸   10 ms   │◀ gossip 42 ────────────────────────│
+    ─ n2 handles gossip from n1 ────────────────────────────────────────────────────
+      11▌ seen.add(value)
+      12▌ forward(value)
+    Likely cause: Missing deduplication. Keep a Set of the values seen, and forward
+    a value only when it is not in it.
+
+    Replay: npx workbench replay 1.1-ring-of-6-3
+    Get a hint: npx workbench hint 1.1
+
+    ☆ Exactly 2E−(n−1) forwards per value (no star)
+    ✗ Second check
+    1 check passed. 1 check skipped. Add --verbose for details."
+  `)
 })
 
 it('states a failure that has no explanation', () => {
