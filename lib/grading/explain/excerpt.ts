@@ -9,6 +9,8 @@ import { annotateCall, describeCall, describeEdit, describeTimer } from './wordi
 /** More than a tall terminal shows. */
 const maxLines = 32
 const maxNotesPerLine = 2
+/** A generated or minified line would otherwise be copied into every saved report, once per event. */
+const maxLineLength = 500
 
 /** The lines that explain one call. The title gives the call's time unless it's `at`, the time of its event. */
 export function buildExcerpt(call: CodeStep, at: number, context: RankContext): CodeExcerpt {
@@ -38,7 +40,7 @@ export function buildExcerpt(call: CodeStep, at: number, context: RankContext): 
     return {
       file: path.relative(path.dirname(recording.file), line.file).replaceAll(path.sep, '/'),
       line: line.line,
-      text: line.text,
+      text: line.text.length > maxLineLength ? `${line.text.slice(0, maxLineLength)}…` : line.text,
       hasRun: ran.has(line),
       notes: [...own.filter(isAt(line)).map(({ text }) => text), ...others].slice(0, maxNotesPerLine),
       rank,
