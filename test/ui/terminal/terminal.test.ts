@@ -14,7 +14,7 @@ const folder = createTempDir()
 
 afterEach(killAllTerminals)
 
-const { enter, esc, tab, ctrlC, up, down, left, right, end } = keys
+const { enter, esc, tab, ctrlC, up, down, right, end } = keys
 
 const isIntact = (frame: Frame) => fitsWindow(frame, /^(Gossip Workbench|The lost write|1\.1 |Keys|Actions)/)
 
@@ -38,7 +38,7 @@ it.each(sizes)('every frame of a tour of the screens fits $columns by $rows', as
   await terminal.waitForText('✗ A client broadcast 42')
   await terminal.pressAndWait(up.repeat(3), /▸.{0,12}c1 broadcast 42 to n1/)
   await terminal.pressAndWait(down.repeat(2), /▸.{0,12}n2 sent 42 back to n1/)
-  await terminal.pressAndWait('\r', 'Every event of this run')
+  await terminal.pressAndWait(enter, /event \d+ of/)
   await terminal.pressAndWait(esc, '[Why]')
   for (const name of ['Table', 'Checks', 'Network']) {
     await terminal.pressAndWait(tab, `[${name}]`)

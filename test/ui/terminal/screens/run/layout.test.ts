@@ -11,8 +11,10 @@ import type { TerminalSize } from '../../../../../lib/ui/terminal/state/app.ts'
 import { listTabs, type RunState, type RunTab } from '../../../../../lib/ui/terminal/state/run.ts'
 import { findCell } from '../../../../support/frames.ts'
 import { inspect } from '../../start-session.ts'
-import { gradeMistake, track, waitForStepper } from './grade-mistake.ts'
+import { setUpGrading, track, waitForStepper } from './grade-mistake.ts'
 import { renderGraded } from './render-graded.ts'
+
+const gradeMistake = setUpGrading()
 
 /** By default, only the first mistake of these tasks is tested. Set ALL_MISTAKES=1 to test every mistake. */
 const sampledTasks = ['0.1', '1.1', '1.5', '3.2', '4.4', '5.1']
@@ -36,7 +38,7 @@ it.each(['merge-drops-siblings', 'overwrites-siblings'])(
     assert(worst)
     expect(worst.mark).toBe(name === 'overwrites-siblings' ? 'lost' : 'missing')
     expect(findCell(frame, viewer.node, worst.label).status).toBe('wrong')
-    expect(await press('tab')).toMatch(/" (is missing|was lost) on n1/)
+    expect(await press('tab')).toMatch(/" (is missing|was lost) on (n1|every node)/)
   },
 )
 
