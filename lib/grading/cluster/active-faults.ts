@@ -28,8 +28,8 @@ export function describeCuts(network: NetworkView, at: number): string | undefin
   const cuts = listCutLinks(network, at)
   if (cuts.length === 0) return undefined
   const oneWay = cuts.filter(({ isOneWay }) => isOneWay).length
-  if (cuts.length > maxNamedCuts)
-    return `${pluralize(cuts.length, 'link')} cut${oneWay > 0 ? `, ${oneWay} one way` : ''}`
+  const direction = oneWay === cuts.length ? ' one way' : `, ${oneWay} one way`
+  if (cuts.length > maxNamedCuts) return `${pluralize(cuts.length, 'link')} cut${oneWay > 0 ? direction : ''}`
   const names = cuts.map(({ from, to, isOneWay }) =>
     isOneWay ? `${from} to ${to} (one way)` : `${from}-${to}`,
   )

@@ -6,14 +6,14 @@ import type { NetworkView } from './network-view.ts'
 import { type PropagatedValue, toPayloadValue } from './propagation.ts'
 
 /** Where in a run a check failed: when (simulated ms), on which node, and about which value, if any. */
-export type RunFailure = {
+export type LocatedFailure = {
   check: CheckResult
   at: number
   node: string | undefined
   value: PropagatedValue | undefined
 }
 
-export function locateFailure(check: CheckResult, network: NetworkView): RunFailure {
+export function locateFailure(check: CheckResult, network: NetworkView): LocatedFailure {
   const { steps = [], at = network.trace.end.at } = check
   const { values } = network.propagation
   const cause = findCauseStep(steps)

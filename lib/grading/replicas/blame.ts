@@ -1,13 +1,13 @@
 import { isClient } from '../../simulator/protocol/message.ts'
 import { findCauseStep } from '../checks/steps.ts'
-import type { RunFailure } from '../cluster/failure.ts'
+import type { LocatedFailure } from '../cluster/failure.ts'
 import { type PropagatedValue, presenceAt } from '../cluster/propagation.ts'
 
 // What a failed check says about single replicas. The models mark those even before their own deadlines.
 
 /** The value that the check found missing, and the node that should have had it. */
 export function findMissingValue(
-  failure: RunFailure | undefined,
+  failure: LocatedFailure | undefined,
 ): { node: string; value: PropagatedValue } | undefined {
   if (failure?.value?.written === undefined) return undefined
   const { check, value, at } = failure
@@ -24,13 +24,13 @@ export function findMissingValue(
 }
 
 /** Whether the check lists the node among those that are wrong about `subject`. */
-export function isNamed(failure: RunFailure | undefined, subject: unknown, node: string): boolean {
+export function isNamed(failure: LocatedFailure | undefined, subject: unknown, node: string): boolean {
   return (
     failure !== undefined && failure.check.value === subject && failure.check.nodes?.includes(node) === true
   )
 }
 
 /** The step in which the check found that the node listed a value twice. */
-export function findRepeat(failure: RunFailure | undefined, node: string) {
+export function findRepeat(failure: LocatedFailure | undefined, node: string) {
   return failure?.check.steps?.find((step) => step.kind === 'repeat' && step.node === node)
 }

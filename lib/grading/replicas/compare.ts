@@ -1,4 +1,4 @@
-import type { RunFailure } from '../cluster/failure.ts'
+import type { LocatedFailure } from '../cluster/failure.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { listRunningNodes } from '../cluster/propagation.ts'
 import { type ComparedItem, type Moment, marks, type ReplicaItem, type ReplicaModel } from './model.ts'
@@ -11,7 +11,11 @@ export type ReplicaComparison = Moment & { model: ReplicaModel; running: string[
 const recentComparisons = new WeakMap<NetworkView, ReplicaComparison[]>()
 
 /** The run's plan must have a replica model. A failure counts only from its own time on. */
-export function compareReplicas(network: NetworkView, at: number, failed?: RunFailure): ReplicaComparison {
+export function compareReplicas(
+  network: NetworkView,
+  at: number,
+  failed?: LocatedFailure,
+): ReplicaComparison {
   const failure = failed && failed.at <= at ? failed : undefined
   const recent = recentComparisons.get(network) ?? []
   const known = recent.find((other) => other.at === at && other.failure?.check === failure?.check)

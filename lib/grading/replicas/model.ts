@@ -1,4 +1,4 @@
-import type { RunFailure } from '../cluster/failure.ts'
+import type { LocatedFailure } from '../cluster/failure.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import type { PropagatedValue } from '../cluster/propagation.ts'
 
@@ -21,7 +21,7 @@ export type ReplicaModel = {
 }
 
 /** A run at a simulated time in ms. `failure` is set once the clock has reached it. */
-export type Moment = { network: NetworkView; at: number; failure?: RunFailure | undefined }
+export type Moment = { network: NetworkView; at: number; failure?: LocatedFailure | undefined }
 
 /** One value, key, counter or member. */
 export type ReplicaItem = {

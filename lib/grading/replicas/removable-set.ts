@@ -1,7 +1,7 @@
 import type { RemovableSetSpec } from '../../simulator/trace/replica-spec.ts'
 import { judgeElement, type Presence, type SetDeviation } from '../checks/sets/set-model.ts'
 import { findCauseStep } from '../checks/steps.ts'
-import type { RunFailure } from '../cluster/failure.ts'
+import type { LocatedFailure } from '../cluster/failure.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import {
   findRemoval,
@@ -67,7 +67,7 @@ function expectElement(network: NetworkView, spec: RemovableSetSpec, element: El
 }
 
 /** The node that the failed check found to be wrong about its element, and the state that it expected there. */
-function findBlame(failure: RunFailure): { node: string | undefined; expected: Presence } | undefined {
+function findBlame(failure: LocatedFailure): { node: string | undefined; expected: Presence } | undefined {
   const { check, value, at } = failure
   const row = findCauseStep(check.steps ?? [])?.comparison?.rows.find(({ role }) => role === 'expected')
   if (row?.element === 'absent') return { node: failure.node, expected: 'absent' }

@@ -1,6 +1,6 @@
 import { formatDuration } from '../../common/format.ts'
 import { formatClockSkew } from '../cluster/active-faults.ts'
-import type { RunFailure } from '../cluster/failure.ts'
+import type { LocatedFailure } from '../cluster/failure.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import type { PropagatedValue } from '../cluster/propagation.ts'
 import { compareReplicas, type ReplicaComparison } from '../replicas/compare.ts'
@@ -14,7 +14,7 @@ import { describePartition, listNodeLines } from './nodes.ts'
 import { describeOmittedItems, describeOmittedNodes, pickItems, sliceAround } from './window.ts'
 
 export type FrameOptions = {
-  failure?: RunFailure | undefined
+  failure?: LocatedFailure | undefined
   /** The frame windows its rows to this many, counting dividers. */
   maxRows?: number
   /** Overrides the layout that suits the run. A row per node also shows each node's traffic. */

@@ -1,4 +1,4 @@
-import type { RunFailure } from '../cluster/failure.ts'
+import type { LocatedFailure } from '../cluster/failure.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { healthAt } from '../cluster/propagation.ts'
 import { getReplicaModel } from '../replicas/models.ts'
@@ -12,7 +12,7 @@ export function buildLanes(
   network: NetworkView,
   label: string,
   times: number[],
-  failed?: RunFailure,
+  failed?: LocatedFailure,
 ): Lane[] {
   const model = getReplicaModel(network.trace.plan)
   const lanes = network.propagation.nodes.map((node): Lane => ({ node, cells: [] }))

@@ -17,6 +17,8 @@ export type Symbols = {
   /** Includes the surrounding spaces. */
   separator: string
   rule: string
+  /** A limit on a chart, or the path of a message in flight. */
+  dashed: string
   /** From lightest to darkest. */
   shades: readonly string[]
   /** Bar heights, from lowest to a full cell. */
@@ -54,8 +56,6 @@ type NetworkSymbols = {
   /** Edge strokes, as [horizontal, vertical]. */
   used: readonly [string, string]
   heavy: readonly [string, string]
-  /** A limit on a chart, or the path of a message in flight. */
-  dashed: string
   /**
    * Where lines meet. The index has a base-3 digit for each arm (none, light or heavy), from the lowest: up, right,
    * down and left.
@@ -82,6 +82,7 @@ export const unicodeSymbols: Symbols = {
   partlyExecuted: '╎',
   separator: ' · ',
   rule: '─',
+  dashed: '╌',
   shades: ['·', '░', '▒', '▓', '█'],
   levels: ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'],
   lengths: ['▏', '▎', '▍', '▌', '▋', '▊', '▉', '█'],
@@ -98,7 +99,6 @@ export const unicodeSymbols: Symbols = {
     suspect: '?',
     used: ['─', '│'],
     heavy: ['━', '┃'],
-    dashed: '╌',
     lost: '×',
     partition: '░',
     junctions: ' ╵╹╶╰┖╺┕┗╷│╿╭├┞┍┝┡╻╽┃┎┟┠┏┢┣╴╯┚─┴┸╼┶┺╮┤┦┬┼╀┮┾╄┒┧┨┰╁╂┲╆╊╸┙┛╾┵┹━┷┻┑┥┩┭┽╃┯┿╇┓┪┫┱╅╉┳╈╋',
@@ -124,6 +124,7 @@ export const asciiSymbols: Symbols = {
   partlyExecuted: ':',
   separator: ' - ',
   rule: '-',
+  dashed: '.',
   shades: ['.', ':', '=', '%', '#'],
   levels: ['_', '.', ':', '-', '=', '+', '%', '#'],
   lengths: ['-', '='],
@@ -134,13 +135,12 @@ export const asciiSymbols: Symbols = {
   network: {
     origin: '@',
     present: '#',
-    stale: 'o',
+    stale: '$',
     down: 'D',
     paused: 'P',
     suspect: '?',
     used: ['-', '|'],
     heavy: ['=', 'H'],
-    dashed: '.',
     lost: '~',
     partition: '/',
     junctions: '+'.repeat(3 ** 4),

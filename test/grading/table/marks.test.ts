@@ -15,7 +15,7 @@ import { createCheck } from '../../ui/reports.ts'
 // Unless a test passes in a failure, every mark comes from the task's rules alone.
 
 const load = async (file: string) =>
-  (await import(new URL(`../../../../${file}.ts`, import.meta.url).href)).default
+  (await import(new URL(`../../../${file}.ts`, import.meta.url).href)).default
 
 type Request = [at: number, node: string, body: Body]
 

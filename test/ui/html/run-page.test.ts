@@ -136,8 +136,5 @@ it("the status line's verb agrees with the number of nodes", () => {
   const viewer = createViewer(simulate(buildHealingPlan()), undefined)
   const { status = [] } = buildRunData({ viewer, steps: [], bundle: undefined })
   const learnedAt = viewer.network.trace.events.find(({ kind }) => kind === 'learn')?.at ?? 0
-  expect([learnedAt, 3000].map((at) => sampleAt(status, at))).toEqual([
-    '1 of 3 has 7',
-    '3 of 3 have 7',
-  ])
+  expect([learnedAt, 3000].map((at) => sampleAt(status, at))).toEqual(['1 of 3 has 7', '3 of 3 have 7'])
 })

@@ -1,4 +1,4 @@
-import type { RunFailure } from '../../../grading/cluster/failure.ts'
+import type { LocatedFailure } from '../../../grading/cluster/failure.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import type { RunChart } from './chart-model.ts'
 import { createCountChart } from './count-chart.ts'
@@ -11,7 +11,7 @@ import { createMembershipChart } from './membership-chart.ts'
  */
 export function createRunChart(
   network: NetworkView,
-  focus: RunFailure | undefined,
+  focus: LocatedFailure | undefined,
   preferredNode = network.trace.plan.nodes.find((node) => node === focus?.check.value) ?? focus?.node,
 ): RunChart | undefined {
   const { chart, faults, nodes } = network.trace.plan

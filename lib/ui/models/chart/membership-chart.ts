@@ -1,5 +1,5 @@
 import { getMemberHistory } from '../../../grading/checks/membership.ts'
-import type { RunFailure } from '../../../grading/cluster/failure.ts'
+import type { LocatedFailure } from '../../../grading/cluster/failure.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import { buildLanes, type Lane } from '../../../grading/table/lanes.ts'
 import { getChartEnd, type RunChart } from './chart-model.ts'
@@ -13,7 +13,7 @@ const clockSamples = 80
 export function createMembershipChart(
   network: NetworkView,
   subject: string,
-  failure: RunFailure | undefined,
+  failure: LocatedFailure | undefined,
 ): RunChart | undefined {
   const { health, end } = network.propagation
   const history = getMemberHistory(network, subject)

@@ -1,4 +1,4 @@
-import type { RunFailure } from '../../../grading/cluster/failure.ts'
+import type { LocatedFailure } from '../../../grading/cluster/failure.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import type { ValueFlow } from '../cluster/value-flow.ts'
 import type { Timeline } from './timeline.ts'
@@ -11,7 +11,7 @@ import type { Timeline } from './timeline.ts'
 export function findKeyframes(
   { propagation, partitions, trace }: NetworkView,
   { value, transmissions }: ValueFlow,
-  focus: RunFailure | undefined,
+  focus: LocatedFailure | undefined,
 ): number[] {
   const failureTimes = focus === undefined ? [] : [...listFailureTimes(focus), trace.end.at]
   const presenceTimes = [...(value?.presence.values() ?? [])].flat().flatMap(({ from, to }) => [from, to])
@@ -40,7 +40,7 @@ export function findKeyframes(
   return [...finite, ...faultTimes.filter((at) => start <= at && at <= last)]
 }
 
-export const listFailureTimes = ({ check: { steps = [] }, at }: RunFailure) => [
+export const listFailureTimes = ({ check: { steps = [] }, at }: LocatedFailure) => [
   ...steps.map((step) => step.at),
   at,
 ]

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { locateFailure, type RunFailure } from '../../../grading/cluster/failure.ts'
+import { type LocatedFailure, locateFailure } from '../../../grading/cluster/failure.ts'
 import { buildNetworkView, type NetworkView } from '../../../grading/cluster/network-view.ts'
 import {
   hasUnusualKey,
@@ -25,7 +25,7 @@ import {
 export type RunViewerState = {
   network: NetworkView
   /** Undefined if the run passed. */
-  focus: RunFailure | undefined
+  focus: LocatedFailure | undefined
   /** The task's own chart, which follows a node instead of a value. */
   chart: RunChart | undefined
   flow: ValueFlow

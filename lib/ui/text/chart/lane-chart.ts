@@ -32,8 +32,12 @@ export function renderLaneChart(chart: LaneChart, at: number, selected: string, 
   const legend = [
     visible.length < lanes.length && `${visible.length} of ${lanes.length} rows`,
     cells.some(({ status }) => status === 'wrong') && `${symbols.failed} wrong`,
+    `${symbols.axis.horizontal} correct`,
+    ...explainGlyphs(
+      cells.filter(({ status }) => status !== 'correct'),
+      symbols,
+    ),
     cells.some(({ detail }) => detail) && '1-9 incarnation',
-    ...explainGlyphs(cells, symbols),
   ]
   return [
     ...Array.from({ length: blockHeight }, (_, line) =>
@@ -47,7 +51,7 @@ export function renderLaneChart(chart: LaneChart, at: number, selected: string, 
   ]
 }
 
-/** A correct cell is drawn where it begins, and continues as a line, so that the others stand out. */
+/** A correct cell is drawn as a line, so that the others stand out. */
 function renderLane(
   { from, to }: LaneChart,
   { cells }: Lane,
@@ -66,8 +70,7 @@ function renderLane(
       past.findLast(([at, { status }]) => at > start && status !== 'correct') ?? past.at(-1) ?? []
     const isCorrect = cell.status === 'correct'
     const digit = isCorrect && cell.detail !== previous?.detail ? cell.detail?.at(-1) : undefined
-    const glyph =
-      isCorrect && cell === previous ? symbols.axis.horizontal : (digit ?? getGlyph(cell, symbols))
+    const glyph = digit ?? (isCorrect ? symbols.axis.horizontal : getGlyph(cell, symbols))
     previous = cell
     return paint(getTone(cell) ?? 'quiet', glyph || ' ')
   }).join('')

@@ -35,7 +35,7 @@ function renderArea(
   )
   const plot = Array.from({ length: rows }, (_, row) => {
     const threshold = thresholds.findLast((value) => Math.max(1, Math.round(toRows(value))) === row + 1)
-    const empty = threshold === undefined ? ' ' : paint('quiet', symbols.network.dashed)
+    const empty = threshold === undefined ? ' ' : paint('quiet', symbols.dashed)
     const cells = heights.map((barHeight) =>
       barHeight > row
         ? paint(

@@ -21,7 +21,7 @@ export function renderCountChart(
   if (columns < minPlotWidth) return []
   const rowOf = (count: number) => Math.round((1 - count / maxCount) * (rows - 1))
   const cells = Array.from({ length: rows }, (_, row) =>
-    new Array<string>(columns).fill(row === rowOf(limit) ? symbols.network.dashed : ' '),
+    new Array<string>(columns).fill(row === rowOf(limit) ? symbols.dashed : ' '),
   )
   const times = Array.from({ length: columns }, (_, column) => (column / (columns - 1)) * until)
   for (const [contender, increments] of [...incrementTimes.entries()].reverse()) {

@@ -123,10 +123,14 @@ function drawArrow(
   { symbols, width }: RenderOptions,
 ): number {
   const [left, right] = [Math.min(from, to), Math.max(from, to)]
-  const { arrivals, lost, dashed } = symbols.network
+  const { arrivals, lost } = symbols.network
   const tone = arrow.outcome === 'dropped' ? 'bad' : isSelected ? 'strong' : undefined
   const head = arrow.outcome === 'dropped' ? lost : from < to ? arrivals.right : arrivals.left
-  row.put(left + 1, (arrow.outcome === 'in-flight' ? dashed : symbols.rule).repeat(right - left - 1), tone)
+  row.put(
+    left + 1,
+    (arrow.outcome === 'in-flight' ? symbols.dashed : symbols.rule).repeat(right - left - 1),
+    tone,
+  )
   row.put(from < to ? right - 1 : left + 1, head, tone)
   const reason = arrow.outcome === 'delivered' ? '' : `(${arrow.dropReason ?? 'in flight'}) `
   const full = ` ${toOneLine(arrow.label)} ${reason}`

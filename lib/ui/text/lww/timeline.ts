@@ -50,7 +50,7 @@ export function renderRaceTimeline(
     })
 
   const partitioned = visible.filter(({ at }) => at >= raceTimeline.partitionAt && at < raceTimeline.healAt)
-  const dash = symbols.network.dashed
+  const dash = symbols.dashed
   const bandWidth = sum(partitioned.map(getWidth))
   const bandLabel = [' partition ', ' split '].find(({ length }) => length <= bandWidth) ?? ''
   const band = bandLabel.padStart((bandWidth + bandLabel.length) / 2, dash).padEnd(bandWidth, dash)

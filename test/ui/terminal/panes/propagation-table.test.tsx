@@ -47,7 +47,7 @@ it('shows times if latency has a limit', async () => {
 it('divides the sides of a partition, while it lasts', async () => {
   const text = await renderTable(partitioned, 400, 'n3', 1)
   expect(text).toMatch(/▸8 +◆ +● +░ +· +· +2\/4/)
-  expect(text).toContain('░ partitioned since 200 ms')
+  expect(text).toContain('░ 4 links cut one way since 200 ms')
   expect(await renderTable(partitioned, 400, 'n3', 1, 'nodes')).toMatch(/n2 .*\n ░+\n▸n3/)
   expect(await renderTable(partitioned, 900, 'n3', 1)).not.toContain('░')
 })

@@ -39,11 +39,11 @@ it('draws a tree with its faults', () => {
          │          │
          │          ╰─────† n5
          │
-         ╰──░──○ n3 ┬─────○ n6
+         ╰──░──· n3 ┬─────· n6
                     │
-                    ╰─────○ n7
+                    ╰─────· n7
 
-    ░ cut  † down  ━ carried it  ◆ origin  ● has it  ○ lacks it"
+    ░ cut  † down  ━ carried it  ◆ origin  ● has it  · lacks it"
   `)
   expect(describeNetworkPicture(picture)).toContain(
     'Links that carried the value: n1-n2, n2-n4. Cut links: n1-n3.',
@@ -54,18 +54,18 @@ it('draws a grid, and closes a ring with an odd number of nodes', () => {
   const draw = (topology: Topology) => renderNetworkPicture(build(topology, 115), { ...canvas, height: 6 })
   expect(['', draw(grid(3)), draw(ring(5))].flat().join('\n')).toMatchInlineSnapshot(`
     "
-    ◆ n1 ━━━● n2 ───○ n3
+    ◆ n1 ━━━● n2 ───· n3
     ┃       │       │
-    ● n4 ───○ n5 ───○ n6
+    ● n4 ───· n5 ───· n6
     │       │       │
-    ○ n7 ───○ n8 ───○ n9
-    ━ carried it  ◆ origin  ● has it  ○ lacks it
-    ◆ n1 ━━━━━━● n2 ──────○ n3
+    · n7 ───· n8 ───· n9
+    ━ carried it  ◆ origin  ● has it  · lacks it
+    ◆ n1 ━━━━━━● n2 ──────· n3
     ┃                     │
     ┃                     │
-    ● n5 ──────○ n4 ──────╯
+    ● n5 ──────· n4 ──────╯
 
-    ━ carried it  ◆ origin  ● has it  ○ lacks it"
+    ━ carried it  ◆ origin  ● has it  · lacks it"
   `)
 })
 

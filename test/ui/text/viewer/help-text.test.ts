@@ -29,7 +29,7 @@ const allGlyphs = [...listStatusGlyphs(style), ...listRunGlyphs(style)]
 
 it('explains each glyph of a node, a link or a message once', () => {
   const labels = allGlyphs.flatMap(({ label }) => label.split(' '))
-  const { dashed: _line, junctions: _lines, ...network } = style.symbols.network
+  const { junctions: _lines, ...network } = style.symbols.network
   expect(labels).toEqual(
     expect.arrayContaining(Object.values(network).filter((glyph) => typeof glyph === 'string')),
   )
