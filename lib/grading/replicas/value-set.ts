@@ -78,7 +78,8 @@ function judgeValue(
     if (isDue && !removal && arrival && markPresent(node, arrival) === 'late') return 'late'
     const staysAbsent = arrival === undefined && network.index.liveNodes.has(node)
     if (isDue || (foreseesDeadline && staysAbsent)) return removal ? 'lost' : 'missing'
-    return at > lateAt ? 'late' : undefined
+    // The check fails at the very instant of the limit.
+    return at > lateAt || (at >= lateAt && failure?.value === value) ? 'late' : undefined
   }
 
   return {

@@ -17,13 +17,15 @@ const createNumeric = (label: string, width: number): FrameColumn => ({
 })
 
 export function listItemColumns(comparison: ReplicaComparison): Summary<ComparedItem>[] {
+  // The headline already names a single mark.
+  const hasSeveralMarks = comparison.items.filter(({ marked }) => marked).length > 1
   return [
     totalColumn(comparison),
     ...(comparison.model.isWriteOnce ? [] : [expectedColumn(comparison)]),
     ...(getLatencyLimit(comparison) ? [slowestColumn(comparison)] : []),
     {
       column: { label: '', width: 'missing'.length, isSummary: true, grows: true },
-      getCell: ({ marked }) => (marked ? { text: marked.mark, status: 'wrong' } : {}),
+      getCell: ({ marked }) => (marked && hasSeveralMarks ? { text: marked.mark, status: 'wrong' } : {}),
     },
   ]
 }
