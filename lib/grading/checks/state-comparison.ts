@@ -55,7 +55,7 @@ export const stateReasons = [
 export type StateReason = (typeof stateReasons)[number]
 
 /** How `a` relates to `b`. Undefined if they lack the fields that would decide it. */
-export function orderVersions(a: Version, b: Version): VersionOrder | undefined {
+function orderVersions(a: Version, b: Version): VersionOrder | undefined {
   if (a.vc && b.vc) {
     if (dominates(a.vc, b.vc)) return dominates(b.vc, a.vc) ? 'equal' : 'dominates'
     return dominates(b.vc, a.vc) ? 'dominated' : 'concurrent'

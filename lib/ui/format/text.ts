@@ -122,14 +122,6 @@ export function justify(left: string, right: string, width: number, ellipsis: st
   return `${padEnd(truncate(left, available, ellipsis), available)} ${right}`
 }
 
-/** Wraps to at most `maxRows` lines, and truncates the last one. */
-export function wrapWithin(text: string, width: number, maxRows: number, ellipsis: string): string[] {
-  if (text === '' || maxRows < 1) return []
-  const lines = wrap(text, width)
-  const rest = lines.splice(maxRows - 1).join(' ')
-  return rest ? [...lines, truncate(rest, width, ellipsis)] : lines
-}
-
 /** Joins the parts, and drops the last ones until they fit in `width` columns. */
 export function joinWithin(parts: (string | false)[], separator: string, width: number): string {
   const kept = parts.filter((part) => part !== false)

@@ -3,7 +3,7 @@ import type { StateComparison, StateReason, StateRow } from '../../../grading/ch
 import { formatVector } from '../../../grading/checks/version-vector.ts'
 import { sanitize } from '../../format/text.ts'
 
-export const reasonLabels: Record<StateReason, string> = {
+const reasonLabels: Record<StateReason, string> = {
   concurrent: 'concurrent: neither dominates',
   dominates: 'dominates',
   dominated: 'dominated',
