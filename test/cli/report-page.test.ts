@@ -60,10 +60,10 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page } = await open(failure)
     const slider = page.getByRole('slider', { name: 'Time' })
     await slider.press('Home')
-    expect(await readCells(page)).toEqual(['', '· ', '· '])
+    expect(await readCells(page)).toEqual(['', '', '', ''])
 
     await page.locator('.event:has(.arrow.dropped) label').click()
-    expect(await readCells(page)).toEqual(['present', '◆ origin', '× dropped'])
+    expect(await readCells(page)).toEqual(['◆', '·', ' 1/2', ''])
     expect(await page.locator('.source [aria-current]').textContent()).toContain('node.send(')
     expect(await page.locator('.network .packet.bad').count()).toBe(1)
   })
@@ -102,7 +102,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
 
   it('the failure is readable without JavaScript, and in print', async () => {
     const { page } = await open(failure, { javaScriptEnabled: false })
-    expect(await readCells(page)).toEqual(['by 16.73 s', '◆ origin', '! stays missing'])
+    expect(await readCells(page)).toEqual(['◆', '✗', ' 1/2', ''])
     expect(await readExcerpt(page)).toEqual([expect.stringContaining('node.send(')])
     const readSelected = () => page.getByRole('radio', { checked: true }).inputValue()
     const opening = await readSelected()
@@ -129,7 +129,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     for (const panel of ['.verdict', '.events', '.source'])
       expect(await page.locator(panel).textContent()).toContain(attack)
     expect(
-      await page.getByRole('group', { name: 'Propagation table' }).locator('thead').textContent(),
+      await page.getByRole('group', { name: 'Propagation table' }).locator('tbody').textContent(),
     ).toContain('</script><!--')
     expect(await page.locator('.source .panel-head p').textContent()).toBe(hostileName)
     expect(await page.locator('.source [aria-current]').textContent()).toContain('throw new Error')

@@ -14,8 +14,8 @@ export type ReplicaModel = {
   detailLegend?: string
   /** Every item of the run, including those that are written after this moment. */
   listItems(moment: Moment): ReplicaItem[]
-  /** The headline while no replica is marked. `items` are those that exist. */
-  summarize(items: ComparedItem[], running: string[]): string
+  /** The headline while no replica is marked. `items` are those that exist, and `everywhere` is like "on all nodes". */
+  summarize(items: ComparedItem[], running: string[], everywhere: string): string
   /** Further numbers to show for each node. */
   nodeTotals?: { heading: string; count(moment: Moment, node: string): number }[]
 }

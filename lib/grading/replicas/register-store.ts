@@ -40,11 +40,11 @@ export function createRegisterStoreModel({ conflicts }: RegisterStoreSpec): Repl
       const keepsSiblings = conflicts === 'siblings' && !isLwwMode(moment.network)
       return listRegisters(moment.network).map((register) => compareKey(register, keepsSiblings, moment))
     },
-    summarize(keys) {
+    summarize(keys, _running, everywhere) {
       if (keys.length === 0) return 'No keys written yet'
       const accepted = keys.filter(({ expected }) => expected !== '')
       if (accepted.length === 0) return 'No write has been accepted yet'
-      return `${accepted.filter(isComplete).length} of ${pluralize(accepted.length, 'key')} as expected on every running node`
+      return `${accepted.filter(isComplete).length} of ${pluralize(accepted.length, 'key')} as expected ${everywhere}`
     },
   }
 }

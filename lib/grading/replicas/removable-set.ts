@@ -30,7 +30,7 @@ export function createRemovableSetModel(spec: RemovableSetSpec): ReplicaModel {
       listElements(moment, spec.workload).map((element) =>
         compareElement(element, expectElement(moment.network, spec, element), moment),
       ),
-    summarize: (items) => summarizeElements(items, 'as expected on every running node'),
+    summarize: (items, _running, everywhere) => summarizeElements(items, `as expected ${everywhere}`),
   }
 }
 

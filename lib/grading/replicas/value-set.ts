@@ -24,7 +24,7 @@ export function createValueSetModel({ workload }: ValueSetSpec): ReplicaModel {
         judgeValue(element, moment, missing?.value === element.value ? missing.node : undefined),
       )
     },
-    summarize: (items) => summarizeElements(items, 'on every running node'),
+    summarize: (items, _running, everywhere) => summarizeElements(items, everywhere),
   }
 }
 

@@ -15,7 +15,7 @@ import { describeOmittedItems, describeOmittedNodes, pickItems, sliceAround } fr
 
 export type FrameOptions = {
   failure?: LocatedFailure | undefined
-  /** The frame windows its rows to this many, counting dividers. */
+  /** The frame windows its rows to this many, counting dividers. It has one more if that leaves none out. */
   maxRows?: number
   /** Overrides the layout that suits the run. A row per node also shows each node's traffic. */
   rows?: 'items' | 'nodes' | undefined
@@ -123,7 +123,8 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
   const { before, visible, after } = sliceAround(items, focus ? items.indexOf(focus) : 0, maxLines)
   const summaries = listNodeColumns(comparison, options.rows === 'nodes')
   const allNodes = listNodeLines(network, at, options.node)
-  const room = Math.max(1, maxRows - 2)
+  // Two rows are summaries.
+  const room = Math.max(1, maxRows - (allNodes.length + 1 <= maxRows ? 1 : 2))
   const hasDividers = allNodes.length + allNodes.filter(({ divider }) => divider).length <= room
   const focusNode = options.node ?? focus?.marked?.nodes[0]
   const nodes = sliceAround(
@@ -168,7 +169,7 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
     corner: 'node',
     labelWidth: Math.max(...rows.map(({ label }) => label.length)),
     columns: [...itemColumns, ...summaries.map(({ column }) => column)],
-    rows: rows.slice(0, Math.max(2, maxRows)),
+    rows: rows.slice(0, Math.max(2, maxRows + 1)),
     isCompact: false,
     omittedColumns: [before, after],
     caption: rows.some(({ cells }) => cells.some(({ detail }) => detail))

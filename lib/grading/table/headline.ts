@@ -15,9 +15,12 @@ export function writeHeadline(
   if (worst?.marked === undefined) {
     const notice = items.find((item) => item.notice)?.notice
     if (notice) return notice
+    const everywhere =
+      running.length < network.propagation.nodes.length ? 'on all running nodes' : 'on all nodes'
     const summary = model.summarize(
       items.filter(({ exists }) => exists),
       running,
+      everywhere,
     )
     return `${summary}${isExcerpt ? ' (excerpt)' : ''}${describeMedian(comparison)}`
   }

@@ -31,6 +31,7 @@ export function pickItems(
   const followsNewest =
     (isFollowing || selected === undefined) && items.some(({ entries }) => entries.length > 0)
   const all = items.filter((item) => item.exists || (item === selected && !followsNewest))
+  if (all.length <= maxRows + 1) return all
   const inOrder = (picked: ComparedItem[]) => all.filter((item) => picked.includes(item))
   const isOnlyLate = marked.every((item) => item.marked?.mark === 'late')
   // Once playback reaches a failure, the items that it affects matter more than the newest.

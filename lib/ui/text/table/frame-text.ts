@@ -31,12 +31,11 @@ export function renderFrame(frame: TableFrame, canvas: Canvas): string[] {
   const headline =
     frame.marks.length > 0 ? paint('bad', `${symbols.failed} ${frame.headline}`) : frame.headline
   const tableWidth = columns.reduce((end, column) => end + column.gap + column.width, labelWidth + 1)
-  const omissions = [
-    paint('quiet', ` ${frame.omittedRows}`),
-    paint('accent', describeHiddenColumns(frame, columns, canvas)),
-  ] as const
+  const hiddenColumns = describeHiddenColumns(frame, columns, canvas)
+  const addHiddenColumns = (line: string) =>
+    hiddenColumns ? justify(line, paint('accent', ` ${hiddenColumns}`), width, symbols.ellipsis) : line
   const lines = [
-    paint('strong', headline),
+    hasLegend ? paint('strong', headline) : addHiddenColumns(paint('strong', headline)),
     ...renderHeadings(frame, columns, labelWidth, frame.isCompact && hasLegend, canvas),
     ...frame.rows.flatMap((row) => [
       ...(row.divider
@@ -44,9 +43,12 @@ export function renderFrame(frame: TableFrame, canvas: Canvas): string[] {
         : []),
       renderRow(row, columns, labelWidth, frame.isCompact, canvas),
     ]),
-    justify(...omissions, width, symbols.ellipsis),
+    ...(frame.omittedRows ? [paint('quiet', ` ${frame.omittedRows}`)] : []),
   ]
-  const legend = paint('quiet', joinWithin(listLegendEntries(frame, symbols), '  ', width))
+  const legendWidth = width - (hiddenColumns ? hiddenColumns.length + 2 : 0)
+  const legend = addHiddenColumns(
+    paint('quiet', joinWithin(listLegendEntries(frame, symbols), '  ', legendWidth)),
+  )
   const padding = Number.isFinite(height)
     ? Array<string>(Math.max(0, height - lines.length - 1)).fill('')
     : []

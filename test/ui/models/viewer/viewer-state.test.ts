@@ -52,14 +52,14 @@ describe('the table of a broadcast', () => {
 
   it('counts the values written so far, in the headline and in its rows', () => {
     expect(frameAt(601, [])).toMatchObject({
-      headline: '1 of 2 values on every running node',
+      headline: '1 of 2 values on all nodes',
       rows: [{ label: '1' }, { label: '2' }],
     })
   })
 
   it("doesn't count a crashed node against the others", () => {
     const frame = frameAt(900, [{ kind: 'crash', node: 'n1', at: 40 }])
-    expect(frame.headline).toBe('3 of 3 values on every running node')
+    expect(frame.headline).toBe('3 of 3 values on all running nodes')
     expect(findCell(frame, '1', 'reach').text).toBe('1/1')
   })
 })

@@ -55,7 +55,7 @@ it('divides the sides of a partition, while it lasts', async () => {
 it('scrolls 100 nodes and 200 values to the selection', async () => {
   const writes = Array.from({ length: 200 }, (_, index) => broadcast(index, 'n50', 1000 + index))
   const text = await renderTable(buildNetworkView(floodTrace(line(100), writes)), 300, 'n70', 100, 'nodes')
-  expect(text).toMatch(/\d+ nodes above, \d+ nodes below +← \d+ → \d+ more/)
+  expect(text).toMatch(/\d+ nodes above, \d+ nodes below.*← \d+ → \d+ more/s)
   expect(text).toMatch(/node .* 1100 /)
   expect(text).toMatch(/▸n70 +(● +)+101\/200/)
 })
