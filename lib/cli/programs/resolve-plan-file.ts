@@ -7,6 +7,7 @@ import { type JudgedReplay, judgeChallenge } from '../../grading/challenges/judg
 import { getChallengeProgram } from '../../grading/challenges/prepare.ts'
 import { addRecovery, findChallengeOfPlan } from '../../grading/challenges/rules.ts'
 import { loadGrader } from '../../grading/grader/load-grader.ts'
+import { addReplicaModel } from '../../grading/grader/replica-rules.ts'
 import { readPlanFile } from '../../grading/playground/plan-file.ts'
 import { replayPlan } from '../../grading/playground/replay-plan.ts'
 import type { Invocation } from '../commands/definition.ts'
@@ -37,7 +38,7 @@ export async function resolvePlanFile({
       const result = await replayPlan(
         openSandbox(context),
         { task, file },
-        challenge ? addRecovery(challenge, plan) : plan,
+        addReplicaModel(challenge ? addRecovery(challenge, plan) : plan, grader),
       )
       context.signal.throwIfAborted()
       if (!challenge || !result.featuredRun) return result

@@ -12,6 +12,7 @@ import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { loadGrader } from '../../grading/grader/load-grader.ts'
+import { addReplicaModel } from '../../grading/grader/replica-rules.ts'
 import { serializePlanFile } from '../../grading/playground/plan-file.ts'
 import { createPlaygroundPlan, preparePlanForPlayground } from '../../grading/playground/setup.ts'
 import { defaultSeed } from '../../grading/submission/grade-submission.ts'
@@ -35,7 +36,7 @@ export async function loadPlayground(task: Task, options: SetupOptions): Promise
   const { ownFile, isReference = false, nodes, seed = defaultSeed, run } = options
   const grader = await loadGrader(findPackageRoot(), task)
   const plan = run
-    ? preparePlanForPlayground(run.plan)
+    ? preparePlanForPlayground(addReplicaModel(run.plan, grader))
     : createPlaygroundPlan(grader, { seed, ...(nodes !== undefined && { nodes }) })
   const source = ownFile && withDiskErrors(ownFile, () => readFileSync(ownFile, 'utf8'))
   return {

@@ -1,4 +1,4 @@
-import type { PlanDraft, ReplicaRules } from '../../simulator/trace/plan.ts'
+import type { Plan, PlanDraft, ReplicaRules } from '../../simulator/trace/plan.ts'
 import type { Check, Grader } from './grader.ts'
 
 /**
@@ -32,6 +32,11 @@ export function addReplicaRules(grader: Grader): Grader {
       schedules: { ...schedules, plan: (...args) => addRules(schedules.scenario, schedules.plan(...args)) },
     }),
   }
+}
+
+/** A plan file that was written by hand may leave out its task's model. */
+export function addReplicaModel(plan: Plan, { replicas }: Grader): Plan {
+  return plan.observe && !plan.replicas && replicas ? { ...plan, replicas } : plan
 }
 
 /** The deadline of most tasks. A playground never ends, so it needs one even if its task has none. */
