@@ -28,6 +28,7 @@ import {
 import type { PlaygroundSetup } from './state/play.ts'
 import { type AppAction, reduce, restoreRun } from './state/reduce.ts'
 import type { LastGradingResult } from './state/run.ts'
+import { showsGrading } from './state/run-preview.ts'
 import { isAnimating, isShrinking } from './state/run-reduce.ts'
 import { openStudy } from './state/study.ts'
 
@@ -236,7 +237,7 @@ export function createSession(
     const keymap = getKeymap(state)
     const binding = findBinding(keymap, key)
     // Keys act on the result, so the preview has to uncover it.
-    if (run?.preview) dispatch({ kind: 'skip-preview' })
+    if (run?.viewer && showsRun(state) && showsGrading(run)) dispatch({ kind: 'skip-preview' })
     if (state.notice !== '') notify('')
     if (binding !== undefined) return trigger(binding, key)
     const character = key === 'space' ? ' ' : key

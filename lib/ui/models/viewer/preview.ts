@@ -66,11 +66,6 @@ export function advancePreview(preview: RunPreview, ms: number): RunPreview {
 export const hasPreviewEnded = ({ elapsedMs, viewer }: RunPreview) =>
   elapsedMs >= playMs + (viewer.focus ? holdMs.failing : holdMs.passing)
 
-/** Whether a preview's playback stops before the run's last change. */
-export function isExcerpt({ network: { trace, propagation }, timeline }: RunViewerState): boolean {
-  return trace.end.kind !== 'finished' || (timeline.at(-1)?.at ?? 0) < (propagation.changeTimes.at(-1) ?? 0)
-}
-
 function truncateTrace(trace: Trace): Trace {
   const cutAt = trace.events[maxLiveEvents]?.at
   if (cutAt === undefined) return trace

@@ -6,6 +6,7 @@ import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { type AppState, findScreen } from '../state/app.ts'
 import { getActiveTab, getDebrief, getReport, isProblemRun, listTabs, type RunState } from '../state/run.ts'
 import { listFindings } from '../state/run-failures.ts'
+import { showsGrading } from '../state/run-preview.ts'
 import { openStepper } from '../state/stepper.ts'
 import type { TaskState } from '../state/task.ts'
 import { toRun } from '../state/why.ts'
@@ -70,13 +71,20 @@ export function getSolutionKeymap(task: TaskState, state: AppState): Keymap {
 /** Bindings are in footer order. `task` is set if the run is a grading of the learner's program. */
 export function getRunKeymap(run: RunState, state: AppState, task?: TaskState): Keymap {
   const bindings = run.overlay ? listOverlayKeys(run, state, task) : listRunKeys(run, state, task)
-  if (!run.preview) return { bindings: [...bindings, ...appKeys] }
-  const label = run.smallest?.trace.plan.shrunkFrom
-    ? 'skip to a smaller run that fails the same way'
-    : 'skip playback'
+  if (!showsGrading(run)) return { bindings: [...bindings, ...appKeys] }
+  const label = run.viewer?.focus
+    ? 'see why'
+    : run.outcome.kind === 'running'
+      ? 'look at a run'
+      : 'see the result'
+  const skip = unless(describeMissingViewer(run), bind('open', 'skip-preview', 'Skip the playback', label))
   // The other keys still work, but they act on a screen that isn't visible yet.
-  const hidden = bindings.filter(({ meaning }) => meaning !== 'open' && meaning !== 'ends').map(hide)
-  return { bindings: [bind('open', 'skip-preview', 'Skip the playback', label), ...hidden, ...appKeys] }
+  const hidden = bindings
+    .filter(({ meaning }) => meaning !== 'open' && meaning !== 'ends')
+    .map((binding) =>
+      binding === back && run.outcome.kind === 'running' ? { ...back, label: 'stop' } : hide(binding),
+    )
+  return { bindings: [skip, ...hidden, ...appKeys] }
 }
 
 const stepClock = bindPair('step', 'step', 'step')

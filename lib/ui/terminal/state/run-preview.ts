@@ -76,3 +76,8 @@ function pickNextRun({ completed, previewed, viewer }: RunState): CompletedRun |
     (run.trace ? ratePreview(run.trace) : 0) * (unseen.includes(run) ? 2 : 1)
   return maxBy(candidates, rate)
 }
+
+/** The checklist and the table stay until there's a result to read, or until the learner looks at a run. */
+export function showsGrading({ preview, outcome, isPreviewSkipped, viewer }: RunState): boolean {
+  return preview !== undefined || (outcome.kind === 'running' && !isPreviewSkipped && !viewer?.focus)
+}

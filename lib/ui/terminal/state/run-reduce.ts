@@ -153,7 +153,6 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
         {
           ...run,
           plannedRuns: run.completed.length,
-          hasStoppedEarly: run.completed.length < run.plannedRuns,
         },
         event,
         autoplay,

@@ -20,8 +20,6 @@ export type RunState = {
   checks: Pick<CheckResult, 'id' | 'name' | 'required'>[]
   /** 0 until the program is built, and for a saved result. */
   plannedRuns: number
-  /** Whether grading skipped some of the planned runs, because an earlier one had failed. */
-  hasStoppedEarly?: boolean
   completed: CompletedRun[]
   /** The smallest counterexample so far, or the report's featured run. */
   smallest?: { trace: Trace; check: CheckResult | undefined } | undefined

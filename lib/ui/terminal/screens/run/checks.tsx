@@ -17,7 +17,9 @@ const maxNoteLength = 24
 /** Lists every check, then gives the details that don't fit in the list. */
 export function ChecksPane({ run }: { run: RunState }) {
   const { paint, symbols } = useTheme()
-  const results = listChecks(run).flatMap(({ result }) => (result && !getNote(result) ? result : []))
+  const results = listChecks(run)
+    .flatMap(({ result }) => (result && !getNote(result) ? result : []))
+    .sort((a, b) => Number(b.status === 'failed') - Number(a.status === 'failed'))
   const report = getReport(run)
   return (
     <Pane title="Checks" isFocused>
@@ -81,11 +83,13 @@ function getNote(result: CheckResult | undefined): string {
   return result?.status === 'passed' && result.message.length <= maxNoteLength ? sanitize(result.message) : ''
 }
 
-/** Failures come first. During grading a check can fail, but it can't pass until all runs have finished. */
-function listChecks(run: RunState) {
+/** During grading a check can fail, but it can't pass until all runs have finished. */
+export function listChecks(run: RunState) {
   const report = getReport(run)
   const results = report?.checks ?? run.completed.flatMap(({ failed }) => failed)
-  return (report?.checks ?? run.checks)
-    .map(({ id, name }) => ({ id, name, result: results.find((result) => result.id === id) }))
-    .sort((a, b) => Number(b.result?.status === 'failed') - Number(a.result?.status === 'failed'))
+  return (report?.checks ?? run.checks).map(({ id, name }) => ({
+    id,
+    name,
+    result: results.find((result) => result.id === id),
+  }))
 }

@@ -8,45 +8,42 @@ import { PlaybackBar } from '../../panes/playback-bar.tsx'
 import { TablePane } from '../../panes/table.tsx'
 import { findScreen, getOpenTask, type ScreenProps } from '../../state/app.ts'
 import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from '../../state/run.ts'
+import { showsGrading } from '../../state/run-preview.ts'
 import { getGrading } from '../../state/task.ts'
 import { ChecksPane } from './checks.tsx'
 import { DebriefView } from './debrief.tsx'
+import { GradingView } from './grading.tsx'
 import { DetailsPane } from './overlays.tsx'
-import { formatStatus, PreviewLine, RerunLine, RunLabel, RunStrip } from './status.tsx'
+import { formatStatus, RerunLine, RunLabel } from './status.tsx'
 import { WhyPane } from './why.tsx'
 
 const minTimelineRows = 18
 
 export function RunScreen({ screen, state }: ScreenProps<'result' | 'run'>) {
-  const { isScreenReader, baseFolder } = state
-  const shown = screen.kind === 'run' ? screen.run : getGrading(getOpenTask(state))
+  const { baseFolder } = state
+  const run = screen.kind === 'run' ? screen.run : getGrading(getOpenTask(state))
   const example = screen.kind === 'run' && screen.example
   const task = example ? undefined : findScreen(state, 'task')
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
-  const { preview } = shown
-  const run = { ...shown, viewer: preview?.viewer ?? shown.viewer }
   const { overlay, viewer } = run
   const name = isProblemRun(run) ? 'The problem' : task?.task.title
   const otherTitle = example ? `${run.task} Example: ${example.title}` : `Test of ${run.task}`
   const title = task ? `${task.task.number} ${name}` : otherTitle
   const status =
     (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
-  const tab = preview ? 'Table' : getActiveTab(run)
+  const tab = getActiveTab(run)
   const tabs = listTabs(run)
   const tabBar = (
     <Box height={1} flexShrink={0}>
       <Tabs names={tabs} selected={tab} />
-      {tab === 'Why' && run.why ? <RunLabel run={run} /> : !isScreenReader && <RunStrip run={run} />}
+      {tab !== 'Debrief' && tab !== 'Checks' && <RunLabel run={run} />}
     </Box>
   )
-  if (preview)
+  if (showsGrading(run))
     return (
       <Screen title={title} status={status}>
-        {tabBar}
-        {run.rerun ? <RerunLine run={run} /> : <PreviewLine run={run} />}
-        <TablePane viewer={preview.viewer} mode="overview" />
-        {rows >= minTimelineRows && <PlaybackBar viewer={preview.viewer} isPreview />}
+        <GradingView run={run} />
       </Screen>
     )
   const report = getReport(run)
@@ -60,7 +57,7 @@ export function RunScreen({ screen, state }: ScreenProps<'result' | 'run'>) {
   const hasClock = viewer && (overlay || (tab !== 'Why' && tab !== 'Checks'))
   return (
     <Screen title={title} status={status}>
-      {(viewer || run.outcome.kind === 'running') && tabBar}
+      {viewer && tabBar}
       <RerunLine run={run} />
       {viewer && overlay ? <DetailsPane viewer={viewer} /> : <TabPane run={run} baseFolder={baseFolder} />}
       {hasClock && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
