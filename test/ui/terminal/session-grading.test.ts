@@ -204,6 +204,7 @@ describe('after a result', () => {
     press('esc')
     expect(inspect(session).screen).toBe('result')
     press(':interview')
+    await flushPromises()
     expect(inspect(session).study).toMatchObject({ tab: 'interview' })
   })
 })
