@@ -28,11 +28,13 @@ export function findUnfounded(explanation: Explanation, run: Run, calls: CodeSte
   return claims.flatMap(([what, holds]) => (holds ? [] : what))
 }
 
-/** A node that a program made up and sent a message to occurs in the run too. */
+/** A node outside the cluster occurs in the run too if a message is sent to it, or a client's request names it. */
 function checkNames(text: string, run: Run): Claim[] {
   return [...new Set(text.match(/\bn\d+\b/g))].map((node) => [
     `${node} in "${text}"`,
-    run.nodes.includes(node) || run.messages({ to: node }).length > 0,
+    run.nodes.includes(node) ||
+      run.messages({ to: node }).length > 0 ||
+      run.requests().some(({ request }) => JSON.stringify(request).includes(`"${node}"`)),
   ])
 }
 

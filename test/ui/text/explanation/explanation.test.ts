@@ -69,7 +69,7 @@ function build(kind: Picture['kind'], { text = 'x', count = 12 } = {}): Explanat
         lines: Array.from({ length: 1 + 2 * index }, (_, rank) => ({
           file: 'main.ts',
           line: rank + 1,
-          text: `send(${text})`,
+          text: `send(${text.replace('\n', '')})`,
           hasRun: true,
           notes: [text],
           rank,
