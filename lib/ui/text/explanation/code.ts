@@ -58,7 +58,9 @@ export function renderSourceLine(
   const number = paint('quiet', String(line.line).padStart(4))
   const mark = line.hasRun ? paint('accent', symbols.executed) : ' '
   let end = 0
-  const parts = measureWidth(text.trim()) <= available ? [text.trim()] : wrapPlain(text.trim(), available - 2)
+  // `wrapPlain` counts characters, and a wide one takes two columns.
+  const perRow = measureWidth(text) > [...text].length ? Math.floor(available / 2) - 1 : available - 2
+  const parts = measureWidth(text.trim()) <= available ? [text.trim()] : wrapPlain(text.trim(), perRow)
   const rows = parts.map((part, row) => {
     const start = text.indexOf(part, end)
     end = start + part.length
