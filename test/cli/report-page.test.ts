@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { formatTime } from '../../lib/common/format.ts'
+import type { RunData } from '../../lib/ui/html/player/run-data.ts'
 import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../support/browser.ts'
 import { isWindows } from '../support/platform.ts'
 import { expectSuccess, runWorkbench } from './in-process.ts'
@@ -44,7 +46,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
 
   const readClock = (page: Page) => page.locator('.now').textContent()
   const readCells = (page: Page) => page.locator('.propagation tbody th ~ td').allTextContents()
-  const readStep = (page: Page) => page.locator('.steps [aria-current] .number').allTextContents()
+  const readExcerpt = (page: Page) => page.locator('.excerpt:visible').allTextContents()
 
   it('a failure has no errors, requests, axe violations or overflow', async () => {
     const { page, problems } = await open(failure)
@@ -54,29 +56,16 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     expect(readFileSync(failure).length).toBeLessThan(1_000_000)
   })
 
-  it('a step moves the slider, the cursor, the table and the source line', async () => {
+  it('an event moves the clock, the table and the source line', async () => {
     const { page } = await open(failure)
     const slider = page.getByRole('slider', { name: 'Time' })
     await slider.press('Home')
-    expect([await readStep(page), await readCells(page)]).toEqual([[], ['', '· ', '· ']])
+    expect(await readCells(page)).toEqual(['', '· ', '· '])
 
-    const step = page.locator('.steps button').nth(1)
-    await step.press('Enter')
-    expect(await readClock(page)).toBe(await step.locator('.time').textContent())
+    await page.locator('.event:has(.arrow.dropped) label').click()
     expect(await readCells(page)).toEqual(['present', '◆ origin', '× dropped'])
     expect(await page.locator('.source [aria-current]').textContent()).toContain('node.send(')
     expect(await page.locator('.network .packet.bad').count()).toBe(1)
-
-    for (const width of [1280, 375]) {
-      await page.setViewportSize({ width, height: 900 })
-      const { x = 0, width: length = 0 } = (await slider.boundingBox()) ?? {}
-      const thumbWidth = 18
-      const thumb = x + thumbWidth / 2 + Number(await slider.inputValue()) * (length - thumbWidth)
-      const cursor = await page.evaluate<number>(
-        "(({ left, right }) => (left + right) / 2)(document.querySelector('.cursor').getBoundingClientRect())",
-      )
-      expect(cursor).toBeCloseTo(thumb, 0)
-    }
   })
 
   it('the keyboard steps and plays', async () => {
@@ -85,11 +74,11 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     await slider.press('Home')
     const start = await readClock(page)
     const visited = []
-    for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowUp', 'ArrowLeft']) {
+    for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp']) {
       await slider.press(key)
-      visited.push(await readStep(page))
+      visited.push(await page.locator('.network .packet.bad').count())
     }
-    expect(visited).toEqual([['1'], ['2'], ['3'], ['2'], []])
+    expect(visited).toEqual([0, 1, 0])
     await slider.press('Space')
     await expect.poll(() => readClock(page), { timeout: 20_000 }).not.toBe(start)
     await slider.press('Space')
@@ -99,7 +88,8 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   it('with reduced motion, playback jumps between events', async () => {
     const { page } = await open(failure, { reducedMotion: 'reduce' })
     await page.clock.install()
-    const eventTimes = [await readClock(page), ...(await page.locator('.events .time').allTextContents())]
+    const { timeline } = JSON.parse((await page.locator('script[type]').textContent()) ?? '') as RunData
+    const eventTimes = timeline.map(({ at }) => formatTime(at))
     await page.getByRole('button', { name: 'Play' }).click()
     const shown = new Set<string | null>()
     for (let second = 0; second < 5; second++) {
@@ -112,10 +102,13 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
 
   it('the failure is readable without JavaScript, and in print', async () => {
     const { page } = await open(failure, { javaScriptEnabled: false })
-    expect([await readStep(page), await readCells(page)]).toEqual([
-      ['3'],
-      ['by 16.73 s', '◆ origin', '! stays missing'],
-    ])
+    expect(await readCells(page)).toEqual(['by 16.73 s', '◆ origin', '! stays missing'])
+    expect(await readExcerpt(page)).toEqual([expect.stringContaining('node.send(')])
+    const readSelected = () => page.getByRole('radio', { checked: true }).inputValue()
+    const opening = await readSelected()
+    await page.getByRole('radio', { checked: true }).press('ArrowDown')
+    expect(await readSelected()).not.toBe(opening)
+    expect(await readExcerpt(page)).toHaveLength(1)
     expect(
       await page
         .getByRole('heading', { name: "Likely cause: Lost values aren't resent in time" })
@@ -141,7 +134,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     expect(await page.locator('.source .panel-head p').textContent()).toBe(hostileName)
     expect(await page.locator('.source [aria-current]').textContent()).toContain('throw new Error')
     await page.getByRole('slider').press('Home')
-    await expect.poll(() => readStep(page)).toEqual([])
+    await expect.poll(() => page.locator('.source [aria-current]').count()).toBe(0)
     expect(await page.locator('img').count()).toBe(0)
     expect(await measurePhoneOverflow(page)).toBe(0)
     expect(problems).toEqual([])
@@ -151,11 +144,12 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     await runWorkbench('class in --report out', { cwd })
     const { page, problems } = await open(join(cwd, 'out', 'ada.html'))
     expect(await page.locator('script:not([type])').count()).toBe(1)
-    const readSteps = () =>
-      Promise.all(['1.1', '1.5'].map((task) => page.locator(`[id="${task}"] [aria-current=step]`).count()))
-    expect(await readSteps()).toEqual([1, 1])
+    const readClocks = () => page.locator('.now').allTextContents()
+    const [first, last] = await readClocks()
     await page.getByRole('slider').last().press('Home')
-    await expect.poll(readSteps).toEqual([1, 0])
+    await expect.poll(async () => (await readClocks())[1]).not.toBe(last)
+    expect((await readClocks())[0]).toBe(first)
+    expect(await page.locator('[id="1.5"] .event :checked').count()).toBe(1)
     expect(problems).toEqual([])
   })
 })

@@ -22,13 +22,14 @@ it('leaves the script out of a page without a run', () => {
 it.each([
   { name: 'long after the last step', at: 9000, step: { kind: 'note', at: 100 } },
   { name: 'when a missing action was due', at: 100, step: { kind: 'missing', at: 9000 } },
-] as const)('gives one time in the header and on the axis for a failure $name', ({ at, step }) => {
+] as const)('gives one time in the header and on the clock for a failure $name', ({ at, step }) => {
   const steps = [{ ...step, node: 'n1', text: 'n1 went silent.' }]
   const checks = [createCheck('delivery', 'Delivery', { status: 'failed', scenario: 'line', at, steps })]
   const html = renderReportSection({
     report: { ...violatedReport, checks },
     featuredRun: floodTrace(line(3), [broadcast(100, 'n1', 7)]),
   })
+  expect(html.match(/n1 went silent/g)).toHaveLength(1)
   expect(html).toContain('fails at 9 s')
-  expect(html).toContain('>9 s</text>')
+  expect(html).toContain('"now">9 s<')
 })

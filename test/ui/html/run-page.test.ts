@@ -113,6 +113,17 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     expect(await page.locator('.chart h3').textContent()).toBe("Each node's view of n2")
     expect(await page.locator('.chart .legend').textContent()).toMatch(/down.*stale.*suspect.*removed/)
     expect(await page.locator('.network .down .name').textContent()).toBe('n2')
+    const slider = page.getByRole('slider')
+    await slider.fill('0.3')
+    const { x = 0, width = 0 } = (await slider.boundingBox()) ?? {}
+    const thumbWidth = 18
+    const cursor = await page.evaluate<number>(
+      "(({ left, right }) => (left + right) / 2)(document.querySelector('.cursor').getBoundingClientRect())",
+    )
+    expect(cursor).toBeCloseTo(
+      x + thumbWidth / 2 + Number(await slider.inputValue()) * (width - thumbWidth),
+      0,
+    )
     expect(await findAxeViolations(page)).toEqual([])
     expect(await measurePhoneOverflow(page)).toBe(0)
     expect(problems).toEqual([])

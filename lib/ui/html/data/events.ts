@@ -33,7 +33,7 @@ export function pickPageEvents(
       .map(({ item }) => item)
   }
   const run = new Run(trace, index)
-  const logs = pick(listLogs(trace), maxLogs, 'logs').map(({ id, at, node, text }) => ({
+  const logs = pick(listLogs(run), maxLogs, 'logs').map(({ id, at, node, text }) => ({
     id,
     at,
     kind: 'note' as const,
