@@ -40,7 +40,7 @@ export function ExplanationView({ explanation, group }: { explanation: Explanati
   )
 }
 
-const maxExcerptLines = 16
+const maxExcerptLines = 10
 
 function Excerpt({ title, lines }: CodeExcerpt) {
   const shown = lines.filter(({ rank }) => rank < maxExcerptLines)
