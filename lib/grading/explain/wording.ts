@@ -124,7 +124,9 @@ export function annotateCall(
     }),
     ...call.caught.map(({ line, error }) => ({ line, text: `caught ${error}` })),
     ...(call.timers ? calls.timersOf(call.node) : []).flatMap((timer) => [
-      ...(timer.setBy === call ? [{ line: timer.line, text: describeTimer(timer) }] : []),
+      ...(timer.setBy === call
+        ? [{ line: timer.line, text: describeTimer(timer, calls.recording.until === undefined) }]
+        : []),
       ...(timer.line && timer.canceled?.call === call
         ? [{ line: timer.canceled.line, text: `canceled the timer from ${formatExactTime(timer.setBy.at)}` }]
         : []),
@@ -143,8 +145,9 @@ export function annotateCall(
   ]
 }
 
-export function describeTimer({ delayMs, firings, canceled }: CodeTimer): string {
+export function describeTimer({ delayMs, firings, canceled }: CodeTimer, isWholeRun = true): string {
   if (firings.length > 1) return `fires every ${formatTime(delayMs)}`
+  if (!isWholeRun) return `timer of ${formatTime(delayMs)}`
   const fate = firings.length === 1 ? 'fired once' : canceled ? 'canceled' : 'never fired'
   return `timer of ${formatTime(delayMs)}, ${fate}`
 }

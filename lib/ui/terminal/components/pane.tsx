@@ -8,39 +8,18 @@ type PaneProps = BoxProps & {
   title?: string
   isFocused?: boolean
   fitsContent?: boolean
-  /** Makes the bottom border a divider. The next pane sets `borderTop={false}`, and its title goes on the divider. */
-  joinsNext?: boolean
   children: ReactNode
 }
 
-const joinedBorder = {
-  topLeft: '╭',
-  top: '─',
-  topRight: '╮',
-  left: '│',
-  right: '│',
-  bottomLeft: '├',
-  bottom: '─',
-  bottomRight: '┤',
-}
-
 /** A bordered box with its title in the top border. It shares the free space unless it has a size or fits its content. */
-export function Pane({
-  title,
-  isFocused = false,
-  fitsContent = false,
-  joinsNext = false,
-  children,
-  ...layout
-}: PaneProps) {
+export function Pane({ title, isFocused = false, fitsContent = false, children, ...layout }: PaneProps) {
   const { paint, symbols } = useTheme()
   const isFixed = fitsContent || layout.width !== undefined || layout.height !== undefined
-  const unicodeBorder = joinsNext ? joinedBorder : 'round'
   return (
     <Box
       flexDirection="column"
       paddingX={1}
-      borderStyle={symbols === unicodeSymbols ? unicodeBorder : 'classic'}
+      borderStyle={symbols === unicodeSymbols ? 'round' : 'classic'}
       {...(isFocused ? { borderColor: 'cyan' } : { borderDimColor: true })}
       {...(isFixed ? { flexShrink: 0 } : { flexGrow: 1, flexBasis: 0 })}
       {...layout}

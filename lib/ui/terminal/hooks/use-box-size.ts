@@ -1,7 +1,7 @@
 import { type DOMElement, measureElement, useStdout } from 'ink'
 import { type RefObject, useInsertionEffect, useLayoutEffect, useRef, useState } from 'react'
 
-export type BoxSize = { width: number; height: number }
+type BoxSize = { width: number; height: number }
 
 /** Ink has no resize observer, and a component that renders on its own can resize its parents and siblings. */
 const observers = new Set<() => void>()
@@ -9,12 +9,10 @@ const observers = new Set<() => void>()
 /** Longer than Ink's render throttle (`maxFps` in run-app.ts). */
 const redrawMs = 8
 
-/** The size that Ink's layout gave the `<Box>` with the returned ref. It's `estimate` until the first layout. */
-export function useBoxSize(
-  estimate: BoxSize = { width: 0, height: 0 },
-): [RefObject<DOMElement | null>, BoxSize] {
+/** The size that Ink's layout gave the `<Box>` with the returned ref. It's zero until the first layout. */
+export function useBoxSize(): [RefObject<DOMElement | null>, BoxSize] {
   const ref = useRef<DOMElement>(null)
-  const [size, setSize] = useState(estimate)
+  const [size, setSize] = useState({ width: 0, height: 0 })
   const { stdout } = useStdout()
   // Ink draws a new box once before it's measured. Holding that frame back until the next one avoids a flicker.
   useInsertionEffect(() => {

@@ -1,7 +1,14 @@
 import type { AppState } from '../state/app.ts'
-import { findAtSameNode, findLastChange, findSender, listNames, type StepperState } from '../state/stepper.ts'
+import {
+  findAtSameNode,
+  findLastChange,
+  findSender,
+  getFocusLine,
+  listNames,
+  type StepperState,
+} from '../state/stepper.ts'
 import type { TaskState } from '../state/task.ts'
-import { bind, bindAction, bindPair, type Keymap, unavailable, unless } from './keymap.ts'
+import { bind, bindAction, bindPair, type KeyBinding, type Keymap, unavailable, unless } from './keymap.ts'
 import { appKeys, back, scrollPages } from './shared-bindings.ts'
 import { bindEdit } from './task.ts'
 
@@ -10,11 +17,13 @@ export function getStepperKeymap(
   state: AppState,
   task: TaskState | undefined,
 ): Keymap {
-  const { entries, index, variable } = stepper
+  const { entries, index, variable, code } = stepper
   const goTo = (target: number, reason: string) =>
     target === -1 ? unavailable(reason) : ({ kind: 'stepper-go', index: target } as const)
   const [previous, next] = [findAtSameNode(stepper, -1), findAtSameNode(stepper, 1)]
   const node = entries[index]?.node
+  const withCode = (binding: KeyBinding) =>
+    unless(code.kind !== 'recorded' && "This run's code isn't shown.", binding)
   return {
     bindings: [
       unless(
@@ -32,26 +41,32 @@ export function getStepperKeymap(
           `at ${node}`,
         ),
       ),
-      unless(
-        listNames(stepper).length === 0 && 'This event has no variables.',
-        bind('nextValue', 'stepper-variable', 'Show the next variable in full', 'variable'),
-      ),
-      bind(
-        'open',
-        goTo(
-          findLastChange(stepper),
-          variable === undefined ? 'Press v to select a variable.' : "It didn't change before this event.",
+      withCode(
+        unless(
+          listNames(stepper).length === 0 && 'This event has no variables.',
+          bind('nextValue', 'stepper-variable', 'Show the next variable in full', 'variable'),
         ),
-        "Go to the selected variable's last change",
-        'last change',
+      ),
+      withCode(
+        bind(
+          'open',
+          goTo(
+            findLastChange(stepper),
+            variable === undefined ? 'Press v to select a variable.' : "It didn't change before this event.",
+          ),
+          "Go to the selected variable's last change",
+          'last change',
+        ),
       ),
       back,
-      bindAction(
-        goTo(findSender(stepper), "This event isn't a message from a node's code."),
-        'Go to the sender of this message',
-        'sender',
+      withCode(
+        bindAction(
+          goTo(findSender(stepper), "This event isn't a message from a node's code."),
+          'Go to the sender of this message',
+          'sender',
+        ),
       ),
-      ...(task ? [bindEdit(task, state, entries[index]?.call?.lines[0])] : []),
+      ...(task ? [bindEdit(task, state, getFocusLine(stepper))] : []),
       scrollPages,
       bindPair('ends', (by) => ({ kind: 'stepper-move', by: by * Infinity })),
       ...appKeys,

@@ -1,7 +1,7 @@
 import type { Run } from '../../../grading/checks/run.ts'
 import { CallIndex } from '../../../grading/explain/calls.ts'
 import { findEntry, listTimeline, type TimelineEntry } from '../../../grading/explain/timeline.ts'
-import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import type { CodeLine, CodeRecording } from '../../../runtime/program/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 
 export type StepperPosition = Parameters<typeof findEntry>[1]
@@ -115,6 +115,12 @@ export function listNames(state: StepperState): string[] {
       ...(variables?.parts.keys() ?? []),
     ]),
   ]
+}
+
+/** The line that changed the selected variable in this event, or else the event's first line. */
+export function getFocusLine({ entries, index, variable }: StepperState): CodeLine | undefined {
+  const call = entries[index]?.call
+  return call?.changes.find(({ path, line }) => line && path[0] === variable)?.line ?? call?.lines[0]
 }
 
 /** The nearest event at the same node, or -1. */

@@ -1,10 +1,11 @@
 import { Run } from '../../../grading/checks/run.ts'
 import { explainFailure } from '../../../grading/explain/explain.ts'
+import type { Explanation } from '../../../grading/report/explanation.ts'
 import { type CheckResult, failedChecks } from '../../../grading/report/report.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
 import { crashCheckId } from '../../models/report/crash-check.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { getReport, isProblemRun, type RunState } from './run.ts'
+import { getReport, isProblemRun, type RunState, type WhyState } from './run.ts'
 import { getDiagnosis } from './run-failures.ts'
 
 export type WhyAction =
@@ -34,11 +35,18 @@ export function reduceWhy(run: RunState, action: WhyAction): RunState {
   if (why === undefined || viewer === undefined) return run
   if (action.kind === 'why-select') {
     const selected = Math.max(0, Math.min(why.explanation.events.length - 1, why.selected + action.by))
-    return { ...run, why: { ...why, selected } }
+    return { ...run, isPinned: true, why: { ...why, selected } }
   }
   const { check, recording } = action
   if (check !== why.check) return run
   if (recording?.kind !== 'recorded') return { ...run, why: { ...why, isComplete: true } }
   const explanation = explainFailure(check, toRun(viewer), { recording, diagnosis: why.diagnosis })
-  return { ...run, why: { ...why, explanation, selected: explanation.opensOn, isComplete: true } }
+  return { ...run, why: { ...why, explanation, selected: keepSelection(why, explanation), isComplete: true } }
+}
+
+/** The code adds events, and may suggest a better one to open on. An event that the learner chose stays selected. */
+function keepSelection({ explanation, selected }: WhyState, { events, opensOn }: Explanation): number {
+  const chosen = selected === explanation.opensOn ? undefined : explanation.events[selected]
+  const index = events.findIndex(({ at, text }) => at === chosen?.at && text === chosen.text)
+  return index === -1 ? opensOn : index
 }

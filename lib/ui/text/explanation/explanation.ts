@@ -2,7 +2,7 @@ import { sum } from '../../../common/collections.ts'
 import type { Explanation } from '../../../grading/report/explanation.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { sanitize, wrap, wrapIndented } from '../../format/text.ts'
+import { sanitize, truncateStart, wrap, wrapIndented } from '../../format/text.ts'
 import { renderExcerpt } from './code.ts'
 import { renderFigure } from './figures.ts'
 import { renderRule, toOneLine } from './row.ts'
@@ -68,11 +68,23 @@ export function renderExplanation(
   const excerpt = code && codeRows > 0 ? renderExcerpt(code, codeRows, style) : []
   const padding =
     hasCode && height < Infinity && cause.length > 0 ? Math.max(0, codeRows - excerpt.length) : 0
+  // A screen has the file's name elsewhere, and can open it.
+  const file = height === Infinity ? toOneLine(code?.lines.find(({ rank }) => rank === 0)?.file ?? '') : ''
+  const corner = hidden
+    ? paint('accent', hidden)
+    : file && paint('quiet', truncateStart(file, style.width >> 1, symbols.ellipsis))
   const rule =
-    hasCode || hidden
-      ? [renderRule(paint('strong', toOneLine(code?.title ?? '')), hidden && paint('accent', hidden), style)]
-      : []
-  return [...head, ...figure, ...rows, ...rule, ...excerpt, ...Array<string>(padding).fill(''), ...cause]
+    hasCode || hidden ? [renderRule(paint('strong', toOneLine(code?.title ?? '')), corner, style)] : []
+  const lines = [
+    ...head,
+    ...figure,
+    ...rows,
+    ...rule,
+    ...excerpt,
+    ...Array<string>(padding).fill(''),
+    ...cause,
+  ]
+  return lines.length <= height ? lines : [...lines.slice(0, height - 1), symbols.ellipsis]
 }
 
 function renderHeadline(

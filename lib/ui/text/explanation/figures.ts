@@ -41,7 +41,10 @@ function renderSpread(
     limitAt !== undefined && `${symbols.axis.vertical} is the limit, ${formatTime(limitAt - from)}`,
     partitions.length > 0 && `${symbols.network.partition} is a partition`,
   ]
-  const caption = [`The spread of ${formatValue(value)}`, ...parts].filter(Boolean).join(symbols.separator)
+  // Without a timeline, there are no marks to explain.
+  const caption = [`The spread of ${formatValue(value)}`, ...(symbols.span ? parts : [])]
+    .filter(Boolean)
+    .join(symbols.separator)
   const lines = rows.map(({ label, arrivesAt, note, isWrong }) => {
     const row = createRow(style)
     row.put(margin, label, isWrong ? 'bad' : undefined)

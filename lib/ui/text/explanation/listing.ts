@@ -2,6 +2,7 @@ import { basename } from 'node:path'
 import type { CallIndex } from '../../../grading/explain/calls.ts'
 import { annotateCall } from '../../../grading/explain/wording.ts'
 import type {
+  CodeLine,
   CodeStep,
   ColumnRange,
   ExecutedLine,
@@ -11,12 +12,17 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSourceLine } from './code.ts'
 import { toOneLine } from './row.ts'
 
-/** The whole program, marked with what one call did. `focusRow` has the call's first line. */
-export function renderCallListing(call: CodeStep, calls: CallIndex, style: RenderOptions) {
+/** The whole program, marked with what one call did. `focusRow` has the line `focus`. */
+export function renderCallListing(
+  call: CodeStep,
+  focus: CodeLine | undefined,
+  calls: CallIndex,
+  style: RenderOptions,
+) {
   const { source, recording } = calls
   const ran = source.expand(call.lines)
   const notes = annotateCall(call, calls)
-  const first = call.lines[0] && source.get(call.lines[0])
+  const focused = focus && source.get(focus)
   const rows: string[] = []
   let focusRow = 0
   for (const line of source.lines) {
@@ -26,7 +32,7 @@ export function renderCallListing(call: CodeStep, calls: CallIndex, style: Rende
     const outline = recording.outlines[line.file]
     if (line.line === 1 && Object.keys(recording.sources).length > 1)
       rows.push(style.paint('title', toOneLine(basename(line.file))))
-    if (line === first) focusRow = rows.length
+    if (line === focused) focusRow = rows.length
     const own = notes.filter((note) => isHere(note.line))
     const count = executed && executed.count > 1 ? [`ran ${executed.count} times`] : []
     rows.push(

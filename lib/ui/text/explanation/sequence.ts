@@ -67,7 +67,7 @@ export function renderEvent(
       const row = addRow()
       if (index === 0 && (fits || kind === 'missing'))
         row.put(start - 2, glyph, kind === 'missing' ? 'bad' : 'accent')
-      row.put(start - 1, ` ${part} `, tone)
+      row.put(start - 1, start + measureWidth(part) < width ? ` ${part} ` : ` ${part}`, tone)
       free = start + measureWidth(part) + 2
     }
   }
@@ -95,7 +95,7 @@ export function renderEvent(
     const isOwnSpace = [...lifelines.values()].every(
       (other) => other <= (column ?? Infinity) || other > start,
     )
-    if (isOwnSpace && start + measureWidth(text) <= width) {
+    if (isOwnSpace && start + measureWidth(text) < width) {
       rows.at(-1)?.put(start - 1, ` ${text} `, 'accent')
       free = start + measureWidth(text) + 2
     } else

@@ -87,9 +87,10 @@ function getNote(result: CheckResult | undefined): string {
 export function listChecks(run: RunState) {
   const report = getReport(run)
   const results = report?.checks ?? run.completed.flatMap(({ failed }) => failed)
-  return (report?.checks ?? run.checks).map(({ id, name }) => ({
+  return (report?.checks ?? run.checks).map(({ id, name, required }) => ({
     id,
     name,
+    required,
     result: results.find((result) => result.id === id),
   }))
 }

@@ -41,7 +41,7 @@ export function GradingView({ run }: { run: RunState }) {
         <Pane
           title={`${name} at ${formatDuration(preview.viewer.at)}${symbols.separator}${describeConditions(preview.source.plan)}`}
         >
-          <PropagationTable viewer={preview.viewer} hasBanner={false} />
+          <PropagationTable viewer={preview.viewer} />
         </Pane>
       )}
     </>

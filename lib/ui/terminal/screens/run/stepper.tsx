@@ -14,7 +14,14 @@ import { ScrollText } from '../../components/scroll-view.tsx'
 import { Lines } from '../../components/text.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import type { ScreenProps } from '../../state/app.ts'
-import { getCalls, getMessage, listNames, messageName, type StepperState } from '../../state/stepper.ts'
+import {
+  getCalls,
+  getFocusLine,
+  getMessage,
+  listNames,
+  messageName,
+  type StepperState,
+} from '../../state/stepper.ts'
 
 /** Every event of a run, with the selected one's code and variables. */
 export function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: ScreenProps<'stepper'>) {
@@ -23,7 +30,11 @@ export function StepperScreen({ screen: stepper, state: { size, isScreenReader }
   const style = useMemo(() => ({ ...theme, width: size.columns }), [theme, size.columns])
   const calls = getCalls(stepper)
   const call = entries[index]?.call
-  const listing = useMemo(() => call && calls && renderCallListing(call, calls, style), [call, calls, style])
+  const focus = getFocusLine(stepper)
+  const listing = useMemo(
+    () => call && calls && renderCallListing(call, focus, calls, style),
+    [call, focus, calls, style],
+  )
   const eventRows = isScreenReader
     ? 1
     : Math.max(2, Math.floor(size.rows * (code.kind === 'absent' ? 0.55 : 0.18)))

@@ -44,7 +44,11 @@ export function WhyPane({ run, baseFolder }: WhyPaneProps) {
       ...difference,
     ]
   }
-  if (isScreenReader) return <Text>{draw({ ...theme, width: columns }, Infinity).join('\n')}</Text>
+  if (isScreenReader) {
+    // The list has no pointer.
+    const position = `Event ${why.selected + 1} of ${why.explanation.events.length} is selected.`
+    return <Text>{[...draw({ ...theme, width: columns }, Infinity), position].join('\n')}</Text>
+  }
   return <Plot draw={(canvas) => draw(canvas, canvas.height)} />
 }
 
