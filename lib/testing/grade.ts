@@ -18,7 +18,7 @@ export const grade: typeof api.grade = async (options) => {
   const { report } = await withSandbox((sandbox) =>
     gradeSubmission(sandbox, { task, file }, { now: () => 0 }, { seed }),
   )
-  const { renderBriefReport } = await import('../ui/text/report/brief-report.ts')
+  const { renderBriefReport } = await import('../ui/print/brief-report.ts')
   const style = {
     width: 80,
     paint: paintPlain,

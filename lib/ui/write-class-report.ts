@@ -12,7 +12,6 @@ import type { ClassManifest } from '../grading/class/records.ts'
 import { listResultsPages, pageFile, type ReportFolder } from '../grading/class/report-folder.ts'
 import { renderClassPage, renderResultsPage } from './html/class/class-page.tsx'
 import { renderLearnerPage } from './html/report-page.ts'
-import { formatVerdictLabel } from './models/report/verdict-wording.ts'
 import {
   attemptsCsvHeader,
   buildClassSuites,
@@ -21,8 +20,9 @@ import {
   renderGradebookCsv,
   renderGradesRows,
   renderSkippedCsv,
-} from './text/reporters/class-files.ts'
-import { JunitStream } from './text/reporters/junit.ts'
+} from './reporters/class-files.ts'
+import { JunitStream } from './reporters/junit.ts'
+import { formatVerdictLabel } from './wording/verdict-wording.ts'
 
 /** Writes the learners' pages and the teacher's summaries from the saved attempts. The output is deterministic. */
 export async function writeClassReport(

@@ -27,11 +27,24 @@ const allowedImports: Record<string, string[]> = {
   'grading/checks': ['theory', 'simulator/trace', 'simulator/protocol'],
   'grading/scenarios': ['grading/checks', 'simulator/trace', 'simulator/protocol', 'simulator/random'],
   'ui/format': ['grading', 'course', 'simulator'],
-  'ui/models': ['ui/format', 'grading', 'theory', 'runtime/program', 'simulator'],
-  'ui/html': ['ui/format', 'ui/models', 'grading', 'course', 'runtime/program', 'simulator'],
-  'ui/text': [
+  'ui/wording': ['ui/format', 'grading', 'theory', 'runtime/program', 'simulator'],
+  'ui/viewer': ['ui/format', 'ui/pictures/chart', 'grading', 'theory', 'simulator'],
+  'ui/html': [
     'ui/format',
-    'ui/models',
+    'ui/wording',
+    'ui/viewer',
+    'ui/pictures/chart/chart-model',
+    'ui/pictures/network/picture.ts',
+    'ui/pictures/network/topology-shape',
+    'grading',
+    'course',
+    'runtime/program',
+    'simulator',
+  ],
+  'ui/pictures': [
+    'ui/format',
+    'ui/wording',
+    'ui/viewer',
     'demos',
     'grading',
     'course',
@@ -77,6 +90,12 @@ it.each(Object.entries(allowedImports))('%s imports only from %j', (folder, allo
       ({ to }) => ![folder, 'common', ...allowed].some((name) => to.startsWith(`lib/${name}`)),
     ),
   ).toEqual([])
+})
+
+it('text that commands print imports nothing of the interactive UI', () => {
+  const isText = (file: string) => /^lib\/ui\/(print|reporters|screens\/\w+\/text)\//.test(file)
+  const isInteractive = (file: string) => /^lib\/ui\/(terminal|screens|html)\//.test(file) && !isText(file)
+  expect(withinLib.filter(({ from, to }) => isText(from) && isInteractive(to))).toEqual([])
 })
 
 it('exercises import lib only through the entry points', () => {

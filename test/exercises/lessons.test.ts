@@ -20,8 +20,8 @@ import { reportSchema } from '../../lib/grading/report/report-schema.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import { paintPlain } from '../../lib/ui/format/paint.ts'
 import { unicodeSymbols } from '../../lib/ui/format/symbols.ts'
-import { renderBriefReport } from '../../lib/ui/text/report/brief-report.ts'
-import { maxDebriefLines } from '../../lib/ui/text/report/debrief-text.ts'
+import { renderBriefReport } from '../../lib/ui/print/brief-report.ts'
+import { maxDebriefLines } from '../../lib/ui/print/debrief-text.ts'
 
 const tasks = allTasks(loadTrack())
 const style = { width: 80, paint: paintPlain, symbols: unicodeSymbols, base: '/' }

@@ -1,8 +1,8 @@
 import { pluralize } from '../../common/format.ts'
 import type { GradeEvent } from '../../grading/report/grade-event.ts'
 import type { CheckResult } from '../../grading/report/report.ts'
-import { describeEarlyVerdict, stageLabels } from '../../ui/models/report/verdict-wording.ts'
 import type { GradingSnapshot } from '../../ui/terminal/live-grading.tsx'
+import { describeEarlyVerdict, stageLabels } from '../../ui/wording/verdict-wording.ts'
 import type { CliContext } from '../process/context.ts'
 import { createProgressLog } from './progress-log.ts'
 

@@ -9,10 +9,10 @@ export async function printReport(
   { file: fileArg, verbose, logs }: { file?: string; verbose?: true; logs?: true },
   { style, cwd, print }: CliContext,
 ): Promise<void> {
-  const { renderReport } = await import('../../ui/text/report/report-text.ts')
-  const { renderBriefReport, renderNextStep } = await import('../../ui/text/report/brief-report.ts')
+  const { renderReport } = await import('../../ui/print/report-text.ts')
+  const { renderBriefReport, renderNextStep } = await import('../../ui/print/brief-report.ts')
   if (logs && trace)
-    print(...(await import('../../ui/text/report/logs-text.ts')).renderLogs(report.task, trace, style), '')
+    print(...(await import('../../ui/print/logs-text.ts')).renderLogs(report.task, trace, style), '')
   const render = verbose ? renderReport : renderBriefReport
   print(...render(report, { ...style, base: cwd, fileArg }))
   if (!verbose) return

@@ -3,7 +3,7 @@ import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import { loadMarkdownRenderer } from '../../ui/format/markdown.ts'
-import type { StudyRenderOptions } from '../../ui/text/course/study-entries.ts'
+import type { StudyRenderOptions } from '../../ui/screens/study/text/study-entries.ts'
 import type { Invocation } from '../commands/definition.ts'
 import type { CliContext } from '../process/context.ts'
 

@@ -7,7 +7,7 @@ import { compareOwnPrograms, type OwnComparisonOptions } from '../../demos/compa
 import { loadGrader } from '../../grading/grader/load-grader.ts'
 import { listPassedPrograms } from '../../grading/lesson/programs.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import type { Ending } from '../../ui/text/course/ending-text.ts'
+import type { Ending } from '../../ui/screens/ending/text/ending-text.ts'
 
 /** Takes a few seconds, because it runs all of the learner's broadcast programs and CRDTs. */
 export async function loadEnding(

@@ -8,8 +8,8 @@ import { createChallengePlan } from '../../grading/challenges/rules.ts'
 import { loadGrader } from '../../grading/grader/load-grader.ts'
 import { outlineSource } from '../../runtime/recording/outline-source.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
+import type { PlaygroundSetup } from '../../ui/screens/playground/state/play.ts'
 import type { ChallengeRequest } from '../../ui/terminal/effects/services.ts'
-import type { PlaygroundSetup } from '../../ui/terminal/state/play.ts'
 
 /** Finds a solution, and sets up the playground on the program that it breaks. Throws a UserError if there's no challenge. */
 export async function loadChallenge(

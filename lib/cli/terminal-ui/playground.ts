@@ -20,8 +20,8 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { formatPath } from '../../ui/format/text.ts'
+import type { PlaygroundSetup } from '../../ui/screens/playground/state/play.ts'
 import type { PlaygroundServices } from '../../ui/terminal/effects/services.ts'
-import type { PlaygroundSetup } from '../../ui/terminal/state/play.ts'
 
 type SetupOptions = {
   ownFile: string | undefined

@@ -12,8 +12,8 @@ const maxNotesPerLine = 2
 /** A generated or minified line would otherwise be copied into every saved report, once per event. */
 const maxLineLength = 500
 
-/** The lines that explain one call. The title gives the call's time unless it's `at`, the time of its event. */
-export function buildExcerpt(call: CodeStep, at: number, context: RankContext): CodeExcerpt {
+/** The lines that explain one call. */
+export function buildExcerpt(call: CodeStep, context: RankContext): CodeExcerpt {
   const { calls, subject } = context
   const { source, recording } = calls
   const ran = source.expand(call.lines)
@@ -40,14 +40,14 @@ export function buildExcerpt(call: CodeStep, at: number, context: RankContext): 
     return {
       file: path.relative(path.dirname(recording.file), line.file).replaceAll(path.sep, '/'),
       line: line.line,
-      text: line.text.length > maxLineLength ? `${line.text.slice(0, maxLineLength)}…` : line.text,
+      text: line.text.length > maxLineLength ? `${line.text.slice(0, maxLineLength)}...` : line.text,
       hasRun: ran.has(line),
       notes: [...own.filter(isAt(line)).map(({ text }) => text), ...others].slice(0, maxNotesPerLine),
       rank,
     }
   })
   return {
-    title: describeCall(call, calls) + (call.at === at ? '' : ` at ${formatExactTime(call.at)}`),
+    title: describeCall(call, calls),
     node: call.node,
     at: call.at,
     eventId: call.eventId,

@@ -1,4 +1,5 @@
 import { maxBy } from '../../common/collections.ts'
+import { formatExactTime } from '../../common/format.ts'
 import type { CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
 import type { Run } from '../checks/run.ts'
 import type { ExplainedEvent, Explanation, NodeChange } from '../report/explanation.ts'
@@ -43,7 +44,7 @@ export function explainFailure(
     ? addCode(cited, subject, new CallIndex(run, recording))
     : { entries: cited, opening: cited.find(({ isCause }) => isCause) }
   const joined = joinMessages(entries, opening, subject, run)
-  const events = joined.map(({ event }) => event)
+  const events = joined.map(({ event }) => dateCode(event))
   return {
     title: check.name,
     headline: check.message,
@@ -53,6 +54,17 @@ export function explainFailure(
     opensOn: opening ? joined.findIndex(({ parts }) => parts.includes(opening)) : events.length - 1,
     cause: diagnosis && { title: diagnosis.title, fix: diagnosis.fix, observed: diagnosis.evidence },
   }
+}
+
+/** An event can show the code of another moment, such as the send of a message that it receives. */
+function dateCode(event: ExplainedEvent): ExplainedEvent {
+  const { code, at } = event
+  return code ? { ...event, code: { ...code, title: addTime(code.title, code.at, at) } } : event
+}
+
+function addTime(text: string, at: number, shownAt: number): string {
+  const time = formatExactTime(at)
+  return time === formatExactTime(shownAt) ? text : `${text} at ${time}`
 }
 
 /** Gives each event its code and variables. Adds the likeliest calls that no step cites, and a timeout that followed. */
@@ -93,7 +105,7 @@ function addCode(
     const { own, shown, event } = entry
     const isFirst = entries.find((other) => other.own === own) === entry
     const changes = own && isFirst && !event.comparison ? listVariableChanges(own, context) : []
-    return { ...entry, event: { ...event, changes, code: shown && buildExcerpt(shown, event.at, context) } }
+    return { ...entry, event: { ...event, changes, code: shown && buildExcerpt(shown, context) } }
   })
   const showing = described.filter(({ shown }) => shown !== undefined && shown === order[0]).reverse()
   const opening = maxBy(
@@ -199,10 +211,15 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
         ({ kind, eventId = -1 }) => kind === 'learn' && run.trace.events[eventId]?.cause === delivery.id,
       )
     const stored = isShown ? [] : listReplicaChanges(delivery, run, subject.value)
-    const changes = [
-      ...event.changes.filter(({ node }) => node === arrow.from),
+    const effects = [
       ...stored,
       ...parts.flatMap((part) => part.event.changes.filter(({ node }) => node !== arrow.from)),
+    ]
+    const changes = [
+      ...event.changes.filter(({ node }) => node === arrow.from),
+      ...effects.map((change, index) =>
+        index === 0 ? { ...change, text: addTime(change.text, delivery.at, event.at) } : change,
+      ),
     ]
     const code = entry === opening ? event.code : (arrival ?? entry).event.code
     joined.push({

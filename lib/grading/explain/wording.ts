@@ -19,7 +19,7 @@ const maxValueLength = 44
 const maxMembers = 3
 
 const shorten = (text: string, max = maxValueLength) =>
-  text.length <= max ? text : `${text.slice(0, max - 1)}…`
+  text.length <= max ? text : `${text.slice(0, max - 3)}...`
 
 /** A message for an arrow: `sync [7, 8]`. If the payload is too long, it says only whether `value` is in it. */
 export function formatMessage(body: Body, value?: Value, maxLength = maxLabelLength): string {
@@ -41,8 +41,8 @@ export function describeEdit(
   if (edit.kind === 'value') {
     if (edit.to === undefined) return `deleted ${name}`
     const change =
-      edit.from === undefined ? `${name} = ${shorten(edit.to)}` : `${name}: ${edit.from} → ${edit.to}`
-    return change.length <= name.length + maxValueLength + 3 ? change : `${name} = ${shorten(edit.to)}`
+      edit.from === undefined ? `${name} = ${shorten(edit.to)}` : `${name} = ${edit.to} (was ${edit.from})`
+    return change.length <= name.length + maxValueLength + 7 ? change : `${name} = ${shorten(edit.to)}`
   }
   const members =
     edit.members.length > maxMembers

@@ -44,8 +44,9 @@ export function hardWrap(line: string, width: number): string[] {
   return wrapLines(line.trimStart(), width - indent.length, true).map((part) => indent + part)
 }
 
-/** Wraps unstyled text after spaces or commas. Much faster than `hardWrap`, but counts every character as one column. */
+/** Wraps unstyled text after spaces or commas. Much faster than `hardWrap`, unless a character is wide. */
 export function wrapPlain(text: string, width: number): string[] {
+  if (measureWidth(text) > [...text].length) return hardWrap(text, width)
   const max = Math.max(1, width)
   const lines = text.match(new RegExp(`.{1,${max}}(?: |$|(?<=,))|.{${max}}`, 'gmu')) ?? ['']
   return lines.map((line) => line.trimEnd())

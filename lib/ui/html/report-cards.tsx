@@ -6,17 +6,17 @@ import type { CheckResult, Report } from '../../grading/report/report.ts'
 import { failedChecks } from '../../grading/report/report.ts'
 import { paintPlain } from '../format/paint.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
-import { describeRun, getCheckBadge } from '../models/report/check-wording.ts'
+import { describeRun, getCheckBadge } from '../wording/check-wording.ts'
 import {
   formatChallengeCommand,
   formatMistakeCommand,
   formatReplayCommand,
   formatSummaryWithCommand,
-} from '../models/report/commands.ts'
-import { renderDebriefTable } from '../models/report/debrief-table.ts'
-import { listMetrics } from '../models/report/metrics.ts'
-import { describeSearch } from '../models/report/search-wording.ts'
-import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../models/report/verdict-wording.ts'
+} from '../wording/commands.ts'
+import { renderDebriefTable } from '../wording/debrief-table.ts'
+import { listMetrics } from '../wording/metrics.ts'
+import { describeSearch } from '../wording/search-wording.ts'
+import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../wording/verdict-wording.ts'
 import { ExplanationView } from './explanation/explanation.tsx'
 import { Comparison } from './explanation/sequence.tsx'
 import { Panel, Prose } from './player/panel.tsx'

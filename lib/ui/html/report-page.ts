@@ -1,7 +1,7 @@
 import playerScript from 'virtual:player'
 import { type ClassRecord, sectionFormat } from '../../grading/class/records.ts'
 import { escapeMarkup } from '../format/markup.ts'
-import { formatVerdictLabel } from '../models/report/verdict-wording.ts'
+import { formatVerdictLabel } from '../wording/verdict-wording.ts'
 import { renderPage } from './page.ts'
 import { reportStyles } from './report-styles.ts'
 

@@ -11,7 +11,7 @@ import {
   isWorthPlaying,
   maxLiveEvents,
   type RunPreview,
-} from '../models/viewer/preview.ts'
+} from '../viewer/preview.ts'
 import { Pane } from './components/pane.tsx'
 import { Field } from './components/text.tsx'
 import { type Theme, ThemeContext, useTheme } from './hooks/use-theme.ts'

@@ -1,19 +1,31 @@
 import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
-import type { TrackEntry } from '../text/course/track-text.ts'
-import { createStepperLoader, createWhyLoader } from './effects/code.ts'
-import { createGrading } from './effects/grading.ts'
-import { createRaceLoader } from './effects/lww.ts'
+import { createEndingLoader } from '../screens/ending/effects.ts'
+import { createRaceLoader } from '../screens/lww/effects.ts'
+import {
+  createPlayDriver,
+  createWinRecorder,
+  loadPlayground,
+  savePlan,
+} from '../screens/playground/effects.ts'
+import type { PlaygroundSetup } from '../screens/playground/state/play.ts'
+import { createGrading } from '../screens/result/grading-effects.ts'
+import { loadSavedResult } from '../screens/result/saved-result.ts'
+import type { LastGradingResult } from '../screens/result/state/run.ts'
+import { showsGrading } from '../screens/result/state/run-preview.ts'
+import { isAnimating, isShrinking } from '../screens/result/state/run-reduce.ts'
+import { createWhyLoader } from '../screens/result/why-effects.ts'
+import { createStepperLoader } from '../screens/stepper/effects.ts'
+import { createComparisonLoader } from '../screens/study/effects.ts'
+import { openStudy } from '../screens/study/state/study.ts'
+import { acceptStartingPoint, createProblemLoader, openTask, showHint } from '../screens/task/effects.ts'
+import type { TrackEntry } from '../screens/track/text/track-text.ts'
+import { getKeymap } from './current-keymap.ts'
 import { createOpener } from './effects/open.ts'
-import { createPlayDriver, createWinRecorder, loadPlayground, savePlan } from './effects/play.ts'
-import { loadSavedResult } from './effects/saved-result.ts'
 import type { TuiServices } from './effects/services.ts'
 import { createEffect, formatError, stopOnAbort } from './effects/store.ts'
-import { createComparisonLoader, createEndingLoader } from './effects/study.ts'
-import { acceptStartingPoint, createProblemLoader, openTask, showHint } from './effects/task.ts'
 import type { SessionView } from './hooks/use-session.ts'
-import { getKeymap } from './keys/current-keymap.ts'
 import type { KeyName } from './keys/key-table.ts'
 import { findBinding, type Intent, type KeyBinding } from './keys/keymap.ts'
 import {
@@ -25,12 +37,7 @@ import {
   showsRun,
   type TerminalSize,
 } from './state/app.ts'
-import type { PlaygroundSetup } from './state/play.ts'
 import { type AppAction, reduce, restoreRun } from './state/reduce.ts'
-import type { LastGradingResult } from './state/run.ts'
-import { showsGrading } from './state/run-preview.ts'
-import { isAnimating, isShrinking } from './state/run-reduce.ts'
-import { openStudy } from './state/study.ts'
 
 /** Asks the app to release the terminal, either to quit or to run the editor. */
 export type LeaveRequest =

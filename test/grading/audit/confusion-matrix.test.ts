@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { buildConfusionMatrix, type ProgramDiagnoses } from '../../../lib/grading/audit/confusion-matrix.ts'
-import { renderConfusionMatrix } from '../../../lib/ui/text/report/dev-check-text.ts'
+import { renderConfusionMatrix } from '../../../lib/ui/print/dev-check-text.ts'
 
 const slugs = ['no-dedup', 'one-shot']
 const diagnoses: ProgramDiagnoses[] = [

@@ -10,8 +10,8 @@ import { buildJob } from '../../../lib/grading/grade/job.ts'
 import { judgeRuns } from '../../../lib/grading/grade/judge.ts'
 import { buildGradeResult } from '../../../lib/grading/grade/result.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
-import { formatChallengeCommand } from '../../../lib/ui/models/report/commands.ts'
-import { describeVerdict } from '../../../lib/ui/models/report/verdict-wording.ts'
+import { formatChallengeCommand } from '../../../lib/ui/wording/commands.ts'
+import { describeVerdict } from '../../../lib/ui/wording/verdict-wording.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()

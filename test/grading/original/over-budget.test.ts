@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { failedChecks } from '../../../lib/grading/report/report.ts'
-import { describeVerdict } from '../../../lib/ui/models/report/verdict-wording.ts'
+import { describeVerdict } from '../../../lib/ui/wording/verdict-wording.ts'
 import { loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()

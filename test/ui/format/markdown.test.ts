@@ -6,8 +6,8 @@ import { readTaskHints, readTaskText } from '../../../lib/course/track/task-text
 import { loadMarkdownRenderer } from '../../../lib/ui/format/markdown.ts'
 import { paintAnsi, paintPlain } from '../../../lib/ui/format/paint.ts'
 import { asciiSymbols } from '../../../lib/ui/format/symbols.ts'
+import { findOverflowingLines } from '../overflow.ts'
 import { plainStyle } from '../style.ts'
-import { findOverflowingLines } from '../text/overflow.ts'
 
 const render = await loadMarkdownRenderer()
 const lines = (markdown: string, width = 60) => render(markdown, plainStyle(width))

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { UserError } from '../../../lib/common/user-error.ts'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
-import { getSelectedEntry, type TrackState } from '../../../lib/ui/terminal/state/track.ts'
+import { getSelectedEntry, type TrackState } from '../../../lib/ui/screens/track/state/track.ts'
 import { passedReport, violatedReport } from '../reports.ts'
 import { debriefedReport, gradeAs, gradeEvents, gradeImmediately, manualClock } from './fakes.ts'
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { UserError } from '../../../lib/common/user-error.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { getSelectedEntry, type TrackState } from '../../../lib/ui/terminal/state/track.ts'
+import { getSelectedEntry, type TrackState } from '../../../lib/ui/screens/track/state/track.ts'
 import { brokenReport, passedReport, violatedReport } from '../reports.ts'
 import { gradeAs, gradeImmediately, manualClock, ringTrace } from './fakes.ts'
 import { deferGrading, flushPromises, inspect, startGraded, startSession } from './start-session.ts'

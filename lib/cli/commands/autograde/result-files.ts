@@ -5,8 +5,8 @@ import {
   type Classroom50Identity,
   renderClassroom50Result,
   renderReleaseBody,
-} from '../../../ui/text/reporters/classroom50.ts'
-import { renderGradescopeResults } from '../../../ui/text/reporters/gradescope.ts'
+} from '../../../ui/reporters/classroom50.ts'
+import { renderGradescopeResults } from '../../../ui/reporters/gradescope.ts'
 
 type ResultFile = { name: string; render(scores: TaskScore[]): string }
 

@@ -3,7 +3,7 @@ import { type Concept, loadConcepts } from '../../../course/study/concepts.ts'
 import { findConcept } from '../../../course/study/find-concept.ts'
 import { didYouMean } from '../../../course/track/closest-matches.ts'
 import { wrap } from '../../../ui/format/text.ts'
-import { renderConcept, renderConceptList } from '../../../ui/text/course/study-entries.ts'
+import { renderConcept, renderConceptList } from '../../../ui/screens/study/text/study-entries.ts'
 import { filterByTask, loadStudyStyle, printEntries, resolveStudyScope } from '../../printing/study.ts'
 import type { ConceptsInvocation } from './command.ts'
 

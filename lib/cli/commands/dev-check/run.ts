@@ -5,7 +5,7 @@ import { requireTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { runDevCheck } from '../../../grading/audit/dev-check.ts'
 import { graderFile } from '../../../grading/grader/load-grader.ts'
-import { renderDevCheck } from '../../../ui/text/report/dev-check-text.ts'
+import { renderDevCheck } from '../../../ui/print/dev-check-text.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { DevCheckInvocation } from './command.ts'
 

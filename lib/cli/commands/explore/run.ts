@@ -3,7 +3,7 @@ import { resolveSubmission, type TaskSubmission } from '../../../course/workspac
 import type { ProgramExploration } from '../../../grading/grade/explore-program.ts'
 import { runIdForPlan } from '../../../grading/report/run-id.ts'
 import { exploreSubmission, loadExplorableGrader } from '../../../grading/submission/explore-submission.ts'
-import { formatSearchProgress, renderExploration } from '../../../ui/text/report/exploration-text.ts'
+import { formatSearchProgress, renderExploration } from '../../../ui/print/exploration-text.ts'
 import { printReport } from '../../printing/print-report.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'

@@ -33,7 +33,7 @@ async function solveFanout(query: MinFanoutQuery, invocation: FanoutInvocation):
     context.printJson(fanoutToJson(query, result, rows, trials))
     return
   }
-  const { renderFanoutReport } = await import('../../../ui/text/epidemic/fanout-text.ts')
+  const { renderFanoutReport } = await import('../../../ui/screens/fanout/text/fanout-text.ts')
   const delivery = result.deliveryAt(fanout)
   const fraction = await findExactFraction({ ...query, fanout }, query.rounds)
   context.print(
@@ -56,7 +56,7 @@ async function solveRounds(query: MinRoundsQuery, invocation: FanoutInvocation):
     context.printJson(roundsToJson(query, result, trials))
     return
   }
-  const { renderRoundsReport } = await import('../../../ui/text/epidemic/rounds-text.ts')
+  const { renderRoundsReport } = await import('../../../ui/screens/fanout/text/rounds-text.ts')
   context.print(...renderRoundsReport({ question: query, answer: result, trials }, context.style))
 }
 

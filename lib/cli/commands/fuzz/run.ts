@@ -3,13 +3,13 @@ import { resolveSubmission } from '../../../course/workspace/submission.ts'
 import type { FuzzProgress, FuzzResult } from '../../../grading/grade/fuzz.ts'
 import { fuzzSubmission, loadFuzzableGrader } from '../../../grading/submission/fuzz-submission.ts'
 import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
-import { formatFileOption } from '../../../ui/models/report/commands.ts'
 import {
   formatFuzzProgress,
   renderFuzzFailure,
   renderFuzzSummary,
   renderInterruptedFuzz,
-} from '../../../ui/text/report/fuzz-text.ts'
+} from '../../../ui/print/fuzz-text.ts'
+import { formatFileOption } from '../../../ui/wording/commands.ts'
 import { printReport } from '../../printing/print-report.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { getExitCode } from '../../process/exit-code.ts'

@@ -1,6 +1,6 @@
 import type { GradeResult } from '../../../grading/grade/result.ts'
 import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
-import type { ReporterInput } from '../../../ui/text/reporters/test-cases.ts'
+import type { ReporterInput } from '../../../ui/reporters/test-cases.ts'
 import { escapeOutput } from '../../process/escape-output.ts'
 import type { GradeInvocation } from './command.ts'
 
@@ -50,6 +50,6 @@ export function createReporter({ options, context }: GradeInvocation): Reporter 
 }
 
 async function loadRenderer(name: string): Promise<(reports: ReporterInput[]) => string[]> {
-  if (name === 'junit') return (await import('../../../ui/text/reporters/junit.ts')).renderJunit
-  return (await import('../../../ui/text/reporters/github.ts')).renderGithubAnnotations
+  if (name === 'junit') return (await import('../../../ui/reporters/junit.ts')).renderJunit
+  return (await import('../../../ui/reporters/github.ts')).renderGithubAnnotations
 }

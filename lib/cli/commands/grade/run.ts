@@ -40,7 +40,7 @@ export async function run(invocation: GradeInvocation): Promise<number> {
   const reporter = createReporter(invocation)
   const isSummary = options.all && !options.verbose && !options.logs && reporter === undefined
   // The text renderers take about 50 ms to load, and --json needs none of them.
-  const summary = isSummary && (await import('../../../ui/text/report/result-lines.ts'))
+  const summary = isSummary && (await import('../../../ui/print/result-lines.ts'))
   const reports: Report[] = []
   const recordErrors: unknown[] = []
   const progress = await showProgress(context, { silent: reporter !== undefined })
@@ -134,8 +134,8 @@ async function watchAndGrade(
   invocation: GradeInvocation,
 ): Promise<number> {
   const { context } = invocation
-  const { renderVerdict } = await import('../../../ui/text/report/report-text.ts')
-  const { renderRerunResult } = await import('../../../ui/text/report/result-lines.ts')
+  const { renderVerdict } = await import('../../../ui/print/report-text.ts')
+  const { renderRerunResult } = await import('../../../ui/print/result-lines.ts')
   const progress = await showProgress(context)
   const quit = listenForQuit(context)
   let exitCode = 1

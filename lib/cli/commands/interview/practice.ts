@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline'
 import type { InterviewQuestion } from '../../../course/study/interview.ts'
 import { pluralize } from '../../../ui/format/text.ts'
-import { renderAnswer, renderQuestion } from '../../../ui/text/course/study-entries.ts'
+import { renderAnswer, renderQuestion } from '../../../ui/screens/study/text/study-entries.ts'
 import { loadStudyStyle } from '../../printing/study.ts'
 import type { CliContext } from '../../process/context.ts'
 

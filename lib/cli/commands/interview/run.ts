@@ -10,7 +10,7 @@ import {
   renderQuestion,
   renderQuestionWithAnswer,
   type StudyRenderOptions,
-} from '../../../ui/text/course/study-entries.ts'
+} from '../../../ui/screens/study/text/study-entries.ts'
 import { filterByTask, printEntries, resolveStudyScope, type StudyScope } from '../../printing/study.ts'
 import type { InterviewInvocation } from './command.ts'
 

@@ -6,7 +6,7 @@ import {
   noWorkspaceMessage,
 } from '../../../course/workspace/learner.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
-import { renderTrack } from '../../../ui/text/course/track-text.ts'
+import { renderTrack } from '../../../ui/screens/track/text/track-text.ts'
 import type { ListInvocation } from './command.ts'
 
 export async function run({ options, context }: ListInvocation): Promise<number> {

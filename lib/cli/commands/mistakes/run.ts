@@ -13,7 +13,7 @@ import {
   renderExampleNotice,
   renderMistake,
   renderMistakeOverview,
-} from '../../../ui/text/course/mistake-text.ts'
+} from '../../../ui/screens/study/text/mistake-text.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { loadStudyStyle, printEntries, resolveStudyScope } from '../../printing/study.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
@@ -46,7 +46,7 @@ async function runAndPrint(mistake: KnownMistake, invocation: MistakesInvocation
   // The report says "your program", so first explain that this is an example.
   print(...renderExampleNotice({ ...mistake, program }, style), '')
   const report = await gradeMistake(mistake, invocation)
-  const { renderReport } = await import('../../../ui/text/report/report-text.ts')
+  const { renderReport } = await import('../../../ui/print/report-text.ts')
   print(...renderReport(report, { ...style, base: cwd, fileArg: program }))
 }
 

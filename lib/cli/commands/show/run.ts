@@ -11,7 +11,7 @@ import {
   renderCheckNames,
   renderProblemOutcome,
   renderTaskHeading,
-} from '../../../ui/text/course/task-overview.ts'
+} from '../../../ui/screens/task/text/task-overview.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { ShowInvocation } from './command.ts'

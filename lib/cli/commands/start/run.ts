@@ -20,7 +20,7 @@ export async function run({ options, context }: StartInvocation): Promise<number
   const workspace = openWorkspace(root, track, context)
   const learner = findLearner(context)
   if (!context.interactive) {
-    const { renderTrack } = await import('../../../ui/text/course/track-text.ts')
+    const { renderTrack } = await import('../../../ui/screens/track/text/track-text.ts')
     context.print(
       ...renderTrack(track, buildTrackEntries(allTasks(track), learner), context.style),
       '',

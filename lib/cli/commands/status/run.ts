@@ -6,8 +6,12 @@ import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { readAttempts } from '../../../course/workspace/record.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
 import { formatInlineCommand, formatPath, pluralize, wrapIndented } from '../../../ui/format/text.ts'
-import { formatVerdictLabel } from '../../../ui/models/report/verdict-wording.ts'
-import { formatTrackSummary, renderTaskLine, type TrackEntry } from '../../../ui/text/course/track-text.ts'
+import {
+  formatTrackSummary,
+  renderTaskLine,
+  type TrackEntry,
+} from '../../../ui/screens/track/text/track-text.ts'
+import { formatVerdictLabel } from '../../../ui/wording/verdict-wording.ts'
 import type { CliContext } from '../../process/context.ts'
 import type { Invocation } from '../definition.ts'
 

@@ -14,7 +14,7 @@ import { listUnsupportedFaults } from '../../../runtime/process/unsupported-faul
 import type { Body } from '../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { sanitize } from '../../../ui/format/text.ts'
-import { renderTestResults } from '../../../ui/text/report/workload-text.ts'
+import { renderTestResults } from '../../../ui/print/workload-text.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { runInterruptible } from '../../process/interruption.ts'
 import { openProcesses } from '../../programs/open-processes.ts'

@@ -12,7 +12,7 @@ import {
   matchesTitle,
   mistakesTitle,
   stuckTitle,
-} from '../../models/report/class-wording.ts'
+} from '../../wording/class-wording.ts'
 import { renderPage } from '../page.ts'
 import { LearnerGroups } from './learner-groups.tsx'
 import { ResultsTable } from './results-table.tsx'

@@ -8,7 +8,7 @@ import {
 } from '../../../grading/class/totals.ts'
 import { unicodeSymbols } from '../../format/symbols.ts'
 import { pluralize, sanitize } from '../../format/text.ts'
-import { getStandingBadge } from '../../models/report/class-wording.ts'
+import { getStandingBadge } from '../../wording/class-wording.ts'
 import { getLearnerUrl, LearnerLink } from './learner-link.tsx'
 
 type Results = Pick<ClassOverview, 'tasks' | 'learners'>

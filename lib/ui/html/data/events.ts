@@ -2,7 +2,7 @@ import { formatNumber, formatTime } from '../../../common/format.ts'
 import { Run } from '../../../grading/checks/run.ts'
 import type { NetworkView } from '../../../grading/cluster/network-view.ts'
 import { describeEntry, listTimeline, type TimelineEntry } from '../../../grading/explain/timeline.ts'
-import { listLogs } from '../../models/playback/logs.ts'
+import { listLogs } from '../../viewer/logs.ts'
 import type { PageEvent } from '../player/run-data.ts'
 import { clip } from './sampling.ts'
 

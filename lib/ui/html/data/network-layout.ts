@@ -1,5 +1,5 @@
 import { buildAdjacency } from '../../../grading/checks/network/graph.ts'
-import type { TopologyShape } from '../../models/cluster/topology-shape.ts'
+import type { TopologyShape } from '../../pictures/network/topology-shape.ts'
 
 type Point = { id: string; x: number; y: number }
 

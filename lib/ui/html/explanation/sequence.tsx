@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formatExactTime } from '../../../common/format.ts'
 import type { StateComparison } from '../../../grading/checks/state-comparison.ts'
 import type { Arrow, ExplainedEvent, Picture } from '../../../grading/report/explanation.ts'
-import { tabulateComparison } from '../../models/report/state-comparison.ts'
+import { tabulateComparison } from '../../wording/state-comparison.ts'
 import { Prose } from '../player/panel.tsx'
 
 type Lifelines = { lifelines: string[] }

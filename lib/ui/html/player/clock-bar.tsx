@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react'
 import { formatTime } from '../../../common/format.ts'
-import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../../models/playback/timeline.ts'
+import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../../viewer/timeline.ts'
 import type { RunData } from './run-data.ts'
 import { Band, toX } from './time-plot.tsx'
 import type { ClockControls } from './use-clock.ts'

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { describeCell, explainGlyphs, getGlyph } from '../../format/cells.ts'
 import { unicodeSymbols } from '../../format/symbols.ts'
-import { timeToPosition } from '../../models/playback/timeline.ts'
+import { timeToPosition } from '../../viewer/timeline.ts'
 import { Panel } from './panel.tsx'
 import { type PageNetwork, type PageStep, type RunData, sampleAt } from './run-data.ts'
 import { getCellClass, Legend } from './states.tsx'

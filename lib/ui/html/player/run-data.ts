@@ -1,7 +1,7 @@
 import type { ExplainedEvent } from '../../../grading/report/explanation.ts'
 import type { FrameCell, FrameColumn, FrameRow, TableFrame } from '../../../grading/table/frame.ts'
-import type { ChartPlot } from '../../models/chart/chart-model.ts'
-import type { Timeline } from '../../models/playback/timeline.ts'
+import type { ChartPlot } from '../../pictures/chart/chart-model.ts'
+import type { Timeline } from '../../viewer/timeline.ts'
 
 // The code in this folder runs in the browser too, so it can't import anything that needs Node.js.
 

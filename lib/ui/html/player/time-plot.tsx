@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatTime } from '../../../common/format.ts'
-import { type Timeline, timeToPosition } from '../../models/playback/timeline.ts'
+import { type Timeline, timeToPosition } from '../../viewer/timeline.ts'
 import type { RunData } from './run-data.ts'
 
 /** Plots use percentages for x, so that they stretch with the slider while their text keeps its size. */

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react'
-import { positionToTime, timeToPosition } from '../../models/playback/timeline.ts'
+import { positionToTime, timeToPosition } from '../../viewer/timeline.ts'
 import { browser } from './browser.ts'
 import type { PlayerClock, RunData } from './run-data.ts'
 

@@ -15,11 +15,11 @@ import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import type { Ending } from '../../text/course/ending-text.ts'
-import type { PlaygroundSetup, PlayState, SavedFile } from '../state/play.ts'
-import type { SolutionSources } from '../state/run.ts'
-import type { StudyTexts } from '../state/study-items.ts'
-import type { TaskProgressSummary } from '../state/task.ts'
+import type { Ending } from '../../screens/ending/text/ending-text.ts'
+import type { PlaygroundSetup, PlayState, SavedFile } from '../../screens/playground/state/play.ts'
+import type { SolutionSources } from '../../screens/result/state/run.ts'
+import type { StudyTexts } from '../../screens/study/state/study-items.ts'
+import type { TaskProgressSummary } from '../../screens/task/state/task.ts'
 
 /** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
 export type TuiServices = {

@@ -2,10 +2,10 @@ import type { Task } from '../../../course/track/task.ts'
 import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import type { PlayState } from '../state/play.ts'
+import type { PlayState } from '../../screens/playground/state/play.ts'
+import type { StudyTab } from '../../screens/study/state/study-items.ts'
+import type { TaskState } from '../../screens/task/state/task.ts'
 import type { AppAction } from '../state/reduce.ts'
-import type { StudyTab } from '../state/study-items.ts'
-import type { TaskState } from '../state/task.ts'
 import { type KeyMeaning, type KeyName, keyTable } from './key-table.ts'
 
 /** Either a plain reducer action, or a command that needs the session's services. */

@@ -1,12 +1,12 @@
 import { Text, useIsScreenReaderEnabled } from 'ink'
-import { buildNetworkPicture } from '../../models/network/picture.ts'
-import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { buildNetworkPicture } from '../../pictures/network/picture.ts'
 import {
   describeNetworkPicture,
   formatNetworkHeadline,
   renderNetworkPicture,
   renderNodesOnly,
-} from '../../text/network/picture-text.ts'
+} from '../../pictures/network/picture-text.ts'
+import type { RunViewerState } from '../../viewer/viewer-state.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { useTheme } from '../hooks/use-theme.ts'

@@ -1,11 +1,11 @@
 import { Box, Text } from 'ink'
 import { formatExactTime } from '../../../common/format.ts'
-import { timeToPosition } from '../../models/playback/timeline.ts'
-import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { listTimelineMarkers, renderTimeAxis } from '../../text/viewer/time-axis.ts'
+import { timeToPosition } from '../../viewer/timeline.ts'
+import type { RunViewerState } from '../../viewer/viewer-state.ts'
 import { Plot } from '../components/plot.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
+import { listTimelineMarkers, renderTimeAxis } from './time-axis.ts'
 
 /** The clock that all tabs share, with as much of the legend as fits. */
 export function PlaybackBar({ viewer }: { viewer: RunViewerState }) {

@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
 import type { CheckResult, Report, Verdict } from '../../../grading/report/report.ts'
-import { formatVerdictLabel, getVerdictBadge } from '../../models/report/verdict-wording.ts'
+import { formatVerdictLabel, getVerdictBadge } from '../../wording/verdict-wording.ts'
 import { Field } from '../components/text.tsx'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
 

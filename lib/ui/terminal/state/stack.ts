@@ -1,5 +1,5 @@
+import type { RunState } from '../../screens/result/state/run.ts'
 import { type AppState, findScreen, type ScreenKind, type ScreenOf, type ScreenState } from './app.ts'
-import type { RunState } from './run.ts'
 
 export function push(state: AppState, screen: ScreenState): AppState {
   return { ...state, stack: [...state.stack, screen] }

@@ -9,15 +9,15 @@ import { getTaskProgress, readProgress } from '../../../../lib/course/workspace/
 import { recordAttempt } from '../../../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../../../lib/course/workspace/workspace.ts'
 import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
-import { getKeymap } from '../../../../lib/ui/terminal/keys/current-keymap.ts'
-import { getKeys } from '../../../../lib/ui/terminal/keys/keymap.ts'
 import {
   getSelectedNode,
   getVerdict,
   isTraceCurrent,
   type PlayState,
-} from '../../../../lib/ui/terminal/state/play.ts'
-import { listMessages } from '../../../../lib/ui/terminal/state/play-clock.ts'
+} from '../../../../lib/ui/screens/playground/state/play.ts'
+import { listMessages } from '../../../../lib/ui/screens/playground/state/play-clock.ts'
+import { getKeymap } from '../../../../lib/ui/terminal/current-keymap.ts'
+import { getKeys } from '../../../../lib/ui/terminal/keys/keymap.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { collapseWhitespace, createDirWithWorkspace } from '../../../cli/workbench.ts'
 import { shippedChallenges } from '../../../grading/challenges/shipped.ts'

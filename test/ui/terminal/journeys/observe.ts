@@ -1,9 +1,9 @@
+import { getVerdict } from '../../../../lib/ui/screens/playground/state/play.ts'
+import { getReport } from '../../../../lib/ui/screens/result/state/run.ts'
+import { getKeymap } from '../../../../lib/ui/terminal/current-keymap.ts'
 import { listActions } from '../../../../lib/ui/terminal/keys/actions.ts'
-import { getKeymap } from '../../../../lib/ui/terminal/keys/current-keymap.ts'
 import { getKeys, listOffered } from '../../../../lib/ui/terminal/keys/keymap.ts'
 import type { TuiSession } from '../../../../lib/ui/terminal/session.ts'
-import { getVerdict } from '../../../../lib/ui/terminal/state/play.ts'
-import { getReport } from '../../../../lib/ui/terminal/state/run.ts'
 import { inspect } from '../start-session.ts'
 
 /** What a learner can tell from the screen. This is all that the model knows about the UI's state. */

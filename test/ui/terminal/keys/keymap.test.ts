@@ -2,9 +2,10 @@ import { beforeAll, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
 import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.ts'
 import type { Report } from '../../../../lib/grading/report/report.ts'
+import { getActiveTab } from '../../../../lib/ui/screens/result/state/run.ts'
+import { getKeymap } from '../../../../lib/ui/terminal/current-keymap.ts'
 import type { PlaygroundServices } from '../../../../lib/ui/terminal/effects/services.ts'
 import { listActions } from '../../../../lib/ui/terminal/keys/actions.ts'
-import { getKeymap } from '../../../../lib/ui/terminal/keys/current-keymap.ts'
 import { keyTable } from '../../../../lib/ui/terminal/keys/key-table.ts'
 import { getKeys, type Intent } from '../../../../lib/ui/terminal/keys/keymap.ts'
 import {
@@ -14,7 +15,6 @@ import {
   getScreen,
   showsRun,
 } from '../../../../lib/ui/terminal/state/app.ts'
-import { getActiveTab } from '../../../../lib/ui/terminal/state/run.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { runPlan } from '../../../support/run.ts'
 import { violatedReport } from '../../reports.ts'

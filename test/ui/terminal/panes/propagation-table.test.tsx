@@ -1,10 +1,10 @@
 import { Box } from 'ink'
 import { expect, it } from 'vitest'
 import { buildNetworkView, type NetworkView } from '../../../../lib/grading/cluster/network-view.ts'
-import { buildTimeline } from '../../../../lib/ui/models/playback/timeline.ts'
-import type { TableMode } from '../../../../lib/ui/models/viewer/table-subject.ts'
-import { createViewer, selectValue } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { PropagationTable } from '../../../../lib/ui/terminal/panes/propagation-table.tsx'
+import type { TableMode } from '../../../../lib/ui/viewer/table-subject.ts'
+import { buildTimeline } from '../../../../lib/ui/viewer/timeline.ts'
+import { createViewer, selectValue } from '../../../../lib/ui/viewer/viewer-state.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
 import { renderAt } from '../render.tsx'
 

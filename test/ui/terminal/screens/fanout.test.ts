@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { openFanout, reduceFanout } from '../../../../lib/ui/terminal/state/fanout.ts'
-import { parseInput } from '../../../../lib/ui/terminal/state/fanout-inputs.ts'
+import { openFanout, reduceFanout } from '../../../../lib/ui/screens/fanout/state/fanout.ts'
+import { parseInput } from '../../../../lib/ui/screens/fanout/state/fanout-inputs.ts'
 import { renderApp } from '../render.tsx'
 import { inspect } from '../start-session.ts'
 

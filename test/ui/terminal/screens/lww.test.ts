@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { RaceConfig } from '../../../../lib/demos/lww/config.ts'
-import { stepDurationMs } from '../../../../lib/ui/terminal/state/lww.ts'
+import { stepDurationMs } from '../../../../lib/ui/screens/lww/state/lww.ts'
 import { runRaceInProcess } from '../../../support/race.ts'
 import { manualClock } from '../fakes.ts'
 import { renderApp } from '../render.tsx'

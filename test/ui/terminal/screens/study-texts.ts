@@ -1,5 +1,5 @@
 import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
-import type { StudyTexts } from '../../../../lib/ui/terminal/state/study-items.ts'
+import type { StudyTexts } from '../../../../lib/ui/screens/study/state/study-items.ts'
 import { track } from '../track.ts'
 
 const [task] = track.tasks

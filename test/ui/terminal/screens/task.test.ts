@@ -4,8 +4,8 @@ import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { readTaskSections } from '../../../../lib/course/track/task-sections.ts'
 import type { ProblemRun } from '../../../../lib/grading/lesson/run-problem.ts'
 import { screenReaderSymbols } from '../../../../lib/ui/format/symbols.ts'
+import { markStarHeadings } from '../../../../lib/ui/screens/task/text/task-overview.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/effects/services.ts'
-import { markStarHeadings } from '../../../../lib/ui/text/course/task-overview.ts'
 import { passedReport, violatedReport } from '../../reports.ts'
 import { problemRun } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
@@ -113,9 +113,7 @@ describe("the problem's run", () => {
     const { press, session } = await renderApp({ lastResult: () => ({ report: violatedReport }) })
     await press('enter')
     const grading = inspect(session).run
-    expect(await press('space')).toMatch(
-      /Our solution to 0\.1\s+Why {2}Table \[Network]\s+╭.*space pause/s,
-    )
+    expect(await press('space')).toMatch(/Our solution to 0\.1\s+Why {2}Table \[Network]\s+╭.*space pause/s)
     expect(await press(...'lsgehpx')).toContain('[Network]')
     expect(await press('tab', 'l')).toMatch(/\[Why].*The flood never stops/s)
     expect(await press('esc')).toContain('[Goal]')

@@ -4,16 +4,16 @@ import { UserError } from '../../../../../lib/common/user-error.ts'
 import { listActions } from '../../../../../lib/grading/playground/actions.ts'
 import { createPlaygroundPlan } from '../../../../../lib/grading/playground/setup.ts'
 import type { Plan } from '../../../../../lib/simulator/trace/plan.ts'
-import { getClusterStatus } from '../../../../../lib/ui/models/viewer/live-viewer.ts'
-import type { RunViewerState } from '../../../../../lib/ui/models/viewer/viewer-state.ts'
-import type { PlaygroundServices } from '../../../../../lib/ui/terminal/effects/services.ts'
 import {
   getClock,
   isAtAbnormalEnd,
   type PlaygroundSetup,
   type PlayState,
-} from '../../../../../lib/ui/terminal/state/play.ts'
-import { getFaults } from '../../../../../lib/ui/terminal/state/play-reduce.ts'
+} from '../../../../../lib/ui/screens/playground/state/play.ts'
+import { getFaults } from '../../../../../lib/ui/screens/playground/state/play-reduce.ts'
+import type { PlaygroundServices } from '../../../../../lib/ui/terminal/effects/services.ts'
+import { getClusterStatus } from '../../../../../lib/ui/viewer/live-viewer.ts'
+import type { RunViewerState } from '../../../../../lib/ui/viewer/viewer-state.ts'
 import flood from '../../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import retry from '../../../../../solutions/1-naive-broadcast/5-partition-healing/variants/batched-acks.ts'
 import type { ProgramMain } from '../../../../support/in-process-program.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatFaultList } from '../../../../../lib/ui/terminal/screens/play/status.ts'
+import { formatFaultList } from '../../../../../lib/ui/screens/playground/status.ts'
 
 it.each([
   [33, 'n1 crashed, n2 paused, 50% loss'],

@@ -1,7 +1,7 @@
 import { assert, beforeAll, describe, expect, it } from 'vitest'
 import { isClient } from '../../../../../lib/simulator/protocol/message.ts'
+import { getMessage } from '../../../../../lib/ui/screens/stepper/state/stepper.ts'
 import type { TuiServices } from '../../../../../lib/ui/terminal/effects/services.ts'
-import { getMessage } from '../../../../../lib/ui/terminal/state/stepper.ts'
 import { renderApp } from '../../render.tsx'
 import { deferGrading, flushPromises, inspect, startSession } from '../../start-session.ts'
 import { setUpGrading, waitForStepper, waitForWhy } from './grade-mistake.ts'

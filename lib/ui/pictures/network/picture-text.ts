@@ -1,0 +1,100 @@
+import { formatExactTime } from '../../../common/format.ts'
+import type { Canvas, RenderOptions } from '../../format/render-options.ts'
+import { joinWithin, measureWidth, padEnd, pluralize } from '../../format/text.ts'
+import { formatNodeLabel, renderGraph } from './graph.ts'
+import type { NetworkPicture, PictureNode } from './picture.ts'
+
+/** For example, "3 of 5 nodes have 42 · at 120 ms". Drops the last clauses to fit in `width` columns. */
+export function formatNetworkHeadline(
+  { at, nodes, valueLabel, isPartitioned, selectedNode }: NetworkPicture,
+  { width, symbols }: RenderOptions,
+): string {
+  const running = nodes.filter(({ state }) => state !== 'down')
+  const holders = running.filter(({ state }) => state !== 'absent').length
+  const noun = running.length < nodes.length ? 'running node' : 'node'
+  const describeReach = (total: string) =>
+    `${holders} of ${total} ${holders === 1 ? 'has' : 'have'} ${valueLabel}`
+  const reach = describeReach(pluralize(running.length, noun))
+  const fittingReach = measureWidth(reach) <= width ? reach : describeReach(String(running.length))
+  const clauses = [
+    valueLabel === undefined ? 'Network' : fittingReach,
+    isPartitioned && 'partitioned',
+    `at ${formatExactTime(at)}`,
+    selectedNode !== undefined && `${selectedNode} selected`,
+  ]
+  return joinWithin(clauses, symbols.separator, width)
+}
+
+/** The graph above one line of legend. Returns undefined if the links don't fit. */
+export function renderNetworkPicture(
+  picture: NetworkPicture,
+  canvas: Canvas,
+  { isCentered = false } = {},
+): string[] | undefined {
+  const space = { ...canvas, height: canvas.height - 1 }
+  const graph = renderGraph(picture, space)
+  const omission = picture.omitsLinks && 'some links not drawn'
+  return graph && addLegend(isCentered ? center(graph, space) : graph, picture, omission, canvas)
+}
+
+function center(lines: string[], { width, height }: Canvas): string[] {
+  const indent = ' '.repeat((width - Math.max(...lines.map((line) => measureWidth(line)))) / 2)
+  const top = Math.floor((height - lines.length) / 2)
+  return Array.from({ length: height }, (_, row) => (indent + (lines[row - top] ?? '')).trimEnd())
+}
+
+/** The nodes in rows, for a canvas that is too small for their links. */
+export function renderNodesOnly(picture: NetworkPicture, canvas: Canvas): string[] {
+  const labels = picture.nodes.map((node) => formatNodeLabel(node, '', canvas))
+  const step = Math.max(...labels.map(({ text }) => text.length)) + 1
+  const columns = Math.max(1, Math.floor((canvas.width + 1) / step))
+  const cells = labels.map(({ text, tone }) => padEnd(canvas.paint(tone, text), step))
+  const rows = Array.from({ length: Math.ceil(cells.length / columns) }, (_, row) =>
+    cells
+      .slice(row * columns, (row + 1) * columns)
+      .join('')
+      .trimEnd(),
+  )
+  return addLegend(rows, { ...picture, links: [] }, 'no room for the links', canvas)
+}
+
+/** The legend has only the glyphs on display. In a narrow canvas, it keeps those that are the hardest to guess. */
+function addLegend(
+  lines: string[],
+  { nodes, links, valueLabel }: NetworkPicture,
+  omission: string | false,
+  { width, height, paint, symbols: { network, failed, empty } }: Canvas,
+): string[] {
+  const has = (state: PictureNode['state']) => nodes.some((node) => node.state === state)
+  const entries = [
+    omission,
+    nodes.some(({ isMarked }) => isMarked) && `${failed} failed the check`,
+    links.some(({ isCut }) => isCut) && `${network.partition} cut`,
+    has('down') && `${network.down} down`,
+    links.some(({ hasCarried }) => hasCarried) && `${network.heavy[0]} carried it`,
+    has('origin') && `${network.origin} origin`,
+    has('present') && `${network.present} has it`,
+    has('absent') && valueLabel !== undefined && `${empty} lacks it`,
+  ]
+  const legend = paint('quiet', joinWithin(entries, '  ', width))
+  return [...lines, ...(lines.length + 1 < height ? [''] : []), legend]
+}
+
+/** The picture in words, for screen readers. */
+export function describeNetworkPicture({ nodes, links, omitsLinks }: NetworkPicture): string {
+  const listNodes = (matches: (node: PictureNode) => boolean) => nodes.filter(matches).map(({ id }) => id)
+  const listLinks = (field: 'hasCarried' | 'isCut') =>
+    links.filter((link) => link[field]).map(({ from, to }) => `${from}-${to}`)
+  const lists = {
+    Origin: listNodes(({ state }) => state === 'origin'),
+    'Nodes that lack the value': listNodes(({ state }) => state === 'absent'),
+    'Nodes that are down': listNodes(({ state }) => state === 'down'),
+    'Nodes that failed the check': listNodes(({ isMarked }) => isMarked),
+    'Links that carried the value': listLinks('hasCarried'),
+    'Cut links': listLinks('isCut'),
+  }
+  const sentences = Object.entries(lists).flatMap(([name, items]) =>
+    items.length > 0 ? `${name}: ${items.join(', ')}.` : [],
+  )
+  return [...sentences, ...(omitsLinks ? ['Some links are not listed.'] : [])].join(' ')
+}

@@ -1,0 +1,36 @@
+import type { ComparisonProgress } from '../../../../demos/compare/comparison.ts'
+import { cycle } from '../../../viewer/viewer-actions.ts'
+import type { TrackEntry } from '../../track/text/track-text.ts'
+import type { Ending } from '../text/ending-text.ts'
+
+export const endingTabs = ['Guide', 'Broadcast cost', 'Broadcast faults', 'CRDTs', 'Progress'] as const
+
+export type EndingTab = (typeof endingTabs)[number]
+
+export type EndingState = {
+  entries: TrackEntry[]
+  tab: EndingTab
+  content:
+    | { kind: 'measuring'; progress?: ComparisonProgress }
+    | { kind: 'measured'; ending: Ending }
+    | { kind: 'error'; message: string }
+}
+
+export type EndingAction =
+  | { kind: 'ending-tab'; by: 1 | -1 }
+  | { kind: 'ending-content'; content: EndingState['content'] }
+
+export const openEnding = (entries: TrackEntry[]): EndingState => ({
+  entries,
+  tab: 'Guide',
+  content: { kind: 'measuring' },
+})
+
+export function reduceEnding(state: EndingState, action: EndingAction): EndingState {
+  switch (action.kind) {
+    case 'ending-tab':
+      return { ...state, tab: cycle(endingTabs, state.tab, action.by) ?? state.tab }
+    case 'ending-content':
+      return { ...state, content: action.content }
+  }
+}

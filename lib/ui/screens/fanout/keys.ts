@@ -1,0 +1,47 @@
+import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../../terminal/keys/keymap.ts'
+import { appKeys, back, scrolling, scrollPages } from '../../terminal/keys/shared-bindings.ts'
+import type { FanoutState } from './state/fanout.ts'
+import { type NumberField, parseInput } from './state/fanout-inputs.ts'
+
+const common: KeyBinding[] = [bindPair('tab', 'fanout-tab', 'view'), back, ...appKeys]
+
+const calculator: KeyBinding[] = [
+  bindPair('move', 'fanout-field', 'select'),
+  bindPair('step', 'fanout-adjust', 'change'),
+  scrollPages,
+]
+
+const setDraft = (draft: string): Intent => ({ kind: 'fanout-draft', draft })
+
+export function getFanoutKeymap(fanout: FanoutState): Keymap {
+  if (fanout.tab !== 'Calculator') return { bindings: [...common, ...scrolling] }
+  const { field, draft } = fanout
+  const bindings = [...calculator, ...common]
+  if (field === 'model')
+    return {
+      bindings,
+      typed: () => ({ kind: 'notice', text: 'Change this input with the left and right arrows.' }),
+    }
+  if (draft !== '') return getDraftKeymap(field, draft)
+  const notANumber: Intent = { kind: 'notice', text: 'Type a number, then press enter.' }
+  return { bindings, typed: (character) => (/[\d.-]/.test(character) ? setDraft(character) : notANumber) }
+}
+
+function getDraftKeymap(field: NumberField, draft: string): Keymap {
+  const input = parseInput(field, draft)
+  const apply: Intent =
+    input.kind === 'valid'
+      ? { kind: 'fanout-apply', value: input.value }
+      : { kind: 'notice', text: input.message }
+  return {
+    bindings: [
+      bind('open', apply, 'Apply the number', 'apply'),
+      bind('back', setDraft(''), 'Keep the previous value', 'cancel'),
+      bind('erase', setDraft(draft.replace(/.$/u, '')), 'Delete the last character'),
+    ],
+    typed: (character) => setDraft((draft + character).slice(0, maxDraftLength)),
+  }
+}
+
+/** Longer text wouldn't fit next to its label. */
+const maxDraftLength = 9

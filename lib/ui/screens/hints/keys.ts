@@ -1,0 +1,38 @@
+import { bind, bindPair, type Keymap, unavailable, unless } from '../../terminal/keys/keymap.ts'
+import { appKeys, scrolling } from '../../terminal/keys/shared-bindings.ts'
+import { bindEdit, bindGrade, showHint } from '../../terminal/keys/task-bindings.ts'
+import type { AppState } from '../../terminal/state/app.ts'
+import type { TaskState } from '../task/state/task.ts'
+import { getNextHint, listHints } from './state/hints.ts'
+
+export function getHintKeymap(level: number, task: TaskState, state: AppState): Keymap {
+  const isRevealed = task.progress.hints.includes(level)
+  const next = getNextHint(task)
+  const levels = listHints(task).map((hint) => hint.level)
+  const browse = (by: number) => levels[levels.indexOf(level) + by] ?? level
+  return {
+    bindings: [
+      unless(
+        isRevealed && 'This hint is already revealed.',
+        bind('open', { kind: 'hint', task, level, reveals: true }, 'Reveal this hint', 'show it'),
+      ),
+      unless(
+        !isRevealed && 'Press enter to reveal this hint.',
+        bind(
+          'hint',
+          next && !task.progress.hints.includes(next.level)
+            ? showHint(task, next)
+            : unavailable("You've seen every hint."),
+          'Show another hint (hints for failed checks come first)',
+          'next hint',
+        ),
+      ),
+      bind('back', 'pop', 'Close the hints', 'close'),
+      bindPair('step', (by) => ({ kind: 'hint', task, level: browse(by), reveals: false }), 'browse'),
+      bindEdit(task, state),
+      bindGrade(task),
+      ...scrolling,
+      ...appKeys,
+    ],
+  }
+}

@@ -1,0 +1,202 @@
+import {
+  bind,
+  bindAction,
+  bindPair,
+  hide,
+  type Intent,
+  type KeyBinding,
+  type Keymap,
+  unavailable,
+  unless,
+  withoutKey,
+} from '../../terminal/keys/keymap.ts'
+import { appKeys, back, bindSelection, scrollPages, scrollRows } from '../../terminal/keys/shared-bindings.ts'
+import { bindNextTask } from '../../terminal/keys/task-bindings.ts'
+import { type AppState, findScreen, getScreen, uncover } from '../../terminal/state/app.ts'
+import { listChallengeBindings, restrictToChallenge } from './challenge-keys.ts'
+import { getPickerContent, toIntent } from './choices.ts'
+import {
+  getClock,
+  getErrorLine,
+  getSelectedNode,
+  getVerdict,
+  isAtAbnormalEnd,
+  type PlayState,
+} from './state/play.ts'
+import { type ListPicker, type Picker, parseRequest, type RequestEditor } from './state/play-picker.ts'
+import { getFaults } from './state/play-reduce.ts'
+
+const openPicker = (picker: Picker | undefined): Intent => ({ kind: 'play-picker', picker })
+const cancel = bind('back', openPicker(undefined), 'Close this list', 'cancel')
+// Esc also closes the pickers, so one press too many must not discard the plan.
+const confirmBack = { ...back, intent: openPicker({ kind: 'leave', index: 0 }) }
+
+export function getPlayKeymap(play: PlayState, state: AppState): Keymap {
+  const { picker } = play
+  if (picker?.kind === 'editor') return getEditorKeymap(picker)
+  if (picker) return getPickerKeymap(play, picker)
+  const hasWon = getVerdict(play)?.kind === 'won'
+  const isStandalone = state.stack.length === 1
+  const graded = !isStandalone && getScreen(uncover(state)).kind === 'result' && findScreen(state, 'task')
+  const nextValue = bind(
+    'nextValue',
+    { kind: 'play-value', by: 1 },
+    'Follow the next value, or member in a chart',
+  )
+  const hasUnsavedActions = play.history.length > 0 && play.history !== play.savedHistory && !hasWon
+  const bindings = [
+    ...listUpperBindings(state, play).map(
+      (binding): KeyBinding => (hasWon ? hide(binding) : { place: 'above-footer', ...binding }),
+    ),
+    ...(hasWon && graded ? [bindNextTask(graded, state)] : []),
+    ...(hasWon ? listChallengeBindings(state, play) : []),
+    ...listClockBindings(state, play).map((binding) => (hasWon ? hide(binding) : binding)),
+    bindPair('tab', 'play-tab', 'view'),
+    ...(isStandalone ? [] : [hasUnsavedActions ? confirmBack : back]),
+    ...listPlanBindings(state, play),
+    // A screen has at most 20 keys.
+    play.challenge ? withoutKey(nextValue) : nextValue,
+    scrollPages,
+    ...appKeys,
+  ]
+  return { bindings }
+}
+
+/** The bindings of the row above the footer, which is on screen until a challenge is won. */
+function listUpperBindings(state: AppState, play: PlayState): KeyBinding[] {
+  const { challenge, tab } = play
+  if (challenge === undefined) return listClusterBindings(state, play)
+  const own = getVerdict(play)?.kind === 'won' ? [] : listChallengeBindings(state, play)
+  if (tab === 'Program') return [{ ...scrollRows, label: 'scroll' }, ...own]
+  return [...restrictToChallenge(listClusterBindings(state, play), play, challenge), ...own]
+}
+
+function listClusterBindings({ isScreenReader }: AppState, play: PlayState): KeyBinding[] {
+  const node = getSelectedNode(play)
+  const { nodeStates, partitions } = getFaults(play)
+  const withPeers = (binding: KeyBinding) =>
+    unless(play.plan.nodes.length === 1 && 'This cluster has only one node.', binding)
+  const isCrashed = nodeStates[node] === 'crashed'
+  const isPaused = nodeStates[node] === 'paused'
+  const partition = withPeers(
+    bind(
+      'partition',
+      openPicker({ kind: 'partition', index: 0, side: [node] }),
+      'Partition the network',
+      'partition',
+    ),
+  )
+  const heal = bind('partition', toIntent({ kind: 'heal' }), 'Heal all partitions and cut links', 'heal')
+  return [
+    withPeers(bindPair('move', 'play-node', isScreenReader ? `select a node (now ${node})` : node)),
+    bind('open', openPicker({ kind: 'request', index: 0 }), `Send a request to ${node}`, 'request'),
+    bind('traffic', 'play-traffic', `Turn steady traffic ${play.hasTraffic ? 'off' : 'on'}`, 'traffic'),
+    ...(partitions.length > 0 ? [heal, withoutKey(partition)] : [partition]),
+    bind(
+      'crash',
+      toIntent({ kind: isCrashed ? 'restart' : 'crash', node }),
+      `${isCrashed ? 'Restart' : 'Crash'} ${node}`,
+      isCrashed ? 'restart' : 'crash',
+    ),
+    withPeers(bindAction(openPicker({ kind: 'link', index: 0 }), `Cut a link of ${node}, one way or both`)),
+    bindAction(
+      toIntent({ kind: isPaused ? 'resume' : 'pause', node }),
+      isPaused ? `Resume ${node}` : `Pause ${node}, as in a long GC pause`,
+    ),
+    bindAction(openPicker({ kind: 'skew', index: 0 }), `Skew the clock of ${node}`),
+    withPeers(bindAction('play-pick-message', 'Drop or duplicate a message in flight')),
+    bindAction(openPicker({ kind: 'loss', index: 0 }), 'Set the message loss rate'),
+    bindAction(openPicker({ kind: 'latency', index: 0 }), 'Set the latency: delay every message'),
+  ]
+}
+
+function listClockBindings({ isScreenReader }: AppState, play: PlayState): KeyBinding[] {
+  const { isPlaying } = play
+  const advance = bindAction({ kind: 'play-skip', by: 1 }, 'Advance 1 s')
+  const run = unless(
+    play.error
+      ? 'Fix the error and save the file first.'
+      : isAtAbnormalEnd(play) && 'The run stopped here. Press r to rewind.',
+    bind(
+      'play',
+      { kind: 'play-clock', isPlaying: !isPlaying },
+      `${isPlaying ? 'Pause' : 'Run'} the clock`,
+      isPlaying ? 'pause' : 'run',
+    ),
+  )
+  return [
+    // A screen reader can't follow a running clock, so it plays one second at a time.
+    ...(isScreenReader ? [{ ...advance, meaning: 'play' as const, label: 'run 1 s' }] : [run, advance]),
+    bindPair('step', 'play-step', 'step'),
+    unless(
+      getClock(play) === 0 && 'The clock is at the start.',
+      bind('rewind', { kind: 'play-skip', by: -1 }, 'Rewind 1 s', 'rewind'),
+    ),
+    bindAction({ kind: 'play-seek', to: 'start' }, 'Go to the start'),
+    bindAction({ kind: 'play-seek', to: 'end' }, 'Return to the present'),
+    bindAction({ kind: 'play-speed', by: -1 }, 'Run slower: halve the speed'),
+    bindAction({ kind: 'play-speed', by: 1 }, 'Run faster: double the speed'),
+  ]
+}
+
+function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBinding[] {
+  const { isReference, ownFile, history, challenge } = play
+  const planBindings = [
+    unless(
+      history.length === 0 && 'Nothing to undo.',
+      bindAction('play-undo', 'Undo the last action or branch'),
+    ),
+    bindAction(
+      { kind: 'playground-save', play },
+      'Save the plan to a file',
+      getVerdict(play)?.kind === 'won' ? 'save' : undefined,
+    ),
+  ]
+  // A challenge's par holds only for the program that was searched.
+  if (challenge) return planBindings
+  const edit =
+    ownFile && !isReference
+      ? ({ kind: 'edit', file: ownFile, ...getErrorLine(play) } as const)
+      : unavailable("The reference solution can't be edited.")
+  return [
+    ...planBindings,
+    unless(!isReference && editorError, bind('edit', edit, 'Edit your program; saving replays the plan')),
+    unless(
+      ownFile === undefined && 'To run your own program, use `play <task>` in a workspace.',
+      bindAction(
+        { kind: 'play-program', isReference: !isReference },
+        `Switch to ${isReference ? 'your program' : 'the reference solution'}`,
+      ),
+    ),
+  ]
+}
+
+function getPickerKeymap(play: PlayState, picker: ListPicker): Keymap {
+  const { choices } = getPickerContent(play, picker)
+  const choice = choices[picker.index]
+  return {
+    bindings: [
+      ...(choice ? [bind('open', choice.intent, choice.label, 'choose')] : []),
+      cancel,
+      ...bindSelection((by) =>
+        openPicker({ ...picker, index: Math.max(0, Math.min(choices.length - 1, picker.index + by)) }),
+      ),
+      ...appKeys,
+    ],
+  }
+}
+
+function getEditorKeymap(editor: RequestEditor): Keymap {
+  const body = parseRequest(editor)
+  const advice = 'A request must be a JSON object with a string "type".'
+  return {
+    bindings: [
+      bind('open', body ? { kind: 'play-send', body } : { kind: 'notice', text: advice }, 'Send', 'send'),
+      bindPair('step', 'play-cursor', 'move'),
+      bindPair('ends', (by) => ({ kind: 'play-cursor', by: by * Infinity })),
+      bind('erase', 'play-erase', 'Erase a character'),
+      cancel,
+    ],
+    typed: (character) => ({ kind: 'play-type', character }),
+  }
+}

@@ -1,0 +1,76 @@
+import {
+  bind,
+  bindPair,
+  type Intent,
+  type KeyBinding,
+  type Keymap,
+  unless,
+} from '../../terminal/keys/keymap.ts'
+import { appKeys, back, bindSelection, scrolling } from '../../terminal/keys/shared-bindings.ts'
+import { bindChallenge } from '../../terminal/keys/task-bindings.ts'
+import { getSelectedMistake, getStudyList, type StudyState } from './state/study.ts'
+
+const openLabels: Record<string, string> = { interview: 'answer', comparisons: 'measure' }
+
+const switchTab = bindPair('tab', 'study-tab', 'section')
+
+const closeReader: KeyBinding = { ...back, intent: { kind: 'study-focus', focus: 'list' } }
+const clearSearch = bind(
+  'back',
+  { kind: 'study-search', query: '', focus: 'list' },
+  'Clear the search',
+  'clear',
+)
+
+const common: KeyBinding[] = [
+  bind('search', { kind: 'study-focus', focus: 'search' }, 'Search the list', 'search'),
+  ...appKeys,
+]
+
+export function getStudyKeymap(study: StudyState): Keymap {
+  const { items } = getStudyList(study)
+  const open = unless(
+    items.length === 0 && 'Nothing is selected.',
+    bind(
+      'open',
+      { kind: 'study-focus', focus: 'reader' },
+      'Open the selected item',
+      openLabels[study.tab] ?? 'read',
+    ),
+  )
+  if (study.focus === 'search') return getSearchKeymap(study.query, open)
+  const mistake = getSelectedMistake(study)
+  const challenge = mistake?.hasChallenge
+    ? [{ ...bindChallenge(mistake.task, mistake.slug), label: 'break it yourself' }]
+    : []
+  if (study.focus === 'reader') {
+    const watch = mistake
+      ? [
+          bind(
+            'open',
+            { kind: 'example', mistake },
+            'Watch a program that makes this mistake',
+            'watch it fail',
+          ),
+        ]
+      : []
+    const step = unless(
+      items.length <= 1 && 'This list has no other item.',
+      bindPair('step', 'study-select', 'next'),
+    )
+    const close = study.isOpenedDirectly ? back : closeReader
+    return { bindings: [...watch, ...challenge, step, close, switchTab, ...common, ...scrolling] }
+  }
+  const close = study.query ? clearSearch : back
+  return { bindings: [open, ...challenge, switchTab, close, ...common, ...bindSelection('study-select')] }
+}
+
+function getSearchKeymap(query: string, open: KeyBinding): Keymap {
+  const search = (text: string): Intent => ({ kind: 'study-search', query: text, focus: 'search' })
+  const erase = bind('erase', search(query.replace(/.$/u, '')), 'Delete the last character')
+  const selection = bindSelection('study-select')
+  return {
+    bindings: [open, switchTab, clearSearch, erase, ...selection],
+    typed: (character) => search(query + character),
+  }
+}

@@ -1,0 +1,61 @@
+import { formatExactTime } from '../../common/format.ts'
+import type { NetworkView } from '../../grading/cluster/network-view.ts'
+import {
+  findRemoval,
+  getOriginTime,
+  type PropagatedValue,
+  toPayloadValue,
+} from '../../grading/cluster/propagation.ts'
+import { carriesValue, deliveryStatusAt, listInbound } from '../../grading/cluster/traffic.ts'
+import type { DropReason } from '../../simulator/trace/event.ts'
+import { pluralize } from '../format/text.ts'
+
+/** Explains why a node doesn't have a value at time `at`. */
+export function describeAbsence(
+  network: NetworkView,
+  value: PropagatedValue,
+  node: string,
+  at: number,
+): string {
+  const removal = findRemoval(network.propagation, value, node, at)
+  if (removal)
+    return `${removal.isCrash ? 'lost in a crash at' : 'had it until'} ${formatExactTime(removal.at)}.`
+  if (at < (value.written?.at ?? getOriginTime(value))) return 'not written yet.'
+
+  const attempts = listInbound(network, node, at, value.written?.at).filter((message) =>
+    carriesValue(message, value),
+  )
+  const last = attempts.at(-1)
+  if (last === undefined) {
+    if (value.written?.node === node)
+      return `${value.written.client} sent it at ${formatExactTime(value.written.at)}. ${node} hasn't stored it.`
+    const others = listInbound(network, node, at, getOriginTime(value))
+    // `carriesValue` misses a value that a program sends as an object's key or inside a string.
+    const mayBeEncoded = JSON.stringify(others.at(-1)?.event.body)?.includes(String(toPayloadValue(value)))
+    if (mayBeEncoded) return `${node} hasn't stored it.`
+    return others.length <= 1
+      ? `no node has sent it to ${node}.`
+      : `no copy in the ${pluralize(others.length, 'message')} sent to ${node} since the write.`
+  }
+  if (attempts.length > 1 && attempts.every((attempt) => deliveryStatusAt(attempt, at) === 'dropped'))
+    return `${attempts.length} of ${attempts.length} copies were dropped. ${last.event.src} sent the last at ${formatExactTime(last.event.at)}. ${dropExplanations[last.drops[0]?.reason ?? 'loss']}`
+  const outcomes = {
+    'in flight': "It's in flight.",
+    delivered: `It arrived, but ${node} hasn't stored it.`,
+    dropped: dropExplanations[last.drops[0]?.reason ?? 'loss'],
+  }
+  const count = attempts.filter(({ event }) => event.src === last.event.src).length
+  const attempt = count > 1 ? ` (attempt ${count})` : ''
+  return `${last.event.src} sent it at ${formatExactTime(last.event.at)}${attempt}. ${outcomes[deliveryStatusAt(last, at)]}`
+}
+
+const dropExplanations: Record<DropReason, string> = {
+  loss: 'The network dropped it.',
+  partition: 'The partition dropped it.',
+  manual: 'You dropped it.',
+  crashed: 'The receiver was down.',
+  'sender-crashed': 'The sender crashed before it left.',
+  filter: "The program's filter dropped it.",
+  unhandled: 'The receiver has no handler for it.',
+  'no-such-node': "The receiver doesn't exist.",
+}

@@ -1,0 +1,109 @@
+import { formatDuration, pluralize } from '../../common/format.ts'
+import type { EarlyVerdict, GradingStage } from '../../grading/report/grade-event.ts'
+import type { Report, Verdict } from '../../grading/report/report.ts'
+import type { Tone } from '../format/paint.ts'
+import { noVerdictGlyph, type Symbols, unicodeSymbols } from '../format/symbols.ts'
+import { formatFailureCount } from './check-wording.ts'
+
+const labels: { readonly [V in Verdict]: string } = {
+  passed: 'passed',
+  violated: 'not yet',
+  'build-error': 'does not build',
+  threw: 'failed with an error',
+  stuck: 'got stuck',
+  'out-of-memory': 'ran out of memory',
+  'budget-exceeded': 'exceeded a resource limit',
+  inconclusive: 'no verdict',
+}
+
+export function getVerdictBadge(
+  verdict: Verdict,
+  symbols: Pick<Symbols, 'passed' | 'failed'>,
+): { glyph: string; tone: Tone } {
+  if (verdict === 'inconclusive') return { glyph: noVerdictGlyph, tone: 'warn' }
+  return verdict === 'passed'
+    ? { glyph: symbols.passed, tone: 'good' }
+    : { glyph: symbols.failed, tone: 'bad' }
+}
+
+export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget']>) =>
+  isCorrect ? 'correct, but over budget' : 'over budget'
+
+export function describeEarlyVerdict({ verdict, isStub, overBudget }: EarlyVerdict): {
+  label: string
+  tone: Tone
+} {
+  if (isStub) return { label: 'not started', tone: 'strong' }
+  if (overBudget) return { label: formatBudgetLabel(overBudget), tone: 'warn' }
+  return {
+    label: verdict === 'violated' ? 'failed' : labels[verdict],
+    tone: getVerdictBadge(verdict, unicodeSymbols).tone,
+  }
+}
+
+export const stageLabels: Record<GradingStage, string> = {
+  searching: 'searching schedules',
+  'testing-original': 'testing the original',
+  debriefing: 'preparing the debrief',
+}
+
+/** The journal may have been edited, so an unknown verdict is shown as is. */
+export function formatVerdictLabel(verdict: string): string {
+  return Object.hasOwn(labels, verdict) ? labels[verdict as Verdict] : verdict
+}
+
+export const otherFailureLabel = 'Graded again without those requests'
+
+/** A report's headline. */
+export function describeVerdict({
+  verdict,
+  checks,
+  durationMs,
+  realTime,
+  isReplay,
+  isStub,
+  isUnsupported,
+  overBudget,
+  differences,
+  notes,
+}: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
+  if (isStub) return 'Not started: the file is still the stub.'
+  if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
+  const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
+  const required = checks.filter((check) => check.required && !check.notApplicable)
+  if (differences?.isCorrect)
+    return `Correct for ${differences.challenge}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
+  switch (verdict) {
+    case 'passed': {
+      const passedCount = required.filter(({ status }) => status === 'passed').length
+      if (passedCount < required.length) {
+        const skippedCount = required.length - passedCount
+        const summary = `${pluralize(passedCount, 'check')} passed, and ${skippedCount} can only be checked`
+        return realTime === undefined
+          ? `No failures in this run: ${summary} in other runs.${duration}`
+          : `No failures: ${summary} in simulated time.${duration}`
+      }
+      if (isReplay) return `No failures in this run.${duration}`
+      return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
+    }
+    case 'violated':
+      if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
+      if (overBudget && notes?.some(({ id }) => id === 'stopped-run' || id === 'skipped-runs'))
+        return `Over this task's budget, and too heavy to check in full.${duration}`
+      if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
+      return `Not yet: ${formatFailureCount({ checks })}.${duration}`
+    case 'build-error':
+      return 'The program does not build.'
+    case 'threw':
+      // Also the verdict for a node that exited or broke the protocol, where nothing may have thrown.
+      return 'The program failed with an error.'
+    case 'stuck':
+      return 'The program got stuck.'
+    case 'out-of-memory':
+      return 'The program ran out of memory.'
+    case 'budget-exceeded':
+      return 'The program exceeded a resource limit.'
+    case 'inconclusive':
+      return `No verdict: a run was too heavy to finish.${duration}`
+  }
+}
