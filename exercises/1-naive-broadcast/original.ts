@@ -2,14 +2,14 @@ import {
   broadcastDifferences,
   createDifference,
   noServices,
-  type OriginalChallenge,
+  type OriginalExercise,
   oneWayAcks,
   periodicGossip,
 } from '#original'
 
 /** Why a node that was written for Maelstrom may fail task 1.1, 1.2 or 1.4. */
-export const original: OriginalChallenge = {
-  name: "Fly.io's challenge 3b",
+export const original: OriginalExercise = {
+  name: "Fly.io's exercise 3b",
   test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10 },
   requests: ['topology', 'broadcast', 'read'],
   differences: [
@@ -19,18 +19,18 @@ export const original: OriginalChallenge = {
     createDifference(
       'neighbors-only',
       ['not-a-neighbor'],
-      'The challenge lets a node ignore the topology. This task allows messages only between neighbors.',
+      'The exercise lets a node ignore the topology. This task allows messages only between neighbors.',
     ),
     oneWayAcks,
     createDifference(
       'message-budget',
       ['too-many-forwards', 'forwards-without-values', 'echo'],
-      'The challenge has no message budget. This task limits the forwards per value.',
+      'The exercise has no message budget. This task limits the forwards per value.',
     ),
     createDifference(
       'batch-format',
       ['value-outside-batch'],
-      'The challenge lets nodes exchange any messages. This task allows values only in a "batch".',
+      'The exercise lets nodes exchange any messages. This task allows values only in a "batch".',
     ),
   ],
 }

@@ -4,7 +4,7 @@ import {
   broadcastDifferences,
   createDifference,
   noServices,
-  type OriginalChallenge,
+  type OriginalExercise,
   replyDeadline,
 } from '#original'
 import type { Operation, Value } from '#trace'
@@ -127,8 +127,8 @@ function receivesInput(run: Run, node: string, from: number, to: number): boolea
 }
 
 /** Why a node that was written for Maelstrom may fail this task. */
-export const original: OriginalChallenge = {
-  name: "Fly.io's challenge 3c",
+export const original: OriginalExercise = {
+  name: "Fly.io's exercise 3c",
   test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10, nemesis: 'partition' },
   requests: ['topology', 'broadcast', 'read'],
   differences: [
@@ -137,7 +137,7 @@ export const original: OriginalChallenge = {
     createDifference(
       'retry-budget',
       ['retry-rate-exceeded', 'probe-rate-exceeded'],
-      'The challenge allows any retry rate. This task allows 20 retries per second on a partitioned link.',
+      'The exercise allows any retry rate. This task allows 20 retries per second on a partitioned link.',
     ),
     replyDeadline,
   ],

@@ -1,6 +1,6 @@
 import { cite, format, groupBy, type Mistake, maxBy } from '#checks'
 import { divisionByZero, evictsPeers, fireAndForget } from '#mistakes'
-import { broadcastDifferences, createDifference, type OriginalChallenge } from '#original'
+import { broadcastDifferences, createDifference, type OriginalExercise } from '#original'
 import { valueKey } from '#trace'
 
 /** Shorter waits matter less than the network latency. */
@@ -64,8 +64,8 @@ export const mistakes: Mistake[] = [
 ]
 
 /** Why a node that was written for Maelstrom may fail this task. */
-export const original: OriginalChallenge = {
-  name: "Fly.io's challenge 3d",
+export const original: OriginalExercise = {
+  name: "Fly.io's exercise 3d",
   test: { workload: 'broadcast', nodeCount: 25, timeLimit: 20, rate: 100, latency: 100 },
   requests: ['topology', 'broadcast', 'read'],
   differences: [
@@ -73,12 +73,12 @@ export const original: OriginalChallenge = {
     createDifference(
       'partition-budget',
       ['too-many-messages-in-partition'],
-      'The challenge counts messages only without faults. This task also counts them during a partition.',
+      'The exercise counts messages only without faults. This task also counts them during a partition.',
     ),
     createDifference(
       'configurable-rounds',
       ['wrong-round-size', 'wrong-round-rate', 'empty-rounds'],
-      'The challenge allows any design. This task requires rounds of "gossip_sync" that follow "configure".',
+      'The exercise allows any design. This task requires rounds of "gossip_sync" that follow "configure".',
     ),
   ],
   extraScenarios: ['configured'],

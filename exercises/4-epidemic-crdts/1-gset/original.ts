@@ -4,13 +4,13 @@ import {
   localReads,
   nodeNumbering,
   noServices,
-  type OriginalChallenge,
+  type OriginalExercise,
   renamedReadField,
   replyDeadline,
 } from '#original'
 
 /** Why a node that was written for Maelstrom may fail this task. */
-export const original: OriginalChallenge = {
+export const original: OriginalExercise = {
   name: "Maelstrom's g-set workload",
   test: { workload: 'g-set', timeLimit: 20, rate: 10, nemesis: 'partition' },
   requests: ['add', 'read'],

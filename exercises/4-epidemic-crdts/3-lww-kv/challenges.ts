@@ -83,6 +83,7 @@ function losesToOlderWrite(run: Run) {
     message,
     value: last.entryId,
     winners: [last.entryId],
+    steps: [step.requested(winner.operation), step.replied(winner.operation)],
   })
 }
 

@@ -4,15 +4,15 @@ import {
   localReads,
   nodeNumbering,
   noServices,
-  type OriginalChallenge,
+  type OriginalExercise,
   replyDeadline,
 } from '#original'
 import { getDelta, sumDeltas } from '#stores'
 import { getChanges } from './checks.ts'
 
 /** Why a node that was written for Maelstrom may fail this task. */
-export const original: OriginalChallenge = {
-  name: "Fly.io's challenge 4",
+export const original: OriginalExercise = {
+  name: "Fly.io's exercise 4",
   test: { workload: 'g-counter', nodeCount: 3, timeLimit: 20, rate: 100, nemesis: 'partition' },
   requests: ['add', 'read'],
   differences: [
@@ -31,13 +31,13 @@ export const original: OriginalChallenge = {
       id: 'negative-deltas',
       explain: (run, finding) =>
         isDueToDecrement(run, finding?.reason)
-          ? "The challenge's counter only grows. In this task, a `delta` may be negative."
+          ? "The exercise's counter only grows. In this task, a `delta` may be negative."
           : undefined,
     },
     createDifference(
       'bounded-state',
       ['state-grows-with-adds'],
-      'The challenge allows messages of any size. This task limits the bytes that a node needs to catch up.',
+      'The exercise allows messages of any size. This task limits the bytes that a node needs to catch up.',
     ),
   ],
 }

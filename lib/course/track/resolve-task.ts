@@ -19,7 +19,7 @@ export function requireTask(track: Track, name: string, cwd: string): Task {
   if (/^3[a-e]$/i.test(name))
     throw new UserError(
       'unknown-task',
-      `Unknown task "${name}". For Fly.io's challenges, use task 1.1 (3a and 3b), 1.5 (3c) or 2.5 (3d and 3e).`,
+      `Unknown task "${name}". For Fly.io's exercises, use task 1.1 (3a and 3b), 1.5 (3c) or 2.5 (3d and 3e).`,
     )
   const suggestions = lookup.suggestions.map(({ number, slug }) => `${number} (${slug})`)
   const advice = existsSync(resolve(cwd, lookup.name))

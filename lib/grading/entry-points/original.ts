@@ -1,6 +1,5 @@
 // `#original`, an entry point for tasks that are based on a Maelstrom workload but have more rules.
 
-export type { OriginalChallenge } from '../original/challenge.ts'
 export {
   broadcastDifferences,
   createDifference,
@@ -13,3 +12,4 @@ export {
   renamedReadField,
   replyDeadline,
 } from '../original/differences.ts'
+export type { OriginalExercise } from '../original/exercise.ts'

@@ -4,8 +4,8 @@ import { Run } from '../checks/run.ts'
 import { tryOr } from '../evaluate/evaluate.ts'
 import { listFailures } from '../evaluate/select-failure.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
-import { type Difference, findDifferences } from '../original/challenge.ts'
 import { extraRequests, noServices, renamedReadField } from '../original/differences.ts'
+import { type Difference, findDifferences } from '../original/exercise.ts'
 import { failedChecks } from '../report/report.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import type { GradingJob } from './job.ts'
@@ -33,22 +33,22 @@ export async function addExplanation(
   return amendReport(result, { explanation: explainFailure(check, new Run(trace), { recording, diagnosis }) })
 }
 
-/** Lists the rules that a failing Maelstrom node broke, and that the original challenge doesn't have. */
+/** Lists the rules that a failing Maelstrom node broke, and that the original exercise doesn't have. */
 export function addDifferences(job: GradingJob, judgment: Judgment, result: GradeResult): GradeResult {
   const found = findJobDifferences(job, judgment)
   if (found === undefined) return result
   const {
-    challenge: { name, test },
+    exercise: { name, test },
     rules,
   } = found
   const { commandLine } = job
   return amendReport(result, {
-    differences: { challenge: name, test, rules, ...(commandLine && { commandLine }), isCorrect: false },
+    differences: { exercise: name, test, rules, ...(commandLine && { commandLine }), isCorrect: false },
   })
 }
 
-/** The task's extra rules may hide a real bug, so a node is called correct only if it passes the challenge's own test. */
-export async function testOriginalChallenge(
+/** The task's extra rules may hide a real bug, so a node is called correct only if it passes the exercise's own test. */
+export async function testOriginalExercise(
   job: GradingJob,
   judgment: Judgment,
   result: GradeResult,
@@ -57,23 +57,23 @@ export async function testOriginalChallenge(
     bundle,
     report: { verdict, overBudget, differences },
   } = result
-  const { original: challenge } = job.grader
-  if (!bundle || !differences || !challenge || overBudget) return result
+  const { original: exercise } = job.grader
+  if (!bundle || !differences || !exercise || overBudget) return result
   const breaks = (difference: Difference) => differences.rules.some(({ id }) => id === difference.id)
   const shouldRegrade =
-    challenge.extraScenarios !== undefined &&
+    exercise.extraScenarios !== undefined &&
     !breaks(noServices) &&
     [extraRequests, renamedReadField].some(breaks)
   // After a crash, too little of the task has run to call the node correct. Without its service, a node can't run any of it.
   const canJudge = verdict === 'violated' || breaks(noServices)
   if (!shouldRegrade && !(canJudge && findJobDifferences(job, judgment)?.explainsAll)) return result
   job.onEvent({ kind: 'stage', stage: 'testing-original' })
-  const { judgeOnChallenge } = await import('./original-challenge.ts')
+  const { judgeOnExercise } = await import('./original-exercise.ts')
   const {
     rules = [],
     otherFailure,
     isCorrect,
-  } = await judgeOnChallenge(job, bundle, challenge, { shouldRegrade })
+  } = await judgeOnExercise(job, bundle, exercise, { shouldRegrade })
   const added = rules.filter(({ id }) => !differences.rules.some((rule) => rule.id === id))
   return amendReport(result, {
     differences: {
@@ -85,10 +85,10 @@ export async function testOriginalChallenge(
   })
 }
 
-function findJobDifferences({ execution, grader: { original: challenge } }: GradingJob, judgment: Judgment) {
-  if (execution.kind === 'simulated' || challenge === undefined) return undefined
-  const found = tryOr(undefined, () => findDifferences(challenge, listFailures(judgment)))
-  return found && { ...found, challenge }
+function findJobDifferences({ execution, grader: { original: exercise } }: GradingJob, judgment: Judgment) {
+  if (execution.kind === 'simulated' || exercise === undefined) return undefined
+  const found = tryOr(undefined, () => findDifferences(exercise, listFailures(judgment)))
+  return found && { ...found, exercise }
 }
 
 /** After a pass, measures the program, if the caller asked for a debrief. */

@@ -4,7 +4,7 @@
 // `reportJudgment`.
 
 import { type PlannedRun, planRuns } from '../grader/planned-runs.ts'
-import { addDebrief, addDifferences, testOriginalChallenge } from './amend-result.ts'
+import { addDebrief, addDifferences, testOriginalExercise } from './amend-result.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeProgram, judgeRuns } from './judge.ts'
 import { reportJudgment } from './report-judgment.ts'
@@ -18,7 +18,7 @@ export async function grade(
   const job = await buildJob(options, planRuns(options.grader, options.seed))
   const judgment = await judgeProgram(job)
   let result = await reportJudgment(job, judgment)
-  result = await testOriginalChallenge(job, judgment, result)
+  result = await testOriginalExercise(job, judgment, result)
   // A debrief can take seconds, so a caller may want to keep the pass if it's interrupted.
   if (job.passed && result.report.verdict === 'passed') beforeDebrief?.(result)
   result = await addDebrief(job, judgment, result)

@@ -5,20 +5,20 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import { memoizePerRun } from '../checks/memoize-per-run.ts'
 import { Run } from '../checks/run.ts'
 import type { Grader } from '../grader/grader.ts'
-import type { OriginalChallenge } from '../original/challenge.ts'
+import type { OriginalExercise } from '../original/exercise.ts'
 
-export function removeExtraRequests(plan: Plan, { requests }: OriginalChallenge): Plan {
+export function removeExtraRequests(plan: Plan, { requests }: OriginalExercise): Plan {
   return { ...plan, operations: plan.operations.filter(({ body }) => requests.includes(body.type)) }
 }
 
-export function observeOriginalField(plan: Plan, { readField }: OriginalChallenge): Plan {
+export function observeOriginalField(plan: Plan, { readField }: OriginalExercise): Plan {
   return readField && plan.observe
     ? { ...plan, observe: { ...plan.observe, field: readField.original } }
     : plan
 }
 
 /** The checks see each `read_ok` as if the node had used the task's field. */
-export function acceptOriginalField(grader: Grader, { readField }: OriginalChallenge): Grader {
+export function acceptOriginalField(grader: Grader, { readField }: OriginalExercise): Grader {
   if (readField === undefined) return grader
   const renameField = memoizePerRun(({ trace }) => {
     const events = trace.events.map((event) => {

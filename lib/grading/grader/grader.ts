@@ -8,7 +8,7 @@ import type { Finding, PictureKind } from '../checks/finding.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
-import type { OriginalChallenge } from '../original/challenge.ts'
+import type { OriginalExercise } from '../original/exercise.ts'
 import type { ClientRequest } from '../scenarios/define-plans.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
 import type { Challenge } from './challenge.ts'
@@ -31,7 +31,7 @@ export type Grader = {
   checks: Check[]
   /** Only the first mistake with evidence is reported, so list the most specific ones first. */
   mistakes: Mistake[]
-  original?: OriginalChallenge
+  original?: OriginalExercise
   problem?: Problem
   debrief?: DebriefSpec
   /** The first one is offered after a pass. */

@@ -5,7 +5,7 @@ import { isForward, type Operation } from '../../simulator/trace/trace-index.ts'
 import type { Violation } from '../checks/finding.ts'
 import { findMissingService } from '../checks/network/missing-services.ts'
 import type { Run } from '../checks/run.ts'
-import type { Difference, OriginalChallenge } from './challenge.ts'
+import type { Difference, OriginalExercise } from './exercise.ts'
 
 const hasReason = (finding: Violation | undefined, ...reasons: string[]) =>
   reasons.includes(finding?.reason ?? '')
@@ -28,14 +28,14 @@ export const nodeNumbering: Difference = {
 
 export const extraRequests: Difference = {
   id: 'extra-requests',
-  explain(run, finding, challenge) {
+  explain(run, finding, exercise) {
     const type = findUnansweredRequest(run, finding)?.request.type
-    if (type === undefined || challenge.requests.includes(type)) return undefined
-    return describeExtraRequests(run.plan, challenge)
+    if (type === undefined || exercise.requests.includes(type)) return undefined
+    return describeExtraRequests(run.plan, exercise)
   },
 }
 
-export function describeExtraRequests({ contract }: Plan, { requests }: OriginalChallenge): string {
+export function describeExtraRequests({ contract }: Plan, { requests }: OriginalExercise): string {
   const extra = Object.keys(contract).filter((type) => !requests.includes(type))
   return `This task's clients also send ${formatList(extra.map(formatValue))} requests, which your node must handle.`
 }
@@ -62,7 +62,7 @@ export const renamedReadField: Difference = {
   },
 }
 
-export function describeReadField({ original, task }: NonNullable<OriginalChallenge['readField']>): string {
+export function describeReadField({ original, task }: NonNullable<OriginalExercise['readField']>): string {
   return `Maelstrom expects the state in the \`${original}\` field of "read_ok". This task expects it in \`${task}\`.`
 }
 
@@ -106,11 +106,11 @@ export const periodicGossip: Difference = {
   id: 'periodic-gossip',
   explain(run, finding) {
     if (!hasReason(finding, 'traffic-after-deadline')) return undefined
-    // An echo loop also never stops, but it's a bug in any challenge, and no timer drives it.
+    // An echo loop also never stops, but it's a bug in any exercise, and no timer drives it.
     const forwards = run.index.serverMessages.filter(isForward)
     const timed = forwards.filter((sent) => run.triggerOf(sent).kind === 'timer')
     return timed.length >= forwards.length / 4
-      ? 'The challenge allows periodic gossip. This task is about flooding, so traffic must stop. Grade a gossiping node on task 1.5 instead.'
+      ? 'The exercise allows periodic gossip. This task is about flooding, so traffic must stop. Grade a gossiping node on task 1.5 instead.'
       : undefined
   },
 }
@@ -125,7 +125,7 @@ export const oneWayAcks: Difference = {
     )
     if (acks[0] === undefined || Number(finding.actual) - acks.length > Number(finding.expected))
       return undefined
-    return `The challenge has no message budget. Your "${acks[0].event.body.type}" messages lack \`in_reply_to\`, so this task counts them as forwards. Ack only messages that have a \`msg_id\`.`
+    return `The exercise has no message budget. Your "${acks[0].event.body.type}" messages lack \`in_reply_to\`, so this task counts them as forwards. Ack only messages that have a \`msg_id\`.`
   },
 }
 
@@ -145,7 +145,7 @@ const convergenceDeadline: Difference = {
   },
 }
 
-/** What all of our broadcast tasks add to Fly.io's challenges. */
+/** What all of our broadcast tasks add to Fly.io's exercises. */
 export const broadcastDifferences = [
   nodeNumbering,
   extraRequests,

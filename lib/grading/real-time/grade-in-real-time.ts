@@ -6,7 +6,7 @@ import {
 } from '../../runtime/process/unsupported-faults.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { addDebrief, testOriginalChallenge } from '../grade/amend-result.ts'
+import { addDebrief, testOriginalExercise } from '../grade/amend-result.ts'
 import { buildJob, type GradeOptions } from '../grade/job.ts'
 import { judgeRuns } from '../grade/judge.ts'
 import { reportJudgment } from '../grade/report-judgment.ts'
@@ -43,7 +43,7 @@ export async function gradeInRealTime(
   }
   const job = await buildJob({ ...options, grader, sandbox }, runs)
   const judgment = await judgeRuns(job)
-  const tested = await testOriginalChallenge(job, judgment, await reportJudgment(job, judgment))
+  const tested = await testOriginalExercise(job, judgment, await reportJudgment(job, judgment))
   const graded = finishGrading(job, await addDebrief(job, judgment, tested))
   const { endedIn, ...report } = graded.report
   return {

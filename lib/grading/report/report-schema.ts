@@ -233,7 +233,7 @@ export const reportSchema = z.object({
   mistakes: z.array(diagnosis),
   differences: z
     .object({
-      challenge: string,
+      exercise: string,
       rules: z.array(z.object({ id: string, message: string })),
       isCorrect: z.boolean(),
       otherFailure: string.optional(),
@@ -247,7 +247,9 @@ export const reportSchema = z.object({
       }),
       commandLine: strings.optional(),
     })
-    .optional(),
+    .optional()
+    // A grade that an earlier version saved must stay readable, and it doesn't depend on this.
+    .catch(undefined),
   overBudget: z.object({ isCorrect: z.boolean() }).optional(),
   notes: z
     .array(

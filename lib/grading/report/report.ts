@@ -4,7 +4,7 @@ import type { RunSize } from '../../simulator/trace/plan.ts'
 import type { PictureKind } from '../checks/finding.ts'
 import type { Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'
-import type { ChallengeDifferences } from '../original/challenge.ts'
+import type { ExerciseDifferences } from '../original/exercise.ts'
 import type { Explanation } from './explanation.ts'
 
 /** The result of grading one program. The terminal, `--json`, JUnit and HTML output all derive from it. */
@@ -42,8 +42,8 @@ export type Report = {
   mistakes: Diagnosis[]
   /** Explains the first failed check, unless there's a fatal error. */
   explanation?: Explanation
-  /** Set for a stdin/stdout node whose first failure breaks a rule that the original Maelstrom challenge doesn't have. */
-  differences?: ChallengeDifferences
+  /** Set for a stdin/stdout node whose first failure breaks a rule that the original Maelstrom exercise doesn't have. */
+  differences?: ExerciseDifferences
   /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every scenario. */
   overBudget?: { isCorrect: boolean }
   /** Observations that don't affect the verdict. */

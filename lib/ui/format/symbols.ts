@@ -13,7 +13,6 @@ export type Symbols = {
   bullet: string
   /** Marks a source line that ran. */
   executed: string
-  partlyExecuted: string
   /** Includes the surrounding spaces. */
   separator: string
   rule: string
@@ -79,7 +78,6 @@ export const unicodeSymbols: Symbols = {
   pointer: '▸',
   bullet: '•',
   executed: '▌',
-  partlyExecuted: '╎',
   separator: ' · ',
   rule: '─',
   dashed: '╌',
@@ -121,7 +119,6 @@ export const asciiSymbols: Symbols = {
   pointer: '>',
   bullet: '*',
   executed: '|',
-  partlyExecuted: ':',
   separator: ' - ',
   rule: '-',
   dashed: '.',
@@ -163,7 +160,6 @@ export const screenReaderSymbols: Symbols = {
   pointer: '',
   bullet: '-',
   executed: ' ran',
-  partlyExecuted: ' partly ran',
   separator: ', ',
   rule: '',
   empty: '-',

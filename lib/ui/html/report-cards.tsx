@@ -8,7 +8,7 @@ import { paintPlain } from '../format/paint.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
 import { describeRun, getCheckBadge } from '../wording/check-wording.ts'
 import {
-  formatChallengeCommand,
+  formatExerciseCommand,
   formatMistakeCommand,
   formatReplayCommand,
   formatSummaryWithCommand,
@@ -71,7 +71,7 @@ export function VerdictCard({
           {differences && (
             <>
               <Remark
-                label={`Differs from ${differences.challenge}`}
+                label={`Differs from ${differences.exercise}`}
                 text={differences.rules.map(({ message }) => message).join(' ')}
               />
               {differences.otherFailure && (
@@ -79,7 +79,7 @@ export function VerdictCard({
               )}
               <Command
                 label="Test the original"
-                command={formatChallengeCommand(differences, fileArg ?? report.file)}
+                command={formatExerciseCommand(differences, fileArg ?? report.file)}
               />
             </>
           )}

@@ -15,7 +15,7 @@ import {
   wrapIndented,
 } from '../format/text.ts'
 import { renderCause, renderExplanation } from '../pictures/explanation/explanation.ts'
-import { formatChallengeCommand, formatMistakeCommand, formatReplayCommand } from '../wording/commands.ts'
+import { formatExerciseCommand, formatMistakeCommand, formatReplayCommand } from '../wording/commands.ts'
 import { listMetrics } from '../wording/metrics.ts'
 import { describeSearch } from '../wording/search-wording.ts'
 import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../wording/verdict-wording.ts'
@@ -160,7 +160,7 @@ function renderMetrics(report: Report, { width, paint }: RenderOptions): string[
   ]
 }
 
-/** Tells the author of a Maelstrom node that it broke rules that the original challenge doesn't have. */
+/** Tells the author of a Maelstrom node that it broke rules that the original exercise doesn't have. */
 export function renderDifference(
   { differences, file }: Report,
   style: ReportRenderOptions & { base?: string },
@@ -168,12 +168,12 @@ export function renderDifference(
   if (differences === undefined) return []
   const program = style.fileArg ?? (style.base === undefined ? file : formatPath(file, style.base))
   return [
-    ...wrap(style.paint('warn', `Differs from ${differences.challenge}:`), style.width),
+    ...wrap(style.paint('warn', `Differs from ${differences.exercise}:`), style.width),
     ...differences.rules.flatMap(({ message }) => wrapIndented('- ', sanitize(message), style.width)),
     ...(differences.otherFailure
       ? wrap(`${otherFailureLabel}: ${sanitize(differences.otherFailure)}`, style.width)
       : []),
-    ...renderSuggestedCommand('Test the original:', formatChallengeCommand(differences, program), style),
+    ...renderSuggestedCommand('Test the original:', formatExerciseCommand(differences, program), style),
   ]
 }
 

@@ -42,7 +42,7 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
 
 /** The glyphs of the run screen's table, pictures and time axis. */
 export function listRunGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'>): HelpRow[] {
-  const { network, executed, partlyExecuted } = symbols
+  const { network, executed } = symbols
   return [
     { label: paint('good', network.origin), text: 'A client wrote it here' },
     { label: paint('good', network.present), text: 'Has it (green if correct)' },
@@ -51,6 +51,6 @@ export function listRunGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'>):
     { label: `${network.down} ${network.paused}`, text: 'Node down, paused' },
     { label: paint('bad', network.lost), text: 'Message dropped' },
     { label: paint('warn', network.partition), text: 'Partition' },
-    { label: paint('accent', `${executed} ${partlyExecuted}`), text: 'Line ran, partly ran' },
+    { label: paint('accent', executed), text: 'The line ran' },
   ]
 }

@@ -1,6 +1,6 @@
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import type { DebriefFindings } from '../../grading/grader/lesson.ts'
-import type { ChallengeDifferences } from '../../grading/original/challenge.ts'
+import type { ExerciseDifferences } from '../../grading/original/exercise.ts'
 import { sanitize } from '../format/text.ts'
 
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
@@ -12,8 +12,8 @@ export function formatFileOption(fileArg: string | undefined): string {
   return fileArg === undefined ? '' : ` --file ${quoteForShell(sanitize(fileArg))}`
 }
 
-export function formatChallengeCommand(
-  { test: { workload, ...test }, commandLine }: ChallengeDifferences,
+export function formatExerciseCommand(
+  { test: { workload, ...test }, commandLine }: ExerciseDifferences,
   file: string,
 ): string {
   const [program = file, ...args] = commandLine ?? []

@@ -72,7 +72,7 @@ export function describeVerdict({
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required && !check.notApplicable)
   if (differences?.isCorrect)
-    return `Correct for ${differences.challenge}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
+    return `Correct for ${differences.exercise}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
   switch (verdict) {
     case 'passed': {
       const passedCount = required.filter(({ status }) => status === 'passed').length

@@ -93,12 +93,12 @@ const claims: Claims = {
   cited: [
     ['changed from 0 to 5 in version 4.0', /KIP-1030/],
     ['Through version 5.0, gossip carried tokens and the schema version. Since 6.0', /CEP-21/],
-    ['Gossip Glomers challenges run 25 nodes at 100 operations per second, with 100 ms per hop', /Glomers/],
+    ['Gossip Glomers exercises run 25 nodes at 100 operations per second, with 100 ms per hop', /Glomers/],
     [
-      'Challenge 3d allows 30 messages per operation, a median latency of 400 ms and a maximum latency of 600 ms',
-      /challenge 3d/,
+      'Exercise 3d allows 30 messages per operation, a median latency of 400 ms and a maximum latency of 600 ms',
+      /exercise 3d/,
     ],
-    ['20 messages, 1 s and 2 s in challenge 3e', /challenge 3e/],
+    ['20 messages, 1 s and 2 s in exercise 3e', /exercise 3e/],
     ['gossips to 3 peers every 200 ms', /Consul: gossip parameters/],
     ['Since version 6.0, the sender may also contact a cluster metadata node as a fourth peer', /Gossiper/],
     ['after 4·⌈log₁₀(n + 1)⌉ transmissions', /memberlist/],

@@ -21,7 +21,7 @@ const broadcastChallenge: TestSettings = {
 }
 
 it.each<Partial<TestSettings>>([{}, { workload: 'unique-ids', nodes: 3, rate: 1000, timeLimitMs: 30_000 }])(
-  "accepts a Fly.io challenge's settings: %o",
+  "accepts a Fly.io exercise's settings: %o",
   (overrides) => {
     const settings = { ...broadcastChallenge, ...overrides }
     expect(fitToMemory(settings)).toBe(settings)

@@ -64,7 +64,7 @@ describe('GitHub', () => {
     const error = renderGithubAnnotations([toInput(explainedReport)]).find((line) =>
       line.startsWith('::error'),
     )
-    expect(error).toMatch(/─ gossip 42 ─.*12▌ forward\(value\)%0A/)
+    expect(error).toMatch(/◀ gossip 42 ─.*12▌ forward\(value\)%0A/)
     expect(error).toMatch(/The bug may be elsewhere\.$/)
   })
 

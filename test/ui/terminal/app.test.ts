@@ -18,7 +18,7 @@ it.each(sizes)('stays within $columns × $rows after random keys', async (size) 
 it.each([[[]], [['enter']], [['enter', 'g']]])('fits the help on one screen after %j', async (keys) => {
   const { press } = await renderApp()
   const help = await press(...keys, '?')
-  expect(help).toMatch(/Star earned.*q +Quit/s)
+  expect(help).toMatch(/Star, no star.*q +Quit/s)
   expect(help).not.toMatch(/\d+ more/)
 })
 

@@ -2,13 +2,13 @@ import { stripVTControlCharacters } from 'node:util'
 import { Text } from 'ink'
 import { render } from 'ink-testing-library'
 import { act, type ReactElement } from 'react'
-import { onTestFinished } from 'vitest'
+import { onTestFinished, vi } from 'vitest'
 import { paintPlain } from '../../../lib/ui/format/paint.ts'
 import { screenReaderSymbols, unicodeSymbols } from '../../../lib/ui/format/symbols.ts'
 import { App } from '../../../lib/ui/terminal/app.tsx'
 import type { TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
 import { preloadMarkdown } from '../../../lib/ui/terminal/hooks/use-markdown.ts'
-import { createSession } from '../../../lib/ui/terminal/session.ts'
+import { createSession, type LeaveRequest } from '../../../lib/ui/terminal/session.ts'
 import { fakeServices } from './fakes.ts'
 import { toKeys } from './start-session.ts'
 
@@ -42,7 +42,15 @@ export async function renderApp(
 ) {
   await preloadMarkdown()
   const services = fakeServices(changes)
-  const session = createSession(services, { size, isScreenReader, onLeave() {} })
+  const leaveRequests: LeaveRequest[] = []
+  const session = createSession(services, {
+    size,
+    isScreenReader,
+    onLeave: (request) => leaveRequests.push(request),
+  })
+  // ink-testing-library has no option for this.
+  vi.stubEnv('INK_SCREEN_READER', String(isScreenReader))
+  onTestFinished(() => void vi.unstubAllEnvs())
   onTestFinished(session.close)
   const ink = await renderAt(
     <App
@@ -56,5 +64,5 @@ export async function renderApp(
     await settle(() => session.events.emit('input'))
     return ink.text()
   }
-  return { ...ink, session, services, press }
+  return { ...ink, session, services, press, leaveRequests }
 }

@@ -35,8 +35,8 @@ it.each(sizes)('every frame of a tour of the screens fits $columns by $rows', as
   await terminal.pressAndWait(esc, /n1 ── n2.*g grade/s)
 
   await terminal.pressAndWait('g', /1 (of 3 required checks|check) failed/)
-  await terminal.waitForText('✗ A client broadcast 42')
-  await terminal.pressAndWait(up.repeat(3), /▸.{0,12}c1 broadcast 42 to n1/)
+  await terminal.waitForText('A client broadcast 42')
+  await terminal.pressAndWait(up.repeat(3), /▸.{0,14}c1 broadcast 42 to n1/)
   await terminal.pressAndWait(down.repeat(2), /▸.{0,12}n2 sent 42 back to n1/)
   await terminal.pressAndWait(enter, /event \d+ of/)
   await terminal.pressAndWait(esc, '[Why]')
@@ -72,7 +72,7 @@ describe('on exit', () => {
   it('Ctrl-C exits even if grading hangs', async () => {
     const terminal = await start('endless')
     await openTask(terminal)
-    await terminal.pressAndWait('g', '✓✓✓✓✓✓✓✓✗✓✓✓')
+    await terminal.pressAndWait('g', 'grading 12/12')
     terminal.press(ctrlC)
     await expectCleanExit(terminal, 130)
   })
@@ -133,7 +133,7 @@ describe('resizing', () => {
     }
     terminal.resize(medium)
     await terminal.waitForFrame(isIntact)
-    await terminal.waitForText('✗ A client broadcast 42')
+    await terminal.waitForText('A client broadcast 42')
   })
 
   it.each([

@@ -1,8 +1,8 @@
 import type { Canvas } from '../../format/render-options.ts'
 import { formatDuration, formatMetric, padEnd, truncate } from '../../format/text.ts'
-import { pickLevelGlyph } from '../../screens/fanout/text/round-curve.ts'
 import type { AreaChart, AreaSeries, RunChart } from './chart-model.ts'
 import { renderLaneChart } from './lane-chart.ts'
+import { pickLevelGlyph } from './level-glyph.ts'
 
 const maxRows = 10
 const minSideBySideWidth = 56

@@ -7,28 +7,19 @@ import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
 import { listTimelineMarkers, renderTimeAxis } from './time-axis.ts'
 
-/** The clock that all tabs share, with as much of the legend as fits. */
+/** The clock that the table, the network and the logs share. */
 export function PlaybackBar({ viewer }: { viewer: RunViewerState }) {
   const { paint, symbols } = useTheme()
-  const { timeline, at, isPlaying } = viewer
-  const markers = listTimelineMarkers(viewer, symbols)
-  const legend = new Set(markers.map(({ glyph, tone, label }) => `${paint(tone, glyph)} ${label}`))
-  const clock = `${isPlaying ? symbols.play : 'at'} ${formatExactTime(at)}`
+  const clock = `${viewer.isPlaying ? symbols.play : 'at'} ${formatExactTime(viewer.at)}`
   return (
-    <>
-      <TimeAxis viewer={viewer} />
-      <Box height={1} flexShrink={0} paddingX={1} columnGap={2} flexWrap="wrap" overflowY="hidden">
-        <Box flexGrow={1}>
-          <Text wrap="truncate">{paint('strong', clock)}</Text>
-        </Box>
-        {timeline.length > 1 &&
-          Array.from(legend, (entry) => (
-            <Text key={entry} aria-hidden>
-              {entry}
-            </Text>
-          ))}
+    <Box height={1} flexShrink={0} paddingLeft={1}>
+      <Box width={'at 10.000 s'.length} flexShrink={0}>
+        <Text wrap="truncate">{paint('strong', clock)}</Text>
       </Box>
-    </>
+      <Box flexGrow={1} flexBasis={0} flexDirection="column">
+        <TimeAxis viewer={viewer} />
+      </Box>
+    </Box>
   )
 }
 
@@ -44,7 +35,6 @@ export function TimeAxis({ viewer }: { viewer: RunViewerState }) {
   }))
   return (
     <Box height={1} flexShrink={0} paddingX={1} columnGap={1} aria-hidden>
-      <Text>{formatExactTime(timeline[0]?.at ?? 0)}</Text>
       <Plot draw={(canvas) => [renderTimeAxis(timeToPosition(timeline, at), markers, canvas)]} />
       <Text>{formatExactTime(timeline.at(-1)?.at ?? 0)}</Text>
       {timeline.length > 2 && !viewer.network.isLive && columns >= 80 && (

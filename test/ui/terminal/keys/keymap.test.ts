@@ -143,7 +143,7 @@ it('runs the same command for a character key on every screen', () => {
     '/': new Set(['track-search', 'study-focus']),
     e: new Set(['edit-task', 'edit']),
     q: new Set(['quit', 'pop']),
-    v: new Set(['node', 'play-value', 'stepper-variable']),
+    v: new Set(['node', 'play-value']),
   })
 })
 

@@ -76,7 +76,7 @@ function expectTablesToMatch(frames: Frame[], trace: Trace): void {
   }
 }
 
-const isGrading = ({ lines }: Frame) => /grading *$/.test(lines[0] ?? '')
+const isGrading = ({ lines }: Frame) => /grading( +\d+\/\d+)? *$/.test(lines[0] ?? '')
 
 function hasLooped(frames: Frame[]): boolean {
   const times = frames.filter(showsEveryRow).map((frame) => parseTable(frame).at)
@@ -136,7 +136,7 @@ function parseTable({ lines }: Frame) {
       return { node: label, heading, text: text || '·' }
     })
   })
-  const [, clock = ''] = /^ (?:▶|at) ([\d.]+ m?s)/m.exec(lines.join('\n')) ?? []
+  const [, clock = ''] = /^(?: ▶| at|╭─ Run \d+ at) ([\d.]+ m?s)/m.exec(lines.join('\n')) ?? []
   expect(clock).not.toBe('')
   return { ...parseTime(clock), cells }
 }

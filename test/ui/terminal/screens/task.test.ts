@@ -113,7 +113,7 @@ describe("the problem's run", () => {
     const { press, session } = await renderApp({ lastResult: () => ({ report: violatedReport }) })
     await press('enter')
     const grading = inspect(session).run
-    expect(await press('space')).toMatch(/Our solution to 0\.1\s+Why {2}Table \[Network]\s+╭.*space pause/s)
+    expect(await press('space')).toMatch(/Our solution to 0\.1\s+Why {2}Table \[Network].*╭.*space pause/s)
     expect(await press(...'lsgehpx')).toContain('[Network]')
     expect(await press('tab', 'l')).toMatch(/\[Why].*The flood never stops/s)
     expect(await press('esc')).toContain('[Goal]')

@@ -1,7 +1,7 @@
 import type { DeliveryStats } from '../../../../theory/delivery.ts'
 import type { Canvas } from '../../../format/render-options.ts'
+import { pickLevelGlyph } from '../../../pictures/chart/level-glyph.ts'
 import { formatPercentage, keepUncertain } from './format.ts'
-import { pickLevelGlyph } from './round-curve.ts'
 
 export type FanoutRow = { fanout: number; delivery: DeliveryStats }
 

@@ -1,5 +1,6 @@
 import { formatMetric } from '../../../../common/format.ts'
 import type { RenderOptions } from '../../../format/render-options.ts'
+import { pickLevelGlyph } from '../../../pictures/chart/level-glyph.ts'
 
 const maxWidth = 72
 
@@ -36,12 +37,6 @@ export function renderRoundCurve(
     `${margin}0 ${symbols.axis.corner}${symbols.axis.horizontal.repeat(columns)}`,
     paint('quiet', `${margin}   ${labels}`),
   ]
-}
-
-/** The block glyph for a cell filled to `height`, where `levels.length` is a full cell. */
-export function pickLevelGlyph(height: number, levels: readonly string[]): string {
-  if (height <= 0) return ' '
-  return levels[Math.min(levels.length, Math.max(1, Math.round(height))) - 1] ?? ' '
 }
 
 function renderAxisLabels(start: string, end: string, caption: string, width: number): string {

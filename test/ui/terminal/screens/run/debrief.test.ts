@@ -37,7 +37,7 @@ it('opens after a pass without a timeline, and keeps the other tabs reachable', 
   expect(frame).toMatch(/\[Debrief].*Passed.*56 forwards.*Still breaks.*Why flood\?.*Compare.*Next +1\.3/s)
   expect(frame).not.toMatch(/seed|Measured/)
   expect(clock.timerCount).toBe(0)
-  expect(await press('tab')).toMatch(/\[Table].*seed 3/s)
+  expect(await press('tab')).toMatch(/\[Table].*run 3 of 12/s)
 })
 
 it("keeps each missed star's focus with 13 lines of findings, two missed stars and a long question", async () => {
@@ -61,7 +61,7 @@ it('offers a key for its demo, which returns to the debrief', async () => {
 it('explains a missed star in Why, and stays reachable', async () => {
   const { press } = await renderPass({}, {}, [createMissedStar('Skips the sender')])
   expect(await press()).toMatch(/☆ Skips the sender\s+It took 8 forwards/)
-  expect(await press(']')).toMatch(/\[Why].*☆ It took 8 forwards/s)
+  expect(await press(']')).toMatch(/\[Why].*☆ Skips the sender\s+It took 8 forwards/s)
   expect(await press('shift-tab')).toContain('[Debrief]')
 })
 

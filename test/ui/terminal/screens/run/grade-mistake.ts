@@ -50,8 +50,5 @@ async function gradeMistake(sandbox: Sandbox, number: string, name: string) {
 
 const timeout = 60_000
 
-export const waitForWhy = (session: TuiSession) =>
-  vi.waitFor(() => expect(inspect(session).run?.why?.isComplete).toBe(true), timeout)
-
 export const waitForStepper = (session: TuiSession) =>
   vi.waitFor(() => expect(inspect(session).stepper?.code.kind).toMatch(/recorded|absent/), timeout)

@@ -15,7 +15,7 @@ describe('a failure', () => {
   it('opens on Why with the headline, the cause and the fix', async () => {
     const { text, press } = await renderGraded([failing])
     expect(text()).toMatch(
-      /\[Why].*ring-of-6, seed 3.*✗ A client broadcast 42.*Missing deduplication.*Keep a Set.*e edit/s,
+      /\[Why].*run 3 of 12, ring-of-6.*✗ A client broadcast 42.*Missing deduplication.*Keep a Set.*e edit/s,
     )
     expect(await press('tab')).toMatch(/✓{8}✗✓{3} run 3\/12/)
   })
@@ -25,10 +25,10 @@ describe('a failure', () => {
   })
 
   it.each([violatedReport, brokenReport])(
-    'says how the task differs from its Fly.io challenge ($verdict)',
+    'says how the task differs from its Fly.io exercise ($verdict)',
     async (failed) => {
       const differences = {
-        challenge: 'challenge 3b',
+        exercise: 'exercise 3b',
         rules: [
           { id: 'n0', message: 'No n0.' },
           { id: 'rate', message: 'No rate.' },
@@ -41,7 +41,7 @@ describe('a failure', () => {
         rows: 40,
       })
       expect(text()).toMatch(
-        /Differs from challenge 3b:.*No n0\..*No rate\..*workbench test -w broadcast --time-limit 20\W+--rate\W+10\W+--bin\W+gossip-workspace/s,
+        /Differs from exercise 3b:.*No n0\..*No rate\..*workbench test -w broadcast --time-limit 20\W+--rate\W+10\W+--bin\W+gossip-workspace/s,
       )
     },
   )

@@ -1,155 +1,287 @@
-import { assert, beforeAll, describe, expect, it } from 'vitest'
-import { isClient } from '../../../../../lib/simulator/protocol/message.ts'
+import { readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { createServices } from '../../../../../lib/cli/terminal-ui/services.ts'
+import { requireTask } from '../../../../../lib/course/track/resolve-task.ts'
+import { taskFilePath } from '../../../../../lib/course/workspace/workspace.ts'
+import type { GradeEvent } from '../../../../../lib/grading/report/grade-event.ts'
 import { getMessage } from '../../../../../lib/ui/screens/stepper/state/stepper.ts'
 import type { TuiServices } from '../../../../../lib/ui/terminal/effects/services.ts'
+import { createCapturingContext } from '../../../../cli/harness/context.ts'
+import { collapseWhitespace, createDirWithWorkspace, programPath, track } from '../../../../cli/workbench.ts'
+import { manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
-import { deferGrading, flushPromises, inspect, startSession } from '../../start-session.ts'
-import { setUpGrading, waitForStepper, waitForWhy } from './grade-mistake.ts'
-import { renderGraded } from './render-graded.ts'
+import { inspect } from '../../start-session.ts'
 
-const gradeMistake = setUpGrading()
-let graded: Awaited<ReturnType<typeof gradeMistake>>
-beforeAll(async () => {
-  graded = await gradeMistake('1.5', 'fire-and-forget')
+const task = requireTask(track, '1.5', '.')
+const cleanUps: (() => void)[] = []
+afterAll(() => {
+  for (const cleanUp of cleanUps) cleanUp()
 })
 
-const grade: TuiServices['grade'] = async (_task, onEvent) => {
-  for (const event of graded.events) onEvent(event)
-  return graded.report
+/** Grades a program for task 1.5 with the real services, which also saves the result. */
+async function gradeProgram(program: string) {
+  const cwd = await createDirWithWorkspace()
+  const workspace = { folder: path.join(cwd, 'gossip-workspace') }
+  const [file, source] = [taskFilePath(workspace, task), readFileSync(program, 'utf8')]
+  writeFileSync(file, source)
+  const { context } = createCapturingContext(cwd, { EDITOR: 'true' }, (cleanUp) => cleanUps.push(cleanUp))
+  const real = createServices(context, track, workspace)
+  const events: GradeEvent[] = []
+  const report = await real.grade(task, (event) => events.push(event), new AbortController().signal)
+  return { file, source, real, events, report }
 }
 
-/** Starts grading. Screen-reader mode has no preview to skip. */
-async function start(changes: Partial<TuiServices> = {}) {
-  const { session, press } = startSession(
-    { grade, recordCode: graded.recordCode, ...changes },
-    { isScreenReader: true },
+/** An ack for one batch clears the whole outbox, on line 39. */
+let outbox: Awaited<ReturnType<typeof gradeProgram>>
+beforeAll(async () => {
+  outbox = await gradeProgram('test/grading/explain/programs/1.5-ack-clears-outbox.txt')
+})
+
+/** Opens the task. A grading stops after its first failing run, until `finishGrading`. */
+async function openTask({
+  graded = outbox,
+  isScreenReader = false,
+  services = {} as Partial<TuiServices>,
+} = {}) {
+  const { real, events, report } = graded
+  let finishGrading = () => {}
+  const app = await renderApp(
+    {
+      ...real,
+      clock: manualClock(),
+      watchRecord: () => () => {},
+      async grade(_task, onEvent, signal) {
+        const count = events.findIndex((event) => event.kind === 'run' && event.outcome === 'incorrect') + 1
+        for (const event of events.slice(0, count)) onEvent(event)
+        await new Promise<void>((resolve) => {
+          finishGrading = resolve
+          signal.addEventListener('abort', () => resolve())
+        })
+        for (const event of events.slice(count)) onEvent(event)
+        return report
+      },
+      ...services,
+    },
+    undefined,
+    isScreenReader,
   )
-  press('enter', 'g')
-  await flushPromises()
-  const getWhy = () => inspect(session).run?.why ?? assert.fail('Why has no explanation.')
-  const getStepper = () => inspect(session).stepper ?? assert.fail("The stepper isn't open.")
-  const hasCode = () => getWhy().explanation.events.some(({ code }) => code)
-  return { session, press, getWhy, getStepper, hasCode }
+  const getState = () => inspect(app.session)
+  /** Resolves to the frame. */
+  async function waitUntil(isDone: () => unknown): Promise<string> {
+    await vi.waitUntil(isDone, { timeout: 60_000, interval: 5 })
+    return app.press()
+  }
+  function getWhy() {
+    const why = getState().run?.why
+    assert(why)
+    return { ...why, ...why.explanation, event: why.explanation.events[why.selected] }
+  }
+  function getStepper() {
+    const { stepper } = getState()
+    assert(stepper)
+    return { ...stepper, entry: stepper.entries[stepper.index] }
+  }
+  await app.press(...'/1.5', 'enter')
+  return {
+    ...app,
+    getState,
+    getWhy,
+    getStepper,
+    waitUntil,
+    async startGrading() {
+      await app.press('g')
+      return getState().run?.preview ? app.press('enter') : app.text()
+    },
+    finishGrading() {
+      finishGrading()
+      return waitUntil(() => getState().run?.outcome.kind === 'graded')
+    },
+    async openStepper() {
+      await app.press('enter')
+      return waitUntil(() => getStepper().code.kind !== 'loading')
+    },
+  }
 }
+
+/** Opens the saved result. */
+async function openResult(...options: Parameters<typeof openTask>) {
+  const app = await openTask(...options)
+  await app.waitUntil(() => app.getState().run?.viewer)
+  await app.press('enter')
+  return app
+}
+
+const hasCode = ({ events }: { events: { code?: unknown }[] }) => events.some(({ code }) => code)
 
 describe('Why', () => {
-  it('appears before the instrumented rerun, and then gains its code', async () => {
-    const { gradings, grade } = deferGrading()
-    const { session, getWhy, hasCode } = await start({ grade })
-    for (const event of graded.events.slice(0, -1)) gradings[0]?.emit(event)
-    expect([getWhy().check.status, hasCode()]).toEqual(['failed', false])
-    for (const event of graded.events.slice(-1)) gradings[0]?.emit(event)
-    await waitForWhy(session)
-    expect(hasCode()).toBe(true)
-    expect(getWhy().explanation).toBe(graded.report.explanation)
+  it("appears during grading, and gains its code with the report's explanation", async () => {
+    const { startGrading, finishGrading, getWhy, press } = await openTask()
+    expect(await startGrading()).toMatch(/grading.*\[Why].*▸/s)
+    expect(hasCode(getWhy())).toBe(false)
+    await finishGrading()
+    expect(getWhy().explanation).toBe(outbox.report.explanation)
+    expect(await press()).toMatch(/39▌ +box\.clear\(\)/)
   })
 
-  it('moves through its events with the arrow keys, and stops at both ends', async () => {
-    const { press, getWhy } = await start()
-    const { events, opensOn } = getWhy().explanation
-    expect(getWhy().selected).toBe(opensOn)
-    press(...events.map(() => 'up'))
-    const visited = events.map(() => {
-      const { selected } = getWhy()
-      press('down')
-      return selected
+  it('keeps the run and the event that the learner chose, when the report and the code arrive', async () => {
+    const { startGrading, finishGrading, getWhy, press, waitUntil } = await openTask()
+    await startGrading()
+    await press(...getWhy().events.map(() => 'up'))
+    const { check, event } = getWhy()
+    await finishGrading()
+    await waitUntil(() => getWhy().isComplete)
+    expect(hasCode(getWhy())).toBe(true)
+    expect(getWhy()).toMatchObject({ check, event: { at: event?.at, text: event?.text } })
+  })
+
+  it('explains a saved result, with its code', async () => {
+    const { getWhy, text } = await openResult()
+    expect(getWhy().explanation).toEqual(outbox.report.explanation)
+    expect(text()).toMatch(/39▌ +box\.clear\(\)/)
+  })
+
+  it('explains a second failure at once, and adds its code after the instrumented rerun', async () => {
+    const graded = await gradeProgram(programPath('1.5', 'mistakes/blocks-until-acked.ts'))
+    let release = () => {}
+    const released = new Promise<void>((resolve) => {
+      release = resolve
     })
-    expect([...visited, getWhy().selected]).toEqual([...events.keys(), events.length - 1])
+    const recordCode: TuiServices['recordCode'] = (...args) =>
+      released.then(() => graded.real.recordCode(...args))
+    const app = await openTask({ graded, services: { recordCode } })
+    await app.startGrading()
+    await app.finishGrading()
+    const first = app.getWhy()
+    const frame = await app.press(']')
+    const second = app.getWhy()
+    expect(second.check).not.toBe(first.check)
+    expect(collapseWhitespace(frame)).toContain(second.check.message)
+    expect(hasCode(second)).toBe(false)
+    release()
+    expect(await app.waitUntil(() => app.getWhy().isComplete)).toMatch(/\d▌/)
   })
 
-  it('explains the next failure at once, and adds its code later', async () => {
-    const { session, press, getWhy, hasCode } = await start()
-    const first = getWhy()
-    press(']')
-    expect(getWhy().check).not.toBe(first.check)
-    expect([getWhy().explanation.title, hasCode()]).toEqual([getWhy().check.name, false])
-    await waitForWhy(session)
-    expect(hasCode()).toBe(true)
+  it('moves through the events with the arrow keys, and shows the code of each', async () => {
+    const { getWhy, press } = await openResult()
+    const { events } = getWhy()
+    await press(...events.map(() => 'up'))
+    for (const [index, { code }] of events.entries()) {
+      expect(getWhy().selected).toBe(index)
+      expect(await press()).toContain(code?.lines.find(({ rank }) => rank === 0)?.text.trim() ?? '▸')
+      await press('down')
+    }
+    expect(getWhy().selected).toBe(events.length - 1)
+  })
+
+  it('opens the editor at the line that it shows', async () => {
+    const { press, leaveRequests } = await openResult()
+    await press('e')
+    expect(leaveRequests).toEqual([{ kind: 'edit', file: outbox.file, line: 39 }])
   })
 
   it('lists the same events for a screen reader', async () => {
-    const app = await renderApp({ grade }, { columns: 80, rows: 24 }, true)
-    const text = (await app.press('enter', 'g')).replace(/\s+/g, ' ')
-    const positions = graded.report.explanation?.events.map((event) => text.indexOf(event.text)) ?? []
-    expect(positions.length).toBeGreaterThan(1)
-    expect(positions, text).not.toContain(-1)
+    const { getWhy, text } = await openResult({ isScreenReader: true })
+    const frame = collapseWhitespace(text())
+    const positions = getWhy().events.map((event) => frame.indexOf(event.text))
+    expect(getWhy().explanation).toEqual(outbox.report.explanation)
+    expect(positions, frame).not.toContain(-1)
     expect(positions).toEqual(positions.toSorted((a, b) => a - b))
+    expect(frame).not.toMatch(/[│─▶▌]/)
   })
 })
 
 describe('the stepper', () => {
-  async function open(changes?: Partial<TuiServices>) {
-    const started = await start(changes)
-    started.press('enter')
-    await waitForStepper(started.session)
-    return { ...started, getEntry: () => started.getStepper().entries[started.getStepper().index] }
+  async function openStepper(...options: Parameters<typeof openResult>) {
+    const app = await openResult(...options)
+    await app.openStepper()
+    return app
   }
 
-  it("opens on the call that Why shows, and returns to Why's event", async () => {
-    const { session, press, getWhy, getEntry } = await open()
-    const why = getWhy()
-    const { code } = why.explanation.events[why.selected] ?? {}
-    assert(code)
-    expect(getEntry()?.call).toMatchObject({ node: code.node, at: code.at, eventId: code.eventId })
-    press('home', 'esc')
-    expect([inspect(session).screen, getWhy()]).toEqual(['result', why])
+  it("opens on the call that Why shows, and edits that call's code", async () => {
+    const { getWhy, getStepper, text, press, leaveRequests } = await openStepper()
+    const { at, node, eventId } = getWhy().event?.code ?? {}
+    expect(getStepper().entry?.call).toMatchObject({ at, node, eventId })
+    expect(text()).toMatch(/39▌ +box\.clear\(\)/)
+    await press('e')
+    expect(leaveRequests).toEqual([{ kind: 'edit', file: outbox.file, line: 39 }])
   })
 
-  it.each([
-    ['recorded', {}],
-    [
-      'absent',
-      { recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }) as const },
-    ],
-    ['absent', { recordCode: () => Promise.reject(new Error('No runner')) }],
-  ])('reaches every message when the code is %s (%#)', async (kind, changes) => {
-    const { press, getStepper } = await open(changes)
-    const { code, entries, source } = getStepper()
-    expect(code.kind).toBe(kind)
-    press('home')
-    const reached = entries.flatMap(() => {
+  it('reaches every message of the run', async () => {
+    const { getStepper, session } = await openStepper()
+    const { entries, source } = getStepper()
+    session.press('home')
+    const reached = entries.map(() => {
       const message = getMessage(getStepper())
-      press('down')
-      return message ?? []
+      session.press('down')
+      return message
     })
-    expect(new Set(reached)).toEqual(new Set(source.index.sent.map(({ event }) => event)))
+    const sent = source.trace.events.filter(({ kind }) => kind === 'send')
+    expect(sent.filter((event) => !reached.some((message) => message === event))).toEqual([])
+  })
+
+  it("moves between one node's events", async () => {
+    const { getStepper, press } = await openStepper()
+    const { entries, index, entry } = getStepper()
+    const own = entries.filter(({ node }) => node === entry?.node)
+    for (const expected of entries
+      .slice(0, index)
+      .filter((other) => own.includes(other))
+      .slice(-4)
+      .reverse()) {
+      await press('left')
+      expect(getStepper().entry).toBe(expected)
+    }
+    await press('right', 'right', 'right', 'right')
+    expect(getStepper().index).toBe(index)
   })
 
   it("goes to a variable's last change", async () => {
-    const { press, getStepper, getEntry } = await open()
-    const write = getEntry()
-    assert(write?.call?.changes.some(({ path }) => path[0] === 'seen'))
-    press(...getStepper().entries.map(() => 'right'))
-    for (let count = 0; count < 5 && getStepper().variable !== 'seen'; count++) press('v')
-    expect(getEntry()?.call).not.toBe(write?.call)
-    press('enter')
-    expect(getEntry()?.call).toBe(write?.call)
+    const { getStepper, press } = await openStepper()
+    const { entry } = getStepper()
+    expect(await press('v', 'v')).toContain('outbox = ')
+    expect(getStepper().variable).toBe('outbox')
+    expect(await press('enter')).toMatch(/21▌ +box\.add\(value\)/)
+    expect(getStepper().entry?.node).toBe(entry?.node)
   })
 
-  it('goes from a message to the call that sent it', async () => {
-    const { events, recordCode } = await gradeMistake('1.2', 'inconsistent-trees')
-    const { session, press } = await renderGraded([events], undefined, { recordCode })
-    await press('enter')
-    await waitForStepper(session)
-    const getStepper = () => inspect(session).stepper ?? assert.fail("The stepper isn't open.")
-    const { entries } = getStepper()
-    const index = entries.findIndex(({ event }) => event?.kind === 'deliver' && !isClient(event.src))
-    for (const key of ['home', ...Array<string>(index).fill('down')]) session.press(key)
+  it('goes to the code that sent a message', async () => {
+    const { getStepper, press } = await openStepper()
     const message = getMessage(getStepper())
-    assert(message)
     await press(':sender')
-    expect(entries[getStepper().index]?.call).toMatchObject({ node: message.src, at: message.at })
+    expect(getStepper().entry?.call?.sends).toContainEqual(expect.objectContaining({ eventId: message?.id }))
   })
 
-  it("never records the problem's program, which may be our solution", async () => {
-    const files: string[] = []
-    const { press, session } = await renderGraded([], undefined, {
-      recordCode(file, trace) {
-        files.push(file)
-        return graded.recordCode(file, trace)
-      },
-    })
-    expect(await press('space', 'enter')).toMatch(/Every event of this run.*the message: /s)
-    expect([inspect(session).stepper?.code.kind, files]).toEqual(['absent', []])
+  async function expectEventsWithoutCode({ getStepper, press }: Awaited<ReturnType<typeof openTask>>) {
+    const frame = await press('end', 'up')
+    expect(getStepper().index).toBe(getStepper().entries.length - 2)
+    expect(frame).toContain('the message: ')
+    expect(frame).not.toMatch(/node\.on|v variable/)
+  }
+
+  it("shows the events of a language that can't be instrumented", async () => {
+    const recordCode = async () => ({ kind: 'unavailable', reason: 'unsupported-language' }) as const
+    const app = await openStepper({ services: { recordCode } })
+    expect(app.text()).toContain('Only TypeScript and JavaScript')
+    await expectEventsWithoutCode(app)
+  })
+
+  it('shows the events of a program that has changed since', async () => {
+    const app = await openResult()
+    writeFileSync(outbox.file, outbox.source.replace('every(100', 'every(70'))
+    onTestFinished(() => writeFileSync(outbox.file, outbox.source))
+    expect(await app.openStepper()).toContain('Your program has changed')
+    await expectEventsWithoutCode(app)
+  })
+
+  it("never records or shows the code of the problem's program", async () => {
+    const recordCode = vi.fn(outbox.real.recordCode)
+    const app = await openTask({ services: { recordCode } })
+    await app.waitUntil(() => app.getState().task?.problem?.kind === 'loaded')
+    expect(await app.press('space', 'tab')).toContain('[Why]')
+    expect(hasCode(app.getWhy())).toBe(false)
+    await app.openStepper()
+    await expectEventsWithoutCode(app)
+    expect(recordCode).not.toHaveBeenCalled()
   })
 })

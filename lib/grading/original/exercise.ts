@@ -2,8 +2,8 @@ import type { Violation } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
 
 /** The Maelstrom exercise that a task is based on. A node that solves it may still fail the task. */
-export type OriginalChallenge = {
-  /** A noun phrase, such as "Fly.io's challenge 3b". */
+export type OriginalExercise = {
+  /** A noun phrase, such as "Fly.io's exercise 3b". */
   name: string
   /** The options for `maelstrom test`, without `--bin`, from https://fly.io/dist-sys or Maelstrom's guide. */
   test: {
@@ -29,36 +29,36 @@ export type OriginalChallenge = {
   differencesAfterTest?: Difference[]
 }
 
-/** A rule of the task that the original challenge doesn't have. */
+/** A rule of the task that the original exercise doesn't have. */
 export type Difference = {
   /** A stable kebab-case code. */
   id: string
   /** Describes the difference if it caused this failure. `finding` is undefined if the run ended abnormally. */
-  explain(run: Run, finding: Violation | undefined, challenge: OriginalChallenge): string | undefined
+  explain(run: Run, finding: Violation | undefined, exercise: OriginalExercise): string | undefined
 }
 
-/** The differences that caused a report's failures, and how to test the node on the original challenge. */
-export type ChallengeDifferences = {
-  challenge: string
+/** The differences that caused a report's failures, and how to test the node on the original exercise. */
+export type ExerciseDifferences = {
+  exercise: string
   rules: { id: string; message: string }[]
-  /** Whether these rules explain every failure, and the node was run on the challenge's test and passed it. */
+  /** Whether these rules explain every failure, and the node was run on the exercise's test and passed it. */
   isCorrect: boolean
   /** What still failed when the node was graded without the task's extra requests. */
   otherFailure?: string
-  test: OriginalChallenge['test']
+  test: OriginalExercise['test']
   /** The program and its arguments, if it was graded with `--bin`. */
   commandLine?: string[]
 }
 
 /** Returns undefined if no difference explains the first failure, because a real bug shouldn't look like one. */
 export function findDifferences(
-  challenge: OriginalChallenge,
+  exercise: OriginalExercise,
   failures: { run: Run; finding?: Violation | undefined }[],
-): { rules: ChallengeDifferences['rules']; explainsAll: boolean } | undefined {
+): { rules: ExerciseDifferences['rules']; explainsAll: boolean } | undefined {
   const causes = failures.map(({ run, finding }) =>
-    challenge.differences
+    exercise.differences
       .flatMap(({ id, explain }) => {
-        const message = explain(run, finding, challenge)
+        const message = explain(run, finding, exercise)
         return message === undefined ? [] : { id, message }
       })
       .slice(0, 1),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { addDifferences, testOriginalChallenge } from '../../../lib/grading/grade/amend-result.ts'
+import { addDifferences, testOriginalExercise } from '../../../lib/grading/grade/amend-result.ts'
 import { buildJob } from '../../../lib/grading/grade/job.ts'
 import { judgeRuns } from '../../../lib/grading/grade/judge.ts'
 import { buildGradeResult } from '../../../lib/grading/grade/result.ts'
@@ -25,7 +25,7 @@ require('readline').createInterface({ input: process.stdin }).on('line', (line) 
 })
 `
 
-/** Grades one run of each scenario, and then tests the original challenge. */
+/** Grades one run of each scenario, and then tests the original exercise. */
 async function gradeOn(number: string, scenarios: string[], handlers: string) {
   const options = await harness.createGradeOptions(number, `${baseNode};${handlers}`, 'node.cjs')
   const runs = planRuns(options.grader, 1).filter(
@@ -35,7 +35,7 @@ async function gradeOn(number: string, scenarios: string[], handlers: string) {
   const job = await buildJob(options, runs)
   const judgment = await judgeRuns(job)
   const result = addDifferences(job, judgment, buildGradeResult(job, judgment))
-  const { differences, mistakes } = (await testOriginalChallenge(job, judgment, result)).report
+  const { differences, mistakes } = (await testOriginalExercise(job, judgment, result)).report
   return { isCorrect: differences?.isCorrect, rules: differences?.rules.map(({ id }) => id).sort(), mistakes }
 }
 
@@ -77,7 +77,7 @@ describe("a node for Maelstrom's g-set workload", () => {
   })
 })
 
-describe("a node for Fly.io's challenge 4", () => {
+describe("a node for Fly.io's exercise 4", () => {
   const onService = `let mine = 0
     on.add = async ({ delta }, reply) => { await call('seq-kv', { type: 'write', key: id, value: (mine += delta) }); reply() }
     on.read = async (body, reply) => {

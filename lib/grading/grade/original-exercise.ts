@@ -4,13 +4,13 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import { maxCaps } from '../evaluate/heavy-runs.ts'
 import { listFailures } from '../evaluate/select-failure.ts'
 import { runBundle } from '../grader/run-plans.ts'
-import { type ChallengeDifferences, findDifferences, type OriginalChallenge } from '../original/challenge.ts'
 import {
   describeExtraRequests,
   describeReadField,
   extraRequests,
   renamedReadField,
 } from '../original/differences.ts'
+import { type ExerciseDifferences, findDifferences, type OriginalExercise } from '../original/exercise.ts'
 import { buildTestPlan } from '../workloads/plan.ts'
 import { computeTestResults } from '../workloads/results.ts'
 import { toTestSettings } from '../workloads/settings.ts'
@@ -19,22 +19,22 @@ import { judgeTally } from './judge.ts'
 import { acceptOriginalField, observeOriginalField, removeExtraRequests } from './original-protocol.ts'
 import { runScenarios } from './run-scenarios.ts'
 
-type Regraded = Partial<Pick<ChallengeDifferences, 'rules' | 'otherFailure'>>
-type ChallengeOutcome = Regraded & Pick<ChallengeDifferences, 'isCorrect'>
+type Regraded = Partial<Pick<ExerciseDifferences, 'rules' | 'otherFailure'>>
+type ExerciseOutcome = Regraded & Pick<ExerciseDifferences, 'isCorrect'>
 
-/** Decides whether a node solves the original challenge. `rules` are the differences that came to light meanwhile. */
-export async function judgeOnChallenge(
+/** Decides whether a node solves the original exercise. `rules` are the differences that came to light meanwhile. */
+export async function judgeOnExercise(
   job: GradingJob,
   program: Bundle,
-  challenge: OriginalChallenge,
+  exercise: OriginalExercise,
   { shouldRegrade }: { shouldRegrade: boolean },
-): Promise<ChallengeOutcome> {
-  const { test, readField, differences, differencesAfterTest = [] } = challenge
-  const passesTest = () => passesChallengeTest(job.sandbox, program, test)
+): Promise<ExerciseOutcome> {
+  const { test, readField, differences, differencesAfterTest = [] } = exercise
+  const passesTest = () => passesExerciseTest(job.sandbox, program, test)
   if (!shouldRegrade) return { isCorrect: await passesTest() }
   if (readField === undefined) {
-    const { isIncomplete, ...regraded } = await gradeWithoutExtraRequests(job, challenge)
-    // The test doesn't apply the challenge's limits on cost, so only the featured run can.
+    const { isIncomplete, ...regraded } = await gradeWithoutExtraRequests(job, exercise)
+    // The test doesn't apply the exercise's limits on cost, so only the featured run can.
     if (isIncomplete)
       return {
         ...regraded,
@@ -47,60 +47,60 @@ export async function judgeOnChallenge(
   if (!(await passesTest())) return { isCorrect: false }
   const adapted = {
     ...job,
-    grader: acceptOriginalField(job.grader, challenge),
-    runs: job.runs.map((run) => ({ ...run, plan: observeOriginalField(run.plan, challenge) })),
+    grader: acceptOriginalField(job.grader, exercise),
+    runs: job.runs.map((run) => ({ ...run, plan: observeOriginalField(run.plan, exercise) })),
   }
   const { rules = [], otherFailure } = await gradeWithoutExtraRequests(adapted, {
-    ...challenge,
+    ...exercise,
     differences: [...differences, ...differencesAfterTest],
   })
   const fieldRule = { id: renamedReadField.id, message: describeReadField(readField) }
   if (otherFailure) return { rules: [fieldRule], otherFailure, isCorrect: false }
-  return { rules: [fieldRule, ...(await tryExtraRequests(adapted, challenge)), ...rules], isCorrect: true }
+  return { rules: [fieldRule, ...(await tryExtraRequests(adapted, exercise)), ...rules], isCorrect: true }
 }
 
 /** A node may acknowledge an extra request without handling it, if its own messages have the same type. */
 async function tryExtraRequests(
   job: GradingJob,
-  challenge: OriginalChallenge,
-): Promise<ChallengeDifferences['rules']> {
+  exercise: OriginalExercise,
+): Promise<ExerciseDifferences['rules']> {
   const run = job.runs.find(({ plan }) =>
-    plan.operations.some(({ body }) => !challenge.requests.includes(body.type)),
+    plan.operations.some(({ body }) => !exercise.requests.includes(body.type)),
   )
   if (run === undefined) return []
   const fails = async (plan: Plan) =>
     (await runScenarios({ ...job, runs: [{ ...run, plan }], onEvent: () => {} })).standing === 'incorrect'
-  const isCause = (await fails(run.plan)) && !(await fails(removeExtraRequests(run.plan, challenge)))
-  return isCause ? [{ id: extraRequests.id, message: describeExtraRequests(run.plan, challenge) }] : []
+  const isCause = (await fails(run.plan)) && !(await fails(removeExtraRequests(run.plan, exercise)))
+  return isCause ? [{ id: extraRequests.id, message: describeExtraRequests(run.plan, exercise) }] : []
 }
 
 /** Grades a node on only the requests that Maelstrom sends. `rules` are the differences that explain its failures. */
 async function gradeWithoutExtraRequests(
   job: GradingJob,
-  challenge: OriginalChallenge,
+  exercise: OriginalExercise,
 ): Promise<Regraded & { isIncomplete?: boolean }> {
   const runs = job.runs
-    .filter(({ scenario }) => !challenge.extraScenarios?.includes(scenario.name))
-    .map((run) => ({ ...run, plan: removeExtraRequests(run.plan, challenge) }))
+    .filter(({ scenario }) => !exercise.extraScenarios?.includes(scenario.name))
+    .map((run) => ({ ...run, plan: removeExtraRequests(run.plan, exercise) }))
   const quiet = { ...job, runs, onEvent: () => {} }
   const judgment = await judgeTally(quiet, await runScenarios(quiet))
   if (judgment.verdict.verdict === 'passed') return {}
   if (judgment.fatalError) return { otherFailure: judgment.fatalError.fatalError }
   const failures = listFailures(judgment)
-  const unexplained = failures.find((failure) => !findDifferences(challenge, [failure]))
+  const unexplained = failures.find((failure) => !findDifferences(exercise, [failure]))
   if (unexplained) return { otherFailure: unexplained.finding?.message ?? 'A run ended with an error.' }
-  const rules = findDifferences(challenge, failures)?.rules ?? []
+  const rules = findDifferences(exercise, failures)?.rules ?? []
   const isIncomplete = judgment.tally.unfinished.some(
     ({ plan }) => plan.scenario === job.grader.featuredScenario,
   )
   return { rules, isIncomplete }
 }
 
-/** Runs the `maelstrom test` of the challenge that a task is based on. A run that doesn't finish doesn't pass. */
-async function passesChallengeTest(
+/** Runs the `maelstrom test` of the exercise that a task is based on. A run that doesn't finish doesn't pass. */
+async function passesExerciseTest(
   sandbox: ProgramRunner,
   program: Bundle,
-  test: OriginalChallenge['test'],
+  test: OriginalExercise['test'],
 ): Promise<boolean> {
   const plan = { ...buildTestPlan(toTestSettings(test)), caps: maxCaps }
   const [trace] = await runBundle(sandbox, program, [plan])

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
 import { isExplorable } from '../../../lib/grading/explore/explore.ts'
-import { addDifferences, testOriginalChallenge } from '../../../lib/grading/grade/amend-result.ts'
+import { addDifferences, testOriginalExercise } from '../../../lib/grading/grade/amend-result.ts'
 import { exploreProgram } from '../../../lib/grading/grade/explore-program.ts'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
@@ -10,7 +10,7 @@ import { buildJob } from '../../../lib/grading/grade/job.ts'
 import { judgeRuns } from '../../../lib/grading/grade/judge.ts'
 import { buildGradeResult } from '../../../lib/grading/grade/result.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
-import { formatChallengeCommand } from '../../../lib/ui/wording/commands.ts'
+import { formatExerciseCommand } from '../../../lib/ui/wording/commands.ts'
 import { describeVerdict } from '../../../lib/ui/wording/verdict-wording.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
@@ -59,7 +59,7 @@ async function gradeOn(number: string, scenarios: string[], changes: string, tes
   const job = await buildJob(options, runs)
   const judgment = await judgeRuns(job)
   const result = addDifferences(job, judgment, buildGradeResult(job, judgment))
-  return (testsOriginal ? await testOriginalChallenge(job, judgment, result) : result).report
+  return (testsOriginal ? await testOriginalExercise(job, judgment, result) : result).report
 }
 
 describe('a node that accepts only integers', () => {
@@ -137,7 +137,7 @@ it('catches a node whose IDs collide for two broadcasts at the same instant', as
   expect(checks.map(({ reason }) => reason)).toContain('value-missing')
 })
 
-describe('the difference from the original challenge', () => {
+describe('the difference from the original exercise', () => {
   const onlyGossips = 'getTargets = () => [];'
   it.each([
     ['node-ids', '1.5', 'partitioned-line', "getTargets = () => ['n0']"],
@@ -219,7 +219,7 @@ describe('the difference from the original challenge', () => {
   it.each([
     [true, 'getTargets = () => ids'],
     [false, 'getTargets = () => ids.slice(1)'],
-    // Only the challenge's test has a node n0, and only the task has a node n5, so each shows one of these bugs.
+    // Only the exercise's test has a node n0, and only the task has a node n5, so each shows one of these bugs.
     [false, "getTargets = () => ids.filter((peer) => peer !== 'n0')"],
     [false, "getTargets = () => ids.filter((peer) => peer !== 'n5')"],
   ])('calls a node correct (%s) that appends repeats and has %s', async (isCorrect, targets) => {
@@ -231,7 +231,7 @@ describe('the difference from the original challenge', () => {
     }`
     const report = await gradeOn('1.1', ['late-duplicates'], `${targets}; ${appends}`, true)
     expect(report.differences).toMatchObject({ isCorrect })
-    expect(describeVerdict(report).startsWith("Correct for Fly.io's challenge 3b")).toBe(isCorrect)
+    expect(describeVerdict(report).startsWith("Correct for Fly.io's exercise 3b")).toBe(isCorrect)
   })
 
   const sendsDirectly = `on.broadcast = ({ message }, reply) => {
@@ -248,7 +248,7 @@ describe('the difference from the original challenge', () => {
     const changes = `${sendsDirectly}; ${gossips}; ${extras}`
     const report = await gradeOn('2.5', ['mesh-5', 'configured', 'partition'], changes, true)
     expect(report.verdict).not.toBe('passed')
-    expect(describeVerdict(report)).toMatch(/^Correct for Fly.io's challenge 3d/)
+    expect(describeVerdict(report)).toMatch(/^Correct for Fly.io's exercise 3d/)
   })
 
   it.each([
@@ -273,13 +273,13 @@ describe('the difference from the original challenge', () => {
     [['python3', '-u', 'node.py'], '--bin python3 -- -u node.py'],
   ])('suggests a test command for the command line %j', (commandLine, expected) => {
     const difference = {
-      challenge: '',
+      exercise: '',
       rules: [],
       isCorrect: true,
       test: { workload: 'broadcast', timeLimit: 20, rate: 10 },
       ...(commandLine && { commandLine }),
     }
-    expect(formatChallengeCommand(difference, 'main.go')).toBe(
+    expect(formatExerciseCommand(difference, 'main.go')).toBe(
       `npx workbench test -w broadcast --time-limit 20 --rate 10 ${expected}`,
     )
   })
