@@ -190,7 +190,7 @@ function formatReply(body: Body, focus?: ExcerptFocus): string {
   return body.code === undefined ? 'with an error' : `with error ${formatValue(body.code)}`
 }
 
-export function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): string {
+function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): string {
   switch (reason) {
     case 'loss':
       return 'The network lost the message.'

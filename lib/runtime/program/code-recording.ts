@@ -59,7 +59,7 @@ export type ChangeAccuracy = 'complete' | 'partial' | 'mixed'
 export type VariableChange = { path: string[]; from?: string; to?: string; line?: CodeLine }
 
 /** Omits the parts of a value that was added or removed as a whole, and the new size of a container whose parts changed. */
-export function dropImpliedChanges(changes: VariableChange[]): VariableChange[] {
+function dropImpliedChanges(changes: VariableChange[]): VariableChange[] {
   const getKind = ({ from, to }: VariableChange) =>
     from === undefined ? 'added' : to === undefined ? 'removed' : 'updated'
   const toKey = (...parts: string[]) => JSON.stringify(parts)
