@@ -43,11 +43,11 @@ export default defineGrader({
     readsOnlyWrittenValues(workload),
     sendsOnlyToNeighbors(),
     check('convergence', 'Converges within 5 s of the last write, despite loss and crashes', converges, {
-      deadlineMs: 5000,
+      deadlineMs: convergenceMs,
     }),
     check('restart-recovery', 'Restarted nodes catch up within 5 s', catchesUp, {
       only: restartScenarios,
-      deadlineMs: 5000,
+      deadlineMs: convergenceMs,
     }),
     check('random-peers', 'Picks new random neighbors for each round', checkRandomPeers, {
       only: ['mesh-100'],

@@ -35,7 +35,7 @@ export default defineGrader({
     readsAtOnceWithoutSideEffects(workload),
     check('convergence', 'Converges within 5 s of healing', convergesInTime, {
       modes: ['loose-timing'],
-      deadlineMs: 5000,
+      deadlineMs: healWithinMs,
     }),
     readsOnlyWrittenValues(workload),
     check(

@@ -49,12 +49,12 @@ export default defineGrader({
     }),
     check('convergence', convergence, converges, {
       only: ['lossy-2', 'lossy-25', 'isolated', 'generated'],
-      deadlineMs: 5000,
+      deadlineMs,
     }),
-    check('convergence', convergence, othersConverge, { only: restarts, deadlineMs: 5000 }),
+    check('convergence', convergence, othersConverge, { only: restarts, deadlineMs }),
     check('late-join', 'A node that starts late, or restarts empty, catches up within 5 s', catchesUp, {
       only: restarts,
-      deadlineMs: 5000,
+      deadlineMs,
     }),
     check('random-peers', 'Picks new random peers for each round', checkRandomPeers, {
       only: ['lossy-25'],

@@ -50,8 +50,8 @@ export default defineGrader({
       modes: ['exact-timing', 'no-shrink'],
     }),
     check('push-pull', pushPull, repairsBothSidesEveryTime, { only: ['partition'], modes: ['exact-timing'] }),
-    check('convergence', convergence, converges, { except: ['digests', ...restarts], deadlineMs: 5000 }),
-    check('convergence', convergence, catchesUp, { only: restarts, deadlineMs: 5000 }),
+    check('convergence', convergence, converges, { except: ['digests', ...restarts], deadlineMs }),
+    check('convergence', convergence, catchesUp, { only: restarts, deadlineMs }),
     check(
       'idle-traffic',
       'Sends at most 2,000 bytes/s per node while in sync, with 2,000 values',

@@ -47,7 +47,7 @@ export default defineGrader({
     check('convergence', 'Converges within 5 s of a partition healing, with 3 to 25 nodes', converges, {
       // Some of its settings are too slow for any deadline.
       except: ['configured'],
-      deadlineMs: 5000,
+      deadlineMs: healWithinMs,
     }),
     check('configure', 'Rounds follow the fanout and interval of the last configure', followsConfiguration, {
       only: ['configured'],

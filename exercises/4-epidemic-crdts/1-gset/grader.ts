@@ -40,7 +40,7 @@ export default defineGrader({
     }),
     check('convergence', 'Converges within 5 s of a write or of healing', converges, {
       except: ['script', 'permutations', 'merge-laws'],
-      deadlineMs: 5000,
+      deadlineMs: convergeWithinMs,
     }),
   ],
   mistakes,

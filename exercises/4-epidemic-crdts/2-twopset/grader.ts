@@ -60,8 +60,11 @@ export default defineGrader({
     check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
       modes: ['partial-runs'],
     }),
-    check('convergence', convergence, removalsConverge, { except: withoutGossip, deadlineMs: 5000 }),
-    check('convergence', convergence, addsConverge, { except: withoutGossip, deadlineMs: 5000 }),
+    check('convergence', convergence, removalsConverge, {
+      except: withoutGossip,
+      deadlineMs: convergeWithinMs,
+    }),
+    check('convergence', convergence, addsConverge, { except: withoutGossip, deadlineMs: convergeWithinMs }),
   ],
   mistakes,
   problem,

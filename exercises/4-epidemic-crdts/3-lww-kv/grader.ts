@@ -1,4 +1,5 @@
 import { check, defineGrader } from '#checks'
+import { convergeWithinMs } from '#scenarios'
 import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import { challenges } from './challenges.ts'
 import {
@@ -58,7 +59,7 @@ export default defineGrader({
     check('writes-win', beatsSeenEntries, matchesModel(findLosingWrite), { only: ['script'] }),
     check('convergence', 'Converges within 5 s of the last update or of healing', converges, {
       except: isolated,
-      deadlineMs: 5000,
+      deadlineMs: convergeWithinMs,
     }),
   ],
   mistakes,

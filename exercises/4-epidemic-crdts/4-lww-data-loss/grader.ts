@@ -1,6 +1,7 @@
 import { check, defineGrader, star } from '#checks'
 import {
   versionsContract as contract,
+  convergeWithinMs,
   repairContexts,
   versionsReplySchemas as replySchemas,
 } from '#scenarios'
@@ -68,7 +69,7 @@ export default defineGrader({
     ),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
       except: ['script-vv', 'script-lww'],
-      deadlineMs: 5000,
+      deadlineMs: convergeWithinMs,
     }),
     star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext),
   ],

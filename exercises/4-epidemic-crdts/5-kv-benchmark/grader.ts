@@ -1,4 +1,5 @@
 import { check, defineGrader } from '#checks'
+import { convergeWithinMs } from '#scenarios'
 import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   converges,
@@ -44,7 +45,7 @@ export default defineGrader({
     // A value that comes back also keeps replicas from converging, so it's reported first.
     check('no-reverts', 'An overwritten value never comes back', neverReverts, { modes: ['partial-runs'] }),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
-      deadlineMs: 5000,
+      deadlineMs: convergeWithinMs,
     }),
     check('metrics', 'Reports exact metrics, including retries and lost messages', reportsExactCounts, {
       modes: ['loose-timing', 'partial-runs'],

@@ -1,5 +1,5 @@
 import { check, checkAvailability, defineGrader, type Run, star } from '#checks'
-import { replyWithinMs } from '#scenarios'
+import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import { checkNoPhantoms, checkSetConvergence, checkSetReads } from '#sets'
 import {
   protocolCheck,
@@ -43,7 +43,7 @@ export default defineGrader({
       'convergence',
       'Converges within 5 s of a write or of healing, and adds win',
       (run) => checkSetConvergence(run, orSet),
-      { deadlineMs: 5000 },
+      { deadlineMs: convergeWithinMs },
     ),
     star(
       'message-growth',

@@ -5,6 +5,7 @@ import { challenges } from './challenges.ts'
 import {
   catchesUpCheaply,
   convergesToTotal,
+  convergeWithinMs,
   readsAreIntegers,
   readsSumOfAdds,
   replyWithinMs,
@@ -37,7 +38,7 @@ export default defineGrader({
       modes: ['partial-runs'],
     }),
     check('convergence', 'Converges to the total within 5 s of an add or of healing', convergesToTotal, {
-      deadlineMs: 5000,
+      deadlineMs: convergeWithinMs,
     }),
     check('bounded-state', 'Catches up on 1,000 missed adds from under 3 kB of messages', catchesUpCheaply, {
       only: ['many-adds'],

@@ -13,6 +13,12 @@ export type LocatedFailure = {
   value: PropagatedValue | undefined
 }
 
+/** The value that a failure is about, if the check or its steps name one. */
+export function findFailedValue({ value, steps = [] }: CheckResult): Step['value'] {
+  return value ?? findCauseStep(steps)?.value ?? steps.findLast((step) => step.value !== undefined)?.value
+}
+
+/** If the check names no value, the table still needs one to follow, so it's one that the steps wrote or carried. */
 export function locateFailure(check: CheckResult, network: NetworkView): LocatedFailure {
   const { steps = [], at = network.trace.end.at } = check
   const { values } = network.propagation
@@ -21,14 +27,13 @@ export function locateFailure(check: CheckResult, network: NetworkView): Located
     values.find(({ value }) => value === source?.value)
   const findWritten = ({ eventId = -1 }: Step) => values.find(({ written }) => written?.eventId === eventId)
   const value =
-    findNamed(check) ??
-    findNamed(cause) ??
+    findNamed({ value: findFailedValue(check) }) ??
     steps.map((step) => findNamed(step) ?? findWritten(step)).findLast(Boolean) ??
     (cause && findCarriedValue(cause, network))
   return { check, at: getFailureTime(at, steps), node: cause?.node, value }
 }
 
-/** The simulated time in ms that every view gives for a check that failed at `at`. An action isn't missing before it's due. */
+/** The simulated time in ms to show for a check that failed at `at`. An action isn't missing before it's due. */
 export function getFailureTime(at: number, steps: Step[] = []): number {
   const cause = findCauseStep(steps)
   return cause?.kind === 'missing' ? Math.max(at, cause.at) : at

@@ -13,7 +13,7 @@ export type NetworkView = {
   index: TraceIndex
   propagation: Propagation
   partitions: PartitionInterval[]
-  /** The run is still in progress, so anything that hasn't happened yet may still happen. */
+  /** Set for a playground's run, which the learner can extend, so no deadline counts from its end. */
   isLive: boolean
 }
 

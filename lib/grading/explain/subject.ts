@@ -1,6 +1,7 @@
 import { type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { Run } from '../checks/run.ts'
 import { findCauseStep, type Step } from '../checks/steps.ts'
+import { findFailedValue } from '../cluster/failure.ts'
 import type { CheckResult } from '../report/report.ts'
 import { listEditedTexts, type RecordedEdit } from './variable-edits.ts'
 
@@ -17,9 +18,10 @@ export type Subject = {
   isMentionedIn(text: string): boolean
 }
 
-export function findSubject({ steps = [], at = 0, value: checked }: CheckResult, run: Run): Subject {
+export function findSubject(check: CheckResult, run: Run): Subject {
+  const { steps = [], at = 0 } = check
   const cause = findCauseStep(steps)
-  const value = checked ?? cause?.value ?? steps.findLast((step) => step.value !== undefined)?.value
+  const value = findFailedValue(check)
   const named = [cause, ...steps.toReversed()].flatMap((step) => [
     step?.node,
     step?.link?.from,

@@ -1,8 +1,8 @@
 import { addDifferences, addExplanation } from './amend-result.ts'
 import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
-import { explainCounterexample, shrinkCounterexample } from './explain-failure.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
+import { explainCounterexample, shrinkCounterexample } from './refine-counterexample.ts'
 import { buildGradeResult, type GradeResult } from './result.ts'
 
 type ReportOptions = {

@@ -1,4 +1,5 @@
 import { hasReplicaState, type NetworkView } from '../cluster/network-view.ts'
+import { listHolders, listRunningNodes } from '../cluster/propagation.ts'
 import { rejectsEveryWrite } from '../cluster/rejected-writes.ts'
 import { compareReplicas, hasMarks, type ReplicaComparison } from './compare.ts'
 import type { Replica } from './model.ts'
@@ -28,7 +29,7 @@ export function getAgreement(network: NetworkView, at: number): Agreement {
 }
 
 /** Whether a node has lagged on the same item for `durationMs`. In steady traffic, nodes always lag on some item. */
-export function hasLaggedFor(network: NetworkView, at: number, durationMs: number): boolean {
+function hasLaggedFor(network: NetworkView, at: number, durationMs: number): boolean {
   const current = findLaggingNodes(compareReplicas(network, at))
   const earlier = findLaggingNodes(compareReplicas(network, at - durationMs))
   return [...current].some(([item, nodes]) => nodes.some((node) => earlier.get(item)?.includes(node)))
@@ -48,4 +49,24 @@ function findLaggingNodes({ items, running }: ReplicaComparison): Map<string, st
         running.filter((_, index) => !replicas[index]?.isExpected),
       ]),
   )
+}
+
+/** Gossip takes a logarithmic number of rounds to spread a value. This allows 1 s for each. */
+const getMaxPropagationMs = ({ propagation }: NetworkView) =>
+  1000 * Math.ceil(Math.log2(propagation.nodes.length))
+
+/** Distinguishes normal propagation delay from lasting divergence. Undefined if there's nothing to compare. */
+export function getConvergence(
+  network: NetworkView,
+  at: number,
+): 'agree' | 'propagating' | 'differ' | 'rejected' | 'wrong' | undefined {
+  const { kind } = getAgreement(network, at)
+  if (kind === 'unobserved' || kind === 'incomplete') return undefined
+  if (kind === 'rejected' || kind === 'wrong') return kind
+  if (kind === 'differ')
+    return hasLaggedFor(network, at, getMaxPropagationMs(network)) ? 'differ' : 'propagating'
+  const { propagation } = network
+  const running = listRunningNodes(propagation, at)
+  const hasState = propagation.values.some((value) => listHolders(value, at).length > 0)
+  return running.length > 1 && hasState ? 'agree' : undefined
 }

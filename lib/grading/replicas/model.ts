@@ -49,7 +49,7 @@ export type Replica = {
   state: 'origin' | 'present' | 'absent' | 'stale' | 'suspect'
   /** Whether it's the expected state, even if it arrived late. */
   isExpected: boolean
-  /** Set only if the state is impossible, its deadline has passed, or the failed check names it. */
+  /** Set only if the state is impossible, it misses its deadline, or the failed check names it. */
   mark?: Mark | undefined
   text?: string | undefined
   /** Follows `text` if there's room, such as "(2 too low)". */

@@ -152,9 +152,10 @@ export type Diagnosis = {
   size: RunSize
 }
 
-/** The check that `explanation` is about. */
-export function findExplainedCheck({ checks, explanation }: Report): CheckResult | undefined {
-  return checks.find(({ name, status }) => status === 'failed' && name === explanation?.title)
+/** The failure that every view leads with, and that `explanation` is about. There's none after a fatal error. */
+export function findLeadingCheck(report: Report): CheckResult | undefined {
+  const failed = report.fatalError === '' ? failedChecks(report) : []
+  return failed.find(({ name }) => name === report.explanation?.title) ?? failed[0]
 }
 
 /** Excludes stars, which can't fail a task. Traffic rules come last, because correctness matters more. */

@@ -17,7 +17,7 @@ const maxCaughtPerStep = 100
 type Table<T> = { [index: number]: T }
 
 export function createProbe(host: ProbeHost): ProbeControl {
-  const { isProxy, onLine, onCaught, onEnd } = host
+  const { isProxy, onLine, onCaught } = host
   const writes = createWriteLog()
   const locals = createLocalLog(host)
   const tracker = createVariableTracker(host, writes)
@@ -31,43 +31,26 @@ export function createProbe(host: ProbeHost): ProbeControl {
   let caughtCount = 0
   let lastSite = -1
   let timerSite = -1
-  let hasTrackedWrite = false
-  let hasHiddenEffect = false
-  let wasChangedByObserver = false
-
-  function noteWrite(isTracked: boolean): void {
-    if (isTracked) hasTrackedWrite = true
-    else hasHiddenEffect = true
-  }
 
   const probe: Probe = {
     isStarting: true,
-    variable: (name, read) => (probe.isStarting ? tracker.variable(name, read) : tracker.noteUntracked(name)),
+    variable: (name, read) => (probe.isStarting ? tracker.variable(name, read) : undefined),
     privateField: tracker.privateField,
-    assigning(site, name) {
-      writes.addVariable(site, name)
-      noteWrite(tracker.tracksVariable(name))
-    },
+    assigning: writes.addVariable,
     writing(site, object, write, property) {
       writes.addTarget(site, object, write)
       if (property !== undefined) writes.addKey(site, write, property, true)
-      noteWrite(tracker.findTrackedKind(object) !== undefined)
       return object
     },
     mutating(site, collection, write) {
       writes.addTarget(site, collection, write)
-      // Other objects, such as a WeakMap, may keep their entries where the tracker can't see them.
-      noteWrite((tracker.findTrackedKind(collection) ?? 'object') !== 'object')
       return collection
     },
     keying(site, key, write, isProperty) {
       writes.addKey(site, write, key, isProperty)
       return key
     },
-    hiding(isWrite) {
-      if (isWrite) writes.addUnknownTarget()
-      noteWrite(false)
-    },
+    hiding: writes.addUnknownTarget,
     ran(site) {
       lastSite = site
       timerSite = -1
@@ -118,8 +101,6 @@ export function createProbe(host: ProbeHost): ProbeControl {
       passedCount = 0
       caughtCount = 0
       lastSite = -1
-      wasChangedByObserver = hasTrackedWrite
-      hasHiddenEffect = false
     },
     endStep() {
       probe.isStarting = false
@@ -132,13 +113,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
         onCaught(site, formatValue(error, isProxy))
       }
       locals.report()
-      const { inspected, isComplete } = tracker.reportChanges()
-      onEnd(
-        lastSite,
-        wasChangedByObserver ? 'mixed' : isComplete && !hasHiddenEffect ? 'complete' : 'partial',
-      )
-      hasTrackedWrite = false
-      return inspected
+      return tracker.reportChanges()
     },
     findMessageSite(type) {
       for (let index = passedCount - 1; index >= 0 && index >= passedCount - recentCount; index--) {

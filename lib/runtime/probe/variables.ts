@@ -19,9 +19,6 @@ const { isView } = ArrayBuffer
 const { call, bind } = Function.prototype
 const MapConstructor = Map
 const uncurry = bind.bind(call) as <Method>(method: unknown) => Method
-const WeakMapConstructor = WeakMap
-const weakGet = uncurry<(map: object, key: unknown) => Entry | undefined>(WeakMap.prototype.get)
-const weakSet = uncurry<(map: object, key: unknown, entry: Entry) => void>(WeakMap.prototype.set)
 const mapGet = uncurry<(map: Children, key: unknown) => Entry | undefined>(Map.prototype.get)
 const mapSet = uncurry<(map: Children, key: unknown, entry: Entry) => void>(Map.prototype.set)
 const mapDelete = uncurry<(map: Children, key: unknown) => void>(Map.prototype.delete)
@@ -72,14 +69,11 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
   const variables: { [index: number]: Variable } = create(null)
   const fields: { [index: number]: PrivateField } = create(null)
   const nameCounts: { [name: string]: number } = create(null)
-  const untrackedNames: { [name: string]: true } = create(null)
-  const entriesByObject = new WeakMapConstructor()
   const root = createEntry(undefined, '')
   let variableCount = 0
   let fieldCount = 0
   let scan = 0
   let inspected = 0
-  let hasUnreportedChange = false
 
   function visit(parent: Entry, key: unknown, value: unknown): void {
     if (++parent.found > maxChildren || ++inspected > maxInspected) return
@@ -97,10 +91,7 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
     const text = describe(entry)
     entry.site = isReplaced ? findWriteSite(parent, key) : parent.site
     if (text !== entry.text) onChange(`[${entry.path}]`, text, entry.site ?? -1)
-    // Two functions look the same, and so do two long strings with the same beginning.
-    else if (entry.kind === 'leaf') hasUnreportedChange = true
     entry.text = text
-    if (isReplaced && entry.kind !== 'leaf') weakSet(entriesByObject, value, entry)
     entry.found = 0
     if (entry.kind !== 'leaf' && entry.depth < maxVariableDepth) visitChildren(entry, value as object)
     removeMissing(entry)
@@ -163,7 +154,7 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
   }
 
   const variable: Probe['variable'] = (name, read) => {
-    if (variableCount === maxVariables) return noteUntracked(name)
+    if (variableCount === maxVariables) return
     const count = (nameCounts[name] ?? 0) + 1
     nameCounts[name] = count
     variables[variableCount++] = { name: count === 1 ? name : `${name} (${count})`, read }
@@ -173,24 +164,9 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
     if (fieldCount < maxVariables) fields[fieldCount++] = { name, has, read }
   }
 
-  function noteUntracked(name: string): void {
-    untrackedNames[name] = true
-  }
-
-  function tracksVariable(name: string): boolean {
-    return !untrackedNames[name] && root.children !== undefined && mapGet(root.children, name) !== undefined
-  }
-
-  /** Undefined unless the last scan read all of this object's entries. */
-  function findTrackedKind(object: unknown): Kind | undefined {
-    const entry = weakGet(entriesByObject, object)
-    if (entry === undefined || entry.value !== object || entry.scan !== scan) return undefined
-    return entry.depth < maxVariableDepth && entry.found < maxChildren ? entry.kind : undefined
-  }
-
-  function reportChanges(): { inspected: number; isComplete: boolean } {
+  /** Returns how many values it inspected. */
+  function reportChanges(): number {
     scan++
-    hasUnreportedChange = false
     inspected = 0
     root.found = 0
     for (let index = 0; index < variableCount; index++) {
@@ -206,10 +182,10 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
         visit(root, name, value)
     }
     removeMissing(root)
-    return { inspected, isComplete: !hasUnreportedChange && inspected <= maxInspected }
+    return inspected
   }
 
-  return { variable, privateField, noteUntracked, tracksVariable, findTrackedKind, reportChanges }
+  return { variable, privateField, reportChanges }
 }
 
 function createEntry(parent: Entry | undefined, label: string): Entry {

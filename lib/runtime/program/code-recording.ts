@@ -32,8 +32,6 @@ export type CodeStep = {
    * Recorded only with `auditsWrites`, and not in the later part of a very long run.
    */
   locals?: { name: string; value: string; line: CodeLine }[]
-  /** The last line that ran, and how far `changes` can be trusted. Recorded only with `auditsWrites`. */
-  end?: { line: CodeLine; accuracy: ChangeAccuracy }
 }
 
 /**
@@ -46,31 +44,10 @@ export type TimerAction = { id: number; line?: CodeLine } & (
 )
 
 /**
- * - `complete`: the step changed nothing else, and left nothing to finish later.
- * - `partial`: it may also have set a timer, awaited, or written to state that the probe can't see.
- * - `mixed`: some of the changes may come from the observer's reads before the step.
- */
-export type ChangeAccuracy = 'complete' | 'partial' | 'mixed'
-
-/**
  * A variable or a part of one, such as `["pending", "n2", "7"]`. Values are for display. `from` is absent if the entry is
  * new, and `to` is absent if it was removed. With `auditsWrites`, `line` is set if exactly one line wrote there in the step.
  */
 export type VariableChange = { path: string[]; from?: string; to?: string; line?: CodeLine }
-
-/** Omits the parts of a value that was added or removed as a whole, and the new size of a container whose parts changed. */
-function dropImpliedChanges(changes: VariableChange[]): VariableChange[] {
-  const getKind = ({ from, to }: VariableChange) =>
-    from === undefined ? 'added' : to === undefined ? 'removed' : 'updated'
-  const toKey = (...parts: string[]) => JSON.stringify(parts)
-  const changed = new Set(changes.map((change) => toKey(getKind(change), ...change.path)))
-  const parents = new Set(changes.map(({ path }) => toKey(...path.slice(0, -1))))
-  return changes.filter((change) =>
-    getKind(change) === 'updated'
-      ? !parents.has(toKey(...change.path))
-      : !changed.has(toKey(getKind(change), ...change.path.slice(0, -1))),
-  )
-}
 
 /** `from` and `to` are columns, counted from 0. `to` is exclusive, and Infinity if the range continues on the next line. */
 export type ColumnRange = { from: number; to: number }

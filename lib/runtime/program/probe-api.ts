@@ -1,4 +1,4 @@
-import type { ChangeAccuracy, TimerAction } from './code-recording.ts'
+import type { TimerAction } from './code-recording.ts'
 
 /** The variable through which instrumented code reaches its `Probe`. */
 export const probeName = '__workbenchProbe'
@@ -28,8 +28,8 @@ export type Probe = {
   mutating<T>(site: number, collection: T, write?: number): T
   /** Follows `writing` or `mutating` with the key that's written. `write` identifies the expression in both calls. */
   keying<T>(site: number, key: T, write: number, isProperty: boolean): T
-  /** Precedes an effect that no variable shows, such as a new timer, or a write whose target is unknown. */
-  hiding(isWrite: boolean): void
+  /** Precedes a write whose target is unknown. */
+  hiding(): void
   /** Tracks an instance that no variable holds, as in `new Server(node).start()`. */
   instance<T>(name: string, object: T): T
   privateField(name: string, has: (object: object) => boolean, read: (object: object) => unknown): void
@@ -43,7 +43,6 @@ export type ProbeHost = {
   onLocal(site: number, value: string): void
   /** `path` is a JSON array. `value` is undefined if the entry was removed. `site` wrote it, or is -1. */
   onChange(path: string, value: string | undefined, site: number): void
-  onEnd(lastSite: number, accuracy: ChangeAccuracy): void
 }
 
 /** The host's handle to one incarnation's probe. */
@@ -76,5 +75,4 @@ export type ProbedStep = {
   caught: [site: number, error: string][]
   timers?: [action: TimerAction, site: number][]
   locals?: [site: number, value: string][]
-  end?: { site: number; accuracy: ChangeAccuracy }
 }

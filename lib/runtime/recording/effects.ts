@@ -5,15 +5,13 @@ import { full } from 'acorn-walk'
 type Effect =
   /** `key` is the property's name or the expression for the key. Without it, the write may affect any entry. */
   | { kind: 'writing' | 'mutating'; part: AnyNode; key: AnyNode | string | undefined }
-  | { kind: 'hiding'; part: AnyNode; isWrite: boolean }
+  | { kind: 'hiding'; part: AnyNode }
   | { kind: 'assigning'; part: AnyNode; variable: Identifier }
 
 /** The program's own functions are instrumented, so only built-ins and the node API need to be listed. */
 const mutators = /^(set|add|delete|clear|push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin)$/
 const keyedMutators = /^(set|add|delete)$/
 const hiddenWrites = /^(assign|defineProperty|deleteProperty)$/
-const hiddenEffects =
-  /^((set|clear)(Timeout|Interval|Immediate)|set[A-Z].*|write(U?Int|Float|Double|Big).*|after|rpc|then|cancel|abort|refresh|on|once|off|next|update)$/
 
 /** How an expression may change a node's state. A sync function's own variables aren't state. */
 export function findEffect(node: AnyNode, ancestors: AnyNode[]): Effect | undefined {
@@ -22,7 +20,7 @@ export function findEffect(node: AnyNode, ancestors: AnyNode[]): Effect | undefi
       return isLocal(target, ancestors) ? undefined : { kind: 'assigning', part: node, variable: target }
     const isPlain = target.type === 'MemberExpression' && canWrap(target.object)
     if (isPlain) return { kind: 'writing', part: target.object, key: getKey(target) }
-    return { kind: 'hiding', part: node, isWrite: true }
+    return { kind: 'hiding', part: node }
   }
   switch (node.type) {
     case 'AssignmentExpression':
@@ -31,9 +29,6 @@ export function findEffect(node: AnyNode, ancestors: AnyNode[]): Effect | undefi
       return findWrite(node.argument)
     case 'UnaryExpression':
       return node.operator === 'delete' ? findWrite(node.argument) : undefined
-    case 'AwaitExpression':
-    case 'YieldExpression':
-      return { kind: 'hiding', part: node, isWrite: false }
     case 'CallExpression':
       return findCallEffect(node, ancestors)
     default:
@@ -49,12 +44,9 @@ function findCallEffect(call: CallExpression, ancestors: AnyNode[]): Effect | un
   const [first] = call.arguments
   const key = keyedMutators.test(name) && first?.type !== 'SpreadElement' ? first : undefined
   if (receiver && canWrap(receiver)) return { kind: 'mutating', part: receiver, key }
-  const isWrite = receiver !== undefined || hiddenWrites.test(name)
-  // Unlike an array's `every`, the node's takes two arguments.
-  if (!isWrite && !hiddenEffects.test(name) && !(name === 'every' && call.arguments.length === 2))
-    return undefined
+  if (receiver === undefined && !hiddenWrites.test(name)) return undefined
   const chain = canWrap(call) ? undefined : ancestors.findLast(({ type }) => type === 'ChainExpression')
-  return { kind: 'hiding', part: chain ?? call, isWrite }
+  return { kind: 'hiding', part: chain ?? call }
 }
 
 function getKey({ computed, property }: MemberExpression): AnyNode | string {

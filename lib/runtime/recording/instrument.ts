@@ -72,7 +72,7 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
       }
     }
     const effect = auditsWrites ? findEffect(node, ancestors) : undefined
-    if (effect?.kind === 'hiding') wrap(effect.part, () => `(${probe}.hiding(${effect.isWrite}),`, ')')
+    if (effect?.kind === 'hiding') wrap(effect.part, () => `(${probe}.hiding(),`, ')')
     else if (effect?.kind === 'assigning') {
       const name = JSON.stringify(findName(effect.variable))
       wrap(effect.part, (site) => `(${probe}.assigning(${site},${name}),`, ')')

@@ -55,9 +55,7 @@ export async function recordCode(
     (hasSameEnd || until !== undefined) &&
     trace.events.every((event, id) => event.at >= (until ?? Infinity) || isSameEvent(event, events[id]))
   if (!isSameRun) return { kind: 'unavailable', reason: 'program-changed' }
-  const steps = resolveSteps(attempt.codeSteps, instrumented, auditsWrites).filter(
-    ({ at }) => at < (until ?? Infinity),
-  )
+  const steps = resolveSteps(attempt.codeSteps, instrumented).filter(({ at }) => at < (until ?? Infinity))
   const outlines = Object.fromEntries(
     Object.entries(sources).map(([file, text]) => [file, outlineSource(text)]),
   )
@@ -80,7 +78,7 @@ function isSameEvent(a: TraceEvent, b: TraceEvent | undefined): boolean {
   return a.node === b.node && a.at === b.at && a.text.split('\n', 1)[0] === b.text.split('\n', 1)[0]
 }
 
-function resolveSteps(steps: ProbedStep[], program: InstrumentedProgram, auditsWrites: boolean): CodeStep[] {
+function resolveSteps(steps: ProbedStep[], program: InstrumentedProgram): CodeStep[] {
   const { sites, localNames } = program
   const resolveLines = createLineResolver(program)
   const resolveLocal = ([site, value]: [number, string]) => {
@@ -88,15 +86,13 @@ function resolveSteps(steps: ProbedStep[], program: InstrumentedProgram, auditsW
     return name !== undefined && sites[site] ? { name, value, line: sites[site] } : []
   }
   const valuesByNode = new Map<string, Map<string, string>>()
-  return steps.map(({ end, timers, locals, ...step }) => {
+  return steps.map(({ timers, locals, ...step }) => {
     const values = valuesByNode.get(step.node) ?? new Map<string, string>()
     valuesByNode.set(step.node, values)
     const lost = step.activity === startupLabel ? [...values.keys()].reverse() : []
     const changes = [...lost.map((path) => [path, null, -1] as const), ...step.changes]
-    const lastLine = auditsWrites && end && sites[end.site]
     return {
       ...step,
-      ...(lastLine && { end: { line: lastLine, accuracy: end.accuracy } }),
       ...(timers && {
         timers: timers.map(([action, site]) => (sites[site] ? { ...action, line: sites[site] } : action)),
       }),

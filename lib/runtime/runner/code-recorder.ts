@@ -152,10 +152,6 @@ export class CodeRecorder implements Recorder {
       this.#step.locals ??= []
       this.#step.locals.push([site, value])
     },
-    onEnd: (site, accuracy) => {
-      if (this.#step && typeof site === 'number' && typeof accuracy === 'string')
-        this.#step.end = { site, accuracy }
-    },
     onChange: (path, value, site) => {
       const text = typeof value === 'string' ? value : null
       if (typeof path === 'string' && this.#reserve(path.length + (text?.length ?? 0)))

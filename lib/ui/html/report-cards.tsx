@@ -3,7 +3,7 @@ import type { DebriefFindings } from '../../grading/grader/lesson.ts'
 import type { Explanation } from '../../grading/report/explanation.ts'
 import { formatStep } from '../../grading/report/failure-details.ts'
 import type { CheckResult, Report } from '../../grading/report/report.ts'
-import { failedChecks } from '../../grading/report/report.ts'
+import { failedChecks, findLeadingCheck } from '../../grading/report/report.ts'
 import { paintPlain } from '../format/paint.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
 import { describeRun, getCheckBadge } from '../wording/check-wording.ts'
@@ -23,9 +23,6 @@ import { Panel, Prose } from './player/panel.tsx'
 
 type CardProps = { report: Report; fileArg?: string | undefined }
 
-/** A fatal error comes before any failed check. */
-const findFeaturedCheck = (report: Report) => (report.fatalError === '' ? failedChecks(report)[0] : undefined)
-
 export function VerdictCard({
   report,
   explanation,
@@ -34,7 +31,7 @@ export function VerdictCard({
   const { fatalError, frame, endedIn, stars, debrief, mistakes, differences, overBudget, notes } = report
   const hasPassed = report.verdict === 'passed'
   const { glyph, tone } = getVerdictBadge(report.verdict, { passed: '✓', failed: '✗' })
-  const check = findFeaturedCheck(report)
+  const check = findLeadingCheck(report)
   const headline =
     explanation?.headline ??
     check?.message ??
@@ -134,7 +131,7 @@ function LikelyCause({
 }
 
 export function Checks({ report, isExplained, fileArg }: CardProps & { isExplained: boolean }) {
-  const explained = isExplained ? findFeaturedCheck(report) : undefined
+  const explained = isExplained ? findLeadingCheck(report) : undefined
   if (report.checks.length === 0) return null
   return (
     <Panel name="checks" title="Checks">
@@ -150,7 +147,7 @@ export function Checks({ report, isExplained, fileArg }: CardProps & { isExplain
               <div>
                 <strong>{check.name}</strong>
                 <p className="aside">
-                  <Text>{isRepeated || check === findFeaturedCheck(report) ? '' : check.message}</Text>
+                  <Text>{isRepeated || check === findLeadingCheck(report) ? '' : check.message}</Text>
                 </p>
                 {check.status === 'failed' && check !== explained && (
                   <details>

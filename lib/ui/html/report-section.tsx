@@ -4,7 +4,7 @@ import { Run } from '../../grading/checks/run.ts'
 import { explainFailure } from '../../grading/explain/explain.ts'
 import type { ExplainedEvent, Explanation } from '../../grading/report/explanation.ts'
 import type { CheckResult, Report } from '../../grading/report/report.ts'
-import { failedChecks } from '../../grading/report/report.ts'
+import { findLeadingCheck } from '../../grading/report/report.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { createViewer } from '../viewer/viewer-state.ts'
@@ -37,7 +37,7 @@ export function renderReportSection({
 }: ReportSectionInput): string {
   const report = sanitizeData(input.report)
   const crash = trace && createCrashCheck(input.report, trace)
-  const check = crash ?? failedChecks(input.report)[0]
+  const check = crash ?? findLeadingCheck(input.report)
   const explanation = input.report.explanation ?? (trace && explainReport(input.report, trace))
   const steps = crash ? [toCrashStep(crash, report)] : (explanation?.events.map(toPageStep) ?? [])
   const run = trace && buildRunData({ viewer: createViewer(trace, check), steps, bundle })
@@ -60,8 +60,8 @@ export function renderReportSection({
 
 /** Without a recording, so the explanation has no code. */
 function explainReport(report: Report, trace: Trace): Explanation | undefined {
-  const [check] = failedChecks(report)
-  if (check === undefined || report.fatalError !== '') return undefined
+  const check = findLeadingCheck(report)
+  if (check === undefined) return undefined
   const diagnosis = report.mistakes.find((mistake) => mistake.check === check.id)
   return explainFailure(check, new Run(trace), { diagnosis })
 }
@@ -71,7 +71,7 @@ function toPageStep({ at, node, arrow, code }: ExplainedEvent): PageStep {
   return {
     at,
     node,
-    focus: arrow && { from: arrow.from, to: arrow.to, unsent: false },
+    focus: arrow && { from: arrow.from, to: arrow.to },
     source: line && { file: line.file, line: line.line },
   }
 }

@@ -126,7 +126,7 @@ const drawings = `
 .link { stroke: var(--strong-line); stroke-width: 1.25; opacity: .6; } .link.cut { opacity: 1; stroke: var(--bad); stroke-dasharray: 4 4; }
 .network { --good: var(--accent); --good-soft: var(--accent-soft); } .route { min-height: 1.5em; font-size: .8125rem; }
 .delivery { color: var(--accent); fill: currentColor; stroke: currentColor; stroke-width: 1.5; } .selected-path { color: var(--text); stroke-width: 3; }
-.focus { stroke: var(--accent); stroke-width: 10; stroke-linecap: round; opacity: .2; } .focus.unsent { stroke: var(--bad); }
+.focus { stroke: var(--accent); stroke-width: 10; stroke-linecap: round; opacity: .2; }
 .node circle { fill: var(--fill, var(--background)); stroke: currentColor; stroke-width: 2; }
 .node.down circle { stroke-dasharray: 4 3; } .node.down .name { text-decoration: line-through; }
 .node circle.halo { fill: none; stroke-dasharray: none; stroke: var(--accent); stroke-width: 5; opacity: .3; }

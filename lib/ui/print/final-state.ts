@@ -5,7 +5,7 @@ import type { RenderOptions } from '../format/render-options.ts'
 import { createRunChart } from '../pictures/chart/create-chart.ts'
 import { renderRunChart } from '../pictures/chart/task-chart.ts'
 import { countFrameRows, renderFrame } from '../pictures/table/frame-text.ts'
-import { findClearestMoment } from '../viewer/table-subject.ts'
+import { findClearestMoment } from '../viewer/table-view.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 
 const chartHeight = 12

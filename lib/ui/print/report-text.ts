@@ -1,6 +1,6 @@
 import { localizeCommands } from '../../course/launcher.ts'
 import type { CheckResult, Report, UninjectedFaults } from '../../grading/report/report.ts'
-import { failedChecks, findExplainedCheck } from '../../grading/report/report.ts'
+import { failedChecks, findLeadingCheck } from '../../grading/report/report.ts'
 import type { Tone } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderSuggestedCommand } from '../format/suggested-command.ts'
@@ -60,7 +60,7 @@ export function renderOutdatedVerdict(report: Report, style: RenderOptions): str
 /** The sections below the verdict: failures and diagnoses first, then the other checks and the metrics. */
 export function renderReportDetails(report: Report, style: ReportRenderOptions): string[][] {
   const { explanation } = report
-  const explained = findExplainedCheck(report)
+  const explained = report.explanation && findLeadingCheck(report)
   const failed = failedChecks(report)
   const sections = [
     renderFatalError(report, style),

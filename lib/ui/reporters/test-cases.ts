@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import type { Explanation } from '../../grading/report/explanation.ts'
-import { type CheckResult, findExplainedCheck, type Report } from '../../grading/report/report.ts'
+import { type CheckResult, findLeadingCheck, type Report } from '../../grading/report/report.ts'
 import { paintPlain } from '../format/paint.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
 import { sanitize } from '../format/text.ts'
@@ -37,7 +37,7 @@ const pictureWidth = 100
 export function buildTestCases({ report, path, fileArg }: ReporterInput): ReporterTestCase[] {
   const style = { width: Number.POSITIVE_INFINITY, paint: paintPlain, symbols: unicodeSymbols, fileArg }
   const { fatalError, line, explanation } = report
-  const explained = findExplainedCheck(report)
+  const explained = report.explanation && findLeadingCheck(report)
   const describe = (check: CheckResult) => {
     if (explanation === undefined || check !== explained) {
       // Drop the heading, which repeats the name and outcome.

@@ -1,7 +1,7 @@
 import type { LocatedFailure } from '../../grading/cluster/failure.ts'
 import type { NetworkView } from '../../grading/cluster/network-view.ts'
+import type { ValueFlow } from '../../grading/cluster/value-flow.ts'
 import type { Timeline } from './timeline.ts'
-import type { ValueFlow } from './value-flow.ts'
 
 /**
  * The times that playback steps through: when the value is written, learned, forgotten or lost, each explanation

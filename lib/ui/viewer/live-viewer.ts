@@ -1,12 +1,7 @@
 import { countPrefix } from '../../common/collections.ts'
 import { buildLiveNetworkView, type NetworkView } from '../../grading/cluster/network-view.ts'
-import {
-  listHolders,
-  listRunningNodes,
-  type PropagatedValue,
-  valuesAt,
-} from '../../grading/cluster/propagation.ts'
-import { type Agreement, getAgreement, hasLaggedFor } from '../../grading/replicas/agreement.ts'
+import { type PropagatedValue, valuesAt } from '../../grading/cluster/propagation.ts'
+import { type Agreement, getAgreement } from '../../grading/replicas/agreement.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { createRunChart } from '../pictures/chart/create-chart.ts'
@@ -92,24 +87,4 @@ export function getMessagesPerOperation({ index }: NetworkView, at: number): num
   const requests = operations.filter(({ client, invokedAt }) => client !== harnessClientId && invokedAt <= at)
   const messages = countPrefix(serverMessages, ({ event }) => event.at <= at)
   return requests.length === 0 ? undefined : messages / requests.length
-}
-
-/** Gossip takes a logarithmic number of rounds to spread a value. This allows 1 s for each. */
-const getMaxPropagationMs = ({ propagation }: NetworkView) =>
-  1000 * Math.ceil(Math.log2(propagation.nodes.length))
-
-/** Distinguishes normal propagation delay from lasting divergence. Undefined if there's nothing to compare. */
-export function getConvergence({
-  network,
-  at,
-}: RunViewerState): 'agree' | 'propagating' | 'differ' | 'rejected' | 'wrong' | undefined {
-  const { kind } = getAgreement(network, at)
-  if (kind === 'unobserved' || kind === 'incomplete') return undefined
-  if (kind === 'rejected' || kind === 'wrong') return kind
-  if (kind === 'differ')
-    return hasLaggedFor(network, at, getMaxPropagationMs(network)) ? 'differ' : 'propagating'
-  const { propagation } = network
-  const running = listRunningNodes(propagation, at)
-  const hasState = propagation.values.some((value) => listHolders(value, at).length > 0)
-  return running.length > 1 && hasState ? 'agree' : undefined
 }

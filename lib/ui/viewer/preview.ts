@@ -1,4 +1,5 @@
 import type { NetworkView } from '../../grading/cluster/network-view.ts'
+import { buildValueFlow } from '../../grading/cluster/value-flow.ts'
 import { getReplicaModel } from '../../grading/replicas/models.ts'
 import type { CheckResult } from '../../grading/report/report.ts'
 import { measureConcurrency } from '../../grading/table/latency.ts'
@@ -6,7 +7,6 @@ import { createCutoffEnd } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { listFailureTimes } from './keyframes.ts'
 import { positionToTime, type Timeline } from './timeline.ts'
-import { buildValueFlow } from './value-flow.ts'
 import { createViewer, type RunViewerState } from './viewer-state.ts'
 
 /** A short playback of a run's table while grading continues. `source` is the whole run, and `elapsedMs` is real time. */

@@ -7,6 +7,7 @@ import {
   type PropagatedValue,
   valuesAt,
 } from '../../grading/cluster/propagation.ts'
+import { buildValueFlow, type ValueFlow } from '../../grading/cluster/value-flow.ts'
 import type { CheckResult } from '../../grading/report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { RunChart } from '../pictures/chart/chart-model.ts'
@@ -19,7 +20,6 @@ import {
   type Timeline,
   timeToPosition,
 } from './timeline.ts'
-import { buildValueFlow, type ValueFlow } from './value-flow.ts'
 
 /** One run with a clock, a selected node and a selected value. The terminal UI and the HTML report both render it. */
 export type RunViewerState = {

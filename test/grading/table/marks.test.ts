@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { locateFailure } from '../../../lib/grading/cluster/failure.ts'
 import { buildLiveNetworkView, buildNetworkView } from '../../../lib/grading/cluster/network-view.ts'
 import { createPlaygroundPlan } from '../../../lib/grading/playground/setup.ts'
+import { getConvergence } from '../../../lib/grading/replicas/agreement.ts'
 import { buildTableFrame } from '../../../lib/grading/table/build-frame.ts'
 import type { Body } from '../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { createLiveViewer, getConvergence } from '../../../lib/ui/viewer/live-viewer.ts'
+import { createLiveViewer } from '../../../lib/ui/viewer/live-viewer.ts'
 import { findCell } from '../../support/frames.ts'
 import { runPlan } from '../../support/run.ts'
 import { broadcast, floodTrace, line } from '../../ui/flood.ts'
@@ -84,7 +85,10 @@ it('marks a counter on which all nodes agree, and never shows it as correct', as
   })
   expect(findCell(frameAt(trace, 4000), 'expected', 'sum').text).toBe('8')
   expect(listMarks(trace, 6000)).toEqual([['wrong', 'n1', 'n2', 'n3']])
-  expect([4000, 6000].map((at) => getConvergence(createLiveViewer(trace, at)))).toEqual([undefined, 'wrong'])
+  expect([4000, 6000].map((at) => getConvergence(createLiveViewer(trace, at).network, at))).toEqual([
+    undefined,
+    'wrong',
+  ])
 })
 
 it.each([
@@ -132,7 +136,7 @@ it.each([
   ['5-beyond-the-track/5-pn-counter', { type: 'add', delta: 1 }],
 ])("doesn't say that the stubs of %s agree", async (task, body) => {
   const trace = await play(task, 'stub', [[100, 'n1', body]])
-  expect(getConvergence(createLiveViewer(trace, 9000))).toBe('rejected')
+  expect(getConvergence(createLiveViewer(trace, 9000).network, 9000)).toBe('rejected')
 })
 
 it('follows the newest values, and pins the worst one', () => {

@@ -1,17 +1,13 @@
 import { describe, expect, test } from 'vitest'
+import { getConvergence } from '../../../lib/grading/replicas/agreement.ts'
 import type { LiveAction } from '../../../lib/grading/scenarios/live-plan.ts'
 import { createRng } from '../../../lib/simulator/random.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { layoutLogRows } from '../../../lib/ui/pictures/logs/logs-pane.ts'
 import { buildNetworkPicture } from '../../../lib/ui/pictures/network/picture.ts'
 import { renderSelectedNode } from '../../../lib/ui/terminal/panes/node-details.ts'
-import {
-  createLiveViewer,
-  getClusterStatus,
-  getConvergence,
-  updateLiveViewer,
-} from '../../../lib/ui/viewer/live-viewer.ts'
-import { buildViewerFrame } from '../../../lib/ui/viewer/table-subject.ts'
+import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../../lib/ui/viewer/live-viewer.ts'
+import { buildViewerFrame } from '../../../lib/ui/viewer/table-view.ts'
 import { reduceViewer } from '../../../lib/ui/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../../lib/ui/viewer/viewer-state.ts'
 import { findCell } from '../../support/frames.ts'
@@ -180,13 +176,9 @@ test('steady traffic counts as propagating, and only a stalled value as a differ
   const cut: LiveAction = { kind: 'partition', from: ['n3'] }
   const crashes = ['n2', 'n3'].map((node): LiveAction => ({ kind: 'crash', node }))
   const scripts = [traffic, [cut, ...traffic], [...traffic, 500], [...traffic, ...crashes, 500], [500]]
-  expect(scripts.map((script) => getConvergence(openFlood(...script)))).toEqual([
-    'propagating',
-    'differ',
-    'agree',
-    undefined,
-    undefined,
-  ])
+  expect(
+    scripts.map((script) => openFlood(...script)).map(({ network, at }) => getConvergence(network, at)),
+  ).toEqual(['propagating', 'differ', 'agree', undefined, undefined])
 })
 
 test('active faults show in the table and the network, and not before they begin', () => {

@@ -9,7 +9,7 @@ import { isPlanFilePath } from '../../../grading/playground/plan-file.ts'
 import { isFailedOutcome } from '../../../grading/playground/replay-plan.ts'
 import type { Explanation } from '../../../grading/report/explanation.ts'
 import type { Report } from '../../../grading/report/report.ts'
-import { failedChecks } from '../../../grading/report/report.ts'
+import { findLeadingCheck } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RenderOptions } from '../../../ui/format/render-options.ts'
 import { renderExplanation } from '../../../ui/pictures/explanation/explanation.ts'
@@ -62,7 +62,7 @@ function explainMissedStar(report: Report, trace: Trace | undefined): Explanatio
 }
 
 function renderTable(report: Report, trace: Trace, style: RenderOptions): string[] {
-  const check = createCrashCheck(report, trace) ?? failedChecks(report)[0]
+  const check = createCrashCheck(report, trace) ?? findLeadingCheck(report)
   return check
     ? renderFailureTable(createViewer(trace, check), style)
     : renderFinalState(buildNetworkView(trace), style)

@@ -1,7 +1,7 @@
 import { hasPropagation, hasReplicaState } from '../../../grading/cluster/network-view.ts'
 import { buildTableFrame } from '../../../grading/table/build-frame.ts'
 import type { FrameCell, FrameLine } from '../../../grading/table/frame.ts'
-import { getFrameOptions } from '../../viewer/table-subject.ts'
+import { getFrameOptions } from '../../viewer/table-view.ts'
 import type { RunViewerState } from '../../viewer/viewer-state.ts'
 import type { PageTable } from '../player/run-data.ts'
 import { clip, downsample, sampleSeries, sortTimes } from './sampling.ts'

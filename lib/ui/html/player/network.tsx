@@ -83,7 +83,7 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
   return (
     <Panel name="network" title="Network" caption={network.caption}>
       <svg viewBox={`0 0 ${width} ${height}`} role="img" aria-label={description}>
-        {focus && drawLine(focus.from, focus.to, focus.unsent ? 'focus unsent' : 'focus')}
+        {focus && drawLine(focus.from, focus.to, 'focus')}
         {listLinks(run, network, at).map(({ key, a, b, cutMark }) => {
           const middle = cutMark !== '' && locate(a, b, 0.5)
           return (

@@ -39,8 +39,8 @@ export type PlayerClock = { at: number; step?: number | undefined }
 export type PageStep = {
   at: number
   node?: string | undefined
-  /** The highlighted link. `unsent` means that an expected message was never sent on it. */
-  focus?: { from: string; to: string; unsent: boolean } | undefined
+  /** The highlighted link. */
+  focus?: { from: string; to: string } | undefined
   source?: { file: string; line: number } | undefined
 }
 

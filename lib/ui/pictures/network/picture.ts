@@ -7,9 +7,9 @@ import {
   type PropagatedValue,
   presenceAt,
 } from '../../../grading/cluster/propagation.ts'
+import { type DirectedLink, getPairKey, listFirstDeliveries } from '../../../grading/cluster/route.ts'
+import type { ValueFlow } from '../../../grading/cluster/value-flow.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
-import { type DirectedLink, getPairKey, listFirstDeliveries } from '../../viewer/route.ts'
-import type { ValueFlow } from '../../viewer/value-flow.ts'
 import type { RunViewerState } from '../../viewer/viewer-state.ts'
 import { detectShape, getRunShape, isFullMesh, type TopologyShape } from './topology-shape.ts'
 

@@ -1,6 +1,6 @@
 import { isCompactRun } from '../../../grading/table/build-frame.ts'
 import type { Canvas } from '../../format/render-options.ts'
-import { buildViewerFrame, type TableMode } from '../../viewer/table-subject.ts'
+import { buildViewerFrame, type TableMode } from '../../viewer/table-view.ts'
 import type { RunViewerState } from '../../viewer/viewer-state.ts'
 import { countFrameRows, renderFrame } from './frame-text.ts'
 

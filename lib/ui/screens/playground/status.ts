@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatList, formatMetric, formatOffset } from '../../../common/format.ts'
+import { getConvergence } from '../../../grading/replicas/agreement.ts'
 import { formatLatency, formatPercent } from '../../format/actions.ts'
 import { measureWidth, pluralize } from '../../format/text.ts'
 import type { Theme } from '../../terminal/hooks/use-theme.ts'
-import { getConvergence, getMessagesPerOperation } from '../../viewer/live-viewer.ts'
+import { getMessagesPerOperation } from '../../viewer/live-viewer.ts'
 import type { RunViewerState } from '../../viewer/viewer-state.ts'
 import type { PlayState } from './state/play.ts'
 import { getFaults } from './state/play-reduce.ts'
@@ -45,7 +46,7 @@ export function formatClusterStatus(
   { paint, symbols }: Theme,
   isShort: boolean,
 ): string {
-  const convergence = getConvergence(viewer)
+  const convergence = getConvergence(viewer.network, viewer.at)
   const messagesPerOperation = getMessagesPerOperation(viewer.network, viewer.at)
   return [
     convergence === 'agree' && paint('good', `${symbols.passed} replicas agree`),

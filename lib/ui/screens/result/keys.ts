@@ -35,7 +35,7 @@ import { bindLostWrite } from '../lww/keys.ts'
 import { openStepper } from '../stepper/state/stepper.ts'
 import type { TaskState } from '../task/state/task.ts'
 import { getActiveTab, getDebrief, getReport, isProblemRun, listTabs, type RunState } from './state/run.ts'
-import { listFindings } from './state/run-failures.ts'
+import { listRunsToExplain } from './state/run-failures.ts'
 import { showsGrading } from './state/run-preview.ts'
 import { toRun } from './state/why.ts'
 
@@ -294,7 +294,7 @@ function describeMissingViewer({ viewer, outcome }: RunState): string | false {
 }
 
 function bindNextFailure(run: RunState): KeyBinding {
-  const findings = listFindings(run)
+  const findings = listRunsToExplain(run)
   const isOnlyOneShown =
     findings.length === 1 && run.viewer?.focus && findings[0]?.trace === run.viewer.network.trace
   const noOther =

@@ -1,5 +1,5 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
-import { failedChecks, type Report } from '../../../grading/report/report.ts'
+import { findLeadingCheck, type Report } from '../../../grading/report/report.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { noVerdictGlyph } from '../../format/symbols.ts'
@@ -34,7 +34,7 @@ export function WhyPane({ run, baseFolder }: WhyPaneProps) {
       </Pane>
     )
   const draw = (style: RenderOptions, height: number) => {
-    const isFirst = report && !report.fatalError && failedChecks(report)[0]?.id === why.check.id
+    const isFirst = report && findLeadingCheck(report)?.id === why.check.id
     const difference = isFirst ? renderDifferences(report, baseFolder, style) : []
     return [
       ...renderExplanation(why.explanation, style, {

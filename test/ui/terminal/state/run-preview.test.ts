@@ -5,7 +5,7 @@ import { failedChecks } from '../../../../lib/grading/report/report.ts'
 import { getActiveTab, getReport, type RunState } from '../../../../lib/ui/screens/result/state/run.ts'
 import { reduceRun, startRun } from '../../../../lib/ui/screens/result/state/run-reduce.ts'
 import { advancePreview, createPreview } from '../../../../lib/ui/viewer/preview.ts'
-import { buildViewerFrame } from '../../../../lib/ui/viewer/table-subject.ts'
+import { buildViewerFrame } from '../../../../lib/ui/viewer/table-view.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
 import { violatedReport } from '../../reports.ts'
 

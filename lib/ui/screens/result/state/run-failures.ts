@@ -9,7 +9,7 @@ type Failure = { check: CheckResult; trace: Trace }
 type RunIdentity = Pick<CheckResult, 'scenario' | 'seed'>
 
 /** The crash if there was one, then one counterexample per failed check, then the other failing runs. */
-export function listFailures(run: RunState): Failure[] {
+export function listFailingRuns(run: RunState): Failure[] {
   const report = getReport(run)
   const soFar = failedChecks({ checks: run.completed.flatMap(({ failed }) => failed) })
   const checks = report
@@ -26,9 +26,9 @@ export function listFailures(run: RunState): Failure[] {
 }
 
 /** The failures or, after a pass, the missed stars. */
-export function listFindings(run: RunState): Failure[] {
+export function listRunsToExplain(run: RunState): Failure[] {
   const report = getReport(run)
-  if (report?.verdict !== 'passed') return listFailures(run)
+  if (report?.verdict !== 'passed') return listFailingRuns(run)
   return report.checks.flatMap((check) => {
     const trace = run.completed.find((completed) => isSameRun(completed, check))?.trace
     return check.status === 'failed' && trace ? [{ check, trace }] : []

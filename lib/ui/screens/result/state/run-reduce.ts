@@ -6,7 +6,7 @@ import { maxLiveEvents } from '../../../viewer/preview.ts'
 import { advancePlayback, cycle, type RunViewerAction, reduceViewer } from '../../../viewer/viewer-actions.ts'
 import { createRerunViewer, createViewer, type RunViewerState } from '../../../viewer/viewer-state.ts'
 import { getActiveTab, listTabs, type RunState } from './run.ts'
-import { findRequired, isSameRun, listFailures, listFindings } from './run-failures.ts'
+import { findRequired, isSameRun, listFailingRuns, listRunsToExplain } from './run-failures.ts'
 import { previewRun, skipPreview, tickPreview } from './run-preview.ts'
 import { reduceWhy, syncWhy, type WhyAction } from './why.ts'
 
@@ -88,7 +88,7 @@ function applyRunAction(run: RunState, action: RunAction): RunState {
     case 'show-rerun':
       return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Table', deferredRun: undefined }
     case 'cycle-failure': {
-      const findings = listFindings(run)
+      const findings = listRunsToExplain(run)
       const shown = findings.find(
         ({ check, trace }) => check.id === viewer?.focus?.check.id && trace === viewer.network.trace,
       )
@@ -184,7 +184,7 @@ function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, aut
   // A passing run mustn't play on under the news of a crash.
   const preview = report.verdict === 'passed' || run.preview?.viewer.focus ? run.preview : undefined
   const graded: RunState = { ...run, smallest, preview, outcome: { kind: 'graded', report } }
-  const [failure] = listFailures(graded)
+  const [failure] = listFailingRuns(graded)
   const { focus, isChangedRerun } = run.viewer ?? {}
   // A fixed run stays on display only if the learner is using it and nothing else fails.
   const keepsViewer = focus ? run.isPinned || isChangedRerun : run.isPinned && isChangedRerun && !failure

@@ -7,7 +7,7 @@ import type { Trace } from '../../../../simulator/trace/trace.ts'
 import { hasNetworkPicture } from '../../../pictures/network/picture.ts'
 import { listLogs } from '../../../viewer/logs.ts'
 import type { RunPreview } from '../../../viewer/preview.ts'
-import { hasTable, type TableMode } from '../../../viewer/table-subject.ts'
+import { hasTable, type TableMode } from '../../../viewer/table-view.ts'
 import type { RunViewerState } from '../../../viewer/viewer-state.ts'
 
 export type RunTab = 'Debrief' | 'Why' | 'Table' | 'Checks' | 'Network' | 'Logs'

@@ -1,7 +1,7 @@
 import { Run } from '../../../../grading/checks/run.ts'
 import { explainFailure } from '../../../../grading/explain/explain.ts'
 import type { Explanation } from '../../../../grading/report/explanation.ts'
-import { type CheckResult, failedChecks } from '../../../../grading/report/report.ts'
+import { type CheckResult, findLeadingCheck } from '../../../../grading/report/report.ts'
 import type { CodeRecording } from '../../../../runtime/program/code-recording.ts'
 import type { RunViewerState } from '../../../viewer/viewer-state.ts'
 import { crashCheckId } from '../../../wording/crash-check.ts'
@@ -23,7 +23,7 @@ export function syncWhy(run: RunState): RunState {
   const diagnosis = getDiagnosis(run)
   if (why?.check === check && why.diagnosis === diagnosis) return run
   const report = getReport(run)
-  const reported = report && failedChecks(report)[0] === check ? report.explanation : undefined
+  const reported = report && findLeadingCheck(report) === check ? report.explanation : undefined
   const explanation = reported ?? explainFailure(check, toRun(viewer), { diagnosis })
   // The problem's program may be our solution, whose code would spoil a task.
   const isComplete = reported !== undefined || isProblemRun(run)

@@ -7,7 +7,7 @@ import { hasPropagation } from '../../../../../lib/grading/cluster/network-view.
 import type { Report } from '../../../../../lib/grading/report/report.ts'
 import { listTabs, type RunState, type RunTab } from '../../../../../lib/ui/screens/result/state/run.ts'
 import type { TerminalSize } from '../../../../../lib/ui/terminal/state/app.ts'
-import { buildViewerFrame } from '../../../../../lib/ui/viewer/table-subject.ts'
+import { buildViewerFrame } from '../../../../../lib/ui/viewer/table-view.ts'
 import type { RunViewerState } from '../../../../../lib/ui/viewer/viewer-state.ts'
 import { findCell } from '../../../../support/frames.ts'
 import { inspect } from '../../start-session.ts'

@@ -1,14 +1,8 @@
-import { formatExactTime } from '../../common/format.ts'
-import type { NetworkView } from '../../grading/cluster/network-view.ts'
-import {
-  findRemoval,
-  getOriginTime,
-  type PropagatedValue,
-  toPayloadValue,
-} from '../../grading/cluster/propagation.ts'
-import { carriesValue, deliveryStatusAt, listInbound } from '../../grading/cluster/traffic.ts'
+import { formatExactTime, pluralize } from '../../common/format.ts'
 import type { DropReason } from '../../simulator/trace/event.ts'
-import { pluralize } from '../format/text.ts'
+import type { NetworkView } from './network-view.ts'
+import { findRemoval, getOriginTime, type PropagatedValue, toPayloadValue } from './propagation.ts'
+import { carriesValue, deliveryStatusAt, listInbound } from './traffic.ts'
 
 /** Explains why a node doesn't have a value at time `at`. */
 export function describeAbsence(

@@ -1,6 +1,6 @@
 import { maxBy, pairwise } from '../../common/collections.ts'
-import { type PresenceInterval, type PropagatedValue, presenceAt } from '../../grading/cluster/propagation.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
+import { type PresenceInterval, type PropagatedValue, presenceAt } from './propagation.ts'
 import type { ValueFlow } from './value-flow.ts'
 
 export type DirectedLink = { from: string; to: string }

@@ -1,15 +1,11 @@
-import type { NetworkView } from '../../grading/cluster/network-view.ts'
-import {
-  getFirstAppearance,
-  type PropagatedValue,
-  toPayloadValue,
-} from '../../grading/cluster/propagation.ts'
-import { isAck } from '../../grading/cluster/traffic.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { DropReason, EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { createTraceReader, type TraceFold } from '../../simulator/trace/incremental.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { containsValue, type TraceIndex } from '../../simulator/trace/trace-index.ts'
+import type { NetworkView } from './network-view.ts'
+import { getFirstAppearance, type PropagatedValue, toPayloadValue } from './propagation.ts'
+import { isAck } from './traffic.ts'
 
 /** A message between two nodes. `endsAt` is Infinity if it's still in flight when the run ends. */
 export type ValueTransmission = {
