@@ -35,6 +35,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     'mine.ts': noRetries,
     [hostileName]: hostile,
     'in/ada/1.1.js': hostile,
+    'in/ada/1.2.ts': noRetries,
     'in/ada/1.5.ts': noRetries,
   })
   const open = setUpBrowser()
@@ -64,7 +65,8 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
 
     await page.locator('.event:has(.arrow.dropped) label').click()
     expect(await readCells(page)).toEqual(['◆', '·', ' 1/2', ''])
-    expect(await page.locator('.source [aria-current]').textContent()).toContain('node.send(')
+    const line = (await page.locator('.source [aria-current]').textContent())?.trim() ?? 'no line'
+    expect(await readExcerpt(page)).toEqual([expect.stringContaining(line)])
     expect(await page.locator('.network .packet.bad').count()).toBe(1)
   })
 
@@ -76,8 +78,9 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const visited = []
     for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp']) {
       await slider.press(key)
-      visited.push(await page.locator('.network .packet.bad').count())
+      visited.push(await page.locator('.network .focus').count())
     }
+    // The client's request highlights no link, and the dropped message does.
     expect(visited).toEqual([0, 1, 0])
     await slider.press('Space')
     await expect.poll(() => readClock(page), { timeout: 20_000 }).not.toBe(start)
@@ -145,10 +148,11 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page, problems } = await open(join(cwd, 'out', 'ada.html'))
     expect(await page.locator('script:not([type])').count()).toBe(1)
     const readClocks = () => page.locator('.now').allTextContents()
-    const [first, last] = await readClocks()
+    const clocks = await readClocks()
+    expect(clocks.length).toBeGreaterThan(1)
     await page.getByRole('slider').last().press('Home')
-    await expect.poll(async () => (await readClocks())[1]).not.toBe(last)
-    expect((await readClocks())[0]).toBe(first)
+    await expect.poll(async () => (await readClocks()).at(-1)).not.toBe(clocks.at(-1))
+    expect((await readClocks())[0]).toBe(clocks[0])
     expect(await page.locator('[id="1.5"] .event :checked').count()).toBe(1)
     expect(problems).toEqual([])
   })

@@ -20,14 +20,14 @@ async function start(): Promise<{ terminal: Terminal; write(program: string): vo
 }
 
 const cases = [
-  { task: '1.1', next: '1.2', mistake: 'never-forwards', reason: /▸ \d\. 100 ms +n1 never sent \S+ to n2/ },
+  { task: '1.1', next: '1.2', mistake: 'never-forwards', reason: /100 ms +✗ n1 never sent \S+ to n2/ },
   {
     task: '3.2',
     next: '3.3',
     mistake: 'fallback-skips-nodes',
-    reason: /▸ \d\. .*n\d (did not|didn't|never) sen[dt] .*to n\d/,
+    reason: /✗ n\d (did not|didn't|never) sen[dt] .*to n\d/,
   },
-  { task: '4.4', next: '4.5', mistake: 'merge-drops-siblings', reason: /▸ \d\. .*\n.*"cart" at n\d/ },
+  { task: '4.4', next: '4.5', mistake: 'merge-drops-siblings', reason: /"cart" at n\d/ },
 ]
 
 describe('in a terminal', () => {
@@ -41,15 +41,16 @@ describe('in a terminal', () => {
       terminal.press('e')
       // Returning from the editor grades the changed file.
       await terminal.waitForText(/✗ \d+ .*checks? failed/)
-      terminal.press(':step 1\r')
-      await expectAtEverySize(terminal, task, /▸ 1\. /)
-      terminal.press(':shows the bug\r')
-      await expectAtEverySize(terminal, task, /▸ [2-9]\. /)
-      // The run number and the check's name identify the selected failure.
+      await expectAtEverySize(terminal, task, /\[Why].*▸/s)
+      terminal.press('\r')
+      await expectAtEverySize(terminal, task, /event \d+ of \d+/)
+      terminal.press('\x1b')
+      await terminal.waitForText('[Why]')
+      // The run's label and the check's name identify the selected failure.
       const getStatus = (lines: string[]) =>
         lines
           .join('\n')
-          .match(/run \d+\/\d+|│ ✗ .{20}/g)
+          .match(/\[Why].*|^✗ .{20}/gm)
           ?.join()
       terminal.resize({ columns: 100, rows: 60 })
       await terminal.waitForFrame(
@@ -64,7 +65,7 @@ describe('in a terminal', () => {
       await expectAtEverySize(terminal, task, /✓ passed.*\[Debrief\]/s)
       terminal.resize({ columns: 160, rows: 40 })
       terminal.press(':rerun\r')
-      await terminal.waitForText(/\[Network].*✓ The last failing run is fixed/s)
+      await terminal.waitForText(/\[Table].*✓ The last failing run is fixed/s)
       terminal.press('n')
       await expectAtEverySize(terminal, next)
       terminal.press('q')

@@ -10,7 +10,7 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import { createViewer } from '../viewer/viewer-state.ts'
 import { createCrashCheck } from '../wording/crash-check.ts'
 import { buildRunData } from './data/run.ts'
-import { listPageSources } from './data/sources.ts'
+import { isShipped, listPageSources } from './data/sources.ts'
 import { EmbeddedPlayer, sanitizeData } from './embed.tsx'
 import { Source } from './player/lists.tsx'
 import type { PageStep } from './player/run-data.ts'
@@ -38,7 +38,8 @@ export function renderReportSection({
   const report = sanitizeData(input.report)
   const crash = trace && createCrashCheck(input.report, trace)
   const check = crash ?? findLeadingCheck(input.report)
-  const explanation = input.report.explanation ?? (trace && explainReport(input.report, trace))
+  const reported = bundle && isShipped(bundle.file) ? undefined : input.report.explanation
+  const explanation = reported ?? (trace && explainReport(input.report, trace))
   const steps = crash ? [toCrashStep(crash, report)] : (explanation?.events.map(toPageStep) ?? [])
   const run = trace && buildRunData({ viewer: createViewer(trace, check), steps, bundle })
   const notes: string[] = []

@@ -8,6 +8,9 @@ import { clip } from './sampling.ts'
 const maxLines = 600
 const maxFiles = 4
 
+/** A page can be shared, so it never shows our programs. */
+export const isShipped = (file: string) => file.startsWith(join(findPackageRoot(), 'solutions') + sep)
+
 /**
  * The program's main file and the files that steps cite, except for reference solutions. The text comes from the
  * bundle and never from disk, so it's what ran.
@@ -20,11 +23,10 @@ export function listPageSources(
   if (bundle === undefined) return []
   const { sources, sourcesContent } = bundle.sourceMap
   const citations = steps.flatMap(({ source }) => source ?? [])
-  const solutions = join(findPackageRoot(), 'solutions') + sep
   const files = new Set([basename(bundle.file), ...citations.map(({ file }) => file)])
   return [...files].slice(0, maxFiles).flatMap((file) => {
     const text = sourcesContent[sources.indexOf(file)]
-    if (!text || resolve(dirname(bundle.file), file).startsWith(solutions)) return []
+    if (!text || isShipped(resolve(dirname(bundle.file), file))) return []
     const lines = text.trimEnd().split(/\r\n|[\n\r\u2028\u2029]/)
     const cited = citations.find((citation) => citation.file === file)?.line ?? 0
     const start = Math.max(0, Math.min(cited - maxLines / 2, lines.length - maxLines))
