@@ -29,8 +29,9 @@ export const mistakes: Mistake[] = [
   {
     slug: 'merge-picks-one-total',
     title: "A merge replaces one node's adds with another's",
-    cause: "The merge keeps only one node's count, such as the larger total or the last one to arrive.",
-    fix: 'Check that each node adds only to its own entry, that a merge goes entry by entry, and that a read returns the sum.',
+    cause:
+      "A node's value became the sender's, so the merge may keep only one count, or let an old count overwrite a newer one.",
+    fix: 'Check that each node adds only to its own entry, that a merge keeps the larger count for each entry, and that a read returns the sum.',
     reasons: ['wrong-total'],
     *evidence(run) {
       for (const { node, at, before, after, from, message, event } of findMerges(run)) {

@@ -106,7 +106,7 @@ export function summarizeCheck(
   if (smallest !== undefined) return buildFailedResult(check, task, smallest)
   const skip = (message: string) => buildResult(check, 'skipped', message)
   if (tooHeavy.length > 0)
-    return skip(`Not checked in ${formatList([...new Set(tooHeavy)])}, where a run didn't finish.`)
+    return skip(`Not checked: grading didn't finish a heavy run of ${formatList([...new Set(tooHeavy)])}.`)
   if (evaluated < planned || evaluated === 0) {
     if (planned === 0) return skip('Not checked: it applies to other scenarios.')
     return skip('Not checked: grading stopped before all runs finished.')

@@ -32,7 +32,7 @@ export function buildPicture(
 }
 
 function buildSequence(
-  { nodes: wrong = [], value }: CheckResult,
+  { nodes: wrong = [], value, at: failedAt }: CheckResult,
   { endsAt }: Subject,
   events: ExplainedEvent[],
   run: Run,
@@ -47,16 +47,19 @@ function buildSequence(
   const nodes = run.nodes.filter((node) => involved.has(node))
   if (!hasOutcome) return { kind: 'sequence', nodes }
   const states = nodes.map((node) => {
-    const has = run.replicas
-      .spansOf(node, value)
-      .some(({ startEvent, endEvent }) => startEvent.at <= endsAt && endsAt < (endEvent?.at ?? Infinity))
+    const hasAt = (at: number) =>
+      run.replicas
+        .spansOf(node, value)
+        .some(({ startEvent, endEvent }) => startEvent.at <= at && at < (endEvent?.at ?? Infinity))
+    const has = hasAt(endsAt)
     const isDown =
       run.events('crash', 'start').findLast((event) => event.node === node && event.at <= endsAt)?.kind ===
       'crash'
     return {
       node,
       text: isDown ? 'down' : `${has ? 'has' : 'lacks'} ${formatValue(value)}`,
-      isWrong: wrong.includes(node),
+      // A node may have recovered between the failure and the last step.
+      isWrong: wrong.includes(node) && has === hasAt(failedAt ?? endsAt),
     }
   })
   return { kind: 'sequence', nodes, outcome: { at: endsAt, states } }

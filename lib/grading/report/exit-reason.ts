@@ -73,7 +73,7 @@ function describeThrow(end: AbnormalExit, isRealTime: boolean): string {
   if (isProtocolViolation(end.while))
     return isRealTime && end.at === 0 ? '' : `That was ${describeTime(end.at, isRealTime)}.`
   if (end.while === unhandledRejectionLabel)
-    return `It was thrown ${end.node === '' ? '' : `on ${end.node} `}in ${end.while}: await it, or catch its errors.`
+    return `It was thrown ${end.node === '' ? '' : `on ${end.node} `}in ${end.while}, and noticed when the run ended. Await it, or catch its errors.`
   return `It was thrown ${describeActivity(end, isRealTime)} and nothing caught it.`
 }
 

@@ -79,7 +79,7 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
   return fail({
     reason: isAcked ? 'value-missing' : 'unacked-value-missing',
     message: `${formatList(missing)} ended the run without value ${formatValue(value)}. Once a value is ${isAcked ? 'acknowledged' : 'stored'}, every node's "${workload.readType}" should eventually include it.${describeOtherValues(lost.length)}`,
-    at: write.reply?.at ?? write.invokedAt,
+    at: run.endsAt,
     value,
     nodes: missing,
     actual: { nodes: missing, affectedValues: lost.length },

@@ -186,10 +186,11 @@ function describeBatches(run: Run, { from, to, until }: StalledLink, afterId: nu
   const sizes = findMessages(run, from, to, until)
     .filter(({ event }) => event.id > afterId)
     .map(({ event }) => findPayloadValues(event.body, run.replicas.stored).length)
+    .filter((size) => size > 0)
   const largest = sizes.reduce((a, b) => Math.max(a, b), 0)
   return largest < 2 || sizes.length < 2
     ? ''
-    : ` The largest of the ${sizes.length} messages that could have carried it had ${largest} values.`
+    : ` It sent ${sizes.length} later messages with up to ${largest} other values.`
 }
 
 function describeRecovery(run: Run, recovery: EventOf<'heal' | 'start'>): Step {

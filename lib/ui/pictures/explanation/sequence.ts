@@ -59,16 +59,18 @@ export function renderEvent(
     rows.push(row)
     return row
   }
-  /** Text starts at its node's lifeline if it fits there. Otherwise, it runs across the diagram. */
+  /** Text goes beside its node's lifeline: on the right if it fits there, and otherwise on the side with more room. */
   function addText(text: string, column: number | undefined, glyph: string, tone: Tone | undefined): void {
-    const fits = column !== undefined && column + 2 + measureWidth(text) <= width
-    const start = fits ? column + 2 : gutter
-    for (const [index, part] of wrapPlain(text, width - start).entries()) {
+    const [left, right] = column === undefined ? [0, width - gutter] : [column - gutter, width - column - 2]
+    const isLeft = measureWidth(text) > right && left > right
+    const parts = wrapPlain(text, isLeft ? left - 1 : right)
+    const start = isLeft ? gutter + left - 1 - Math.max(...parts.map(measureWidth)) : width - right
+    for (const [index, part] of parts.entries()) {
       const row = addRow()
-      if (index === 0 && (fits || kind === 'missing'))
-        row.put(start - 2, glyph, kind === 'missing' ? 'bad' : 'accent')
-      row.put(start - 1, start + measureWidth(part) < width ? ` ${part} ` : ` ${part}`, tone)
-      free = start + measureWidth(part) + 2
+      const size = measureWidth(part)
+      row.put(start - 1, start + size < width ? ` ${part} ` : ` ${part}`, tone)
+      if (index === 0) row.put(column ?? gutter - 2, glyph, kind === 'missing' ? 'bad' : 'accent')
+      free = isLeft ? width - right : start + size + 2
     }
   }
 
@@ -85,7 +87,13 @@ export function renderEvent(
       message: '',
     }
     const tone = kind === 'missing' ? 'bad' : kind === 'fault' ? 'warn' : isSelected ? 'strong' : undefined
-    addText(toOneLine((isDrawn && arrow.remark) || event.text), lifelines.get(node), glyphs[kind], tone)
+    // A remark is about both ends of its arrow, so it runs across the diagram.
+    addText(
+      toOneLine((isDrawn && arrow.remark) || event.text),
+      isDrawn ? undefined : lifelines.get(node),
+      glyphs[kind],
+      tone,
+    )
   }
   for (const change of event.changes) {
     const column = lifelines.get(change.node)
@@ -101,7 +109,7 @@ export function renderEvent(
     } else
       addText(
         column !== undefined && column + 2 + measureWidth(text) > width ? describeChange(change, true) : text,
-        column ?? gutter,
+        column,
         '',
         'accent',
       )

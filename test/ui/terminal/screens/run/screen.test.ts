@@ -17,7 +17,7 @@ describe('a failure', () => {
     expect(text()).toMatch(
       /\[Why].*run 3 of 12, ring-of-6.*✗ A client broadcast 42.*Missing deduplication.*Keep a Set.*e edit/s,
     )
-    expect(await press('tab')).toMatch(/✓{8}✗✓{3} run 3\/12/)
+    expect(await press('tab')).toMatch(/\[Table].*run 3 of 12/)
   })
 
   it('names the check in a tall window', async () => {
