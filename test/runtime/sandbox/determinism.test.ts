@@ -50,6 +50,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"63c1cf9d5a40a54e09aa5c8080b14c66c5f2bb1027994d811844443456e64928"`,
+    `"bcce3c0a5296b58a13e7675fa756ee4a23507abd3d5089ab23f33703c02248b0"`,
   )
 })

@@ -22,10 +22,14 @@ export function GradingView({ run }: { run: RunState }) {
   const { paint, symbols } = theme
   const { rows } = useWindowSize()
   const { preview, completed } = run
+  // The verdict is known before the report, which waits for the debrief.
+  const hasPassed = run.earlyVerdict?.verdict === 'passed'
   const checklist = listChecks(run).map(({ name, required, result }) => {
-    const { glyph, label, tone } = result
-      ? getCheckBadge(result, symbols)
-      : ({ glyph: required ? symbols.empty : symbols.noStar, label: '', tone: 'quiet' } as const)
+    const pending =
+      hasPassed && required
+        ? ({ glyph: symbols.passed, label: 'passed', tone: 'good' } as const)
+        : ({ glyph: required ? symbols.empty : symbols.noStar, label: '', tone: 'quiet' } as const)
+    const { glyph, label, tone } = result ? getCheckBadge(result, symbols) : pending
     return ` ${paint(tone, glyph || label)} ${tone === 'bad' ? paint('strong', sanitize(name)) : sanitize(name)}`
   })
   const position = completed.findIndex((other) => isSameRun(other, preview?.source.plan))
