@@ -20,7 +20,7 @@ const size = { columns: 120, rows: 40 }
 const maxKeyMs = 100
 const maxGrowthMb = 100
 
-const gradingStatus = /^.* grading\n/
+const gradingStatus = /^.* grading( +\d+\/\d+)?\n/
 const passedStatus = /^.*✓ passed/
 
 /**
@@ -39,7 +39,7 @@ export async function benchScreens(root: string): Promise<void> {
       if (!isGrading()) break
       latencies.push(await timeKey(terminal, '?', /^ Keys.*Quit/s))
       await sleep(Math.random() * 100)
-      const closeMs = await timeKey(terminal, 'q', /^ \d.*(│ \S|Next)/s)
+      const closeMs = await timeKey(terminal, 'q', /^ \d.*(│ \S|Next|protocol)/s)
       // The help hides the status. If grading ended meanwhile, keep only a slow sample, so that stalls aren't missed.
       if (isGrading() || closeMs > maxKeyMs) latencies.push(closeMs)
     }
