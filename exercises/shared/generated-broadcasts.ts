@@ -1,4 +1,5 @@
 import { pairwise } from '#checks'
+import type { LimitScript } from '#scenarios'
 import {
   broadcastRequest,
   type ClientRequest,
@@ -110,3 +111,10 @@ export function drawBroadcastsAroundCrashes(rng: Rng, swarm: Swarm, spreadMs: nu
 
 /** The sort is stable, so requests in the same millisecond keep their order. */
 export const sortByTime = (requests: ClientRequest[]) => requests.toSorted((a, b) => a.at - b.at)
+
+/** A limit run's requests and faults, for `definePlans`. */
+export const toBroadcastSetup = ({ nodes, writes, faults }: LimitScript) => ({
+  nodes,
+  faults,
+  requests: writes.map(({ at, node, element }) => broadcastRequest(at, node, element)),
+})

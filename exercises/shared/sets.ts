@@ -1,5 +1,6 @@
 import { fail, format, maxBy, type Run, step } from '#checks'
 import {
+  createLimitRuns,
   isolatedSetup,
   type PlanSetup,
   permutations,
@@ -11,6 +12,7 @@ import {
   withDuplicates,
 } from '#scenarios'
 import type { SetWorkload } from '#sets'
+import type { PlanDraft } from '#trace'
 import { type Body, envelopeBytes, type SentMessage, type Value } from '#trace'
 import { protocolCheck } from './checks.ts'
 
@@ -93,3 +95,25 @@ export const rejectsRemovesOfAbsentElements = protocolCheck(
   'A remove replies remove_ok if the node has the element, and error 20 otherwise.',
   repliesToRemoves,
 )
+
+/** The limit runs of a set. `plan` must read every replica after the deadline. */
+export const createSetLimitRuns = (
+  plan: (setup: PlanSetup) => PlanDraft,
+  { canRemove }: { canRemove: boolean },
+) =>
+  createLimitRuns({
+    judgedAs: 'generated',
+    hasPartitions: true,
+    canRunAlone: true,
+    canRemove,
+    plan: ({ nodes, writes, faults }) =>
+      plan({
+        nodes,
+        faults,
+        requests: writes.map(({ at, node, element, isRemove }) => ({
+          at,
+          node,
+          body: isRemove ? removeRequest(element) : addRequest(element),
+        })),
+      }),
+  })

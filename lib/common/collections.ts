@@ -42,3 +42,6 @@ export function countPrefix<Item>(items: readonly Item[], isInPrefix: (item: Ite
   }
   return low
 }
+
+/** Orders n2 before n10. The locale is fixed, so that every machine gives the same order. */
+export const compareNaturally = new Intl.Collator('en', { numeric: true }).compare

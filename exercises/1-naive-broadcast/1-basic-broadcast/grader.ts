@@ -20,7 +20,7 @@ import { challenges } from './challenges.ts'
 import { limitsForwards, skipsSender } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { problem, scenarios, script } from './scenarios.ts'
+import { limitRuns, problem, scenarios, script } from './scenarios.ts'
 
 /** Flooding on a reliable network. A forward is any message between nodes other than a reply. */
 export default defineGrader({
@@ -29,6 +29,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'grid-5x5',
   checks: [
     repliesAsDocumented(replySchemas),

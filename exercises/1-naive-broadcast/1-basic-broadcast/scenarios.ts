@@ -3,6 +3,7 @@ import {
   broadcastDefaults,
   broadcastRequest,
   buildStorageScript,
+  createLimitRuns,
   definePlans,
   edgeCaseValues,
   fullMeshTopology,
@@ -27,6 +28,7 @@ import {
   estimateFloodMs,
   reliableNetwork,
   sortByTime,
+  toBroadcastSetup,
 } from '../../shared/generated-broadcasts.ts'
 import { floodSchedules, searchScenario } from '../../shared/schedules.ts'
 
@@ -142,6 +144,13 @@ export const scenarios: Scenario[] = [
   }),
   searchScenario(floodSchedules),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  spreadMs: 2000,
+  plan: (script) =>
+    plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), settleMs: 2000 }),
+})
 
 export const problem: Problem = {
   name: 'Every value reaches every node',

@@ -15,7 +15,7 @@ import { challenges } from './challenges.ts'
 import { limitsForwards, limitsHops } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { problem, scenarios } from './scenarios.ts'
+import { limitRuns, problem, scenarios } from './scenarios.ts'
 
 /** An echo, a value sent back to its sender, also exceeds the budget, but its finding is more specific. */
 const usesTree = (run: Run) => [checkNoEchoes(run, workload), applyRule(limitsForwards, run)]
@@ -30,6 +30,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'grid-5x5',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -3,6 +3,7 @@ import { countEdges } from '#gossip'
 import {
   broadcastDefaults,
   broadcastRequest,
+  createLimitRuns,
   definePlans,
   fullMeshTopology,
   generatedScenario,
@@ -22,6 +23,7 @@ import {
   estimateFloodMs,
   reliableNetwork,
   sortByTime,
+  toBroadcastSetup,
 } from '../../shared/generated-broadcasts.ts'
 import { floodSchedules, searchScenario } from '../../shared/schedules.ts'
 import { limitsForwards } from './checks.ts'
@@ -92,6 +94,13 @@ export const scenarios: Scenario[] = [
   }),
   searchScenario(floodSchedules),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  spreadMs: 2000,
+  plan: (script) =>
+    plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), settleMs: 2000 }),
+})
 
 export const problem: Problem = {
   task: '1.1',

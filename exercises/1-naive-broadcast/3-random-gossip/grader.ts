@@ -16,7 +16,7 @@ import { challenges } from './challenges.ts'
 import { convergenceMs, limitsForwardRate, limitsIdleTraffic } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { idleScenarios, problem, scenarios } from './scenarios.ts'
+import { idleScenarios, limitRuns, problem, scenarios } from './scenarios.ts'
 
 const restartScenarios = ['restart', 'second-restart', 'generated-restarts']
 
@@ -36,6 +36,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'grid-5x5',
   checks: [
     repliesAsDocumented(replySchemas),

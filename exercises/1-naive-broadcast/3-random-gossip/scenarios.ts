@@ -3,6 +3,7 @@ import {
   broadcastDefaults,
   broadcastRequest,
   type ClientRequest,
+  createLimitRuns,
   definePlans,
   fullMeshTopology,
   generatedScenario,
@@ -24,6 +25,7 @@ import {
   drawTopology,
   reliableNetwork,
   restartingCluster,
+  toBroadcastSetup,
   toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
 import { messageLossGoal, secondRestartScenario } from '../../shared/scenarios.ts'
@@ -198,6 +200,13 @@ function planUntilIdle({ endsAt }: Swarm, topology: Topology, requests: ClientRe
   const quietFrom = endsAt + 100
   return plan({ topology, requests, readAt: quietFrom + convergenceMs, until: quietFrom + idleMs })
 }
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  restartsJudgedAs: 'generated-restarts',
+  plan: (script) =>
+    plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), lingerMs: 500 }),
+})
 
 export const problem: Problem = {
   task: '1.2',

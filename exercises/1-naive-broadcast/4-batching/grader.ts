@@ -12,7 +12,7 @@ import { challenges } from './challenges.ts'
 import { beatsFloodingBy, flushesInTime, keepsAckedValues, sendsOnlyBatches } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const crashes = ['crash-after-ack', 'generated-crash']
 const faultFree = { except: crashes }
@@ -26,6 +26,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'mesh-5',
   checks: [
     repliesAsDocumented(replySchemas, faultFree),

@@ -6,6 +6,7 @@ import {
   broadcastRequest,
   type ClientRequest,
   type CoverageGoal,
+  createLimitRuns,
   definePlans,
   drawLogUniform,
   fullMeshTopology,
@@ -29,6 +30,7 @@ import {
   findQuietTimes,
   reliableNetwork,
   sortByTime,
+  toBroadcastSetup,
   toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
 import { type BatchLimits, defaultLimits } from './checks.ts'
@@ -237,6 +239,13 @@ export const scenarios: Scenario[] = [
     },
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  spreadMs: 3000,
+  plan: (script) =>
+    plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), settleMs: 3000 }),
+})
 
 export const problem: Problem = {
   task: '1.1',

@@ -14,7 +14,7 @@ import { challenges } from './challenges.ts'
 import { healWithinMs, limitsPartitionTraffic, limitsRetryRate, replyWithinMs } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes, original } from './mistakes.ts'
-import { problem, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 const convergesInTime = (run: Run) => checkConvergenceAfterHeal(run, workload, healWithinMs)
@@ -26,6 +26,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'partitioned-line',
   checks: [
     check('available', 'Replies within 1 s, even during a partition', repliesInTime, {

@@ -3,6 +3,7 @@ import {
   broadcastDefaults,
   broadcastRequest,
   type CoverageGoal,
+  createLimitRuns,
   definePlans,
   drawLogUniform,
   fullMeshTopology,
@@ -25,6 +26,7 @@ import {
 } from '#scenarios'
 import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
 import type { Topology } from '#trace'
+import { toBroadcastSetup } from '../../shared/generated-broadcasts.ts'
 import { broadcastSchedules, searchScenario } from '../../shared/schedules.ts'
 import { healWithinMs, replyWithinMs } from './checks.ts'
 
@@ -213,6 +215,18 @@ export const scenarios: Scenario[] = [
   }),
   searchScenario(schedules),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  hasPartitions: true,
+  plan: (script) =>
+    plan({
+      ...toBroadcastSetup(script),
+      topology: fullMeshTopology(script.nodes.length),
+      settleMs: finalReadsMs,
+      lingerMs: 1100,
+    }),
+})
 
 export const problem: Problem = {
   task: '1.1',

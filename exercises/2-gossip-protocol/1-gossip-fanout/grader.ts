@@ -11,7 +11,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const uniformityCheck = (rule: Rule, options: CheckOptions) =>
   check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', rule, {
@@ -26,6 +26,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'reconfigured',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -3,6 +3,7 @@ import {
   broadcastDefaults,
   broadcastRequest,
   type ClientRequest,
+  createLimitRuns,
   definePlans,
   drawLogUniform,
   fullMeshTopology,
@@ -23,6 +24,7 @@ import {
   findQuietTimes,
   reliableNetwork,
   sortByTime,
+  toBroadcastSetup,
   toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
 import { getWaves } from './checks.ts'
@@ -146,6 +148,13 @@ export const scenarios: Scenario[] = [
     },
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  spreadMs: 2000,
+  plan: (script) =>
+    plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), settleMs: 2000 }),
+})
 
 export const problem: Problem = {
   task: '1.3',

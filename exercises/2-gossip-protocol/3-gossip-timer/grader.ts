@@ -16,7 +16,7 @@ import { challenges } from './challenges.ts'
 import { deadlineMs, keepsInterval, pullDeadlineMs, sendsOnlyRounds } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { problem, scenarios } from './scenarios.ts'
+import { limitRuns, problem, scenarios } from './scenarios.ts'
 
 const restarts = ['late-join', 'restart', 'second-restart', 'generated-restarts']
 const convergence = 'Converges within 5 s despite 30% message loss, and after partitions'
@@ -33,6 +33,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'lossy-25',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -2,6 +2,7 @@ import { fail, format, type Problem, step } from '#checks'
 import {
   broadcastRequest,
   configureRequest,
+  createLimitRuns,
   definePlans,
   generatedScenario,
   isolateAll,
@@ -20,6 +21,7 @@ import {
   drawBroadcastsAroundCrashes,
   restartingCluster,
   sortByTime,
+  toBroadcastSetup,
   toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
 import { messageLossGoal, secondRestartScenario } from '../../shared/scenarios.ts'
@@ -171,6 +173,13 @@ export const scenarios: Scenario[] = [
     },
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  restartsJudgedAs: 'generated-restarts',
+  hasPartitions: true,
+  plan: (script) => plan({ ...toBroadcastSetup(script), readAt: afterDeadline(script.quietAt) }),
+})
 
 export const problem: Problem = {
   task: '2.1',

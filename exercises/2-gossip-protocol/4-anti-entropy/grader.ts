@@ -17,7 +17,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const restarts = ['restart', 'second-restart', 'generated-restarts']
 const pushPull = 'An exchange repairs both nodes, not just one'
@@ -32,6 +32,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'partition',
   checks: [
     repliesAsDocumented(replySchemas),

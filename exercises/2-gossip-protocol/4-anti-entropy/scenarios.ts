@@ -4,6 +4,7 @@ import {
   broadcastObserver,
   broadcastReplySchemas,
   broadcastRequest,
+  createLimitRuns,
   definePlans,
   generatedScenario,
   isolateAll,
@@ -28,6 +29,7 @@ import {
   drawQueries,
   restartingCluster,
   sortByTime,
+  toBroadcastSetup,
 } from '../../shared/generated-broadcasts.ts'
 import { divergenceGoal, secondRestartScenario } from '../../shared/scenarios.ts'
 import { deadlineMs, idle, sizeOf } from './checks.ts'
@@ -284,6 +286,19 @@ export const scenarios: Scenario[] = [
     },
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  restartsJudgedAs: 'generated-restarts',
+  hasPartitions: true,
+  plan: (script) => {
+    const setup = toBroadcastSetup(script)
+    return plan({
+      ...setup,
+      requests: [...setup.requests, ...readDigestsAndValues(afterDeadline(script.quietAt), script.nodes)],
+    })
+  },
+})
 
 export const problem: Problem = {
   task: '2.3',

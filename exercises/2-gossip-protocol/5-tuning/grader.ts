@@ -9,7 +9,7 @@ import { healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from '.
 import { debrief } from './debrief.ts'
 import { mistakes, original } from './mistakes.ts'
 import { followsConfiguration } from './rounds.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const isCheap = (run: Run) => limitsCost(run, limits.perOp)
 const isCheaperAndFast = (run: Run) => [...limitsCost(run, limits.starPerOp), ...limitsLatency(run)]
@@ -26,6 +26,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'load',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -5,6 +5,7 @@ import {
   broadcastReplySchemas,
   broadcastRequest,
   configureRequest,
+  createLimitRuns,
   definePlans,
   fullMeshTopology,
   generatedScenario,
@@ -26,7 +27,7 @@ import {
   times,
   toShuffled,
 } from '#scenarios'
-import { drawQueries, sortByTime, toBroadcasts } from '../../shared/generated-broadcasts.ts'
+import { drawQueries, sortByTime, toBroadcastSetup, toBroadcasts } from '../../shared/generated-broadcasts.ts'
 import { healWithinMs, limits } from './checks.ts'
 
 export const contract = { ...broadcastContract, ...periodicContract, gossip_stats: {} }
@@ -183,6 +184,24 @@ export const scenarios: Scenario[] = [
     },
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  minNodes: 3,
+  hasPartitions: true,
+  plan: (script) => {
+    const setup = toBroadcastSetup(script)
+    const readAt = script.quietAt + healWithinMs + 100
+    const requests = [...setup.requests, ...requestStats(readAt, script.nodes)]
+    return plan({
+      ...setup,
+      topology: fullMeshTopology(script.nodes.length),
+      requests,
+      readAt,
+      lingerMs: 400,
+    })
+  },
+})
 
 export const problem: Problem = {
   task: '2.3',

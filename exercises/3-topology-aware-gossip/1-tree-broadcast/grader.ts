@@ -11,7 +11,7 @@ import { challenges } from './challenges.ts'
 import { sendsOneCopyPerNode, usesOnlyTreeEdges } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const inClusters: CheckOptions = { except: ['one-node'], modes: ['partial-runs'] }
 const asTraffic: CheckOptions = { ...inClusters, modes: ['traffic', 'partial-runs'] }
@@ -26,6 +26,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'grid-25',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -7,6 +7,7 @@ import {
   broadcastReplySchemas,
   broadcastRequest,
   type ClientRequest,
+  createLimitRuns,
   definePlans,
   fullMeshTopology,
   generatedScenario,
@@ -25,6 +26,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Contract, Topology } from '#trace'
+import { toBroadcastSetup } from '../../shared/generated-broadcasts.ts'
 import { routeRepeatsToOrigin } from '../../shared/repeated-values.ts'
 
 export const contract: Contract = { ...broadcastContract, tree_info: {} }
@@ -166,6 +168,13 @@ export const scenarios: Scenario[] = [
     },
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  spreadMs,
+  startAt: treeReadyAt + 100,
+  plan: (script) => planTree(fullMeshTopology(script.nodes.length), toBroadcastSetup(script).requests),
+})
 
 export const problem: Problem = {
   task: '1.2',

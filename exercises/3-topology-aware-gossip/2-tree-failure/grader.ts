@@ -6,7 +6,7 @@ import { challenges } from './challenges.ts'
 import { acksInTime, avoidsResends, catchesUp, crossesEachEdgeOnce, reachesLiveNodes } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const faultFree = ['fault-free', 'fault-free-100', 'generated-fault-free']
 
@@ -17,6 +17,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'crash',
   checks: [
     repliesAsDocumented(replySchemas),

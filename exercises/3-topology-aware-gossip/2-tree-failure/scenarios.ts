@@ -4,6 +4,7 @@ import {
   broadcastDefaults,
   broadcastReplySchemas,
   broadcastRequest,
+  createLimitRuns,
   definePlans,
   type FaultModel,
   fullMeshTopology,
@@ -249,6 +250,14 @@ export const scenarios: Scenario[] = [
     workload: planAroundFaults,
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated-fault-free',
+  spreadMs: deliveryDeadlineMs,
+  startAt: treeReadyAt + 100,
+  plan: ({ nodes, writes }, rng) =>
+    planFailure(rng, nodes, { broadcasts: writes.map(({ at, node, element }) => [at, node, element]) }),
+})
 
 export const problem: Problem = {
   task: '3.1',

@@ -15,7 +15,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { problem, scenarios } from './scenarios.ts'
+import { limitRuns, problem, scenarios } from './scenarios.ts'
 
 const faultFree = ['line-3', 'fault-free-25', 'long-values']
 /** Speed is promised for every value. Costs are averages, which mean little over a generated run's few values. */
@@ -33,6 +33,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'fault-free-25',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -3,6 +3,7 @@ import {
   broadcastDefaults,
   broadcastRequest,
   type ClientRequest,
+  createLimitRuns,
   definePlans,
   fullMeshTopology,
   generatedScenario,
@@ -24,6 +25,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Fault, Topology } from '#trace'
+import { toBroadcastSetup } from '../../shared/generated-broadcasts.ts'
 import { routeRepeatsToOrigin } from '../../shared/repeated-values.ts'
 import { hopMs, repairMs, warmUpEndsAt } from './checks.ts'
 
@@ -240,6 +242,19 @@ export const scenarios: Scenario[] = [
     },
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  spreadMs: repairMs,
+  startAt,
+  hasPartitions: true,
+  plan: (script) =>
+    plan({
+      ...toBroadcastSetup(script),
+      topology: fullMeshTopology(script.nodes.length),
+      readAt: script.quietAt + repairMs + 200,
+    }),
+})
 
 export const problem: Problem = {
   task: '3.2',

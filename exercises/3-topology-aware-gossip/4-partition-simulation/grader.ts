@@ -8,7 +8,7 @@ import {
 import { blocksInbound, blocksOutbound, contract, converges, replySchemas, staysAvailable } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { problem, scenarios } from './scenarios.ts'
+import { limitRuns, problem, scenarios } from './scenarios.ts'
 
 const eachSideConverges = (run: Run) => converges(run, 'group')
 const clusterConverges = (run: Run) => converges(run, 'cluster')
@@ -20,6 +20,7 @@ export default defineGrader({
   writeType: 'broadcast',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'two-groups',
   checks: [
     check('available', 'Stays available during a partition', staysAvailable),

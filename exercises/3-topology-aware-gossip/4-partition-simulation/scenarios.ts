@@ -3,6 +3,7 @@ import {
   broadcastObserver,
   broadcastRequest,
   type ClientRequest,
+  createLimitRuns,
   definePlans,
   type FaultSchedule,
   fullMeshTopology,
@@ -19,6 +20,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import { describeArrival } from '#sets'
+import { toBroadcastSetup } from '../../shared/generated-broadcasts.ts'
 import { contract, convergeWithinMs } from './checks.ts'
 
 const nodes = nodeIds(5)
@@ -187,6 +189,30 @@ function buildCommands(
     return [block, rng() < 0.3 ? partitionRequest(to, node, []) : healRequest(to, node)]
   })
 }
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  spreadMs: convergeWithinMs,
+  hasPartitions: true,
+  plan: (script) => {
+    const { nodes, faults, quietAt } = script
+    const commands = faults.flatMap((fault) =>
+      fault.kind === 'partition'
+        ? nodes.flatMap((node) => [
+            partitionRequest(
+              fault.from,
+              node,
+              nodes.filter((other) => other !== node),
+            ),
+            healRequest(fault.to, node),
+          ])
+        : [],
+    )
+    return planMesh(nodes.length, [...commands, ...toBroadcastSetup(script).requests], {
+      readAt: quietAt + convergeWithinMs + 200,
+    })
+  },
+})
 
 export const problem: Problem = {
   name: 'A node hears nothing from a peer that it has blocked',

@@ -11,7 +11,7 @@ import { contract, laws, neverShrinks, replySchemas, workload } from './checks.t
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { original } from './original.ts'
-import { problem, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
 const obeysLaws = (run: Run) => checkMergeLaws(run, laws)
@@ -24,6 +24,7 @@ export default defineGrader({
   writeType: 'add',
   replicas: { kind: 'value-set', workload },
   scenarios,
+  limitRuns,
   featuredScenario: 'partition',
   checks: [
     // These two come first, because a wrong merge usually breaks the protocol too.

@@ -21,7 +21,13 @@ import {
 import type { Body, Value } from '#trace'
 import { divergenceGoal, lossyNetwork, messageLossGoal } from '../../shared/scenarios.ts'
 import { replicaSchedules, searchScenario, staleAckScenario } from '../../shared/schedules.ts'
-import { addRequest as add, afterDeadline, inEveryOrder, readAfterEach } from '../../shared/sets.ts'
+import {
+  addRequest as add,
+  afterDeadline,
+  createSetLimitRuns,
+  inEveryOrder,
+  readAfterEach,
+} from '../../shared/sets.ts'
 import { contract } from './checks.ts'
 
 const plan = definePlans({ ...replicaDefaults, contract })
@@ -150,6 +156,8 @@ export const scenarios: Scenario[] = [
   ...generatedSetScenarios({ contract, canRemove: false, buildMerge: merge }),
   searchScenario(schedules),
 ]
+
+export const limitRuns = createSetLimitRuns(plan, { canRemove: false })
 
 export const problem: Problem = {
   name: 'Every node ends up with every element',

@@ -21,7 +21,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { problem, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
 
 const withoutGossip = ['script', 'permutations', 'random-histories']
 
@@ -41,6 +41,7 @@ export default defineGrader({
   writeType: 'add',
   replicas: twoPhaseSet,
   scenarios,
+  limitRuns,
   featuredScenario: 'partition',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -25,6 +25,7 @@ import { replicaSchedules, searchScenario, staleAckScenario } from '../../shared
 import {
   addRequest as add,
   afterDeadline,
+  createSetLimitRuns,
   inEveryOrder,
   readAfterEach,
   removeRequest as remove,
@@ -197,6 +198,8 @@ export const scenarios: Scenario[] = [
   ...generatedSetScenarios({ contract, canRemove: true, buildMerge: merge }),
   searchScenario(schedules),
 ]
+
+export const limitRuns = createSetLimitRuns(plan, { canRemove: true })
 
 export const problem: Problem = {
   name: 'A removed element stays removed',

@@ -17,7 +17,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios, shiftTimestamps } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios, shiftTimestamps } from './scenarios.ts'
 
 /** These scenarios isolate their nodes, so every reply can be compared with a reference model. */
 const isolated = ['script', 'clock-jump', 'merge-orders']
@@ -32,6 +32,7 @@ export default defineGrader({
   writeType: 'write',
   replicas: { kind: 'register-store', conflicts: 'last-writer-wins' },
   scenarios,
+  limitRuns,
   featuredScenario: 'partition',
   checks: [
     repliesAsDocumented(replySchemas),

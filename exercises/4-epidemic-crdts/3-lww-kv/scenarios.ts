@@ -2,12 +2,14 @@ import { fail, type Problem, step } from '#checks'
 import {
   type ClientRequest,
   convergeWithinMs,
+  createLimitRuns,
   definePlans,
   drawKeySlots,
   drawOperationMix,
   generatedScenario,
   type HistoryRequest,
   isolatedSetup,
+  type LimitRuns,
   nodeIds,
   type PlanSetup,
   partition,
@@ -21,6 +23,7 @@ import {
   replicaFaultModel,
   type Scenario,
   type Swarm,
+  sampleKeys,
   times,
   toShuffled,
   twoReplicaScenarios,
@@ -316,6 +319,38 @@ export function shiftTimestamps(request: Body, dateMs: number): Body {
   return JSON.parse(JSON.stringify(request), (field, value) =>
     field === 'ts' && typeof value === 'number' && value > 1e9 ? Number((value + seconds).toFixed(6)) : value,
   )
+}
+
+export const limitRuns: LimitRuns = {
+  ...createLimitRuns({
+    judgedAs: 'generated',
+    hasPartitions: true,
+    canRunAlone: true,
+    plan: (script) =>
+      planCluster(
+        {
+          nodes: script.nodes,
+          faults: script.faults,
+          requests: script.writes.map(({ at, node, key, value }) => ({ at, node, ...write(key, value) })),
+        },
+        sampleKeys(script),
+      ),
+  }),
+  'timestamp-range': {
+    judgedAs: 'generated',
+    plan(seconds, rng) {
+      const [ahead = 0, behind = 0, later = 0] = randomDistinctValues(rng, 3)
+      const requests = [
+        {
+          at: 100,
+          node: 'n1',
+          ...merge(['x', entry(ahead, seconds, 'n3')], ['y', entry(behind, -seconds, 'n3')]),
+        },
+        { at: 200 + convergeWithinMs, node: 'n2', ...write('x', later) },
+      ]
+      return planCluster({ nodes: nodeIds(2), requests }, ['x', 'y'])
+    },
+  },
 }
 
 export const problem: Problem = {

@@ -169,10 +169,10 @@ export function* dropsDominatedVersions(run: Run) {
     const { node } = startEvent
     const write = findOnlyWrite(run, entryId)
     for (const other of history.spans(node, key)) {
-      const newer = findOnlyWrite(run, other.entryId)
       const last = other.startEvent.id > startEvent.id ? other.startEvent : startEvent
-      if (!write || !newer || !findNewerVersion(write, [newer]) || (endEvent && endEvent.at <= last.at))
-        continue
+      if (endEvent && endEvent.at <= last.at) continue
+      const newer = findOnlyWrite(run, other.entryId)
+      if (!write || !newer || !findNewerVersion(write, [newer])) continue
       yield fail({
         reason: 'dominated-sibling',
         message: `${node} returned ${formatVersion(write)} after storing ${formatVersion(newer)}, which dominates it.`,

@@ -21,7 +21,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { problem, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
 
 const lwwScenarios = scenarios.map(({ name }) => name).filter((name) => name.endsWith('-lww'))
 const [inVvMode, inLwwMode] = [{ except: lwwScenarios }, { only: lwwScenarios }]
@@ -37,6 +37,7 @@ export default defineGrader({
   writeType: 'vv_write',
   replicas: { kind: 'register-store', conflicts: 'siblings' },
   scenarios,
+  limitRuns,
   featuredScenario: 'race-vv',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -2,6 +2,7 @@ import { fail, type Problem } from '#checks'
 import { toLwwKvPlan } from '#demos'
 import {
   convergeWithinMs,
+  createLimitRuns,
   createRng,
   definePlans,
   drawKeySlots,
@@ -9,16 +10,19 @@ import {
   type FaultModel,
   generatedScenario,
   isolateNode,
+  type LimitRuns,
   nodeIds,
   observeVersions,
   partition,
   pickRandom,
   type Rng,
   randInt,
+  randomDistinctValues,
   replicaFaultModel,
   type Scenario,
   type ScheduleSpace,
   type Swarm,
+  sampleKeys,
   toShuffled,
   twoReplicaScenarios,
   VersionedWorkload,
@@ -32,6 +36,7 @@ import {
   mergeVectors,
   type VersionVector,
 } from '#stores'
+import type { Fault } from '#trace'
 import { findStoreWrites, type Json } from '#trace'
 import { faultyNetwork, searchScenario, searchScenarioName } from '../../shared/schedules.ts'
 
@@ -304,6 +309,40 @@ export function planCartRace(mode: ConflictMode) {
   workload.read(healAt + readDelayMs, 'n1', 'cart')
   const faults = [partition('n1 isolated', 200, healAt, isolateNode(workload.nodes, 'n1'))]
   return plan({ ...workload.setup, faults })
+}
+
+function planReadsAfter(workload: VersionedWorkload, lastAt: number, keys: string[], faults: Fault[] = []) {
+  for (const key of keys) for (const node of workload.nodes) workload.read(lastAt + readDelayMs, node, key)
+  return plan({ ...workload.setup, faults, observe: observeVersions(keys) })
+}
+
+export const limitRuns: LimitRuns = {
+  ...createLimitRuns({
+    judgedAs: 'generated-vv',
+    hasPartitions: true,
+    canRunAlone: true,
+    plan(script) {
+      const workload = new VersionedWorkload(script.nodes)
+      for (const { at, node, key, value } of script.writes)
+        workload.write({ at, ...via(node), key, value, context: workload.contextAt(node, key) })
+      return planReadsAfter(workload, script.quietAt, sampleKeys(script), script.faults)
+    },
+  }),
+  // Each client writes once without a context. Then one resolves all of those siblings, and overwrites the result.
+  clients: {
+    judgedAs: 'generated-vv',
+    plan(count, rng) {
+      const workload = new VersionedWorkload(nodeIds(2))
+      const [resolved = 0, last = 0, ...values] = randomDistinctValues(rng, count + 2)
+      const write = (at: number, client: number, value: Json, context = {}) =>
+        workload.write({ at, node: 'n1', client: `c${1001 + client}`, key: 'x', value, context })
+      for (const [index, value] of values.entries()) write(100 + index, index, value)
+      const resolvedAt = 1000 + count
+      write(resolvedAt, 0, resolved, workload.contextAt('n1', 'x'))
+      write(resolvedAt + 500, count - 1, last, workload.contextAt('n1', 'x'))
+      return planReadsAfter(workload, resolvedAt + 500, ['x'])
+    },
+  },
 }
 
 export const problem: Problem = {

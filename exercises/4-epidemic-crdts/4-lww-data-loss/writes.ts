@@ -1,4 +1,4 @@
-import { memoizePerRun, type Run } from '#checks'
+import { groupBy, memoizePerRun, type Run } from '#checks'
 import { findVersionedWrites, type VersionedWrite } from '#stores'
 import { createClockReader, getEpochMs, type Value } from '#trace'
 
@@ -16,8 +16,12 @@ export const getWrites = memoizePerRun((run) => {
   )
 })
 
+const getWritesById = memoizePerRun((run) =>
+  groupBy(getWrites(run), ({ entryId }): Value | undefined => entryId),
+)
+
 /** Undefined if the same value was written to the key twice, because the observer can't tell those writes apart. */
 export function findOnlyWrite(run: Run, entryId: Value | undefined): Write | undefined {
-  const writes = getWrites(run).filter((write) => write.entryId === entryId)
-  return writes.length === 1 ? writes[0] : undefined
+  const writes = getWritesById(run).get(entryId)
+  return writes?.length === 1 ? writes[0] : undefined
 }

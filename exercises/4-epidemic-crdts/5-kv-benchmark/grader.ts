@@ -13,7 +13,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const convergenceTime = 'Reports convergence time: its median, 95th percentile and maximum'
 
@@ -27,6 +27,7 @@ export default defineGrader({
   writeType: 'bench_write',
   replicas: { kind: 'register-store', conflicts: 'last-writer-wins' },
   scenarios,
+  limitRuns,
   featuredScenario: 'replicas-5-loss',
   checks: [
     repliesAsDocumented(replySchemas),

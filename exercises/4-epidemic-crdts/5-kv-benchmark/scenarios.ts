@@ -2,6 +2,7 @@ import { fail, format, type Problem, step } from '#checks'
 import {
   type ClientRequest,
   convergeWithinMs,
+  createLimitRuns,
   createRng,
   definePlans,
   drawKeySlots,
@@ -20,6 +21,7 @@ import {
   replicaFaultModel,
   type Scenario,
   type Swarm,
+  sampleKeys,
   sendToAll,
   times,
   toShuffled,
@@ -246,6 +248,24 @@ export const scenarios: Scenario[] = [
     workload: planGenerated,
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'generated',
+  hasPartitions: true,
+  plan: (script) => {
+    const { nodes, writes, faults, quietAt } = script
+    const observed = sampleKeys(script)
+    const finalAt = quietAt + replicaDefaults.settleMs
+    // The expected metrics depend on the history of every key.
+    const finalReports = writes.every(({ key }) => observed.includes(key)) ? reports(finalAt, nodes) : []
+    const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
+    return planStore(nodes, [...requests, ...finalReports], {
+      faults,
+      observe: observeKeys(observed),
+      until: finalAt + 200,
+    })
+  },
+})
 
 export const problem: Problem = {
   task: '4.3',

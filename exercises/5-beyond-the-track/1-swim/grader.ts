@@ -12,7 +12,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 /** Failures aren't shrunk, because a smaller cluster would behave differently throughout. */
 const modes: CheckOptions['modes'] = ['no-shrink']
@@ -25,6 +25,7 @@ export default defineGrader({
   replySchemas,
   replicas: membership,
   scenarios,
+  limitRuns,
   featuredScenario: 'stall',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -4,6 +4,7 @@ import {
   drawLogUniform,
   type FaultModel,
   generatedScenario,
+  type LimitRuns,
   nodeIds,
   partition,
   partitionBetween,
@@ -13,6 +14,7 @@ import {
   randInt,
   type Scenario,
   type Swarm,
+  times,
   toShuffled,
 } from '#scenarios'
 import type { Contract, Fault } from '#trace'
@@ -165,6 +167,41 @@ export const scenarios: Scenario[] = [
     workload: (_, { nodes, endsAt }) => plan({ nodes, readAt: endsAt + 13_000 }),
   }),
 ]
+
+const limitNodes = nodeIds(4)
+
+/** One node restarts after each of these outages, and then has time to rejoin. */
+function planOutages(durationsMs: number[]) {
+  let at = 2000
+  const faults = durationsMs.map((downMs): Fault => {
+    const crash = { kind: 'crash', node: 'n2', at, restartAt: at + downMs } as const
+    at = crash.restartAt + recoveryMs
+    return crash
+  })
+  return plan({ nodes: limitNodes, faults, readAt: at + suspicionMs })
+}
+
+export const limitRuns: LimitRuns = {
+  // Each stall ends in a refutation, which raises the node's incarnation.
+  stalls: {
+    judgedAs: 'generated-stalls',
+    plan(count) {
+      const everyMs = stallMs + 8000
+      const faults = times(
+        count,
+        (index): Fault => ({
+          kind: 'pause',
+          node: 'n2',
+          from: 2000 + index * everyMs,
+          to: 2000 + index * everyMs + stallMs,
+        }),
+      )
+      return plan({ nodes: limitNodes, faults, readAt: count * everyMs + suspicionMs })
+    },
+  },
+  restarts: { judgedAs: 'generated-small', plan: (count) => planOutages(times(count, () => 15_000)) },
+  downtime: { judgedAs: 'generated-small', plan: (seconds) => planOutages([1000 * seconds]) },
+}
 
 export const problem: Problem = {
   name: 'One broken link causes no suspicion',

@@ -11,7 +11,7 @@ import { rejectsRemovesOfAbsentElements } from '../../shared/sets.ts'
 import { contract, limitsMessageGrowth, orSet, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { problem, scenarios } from './scenarios.ts'
+import { limitRuns, problem, scenarios } from './scenarios.ts'
 
 // Phantoms come first, because a number that comes back as a string would otherwise look like a lost element.
 const hasValidReads = readValidator((run) => [checkNoPhantoms(run, workload), checkSetReads(run, orSet)])
@@ -27,6 +27,7 @@ export default defineGrader({
   writeType: 'add',
   replicas: orSet,
   scenarios,
+  limitRuns,
   featuredScenario: 'partition',
   checks: [
     repliesAsDocumented(replySchemas),

@@ -18,6 +18,7 @@ import {
 import {
   addRequest as add,
   afterDeadline,
+  createSetLimitRuns,
   removeRequest as remove,
   toSetRequests,
 } from '../../shared/sets.ts'
@@ -99,6 +100,8 @@ export const scenarios: Scenario[] = [
     clockSkewMs: { min: 0, max: clockSkewMs },
   }),
 ]
+
+export const limitRuns = createSetLimitRuns(plan, { canRemove: true })
 
 export const problem: Problem = {
   task: '4.2',

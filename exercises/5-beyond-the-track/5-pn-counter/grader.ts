@@ -13,7 +13,7 @@ import {
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { original } from './original.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 
@@ -24,6 +24,7 @@ export default defineGrader({
   writeType: 'add',
   replicas: { kind: 'counter' },
   scenarios,
+  limitRuns,
   featuredScenario: 'partition',
   checks: [
     check('available', 'Replies within 1 s, even during a partition', repliesInTime, {

@@ -1,6 +1,7 @@
 import type { Problem } from '#checks'
 import {
   backlogScenario,
+  createLimitRuns,
   definePlans,
   drawOperationMix,
   generatedScenario,
@@ -107,6 +108,17 @@ export const scenarios: Scenario[] = [
     },
   }),
 ]
+
+export const limitRuns = createLimitRuns({
+  judgedAs: 'many-adds',
+  hasPartitions: true,
+  plan: ({ nodes, writes, faults }) =>
+    plan({
+      nodes,
+      faults,
+      requests: writes.map(({ at, node }, index) => add(at, node, index % 3 === 2 ? -1 : 2)),
+    }),
+})
 
 export const problem: Problem = {
   name: 'Counts every add',

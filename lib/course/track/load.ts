@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ContentError } from './content-error.ts'
 import { parseFrontMatter, requireField } from './front-matter.ts'
+import { parseLimits } from './limits.ts'
 import { findPackageRoot } from './root.ts'
 import { isOptional, type Subtrack, type Task, type TaskLevel } from './task.ts'
 
@@ -69,12 +70,13 @@ function loadTask({ folder, number, slug }: NumberedFolder, subtrack: Subtrack):
     level: parseLevel(requireField(frontMatter, 'level', file), file),
     subtrack,
     builds: frontMatter.fields.get('builds')?.split(/,\s*/) ?? [],
+    limits: parseLimits(frontMatter.fields.get('limits'), file),
     folder,
   }
 }
 
 /** The front matter fields allowed in `task.md`. */
-export const taskFields = ['title', 'level', 'builds'] as const
+export const taskFields = ['title', 'level', 'builds', 'limits'] as const
 
 /** Learners can skip optional tasks, so only tasks in the same subtrack may depend on them. */
 function addTask(track: Track, task: Task): void {

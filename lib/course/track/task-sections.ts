@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { writeLimitsSection } from './limits.ts'
 import { findPackageRoot } from './root.ts'
 import type { Task } from './task.ts'
 import { readTaskText } from './task-text.ts'
@@ -24,7 +25,14 @@ export function readTaskSections(task: Task): TaskSections {
     problem: read('Problem'),
     goal: read('Goal'),
     checks: checks.sort((a, b) => Number(a.isStar) - Number(b.isStar)),
-    details: ['## Details\n', rules, ...sections.slice(indexOf('Details') + 1)].join('\n'),
+    details: [
+      '## Details\n',
+      rules,
+      writeLimitsSection(task.limits),
+      ...sections.slice(indexOf('Details') + 1),
+    ]
+      .filter(Boolean)
+      .join('\n'),
   }
 }
 

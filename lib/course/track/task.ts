@@ -1,3 +1,5 @@
+import type { Amount } from './limits.ts'
+
 export type Task = {
   /** "1.1" */
   number: string
@@ -8,6 +10,8 @@ export type Task = {
   subtrack: Subtrack
   /** Numbers of the tasks this one builds on. */
   builds: string[]
+  /** The task's details state these, and its grading reaches them. */
+  limits: Amount[]
   /** An absolute path. */
   folder: string
 }

@@ -1,7 +1,6 @@
-import { groupBy } from '../../common/collections.ts'
+import { compareNaturally, groupBy } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
 import { checkIdentities } from './learners.ts'
-import { compareNaturally } from './overview.ts'
 import type { ClassManifest, ClassTask } from './records.ts'
 import { formatShard } from './shard.ts'
 

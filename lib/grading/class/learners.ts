@@ -1,6 +1,5 @@
-import { groupBy } from '../../common/collections.ts'
+import { compareNaturally, groupBy } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
-import { compareNaturally } from './overview.ts'
 import type { ClassEntry, ClassManifest } from './records.ts'
 
 /** A row of the gradebook. `name` is unique in the report, but is only a label: it changes when a namesake arrives. */

@@ -1,3 +1,4 @@
+import { compareNaturally } from '../../common/collections.ts'
 import type { ShippedMatch } from '../copies/shipped-match.ts'
 import type { Report } from '../report/report.ts'
 import type { ClassManifest, ClassOutcome, ClassRecord } from './records.ts'
@@ -113,9 +114,6 @@ function compareOwners({ learner: a = '' }: SkippedFile, { learner: b = '' }: Sk
   if (a === b) return 0
   return a < b ? -1 : 1
 }
-
-/** The locale is fixed so that every machine writes the same report. */
-export const compareNaturally = new Intl.Collator('en', { numeric: true }).compare
 
 function addToGroup<Group extends { learners: string[] }>(
   groups: Map<string, Group>,

@@ -1,5 +1,6 @@
+import { compareNaturally } from '../../common/collections.ts'
 import type { ClassLearner } from './learners.ts'
-import { compareNaturally, toStanding } from './overview.ts'
+import { toStanding } from './overview.ts'
 import type { ClassAttempt, ClassRecord, ClassTask } from './records.ts'
 import { classifyStanding, countStars } from './totals.ts'
 

@@ -27,6 +27,7 @@ export type { Swarm } from '../scenarios/generated.ts'
 export { generatedScenario } from '../scenarios/generated.ts'
 export { type HistoryRequest, isolatedSetup, permutations, withDuplicates } from '../scenarios/isolated.ts'
 export { drawKeySlots } from '../scenarios/key-slots.ts'
+export { createLimitRuns, type LimitRuns, type LimitScript, sampleKeys } from '../scenarios/limit-runs.ts'
 export {
   isolateAll,
   isolateNode,

@@ -8,6 +8,7 @@ import { step } from '../checks/steps.ts'
 import type { Check, Grader } from '../grader/grader.ts'
 import { explainNotApplicable } from '../grader/integer-grader.ts'
 import { toFailureDetails } from '../report/failure-details.ts'
+import { describeLimit } from '../report/limit-reached.ts'
 import type { CheckResult } from '../report/report.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { hasSettledFor } from './settled.ts'
@@ -93,7 +94,8 @@ export type CheckTally = {
   failingRuns: FailingRun[]
 }
 
-export type FailingRun = { run: Run; finding: Violation }
+/** `passesWith` is a smaller amount with which the program passes the same limit run. */
+export type FailingRun = { run: Run; finding: Violation; passesWith?: number }
 
 export type FailedCheck = { check: Check; failingRun: FailingRun }
 
@@ -128,12 +130,16 @@ export function buildResult(
   return { id, name, required: isStar !== true, status, message }
 }
 
-export function buildFailedResult(check: Check, task: string, { run, finding }: FailingRun): CheckResult {
+export function buildFailedResult(
+  check: Check,
+  task: string,
+  { run, finding, passesWith }: FailingRun,
+): CheckResult {
   const { scenario, seed, shrunkFrom } = run.trace.plan
   const { actual: measured, expected: limit } = finding
   const hasNumbers = typeof measured === 'number' && typeof limit === 'number'
   return {
-    ...buildResult(check, 'failed', finding.message),
+    ...buildResult(check, 'failed', [finding.message, ...describeLimit(run.plan, passesWith)].join(' ')),
     ...(check.rule !== undefined && { rule: check.rule }),
     ...toFailureDetails(finding),
     ...(check.picture && { picture: check.picture }),

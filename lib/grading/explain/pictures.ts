@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../common/collections.ts'
+import { compareNaturally, groupBy, sum } from '../../common/collections.ts'
 import { formatExactTime, formatList, formatTime, formatValue, pluralize } from '../../common/format.ts'
 import { valueKey } from '../../simulator/protocol/message.ts'
 import { getBodyBytes } from '../../simulator/trace/lazy-body.ts'
@@ -44,7 +44,7 @@ function buildSequence(
     !run.index.replicaState.get(valueKey(value))?.record
   const hasOutcome = isSetElement && wrong.length > 0 && run.nodes.length > 1
   if (hasOutcome && !wrong.some((node) => involved.has(node))) involved.add(wrong[0])
-  const nodes = run.nodes.filter((node) => involved.has(node))
+  const nodes = run.nodes.filter((node) => involved.has(node)).sort(compareNaturally)
   if (!hasOutcome) return { kind: 'sequence', nodes }
   const states = nodes.map((node) => {
     const hasAt = (at: number) =>

@@ -9,6 +9,7 @@ import { type Execution, selectExecution } from '../grader/execution.ts'
 import type { Grader, Scenario } from '../grader/grader.ts'
 import type { PassedPrograms } from '../grader/lesson.ts'
 import type { PlannedRun } from '../grader/planned-runs.ts'
+import { isLimitRun } from '../grader/planned-runs.ts'
 import type { GradeEvent } from '../report/grade-event.ts'
 
 export type GradeOptions = {
@@ -68,12 +69,13 @@ export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Pr
   const execution = selectExecution(bundled, options.commandLine)
   const seen = new Map<Scenario, number>()
   const runs = planned.filter(({ scenario }) => {
+    if (scenario.limit) return execution.canReach(scenario.limit.quantity)
     seen.set(scenario, (seen.get(scenario) ?? 0) + 1)
     return scenario.faultModel === undefined || Number(seen.get(scenario)) <= execution.maxGeneratedRuns
   })
   return {
     ...options,
-    omittedRuns: planned.length - runs.length,
+    omittedRuns: planned.filter((run) => !isLimitRun(run) && !runs.includes(run)).length,
     grader: execution.adaptGrader(options.grader),
     runs: runs.map((run) => ({ ...run, plan: execution.adaptPlan(run.plan) })),
     bundled,

@@ -65,17 +65,26 @@ export async function judgeTally(job: GradingJob, tally: Tally): Promise<Judgmen
   const verdict: EarlyVerdict = {
     ...(job.isStub && { isStub: true }),
     verdict: fatalError?.verdict ?? (isViolated ? 'violated' : 'passed'),
-    ...(tally.standing === 'over-budget' && { overBudget: { isCorrect: isFullyChecked(tally, checks) } }),
+    ...(tally.standing === 'over-budget' && {
+      overBudget: { isCorrect: isFullyChecked(job, tally, checks) },
+    }),
   }
   onEvent({ kind: 'verdict', ...verdict })
   return { tally, failure, verdict, fatalError }
 }
 
 /** Whether every scenario ran and reached its goals, and no required check was skipped. */
-function isFullyChecked({ grader, scenarios, missedGoal }: Tally, checks: CheckResult[]): boolean {
+function isFullyChecked(
+  { execution }: GradingJob,
+  { grader, scenarios, missedGoal }: Tally,
+  checks: CheckResult[],
+): boolean {
   return (
     missedGoal === undefined &&
-    grader.scenarios.every(({ name, seeds }) => seeds === 0 || scenarios.includes(name)) &&
+    grader.scenarios.every(
+      ({ name, seeds, limit }) =>
+        seeds === 0 || (limit && !execution.canReach(limit.quantity)) || scenarios.includes(name),
+    ) &&
     checks.every(({ required, status, notApplicable }) => !required || notApplicable || status !== 'skipped')
   )
 }

@@ -1,4 +1,5 @@
 import { formatList, pluralize } from '../../common/format.ts'
+import { describeAmount } from '../../course/track/limits.ts'
 import { hashBundle } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
@@ -77,7 +78,7 @@ export function finishGrading({ now, startedAt, onEvent }: GradingJob, graded: G
 }
 
 function listNotes(
-  { task, grader, runs, omittedRuns }: GradingJob,
+  { task, grader, runs, omittedRuns, execution }: GradingJob,
   { tally, fatalError }: Judgment,
 ): NonNullable<Report['notes']> {
   const { standing, endlessRetries, replyLoop, stoppedRun, unfinished } = tally
@@ -113,6 +114,14 @@ function listNotes(
     notes.push({
       id: 'fewer-runs',
       message: `Go is slower to simulate, so this grading had ${generated} of the usual ${generated + omittedRuns} generated runs. \`npx workbench fuzz ${task.number}\` runs more.`,
+    })
+  const unreached = grader.scenarios.flatMap(({ limit }) =>
+    limit && !execution.canReach(limit.quantity) ? describeAmount(limit) : [],
+  )
+  if (unreached.length > 0 && standing === 'holds')
+    notes.push({
+      id: 'unreached-limits',
+      message: `This kind of program isn't tested with ${unreached.join(', or ')}.`,
     })
   return notes
 }

@@ -18,7 +18,7 @@ import {
   selectChecks,
   type Tally,
 } from '../evaluate/tally.ts'
-import { isGeneratedPlan, type PlannedRun } from '../grader/planned-runs.ts'
+import { isGeneratedPlan, isLimitRun, type PlannedRun } from '../grader/planned-runs.ts'
 import type { GradingJob } from './job.ts'
 
 /** The run and tally stages: evaluates the runs in order, until the rest aren't worth waiting for. */
@@ -32,8 +32,9 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
     const [{ trace }, failed] = [evaluation.run, listFailedResults(evaluation, task.number)]
     onEvent({ kind: 'run', done: ++done, runs: runs.length, trace, outcome: classifyRun(evaluation), failed })
   }
-  // Each scenario runs at least once, so that every check gets a result.
-  const scenarioCount = new Set(runs.map(({ scenario }) => scenario)).size
+  // Each ordinary scenario runs at least once, so that every check gets a result.
+  const ordinaryRuns = runs.filter((run) => !isLimitRun(run))
+  const scenarioCount = new Set(ordinaryRuns.map(({ scenario }) => scenario)).size
   const getRunLimit = () => (isFinal(tally) ? 0 : isDecided(tally) ? scenarioCount : runs.length)
 
   /** Runs the remaining plans, but stops at a failure that may be unfair, and returns it uncounted. */

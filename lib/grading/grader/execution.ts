@@ -1,3 +1,4 @@
+import type { Quantity } from '../../course/track/limits.ts'
 import { isGoProgram } from '../../runtime/program/go-code.ts'
 import { isStdioProgram } from '../../runtime/program/script.ts'
 import type { BundleResult } from '../../runtime/program/source-location.ts'
@@ -14,6 +15,8 @@ export type Execution = Readonly<{
   slowdown: number
   /** For each generated scenario. */
   maxGeneratedRuns: number
+  /** Limit runs take too long in real time and in Go, and long values aren't integers. */
+  canReach(quantity: Quantity): boolean
   /** Applying either twice changes nothing. */
   adaptGrader<Adapted extends Grader>(grader: Adapted): Adapted
   adaptPlan(plan: Plan): Plan
@@ -25,14 +28,29 @@ const integersOnly = { adaptGrader: toIntegerGrader, adaptPlan: toIntegerPlan }
 /** `commandLine` is set if the program runs as real processes. */
 export function selectExecution(bundled: BundleResult, commandLine?: string[]): Execution {
   if (commandLine !== undefined)
-    return { kind: 'real-time', slowdown: 1, maxGeneratedRuns: Infinity, ...integersOnly }
+    return {
+      kind: 'real-time',
+      slowdown: 1,
+      maxGeneratedRuns: Infinity,
+      canReach: () => false,
+      ...integersOnly,
+    }
   const code = bundled.kind === 'built' ? bundled.bundle.code : ''
-  if (isGoProgram(code)) return { kind: 'stdio', slowdown: 50, maxGeneratedRuns: 10, ...integersOnly }
-  if (isStdioProgram(code)) return { kind: 'stdio', slowdown: 2, maxGeneratedRuns: Infinity, ...integersOnly }
+  if (isGoProgram(code))
+    return { kind: 'stdio', slowdown: 50, maxGeneratedRuns: 10, canReach: () => false, ...integersOnly }
+  if (isStdioProgram(code))
+    return {
+      kind: 'stdio',
+      slowdown: 2,
+      maxGeneratedRuns: Infinity,
+      canReach: (quantity) => quantity !== 'value-size',
+      ...integersOnly,
+    }
   return {
     kind: 'simulated',
     slowdown: 1,
     maxGeneratedRuns: Infinity,
+    canReach: () => true,
     adaptGrader: (grader) => grader,
     adaptPlan: (plan) => plan,
   }

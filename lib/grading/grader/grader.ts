@@ -1,3 +1,4 @@
+import type { Amount } from '../../course/track/limits.ts'
 import type { NetworkModel } from '../../simulator/model-checker/schedule.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
@@ -11,6 +12,7 @@ import type { Run } from '../checks/run.ts'
 import type { OriginalExercise } from '../original/exercise.ts'
 import type { ClientRequest } from '../scenarios/define-plans.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
+import type { LimitRuns } from '../scenarios/limit-runs.ts'
 import type { Challenge } from './challenge.ts'
 import type { DebriefSpec, Problem } from './lesson.ts'
 
@@ -28,6 +30,8 @@ export type Grader = {
   /** The request type that writes a new value, for per-write metrics. */
   writeType?: string
   scenarios: Scenario[]
+  /** How to reach each limit. `loadGrader` adds a scenario for those that task.md states. */
+  limitRuns?: LimitRuns
   checks: Check[]
   /** Only the first mistake with evidence is reported, so list the most specific ones first. */
   mistakes: Mistake[]
@@ -112,6 +116,8 @@ export type Scenario = {
   coverageGoals?: CoverageGoal[]
   /** Set by `generatedScenario`. `workbench fuzz` runs these scenarios. */
   faultModel?: FaultModel
+  /** Set for a limit run. `withAmount` gives its `plan` for a smaller amount. */
+  limit?: Amount & { withAmount(amount: number): Scenario['plan'] }
 }
 
 /** A situation that the scenario must exercise, such as "two values are in flight at once". */

@@ -2,6 +2,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Task } from '../../course/track/task.ts'
 import { readTaskSections } from '../../course/track/task-sections.ts'
+import { addLimitRuns } from './add-limit-runs.ts'
 import type { Grader } from './grader.ts'
 
 /** The path of a task's compiled grader. */
@@ -9,7 +10,7 @@ export function graderFile(root: string, task: Task): string {
   return path.join(root, 'dist', path.relative(root, task.folder), 'grader.js')
 }
 
-/** Imports a task's compiled grader and attaches each check's rule from the task description. */
+/** Imports a task's compiled grader and completes it from the task description, with each check's rule and the limit runs. */
 export async function loadGrader(root: string, task: Task): Promise<Grader> {
   const { default: grader } = (await import(pathToFileURL(graderFile(root, task)).href)) as {
     default: Grader
@@ -19,5 +20,5 @@ export async function loadGrader(root: string, task: Task): Promise<Grader> {
     const rule = check.rule ?? rules.get(check.name)
     return rule === undefined ? check : { ...check, rule }
   })
-  return { ...grader, checks }
+  return addLimitRuns({ ...grader, checks }, task.limits)
 }

@@ -24,8 +24,11 @@ export function planRuns(grader: Grader, seed: number): PlannedRun[] {
       runs.push({ scenario, plan: buildSeededPlan(scenario, seed * seedStride + round + 1) })
     }
   }
-  return runs
+  // Limit runs are slow, and must not delay an ordinary failure.
+  return runs.sort((a, b) => Number(isLimitRun(a)) - Number(isLimitRun(b)))
 }
+
+export const isLimitRun = ({ scenario }: PlannedRun) => scenario.limit !== undefined
 
 export function getGeneratedScenarios({ scenarios }: Grader): Scenario[] {
   return scenarios.filter(({ faultModel }) => faultModel !== undefined)

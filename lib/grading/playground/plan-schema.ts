@@ -3,6 +3,7 @@
 
 import { z } from 'zod'
 import { formatValue } from '../../common/format.ts'
+import { quantities } from '../../course/track/limits.ts'
 import { fieldKindNames } from '../../simulator/protocol/contract.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { maxMs } from '../scenarios/live-plan.ts'
@@ -152,6 +153,7 @@ function createPlanSchema(nodes: string[]) {
   return z.strictObject({
     scenario: z.string().regex(/^[a-z0-9-]{1,80}$/, 'expected a name such as "playground"'),
     seed: count,
+    limit: z.strictObject({ quantity: z.enum(Object.keys(quantities)), amount: z.int().min(1) }).optional(),
     shrunkFrom: z.strictObject({ nodes: count, requests: count, faults: count, messages: count }).optional(),
     nodes: nodeIds,
     rngIds: z.record(node, nodeId).optional(),

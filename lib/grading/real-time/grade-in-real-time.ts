@@ -61,7 +61,7 @@ export async function gradeInRealTime(
       })),
       realTime: {
         scenarios: runCount,
-        of: grader.scenarios.filter(({ seeds }) => seeds !== 0).length,
+        of: grader.scenarios.filter(({ seeds, limit }) => seeds !== 0 && !limit).length,
         uninjectedFaults: findUninjectedFaults(options.grader, options.seed),
       },
     },
@@ -94,7 +94,7 @@ export function toRealTimeGrader(grader: Grader): Grader {
 export function planRealTimeRuns(grader: Grader, seed: number, platform = process.platform): PlannedRun[] {
   const candidates = planRuns(grader, seed)
     .filter(({ scenario }, index, all) => all.findIndex((run) => run.scenario === scenario) === index)
-    .filter(({ plan }) => fits(plan, large) && !needsSimulation(plan, platform))
+    .filter(({ plan }) => !plan.limit && fits(plan, large) && !needsSimulation(plan, platform))
     .map((run) => ({ ...run, plan: removeUnsupportedFaults(run.plan, platform) }))
   const chosen = new Set(candidates.filter(({ plan }) => fits(plan, small)))
   for (const { scenarios, isStar } of toRealTimeGrader(grader).checks) {

@@ -8,6 +8,7 @@ import type { Run } from '../checks/run.ts'
 import type { Execution } from '../grader/execution.ts'
 import { describeExitContext } from './exit-context.ts'
 import { getExitReason } from './exit-reason.ts'
+import { describeLimit } from './limit-reached.ts'
 import type { Report } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 import { explainInconclusiveRun } from './stopped-run.ts'
@@ -48,7 +49,7 @@ export async function explainExit(
     scenario: plan.scenario,
     seed: plan.seed,
     replay: runIdForPlan(task.number, plan),
-    circumstances: reason.isUnsupported ? [] : describeExitContext(trace),
+    circumstances: reason.isUnsupported ? [] : [...describeExitContext(trace), ...describeLimit(plan)],
   }
   if (isHeavyTraffic(run))
     return {

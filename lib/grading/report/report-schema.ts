@@ -261,6 +261,7 @@ export const reportSchema = z.object({
           'skipped-runs',
           'unfair-runs',
           'fewer-runs',
+          'unreached-limits',
         ]),
         message: string,
       }),

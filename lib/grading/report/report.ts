@@ -48,7 +48,14 @@ export type Report = {
   overBudget?: { isCorrect: boolean }
   /** Observations that don't affect the verdict. */
   notes?: {
-    id: 'endless-retries' | 'reply-loop' | 'stopped-run' | 'skipped-runs' | 'unfair-runs' | 'fewer-runs'
+    id:
+      | 'endless-retries'
+      | 'reply-loop'
+      | 'stopped-run'
+      | 'skipped-runs'
+      | 'unfair-runs'
+      | 'fewer-runs'
+      | 'unreached-limits'
     message: string
   }[]
   /** Set if the schedule search ran and found no counterexample. */

@@ -3,6 +3,7 @@ import { defaultCaps, type Fault, type PlanDraft, type ResourceCaps } from '../.
 import type { FaultModel } from './fault-model.ts'
 import { drawFaultSchedule, type FaultSchedule } from './fault-schedule.ts'
 import { drawRequestSlots, type RequestSlot } from './request-slots.ts'
+import { toShuffled } from './sampling.ts'
 import { drawSwarmSize, type SwarmSize } from './swarm-size.ts'
 
 /** One run's configuration. A task turns the slots into its own requests. */
@@ -40,16 +41,23 @@ export function generatedScenario(spec: GeneratedScenarioSpec) {
       schedule.network.faults.push(...(spec.extraFaults?.(rng, swarm) ?? []))
       const draft = workload(rng, swarm)
       const faults = spec.faultsAreRequests ? [] : schedule.network.faults
-      return { ...draft, ...schedule.network, faults, caps: scaleCaps(draft) }
+      return shuffleIds(rng, { ...draft, ...schedule.network, faults, caps: scaleCaps(draft) })
     },
   }
+}
+
+/** No task promises an order for `node_ids`, the topology's keys or a node's neighbors. */
+function shuffleIds(rng: Rng, draft: PlanDraft): PlanDraft {
+  const links = toShuffled(rng, Object.entries(draft.topology ?? {}))
+  const topology = Object.fromEntries(links.map(([node, neighbors]) => [node, toShuffled(rng, neighbors)]))
+  return { ...draft, nodes: toShuffled(rng, draft.nodes), ...(draft.topology && { topology }) }
 }
 
 /** Caps are sized for hand-written runs of about this length. */
 const typicalRunMs = 15_000
 
 /** A longer run gets a larger budget, so that steady gossip that fits a short run also fits a long one. */
-function scaleCaps({ caps, until }: PlanDraft): Partial<ResourceCaps> {
+export function scaleCaps({ caps, until }: PlanDraft): Partial<ResourceCaps> {
   const { messages, events, bytes } = { ...defaultCaps, ...caps }
   const factor = Math.ceil(until / typicalRunMs)
   return { ...caps, messages: messages * factor, events: events * factor, bytes: bytes * factor }

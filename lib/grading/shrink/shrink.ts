@@ -1,36 +1,19 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { Bundle } from '../../runtime/program/source-location.ts'
-import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
 import { Run } from '../checks/run.ts'
 import { findEvidence } from '../evaluate/diagnose.ts'
 import { canEvaluate, evaluateCheck, type FailingRun, getRunSize } from '../evaluate/evaluate.ts'
-import type { Check, Grader } from '../grader/grader.ts'
 import { isGeneratedPlan } from '../grader/planned-runs.ts'
 import { runBundle } from '../grader/run-plans.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
 import { listNameReductions, type Renaming } from './name-reductions.ts'
+import type { ShrinkOptions } from './options.ts'
 import { nodeReduction, reductions, requestReduction, simplifyNetwork } from './plan-reductions.ts'
 import type { PlanReduction } from './reduction.ts'
+import { shrinkToThreshold } from './threshold.ts'
 import { timeReduction } from './time-reduction.ts'
-
-export type ShrinkOptions = {
-  grader: Grader
-  check: Check
-  failingRun: FailingRun
-  /** The diagnosed mistake. A smaller run must still have evidence for it. */
-  mistake?: Mistake | undefined
-  program: Bundle
-  /** The reference solution. A smaller plan is only accepted if the reference passes the check on it. */
-  reference: Bundle
-  sandbox: ProgramRunner
-  /** Called with the initial run, and then with each smaller one. */
-  onShrink(failingRun: FailingRun): void
-  /** Stops shrinking early and keeps the smallest counterexample found so far. */
-  shrinkSignal?: AbortSignal | undefined
-}
 
 /** Counted in simulated events instead of seconds, so that shrinking is deterministic. */
 const eventBudget = 100_000
@@ -42,9 +25,16 @@ const runOverhead = 500
 /**
  * Shrinks a failing run while it still fails the same check with the same reason and diagnosis. Uses delta debugging
  * (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002): remove halves, then quarters,
- * and so on. Then shortens the IDs, values, keys and timestamps that are left.
+ * and so on. Then shortens the IDs, values, keys and timestamps that are left. A limit run is bisected instead.
  */
 export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun> {
+  const atThreshold = await shrinkToThreshold(options)
+  // Removing anything else would change the amount.
+  if (atThreshold?.run.plan.limit) return atThreshold
+  return shrinkPlan({ ...options, failingRun: atThreshold ?? options.failingRun })
+}
+
+async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
   if (options.failingRun.run.trace.end.kind !== 'finished' || options.check.modes.includes('no-shrink'))
     return options.failingRun
   options.onShrink(options.failingRun)
@@ -76,7 +66,7 @@ class Shrinker {
     this.best = options.failingRun
     this.isGenerated = isGeneratedPlan(options.grader, this.#plan)
     this.#eventBudget = this.isGenerated ? 4 * eventBudget : eventBudget
-    this.#shrunkFrom = getRunSize(options.failingRun.run)
+    this.#shrunkFrom = this.#plan.shrunkFrom ?? getRunSize(options.failingRun.run)
   }
 
   get #plan(): Plan {

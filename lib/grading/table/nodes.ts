@@ -1,3 +1,4 @@
+import { compareNaturally } from '../../common/collections.ts'
 import { formatExactTime } from '../../common/format.ts'
 import { memoizePerRun } from '../checks/memoize-per-run.ts'
 import { describeCuts, listCutLinks } from '../cluster/active-faults.ts'
@@ -27,10 +28,13 @@ const arrangeNodes = memoizePerRun((network: NetworkView) => {
   const compare = (a: string, b: string) =>
     splits.map((sides) => (sides.get(a) ?? 0) - (sides.get(b) ?? 0)).find((difference) => difference !== 0) ??
     0
-  return propagation.nodes.toSorted(compare).map((node, index, order) => {
-    const previous = order[index - 1] ?? node
-    return { node, previous, startsGroup: compare(previous, node) !== 0 }
-  })
+  return propagation.nodes
+    .toSorted(compareNaturally)
+    .sort(compare)
+    .map((node, index, order) => {
+      const previous = order[index - 1] ?? node
+      return { node, previous, startsGroup: compare(previous, node) !== 0 }
+    })
 })
 
 /** The selection moves in this order. */

@@ -13,7 +13,9 @@ export type Plan = {
   seed: number
   /** The size of the original run, if this plan was shrunk. */
   shrunkFrom?: RunSize
-  /** Node ids in order, `n1` first. */
+  /** Set for a limit run: the quantity that it pushes, and how far. It doesn't affect the run. */
+  limit?: { quantity: string; amount: number }
+  /** Node IDs, in the order that the nodes get them. */
   nodes: string[]
   /** The original ID of each node that shrinking renumbered. It seeds the node's RNGs, so the run stays the same. */
   rngIds?: { [node: string]: string }

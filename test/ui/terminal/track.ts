@@ -48,6 +48,7 @@ function addSubtrack(title: string, tasks: [string, string, TaskLevel][]): void 
       level,
       subtrack,
       builds: index === 0 ? [] : [`${number}.${index}`],
+      limits: [],
       folder: `/exercises/${slug}`,
     })
   }

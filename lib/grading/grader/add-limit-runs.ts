@@ -1,0 +1,38 @@
+import { type Amount, describeAmount } from '../../course/track/limits.ts'
+import type { Rng } from '../../simulator/random.ts'
+import { scaleCaps } from '../scenarios/generated.ts'
+import type { Check, Grader, Scenario } from './grader.ts'
+import { addReplicaRules } from './replica-rules.ts'
+
+/**
+ * Adds a scenario for each limit that the grader has a limit run for. Its other scenarios must reach the remaining limits.
+ * Stars and traffic rules don't apply, because their budgets are set for ordinary runs.
+ */
+export function addLimitRuns(grader: Grader, limits: Amount[]): Grader {
+  const runs = limits.flatMap((limit) => {
+    const run = grader.limitRuns?.[limit.quantity]
+    return run ? { ...run, limit, name: `limit-${limit.quantity}` } : []
+  })
+  const checks = grader.checks.map((check): Check => {
+    const isAboutCorrectness = !check.isStar && !check.modes.includes('traffic')
+    const added = runs.filter(({ judgedAs }) => isAboutCorrectness && check.scenarios.includes(judgedAs))
+    return { ...check, scenarios: [...check.scenarios, ...added.map(({ name }) => name)] }
+  })
+  const scenarios = runs.map(({ name, limit, plan }): Scenario => {
+    const withAmount = (amount: number) => {
+      const build = (rng: Rng) => {
+        const draft = plan(amount, rng)
+        return { ...draft, caps: scaleCaps(draft), limit: { ...limit, amount } }
+      }
+      const scenario = { name, title: '', plan: build }
+      return (addReplicaRules({ ...grader, checks, scenarios: [scenario] }).scenarios[0] as Scenario).plan
+    }
+    return {
+      name,
+      title: `A small cluster with ${describeAmount(limit)}, which is the task's limit.`,
+      plan: withAmount(limit.amount),
+      limit: { ...limit, withAmount },
+    }
+  })
+  return { ...grader, checks, scenarios: [...grader.scenarios, ...scenarios] }
+}

@@ -1,0 +1,207 @@
+import type { Quantity } from '../../course/track/limits.ts'
+import type { Value } from '../../simulator/protocol/message.ts'
+import type { Rng } from '../../simulator/random.ts'
+import type { Fault, PlanDraft } from '../../simulator/trace/plan.ts'
+import { partition, partitionBetween } from './partitions.ts'
+import { randInt, times } from './sampling.ts'
+import { nodeIds } from './topologies.ts'
+
+/** A run that has `amount` of one quantity, and little of the others. */
+export type LimitRun = {
+  /** The scenario whose correctness checks judge the run. */
+  judgedAs: string
+  plan(amount: number, rng: Rng): PlanDraft
+}
+
+export type LimitRuns = { [quantity in Quantity]?: LimitRun }
+
+/** Writes that repeat an `element` also repeat its `key`, with a new `value`. A set uses the first, and a store the others. */
+export type LimitWrite = {
+  at: number
+  node: string
+  element: Value
+  key: string
+  value: Value
+  isRemove: boolean
+}
+
+/** The writes are in time order. After `quietAt`, there are no more writes or faults. */
+export type LimitScript = { nodes: string[]; writes: LimitWrite[]; faults: Fault[]; quietAt: number }
+
+/** How a task turns a script into its own requests, and what its model allows. Times are in simulated ms. */
+export type LimitWorkload = {
+  judgedAs: string
+  /** Judges the run with restarts, if the task has one. */
+  restartsJudgedAs?: string
+  plan(script: LimitScript, rng: Rng): PlanDraft
+  /** How long a write may take to reach every node. Defaults to 5 s. */
+  spreadMs?: number
+  /** The earliest request. Defaults to 100 ms. */
+  startAt?: number
+  /** The smallest cluster that the task allows. Defaults to 2. */
+  minNodes?: number
+  hasPartitions?: boolean
+  canRemove?: boolean
+  /** Set if the task has runs with one node. A node without peers is cheap to leave idle. */
+  canRunAlone?: boolean
+}
+
+/**
+ * The limit runs of a task that replicates writes. Each pushes one quantity on a small cluster, and then does what exposes
+ * a program that has forgotten something: it repeats the oldest write, or heals the partition that held the writes back.
+ */
+export function createLimitRuns(workload: LimitWorkload): LimitRuns {
+  const {
+    judgedAs,
+    restartsJudgedAs = judgedAs,
+    minNodes = 2,
+    hasPartitions,
+    canRemove,
+    canRunAlone,
+  } = workload
+  const spreadMs = (workload.spreadMs ?? 5000) + 100
+  const define = (
+    size: number,
+    fill: (script: ScriptBuilder, amount: number) => void,
+    checks = judgedAs,
+  ) => ({
+    judgedAs: checks,
+    plan(amount: number, rng: Rng) {
+      const script = new ScriptBuilder(size, workload.startAt ?? 100, rng)
+      fill(script, amount)
+      return workload.plan(script.build(), rng)
+    },
+  })
+
+  /** A partition makes a backlog of the values, so that a bounded outbox or message drops some. */
+  const backlog = define(minNodes, (script, amount) => {
+    const heal = hasPartitions ? script.partition() : undefined
+    const items = script.drawItems(amount)
+    for (const [index, item] of items.entries()) {
+      script.write('n1', item, 1)
+      if (canRemove && index % 2 === 0) script.remove('n1', item, 1)
+    }
+    script.wait(100)
+    heal?.()
+    script.wait(spreadMs)
+    for (const node of script.nodes) script.write(node, items[0] as Value, 100)
+  })
+
+  /** Writes on both sides of a long wait. `interrupt` starts a fault, and returns the function that ends it. */
+  const wait = (size: number, interrupt?: (script: ScriptBuilder) => () => void) =>
+    define(size, (script, seconds) => {
+      const [old, removed, first, second, fresh] = script.drawItems(5) as [Value, Value, Value, Value, Value]
+      const last = script.nodes.at(-1) as string
+      script.write('n1', old)
+      script.write('n1', removed)
+      script.wait(spreadMs)
+      const from = script.at
+      const end = interrupt?.(script)
+      script.write('n1', first)
+      script.write(last, second)
+      if (canRemove) script.remove('n1', removed)
+      script.at = Math.max(script.at, (end ? from : script.lastWriteAt) + 1000 * seconds)
+      end?.()
+      // A new write could set off the repair that the program should have made by itself.
+      if (end) script.wait(spreadMs)
+      script.write(last, old)
+      script.write('n1', removed)
+      script.write('n1', fresh)
+    })
+
+  return {
+    values: backlog,
+    keys: backlog,
+    'value-size': define(minNodes, (script, length) => {
+      // The long values differ only at their ends, and a short one follows, in case one of them blocks a queue.
+      const [first, second, short] = script.drawItems(3) as [Value, Value, Value]
+      for (const item of [first, second]) script.write('n1', item, 100, length)
+      script.write('n1', short)
+    }),
+    repeats: define(minNodes, (script, amount) => {
+      const [item] = script.drawItems(1) as [Value]
+      for (let count = 1; count < amount; count++)
+        if (canRemove && count % 2 === 0) script.remove('n1', item, 1)
+        else script.write('n1', item, 1)
+      script.wait(spreadMs)
+      script.write('n2', item)
+    }),
+    'idle-time': wait(canRunAlone ? 1 : minNodes),
+    partition: wait(minNodes, (script) => script.partition()),
+    restarts: define(
+      Math.max(minNodes, 3),
+      (script, amount) => {
+        for (const item of script.drawItems(amount)) {
+          script.restart('n2')
+          script.write('n2', item, spreadMs)
+        }
+      },
+      restartsJudgedAs,
+    ),
+  }
+}
+
+class ScriptBuilder {
+  readonly nodes: string[]
+  /** When the next action happens. */
+  at: number
+  lastWriteAt = 0
+  /** Consecutive values are far apart, so that their order isn't the order of the writes. */
+  readonly #toValue: (index: number) => number
+  #drawnCount = 0
+  readonly #writes: LimitWrite[] = []
+  readonly #faults: Fault[] = []
+
+  constructor(size: number, at: number, rng: Rng) {
+    this.nodes = nodeIds(size)
+    this.at = at
+    const first = randInt(rng, 0, 89_999)
+    this.#toValue = (index) => 10_000 + ((first + 7919 * index) % 90_000)
+  }
+
+  drawItems(count: number): Value[] {
+    return times(count, () => this.#toValue(this.#drawnCount++))
+  }
+
+  wait(ms: number): void {
+    this.at += ms
+  }
+
+  /** With `length`, the element and the value are strings of that many characters. */
+  write(node: string, item: Value, thenWaitMs = 100, length?: number, isRemove = false): void {
+    const pad = (value: Value) => (length === undefined ? value : String(value).padStart(length, '.'))
+    const [value = 0] = this.drawItems(1)
+    this.#writes.push({ at: this.at, node, element: pad(item), key: `k${item}`, value: pad(value), isRemove })
+    this.lastWriteAt = this.at
+    this.wait(thenWaitMs)
+  }
+
+  remove(node: string, item: Value, thenWaitMs?: number): void {
+    this.write(node, item, thenWaitMs, undefined, true)
+  }
+
+  /** Isolates n1. Returns the function that heals the partition. */
+  partition(): () => void {
+    const from = this.at
+    this.wait(50)
+    return () => {
+      this.#faults.push(partition('n1 alone', from, this.at, partitionBetween(['n1'], this.nodes.slice(1))))
+    }
+  }
+
+  restart(node: string): void {
+    this.#faults.push({ kind: 'crash', node, at: this.at, restartAt: this.at + 200 })
+    this.wait(300)
+  }
+
+  build(): LimitScript {
+    return { nodes: this.nodes, writes: this.#writes, faults: this.#faults, quietAt: this.lastWriteAt }
+  }
+}
+
+/** The keys to observe. Each costs a read after every event, so of many keys, it's those written first, last and midway. */
+export function sampleKeys({ writes }: LimitScript): string[] {
+  const keys = [...new Set(writes.map(({ key }) => key))]
+  const middle = Math.floor(keys.length / 2)
+  return [...new Set([...keys.slice(0, 2), ...keys.slice(middle, middle + 1), ...keys.slice(-2)])]
+}

@@ -1,0 +1,21 @@
+import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { Mistake } from '../checks/mistakes/mistake.ts'
+import type { FailingRun } from '../evaluate/evaluate.ts'
+import type { Check, Grader } from '../grader/grader.ts'
+
+export type ShrinkOptions = {
+  grader: Grader
+  check: Check
+  failingRun: FailingRun
+  /** The diagnosed mistake. A smaller run must still have evidence for it. */
+  mistake?: Mistake | undefined
+  program: Bundle
+  /** The reference solution. A smaller plan is only accepted if the reference passes the check on it. */
+  reference: Bundle
+  sandbox: ProgramRunner
+  /** Called with the initial run, and then with each smaller one. */
+  onShrink(failingRun: FailingRun): void
+  /** Stops shrinking early and keeps the smallest counterexample found so far. */
+  shrinkSignal?: AbortSignal | undefined
+}
