@@ -372,10 +372,8 @@ export function* reportsLag(run: Run) {
 }
 
 function formatLags(lags: number[]): string {
-  const sorted = lags.toSorted((a, b) => a - b).map(Math.round)
-  return sorted.length <= maxEventsShown
-    ? format.list(sorted.map(String))
-    : `${sorted[0]} to ${sorted.at(-1)}`
+  const sorted = lags.toSorted((a, b) => a - b).map((lag) => format.number(lag))
+  return sorted.length <= maxEventsShown ? format.list(sorted) : `${sorted[0]} to ${sorted.at(-1)}`
 }
 
 /**

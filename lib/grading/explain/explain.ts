@@ -2,7 +2,7 @@ import { maxBy } from '../../common/collections.ts'
 import { formatExactTime } from '../../common/format.ts'
 import type { CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
 import type { Run } from '../checks/run.ts'
-import type { ExplainedEvent, Explanation, NodeChange } from '../report/explanation.ts'
+import type { CodeExcerpt, ExplainedEvent, Explanation, NodeChange } from '../report/explanation.ts'
 import type { CheckResult, Diagnosis } from '../report/report.ts'
 import { CallIndex } from './calls.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
@@ -97,7 +97,9 @@ function addCode(
       shown: call,
     })
   }
-  for (const call of ranking.uncited) add(call)
+  // A partial recording can't tell which call last changed a variable.
+  const { until = Infinity } = calls.recording
+  if (subject.endsAt < until) for (const call of ranking.uncited) add(call)
   const timeout = findTimeout(entries, subject, calls)
   if (timeout) add(timeout)
 
@@ -105,14 +107,25 @@ function addCode(
     const { own, shown, event } = entry
     const isFirst = entries.find((other) => other.own === own) === entry
     const changes = own && isFirst && !event.comparison ? listVariableChanges(own, context) : []
-    return { ...entry, event: { ...event, changes, code: shown && buildExcerpt(shown, context) } }
+    const code = shown && buildExcerpt(shown, context)
+    return {
+      ...entry,
+      event: { ...event, changes, code: code && event.at >= until ? toUnrecorded(code, event) : code },
+    }
   })
-  const showing = described.filter(({ shown }) => shown !== undefined && shown === order[0]).reverse()
+  const likeliest = order.find((call) => described.some(({ shown }) => shown === call))
+  const showing = described.filter(({ shown }) => shown !== undefined && shown === likeliest).reverse()
   const opening = maxBy(
     showing,
     ({ isCause, own, shown }) => 2 * Number(own === shown) + Number(isCause === true),
   )
   return { entries: described, opening: opening ?? described.find(({ isCause }) => isCause) }
+}
+
+/** Past the end of a recording, an earlier call shows which code is relevant, but not what it did in this event. */
+function toUnrecorded({ node, lines }: CodeExcerpt, { at, eventId }: ExplainedEvent): CodeExcerpt {
+  const title = `Related code on ${node}. This event wasn't recorded.`
+  return { title, node, at, eventId, lines: lines.map((line) => ({ ...line, hasRun: false, notes: [] })) }
 }
 
 /** The first timeout of a request that one of the events' calls sent to another node of the failure. */
@@ -221,9 +234,13 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
         index === 0 ? { ...change, text: addTime(change.text, delivery.at, event.at) } : change,
       ),
     ]
+    const sentAt = joined.find(
+      (earlier) =>
+        earlier.event.eventId === run.index.sent['message' in delivery ? delivery.message : -1]?.event.id,
+    )?.event.at
     const code = entry === opening ? event.code : (arrival ?? entry).event.code
     joined.push({
-      event: { ...event, arrow: { ...arrow, outcome: 'delivered' }, comparison, changes, code },
+      event: { ...event, arrow: { ...arrow, outcome: 'delivered', sentAt }, comparison, changes, code },
       parts,
     })
   }

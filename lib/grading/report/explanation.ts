@@ -77,6 +77,8 @@ export type Arrow = {
   label: string
   outcome: 'delivered' | 'in-flight' | 'dropped'
   dropReason?: string | undefined
+  /** Set on the arrival of a message that an earlier event shows in flight. */
+  sentAt?: number | undefined
   remark?: string | undefined
 }
 

@@ -118,6 +118,7 @@ const explainedEvent = z.object({
       label: string,
       outcome: z.enum(['delivered', 'in-flight', 'dropped']),
       dropReason: string.optional(),
+      sentAt: time.optional(),
       remark: string.optional(),
     })
     .optional(),

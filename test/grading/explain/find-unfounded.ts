@@ -43,6 +43,7 @@ function checkEvent(event: ExplainedEvent, run: Run, calls: CodeStep[]): Claim[]
   const traced = run.trace.events[eventId ?? -1]
   const hasCall = (node: string | undefined, at: number) =>
     calls.some((call) => call.node === node && call.at === at)
+  const lastCallAt = calls.at(-1)?.at ?? 0
   const claims: Claim[] = [
     ...checkNames([node, text, arrow?.remark, comparison?.node, code?.title].join(' '), run),
     [`the time ${at}`, at >= 0 && at <= run.endsAt],
@@ -51,7 +52,12 @@ function checkEvent(event: ExplainedEvent, run: Run, calls: CodeStep[]): Claim[]
   if (eventId !== undefined)
     claims.push(['the trace event', kind === 'missing' ? !!traced : traced?.at === at])
   if (kind === 'timer') claims.push(['the timer', hasCall(node, at)])
-  if (code) claims.push(['the call', hasCall(code.node, code.at)])
+  // Past the end of a recording, an excerpt claims no call, and marks no line as run.
+  if (code)
+    claims.push([
+      'the call',
+      hasCall(code.node, code.at) || (at >= lastCallAt && !code.lines.some(({ hasRun }) => hasRun)),
+    ])
   const message = traced && 'message' in traced ? run.index.sent[traced.message] : undefined
   if (arrow && message) {
     const { src, dest, body } = message.event

@@ -14,6 +14,7 @@ it('screen-reader mode prints static text without borders on the normal screen',
   await gradeTask(terminal)
   await terminal.waitForText('Why tab, 1 of 4.')
   await terminal.waitForText('run 3 of 12, ring-of-6')
+  await terminal.pressAndWait('\t', 'Table tab, 2 of 4.')
   await terminal.pressAndWait(' ', 'Playback is off for screen readers.')
   expect(terminal.output()).not.toMatch(/playing|[▶╭]/)
 })

@@ -37,7 +37,7 @@ it.each(sizes)('every frame of a tour of the screens fits $columns by $rows', as
   await terminal.pressAndWait('g', /1 (of 3 required checks|check) failed/)
   await terminal.waitForText('A client broadcast 42')
   await terminal.pressAndWait(up.repeat(3), /▸.{0,14}c1 broadcast 42 to n1/)
-  await terminal.pressAndWait(down.repeat(2), /▸.{0,12}n2 sent 42 back to n1/)
+  await terminal.pressAndWait(down.repeat(2), /▸ +10 ms .*n2 sent 42/)
   await terminal.pressAndWait(enter, /event \d+ of/)
   await terminal.pressAndWait(esc, '[Why]')
   for (const name of ['Table', 'Checks', 'Network']) {

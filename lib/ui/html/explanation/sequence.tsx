@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { formatExactTime } from '../../../common/format.ts'
 import type { StateComparison } from '../../../grading/checks/state-comparison.ts'
 import type { Arrow, ExplainedEvent, Picture } from '../../../grading/report/explanation.ts'
+import { describeDelivery } from '../../wording/arrow.ts'
 import { tabulateComparison } from '../../wording/state-comparison.ts'
 import { Prose } from '../player/panel.tsx'
 
@@ -94,7 +95,7 @@ function MessageArrow({ arrow, text, lifelines }: Lifelines & { arrow: Arrow; te
         width: toPercent(Math.abs(to - from), lifelines),
       }}
     >
-      {arrow.outcome === 'delivered' ? arrow.label : `${arrow.label} (${arrow.dropReason ?? 'in flight'})`}
+      {[arrow.label, describeDelivery(arrow)].join(' ').trim()}
     </span>
   )
 }

@@ -3,6 +3,7 @@ import type { Arrow, ExplainedEvent, NodeChange, Picture } from '../../../gradin
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { measureWidth, truncate, wrapPlain } from '../../format/text.ts'
+import { describeDelivery } from '../../wording/arrow.ts'
 import { renderComparison } from './comparison.ts'
 import { createRow, toOneLine } from './row.ts'
 
@@ -140,7 +141,8 @@ function drawArrow(
     tone,
   )
   row.put(from < to ? right - 1 : left + 1, head, tone)
-  const reason = arrow.outcome === 'delivered' ? '' : `(${arrow.dropReason ?? 'in flight'}) `
+  const delivery = describeDelivery(arrow)
+  const reason = delivery && `${delivery} `
   const full = ` ${toOneLine(arrow.label)} ${reason}`
   const isReasonBeside =
     reason !== '' && measureWidth(full) > right - left - 3 && right + 2 + reason.length <= width
@@ -153,7 +155,7 @@ function drawArrow(
   if (size > right - left - 3 && gutter + size <= left) row.put(left - size, label, tone)
   else row.put(left + 2, truncate(label, right - left - 3, symbols.ellipsis), tone)
   if (isReasonBeside) row.put(right + 1, ` ${reason}`, tone)
-  return isReasonBeside ? width : right + 2
+  return right + 2 + (isReasonBeside ? reason.length : 0)
 }
 
 /** What each node had when the check failed. */

@@ -244,7 +244,7 @@ function bindStepper(run: RunState, viewer: RunViewerState, state: AppState): Ke
       kind: 'push',
       screen: {
         kind: 'stepper',
-        ...openStepper(`${run.task} Every event of this run`, toRun(viewer), file, position),
+        ...openStepper(`${run.task} This run, event by event`, toRun(viewer), file, position),
       },
     }) as const
   return bind('open', open, 'Step through every message and line of this run', 'step through')

@@ -165,9 +165,8 @@ it.each([
 
 it('marks the write that lost, although its timestamp was older', async () => {
   const { perform } = await openChallenge('4.3 older-wins')
-  expect(await perform(`${solutions['4.3 older-wins']} g tab tab`)).toContain(
-    '"x" = 2 was lost on every node',
-  )
+  await perform(`${solutions['4.3 older-wins']} g`)
+  expect(await perform('tab')).toContain('"x" = 2 was lost on every node')
 })
 
 it('shows every line of the example in the README', async () => {
