@@ -57,6 +57,8 @@ type PartitionedRun = {
   writes: number
   /** Sends one node a write just before the heal and another just after it. */
   writesAroundHeal?: boolean
+  /** Where nodes list their neighbors across the partition. A program that favors one position may never sync across. */
+  farSide?: 'first' | 'last'
 }
 
 /**
@@ -65,7 +67,7 @@ type PartitionedRun = {
  */
 export function planPartition(
   rng: Rng,
-  { topology, from, to, sides, writes, writesAroundHeal }: PartitionedRun,
+  { topology, from, to, sides, writes, writesAroundHeal, farSide = 'last' }: PartitionedRun,
 ) {
   const nodes = Object.keys(topology)
   const [first = 0, beforeHeal = 0, afterHeal = 0, ...values] = randomDistinctValues(rng, 3 + writes)
@@ -85,7 +87,18 @@ export function planPartition(
     requests.push(broadcastRequest(to + drawOffset(), node, afterHeal))
   }
   const faults = [partition('halves', from, to, partitionBetween(...sides))]
-  return plan({ topology, requests, faults, readAt: to + finalReadsMs, lingerMs: 2000 })
+  const ordered = Object.entries(topology).map(([node, neighbors]) => {
+    const rank = (peer: string) =>
+      Number((sides[0].includes(peer) === sides[0].includes(node)) === (farSide === 'first'))
+    return [node, neighbors.toSorted((a, b) => rank(a) - rank(b))]
+  })
+  return plan({
+    topology: Object.fromEntries(ordered),
+    requests,
+    faults,
+    readAt: to + finalReadsMs,
+    lingerMs: 2000,
+  })
 }
 
 /** Confirms that there is something to repair. Any program that stays available during the partition meets it. */
@@ -148,6 +161,7 @@ export const scenarios: Scenario[] = [
         ...split,
         topology: fullMeshTopology(5),
         writes: 60,
+        farSide: 'first',
         writesAroundHeal: true,
       })
     },

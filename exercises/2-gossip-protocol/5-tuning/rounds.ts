@@ -1,4 +1,4 @@
-import { fail, format, groupBy, type Run, skip, step } from '#checks'
+import { fail, format, groupBy, pairwise, type Run, skip, step, sum } from '#checks'
 import { getContentKey, type SentMessage } from '#trace'
 
 const sync = 'gossip_sync'
@@ -6,18 +6,16 @@ const sync = 'gossip_sync'
 /** The fraction by which the number of rounds may be off, besides one round at either end. */
 const tolerance = 0.1
 
+/** A jittered timer's count may also be off by this many standard deviations, so chance fails about one grading in 10,000. */
+const maxDeviations = 4.5
+
 /** After `configure`, a node's timer must send rounds of that size, at that rate. Its other messages are up to it. */
 export function* followsConfiguration(run: Run) {
-  const changes = run.exchanges('configure')
-  if (changes.length === 0) yield skip('no node replied to "configure"')
-  // A node may skip a round when it has nothing new, so the check ends with the writes.
-  const lastWriteAt = run.requests('broadcast').at(-1)?.invokedAt ?? 0
-  for (const { operation, node, request, arrival } of changes) {
-    const next = changes.find((other) => other.node === node && other.arrival.id > arrival.id)
-    const end = next?.arrival.at ?? lastWriteAt
+  const periods = listPeriods(run)
+  if (periods.length === 0) yield skip('no node replied to "configure"')
+  const jitter = measureJitter(periods.map(({ rounds }) => rounds.map(([{ event }]) => event.at)))
+  for (const { operation, node, request, arrival, end, rounds } of periods) {
     const [fanout, intervalMs] = [Number(request.fanout), Number(request.gossip_interval_ms)]
-    const sends = listRoundMessages(run, node).filter(({ event }) => event.id > arrival.id && event.at < end)
-    const rounds = [...groupBy(sends, ({ event }) => event.cause).values()]
     const size = Math.min(fanout, run.nodes.length - 1)
     for (const round of rounds) {
       const peers = [...new Set(round.map(({ event }) => event.dest))].filter((peer) => peer !== node)
@@ -34,7 +32,8 @@ export function* followsConfiguration(run: Run) {
       })
     }
     const expected = (end - arrival.at) / intervalMs
-    if (Math.abs(rounds.length - expected) <= 1 + tolerance * expected) continue
+    const samplingError = maxDeviations * jitter * Math.sqrt(expected)
+    if (Math.abs(rounds.length - expected) <= 1 + tolerance * expected + samplingError) continue
     const count = format.count(rounds.length, 'round')
     yield fail({
       reason: 'wrong-round-rate',
@@ -44,7 +43,33 @@ export function* followsConfiguration(run: Run) {
       steps: [step.requested(operation), step.note(end, `${node} had run ${count}.`, { node })],
     })
   }
-  if (changes.length > 0) yield findEmptyRounds(run)
+  if (periods.length > 0) yield findEmptyRounds(run)
+}
+
+/** Each `configure`, with the node's rounds until its next one. */
+function listPeriods(run: Run) {
+  const changes = run.exchanges('configure')
+  // A node may skip a round when it has nothing new, so the check ends with the writes.
+  const lastWriteAt = run.requests('broadcast').at(-1)?.invokedAt ?? 0
+  return changes.map((change) => {
+    const { node, arrival } = change
+    const next = changes.find((other) => other.node === node && other.arrival.id > arrival.id)
+    const end = next?.arrival.at ?? lastWriteAt
+    const sends = listRoundMessages(run, node).filter(({ event }) => event.id > arrival.id && event.at < end)
+    return { ...change, end, rounds: [...groupBy(sends, ({ event }) => event.cause).values()] }
+  })
+}
+
+/**
+ * The coefficient of variation of the gaps between rounds, pooled over all periods because one has too few. It's 0 for a
+ * fixed timer, and 1 for exponential waits. Over n intervals, the count's standard deviation is √n times this.
+ */
+function measureJitter(roundTimes: number[][]): number {
+  const gapsByPeriod = roundTimes.map((times) => pairwise(times).map(([from, to]) => to - from))
+  const squares = gapsByPeriod.flatMap((gaps) =>
+    gaps.map((gap) => (gap / (sum(gaps) / gaps.length || 1) - 1) ** 2),
+  )
+  return Math.min(1, Math.sqrt(sum(squares) / Math.max(1, squares.length - roundTimes.length)))
 }
 
 const listRoundMessages = (run: Run, from?: string) =>
