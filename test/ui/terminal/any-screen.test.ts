@@ -9,7 +9,12 @@ afterAll(killAllTerminals)
 const screens = [
   { screen: 'track', keys: [], title: 'Gossip Workbench', text: /1\.1 Implement/ },
   { screen: 'task', keys: ['\r'], title: '1.1', text: /A client sends.*g grade/s },
-  { screen: 'run', keys: ['\r', 'g'], title: '1.1', text: /checks? failed.*✗ (Traffic stops|A client broadcast)/s },
+  {
+    screen: 'run',
+    keys: ['\r', 'g'],
+    title: '1.1',
+    text: /checks? failed.*✗ (Traffic stops|A client broadcast)/s,
+  },
   { screen: 'study', keys: ['s'], title: 'Study', text: /Why flood\?/ },
   { screen: 'fanout', keys: ['f'], title: 'Fanout calculator', text: /Nodes \(N\)/ },
   { screen: 'lost write', keys: ['l'], title: 'The lost write', text: /n1 has nothing/ },

@@ -8,7 +8,7 @@ export const noDedup: Mistake = {
   title: 'Known values are forwarded again',
   cause:
     'The node forwards a value that it already has, so each repeat spreads again, and can loop forever around a cycle. Its deduplication is missing, comes too late, or forgets values.',
-  fix: 'Check that a value is marked as seen before any send or wait, that it stays marked, and that only new values are forwarded.',
+  fix: 'Find out why a repeat counts as new. The value may never be marked as seen, be marked too late, or be forgotten.',
   exampleTask: '1.1',
   /**
    * Detects a node that forwards a value again each time a peer sends it. Repeated client requests don't count, because

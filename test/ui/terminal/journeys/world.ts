@@ -138,7 +138,9 @@ export async function createWorlds() {
       studyTexts: () => once(['study'], real.studyTexts),
       race: (config) => once([config], () => real.race(config)),
       recordCode: (file, trace, maxEvents) =>
-        once([readFileSync(file, 'utf8'), trace.plan, maxEvents], () => real.recordCode(file, trace, maxEvents)),
+        once([readFileSync(file, 'utf8'), trace.plan, maxEvents], () =>
+          real.recordCode(file, trace, maxEvents),
+        ),
       reproduceRun: (result) => watchWork(real.reproduceRun(result)),
       // These take many seconds, so a learner in a hurry leaves before they finish.
       runComparison: (_comparison, signal) => waitForAbort(signal),
