@@ -339,12 +339,14 @@ export const limitRuns: LimitRuns = {
   'timestamp-range': {
     judgedAs: 'generated',
     plan(seconds, rng) {
+      // A negative timestamp would be before the Unix epoch.
+      const pastSeconds = Math.min(seconds, epochMs / 1000 - 1)
       const [ahead = 0, behind = 0, later = 0] = randomDistinctValues(rng, 3)
       const requests = [
         {
           at: 100,
           node: 'n1',
-          ...merge(['x', entry(ahead, seconds, 'n3')], ['y', entry(behind, -seconds, 'n3')]),
+          ...merge(['x', entry(ahead, seconds, 'n3')], ['y', entry(behind, -pastSeconds, 'n3')]),
         },
         { at: 200 + convergeWithinMs, node: 'n2', ...write('x', later) },
       ]

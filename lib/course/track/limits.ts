@@ -27,7 +27,7 @@ export const quantities = {
   repeats: { max: 1100, describe: count('updates of the same value or key') },
   clients: { max: 120, describe: count('clients that write to one key') },
   'timestamp-range': {
-    max: 50 * year,
+    max: 60 * year,
     describe: (seconds) => `a timestamp ${formatSeconds(seconds)} from the clock`,
   },
   'idle-time': { max: 90 * minute, describe: (seconds) => `${formatSeconds(seconds)} without requests` },
