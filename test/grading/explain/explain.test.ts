@@ -72,10 +72,12 @@ describe('an ack that clears the whole outbox', async () => {
     expect(findUnfounded(plain, run, [])).toEqual([])
   })
 
-  it('has only the earlier code with a partial recording', async () => {
+  it('marks only the earlier code as run with a partial recording', async () => {
     const recording = await record(events.find(({ arrow }) => arrow?.from === 'n1')?.eventId)
     const partial = explainFailure(check, run, { recording })
-    const times = partial.events.flatMap(({ code }) => code?.at ?? [])
+    const times = partial.events.flatMap(({ code }) =>
+      code?.lines.some(({ hasRun }) => hasRun) ? code.at : [],
+    )
     expect(times).not.toEqual([])
     expect(Math.max(...times)).toBeLessThan(Number(recording.until))
     expect(partial.events.at(-1)?.kind).toBe('missing')

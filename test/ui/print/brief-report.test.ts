@@ -22,7 +22,7 @@ it('explains the first failure and only names the others', () => {
                 n1                                   n2
          0 ms   ◆ c1 broadcast 42 to n1.             │
     ▸   10 ms   │◀ gossip 42 ────────────────────────│
-    ─ n2 handles gossip from n1 ────────────────────────────────────────────────────
+    ─ n2 handles gossip from n1 ───────────────────────────────────── lib/peers.ts ─
       11▌ seen.add(value)
       12▌ forward(value)
     Likely cause: Missing deduplication. Keep a Set of the values seen, and forward

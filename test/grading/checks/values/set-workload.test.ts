@@ -34,7 +34,7 @@ describe("checkNoLostValues doesn't fail", () => {
 
 describe('checkNoLostValues fails', () => {
   it('when a node lacks an acknowledged value at the end', () => {
-    expect(check(storeOnlyProgram)).toMatchObject({ reason: 'value-missing', at: 100, value: 42 })
+    expect(check(storeOnlyProgram)).toMatchObject({ reason: 'value-missing', at: 1000, value: 42 })
   })
 
   it('with every node that lacks the value', () => {
@@ -61,7 +61,7 @@ describe('checkNoLostValues fails', () => {
         return reply
       })
     }
-    expect(check(main)).toMatchObject({ reason: 'unacked-value-missing', at: 100, value: 42 })
+    expect(check(main)).toMatchObject({ reason: 'unacked-value-missing', at: 1000, value: 42 })
   })
 
   it('with the first lost value and the total', () => {
