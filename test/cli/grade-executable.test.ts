@@ -41,7 +41,9 @@ describe.skipIf(isWindows).concurrent('grade --bin', () => {
     const exited = waitForExit(child)
     await vi.waitFor(() => expect(listProcesses(folder).length).toBeGreaterThan(3), { timeout: 30_000 })
     child.kill(signal)
-    expect((await exited).code).toBe(code)
+    const { stdout, code: exitCode } = await exited
+    expect(exitCode).toBe(code)
+    expect(/Interrupted after 0 of \d+ runs\. No verdict yet/.test(stdout)).toBe(signal === 'SIGINT')
     await vi.waitFor(() => expect(listProcesses(folder)).toEqual([]), { timeout: 10_000 })
   })
 

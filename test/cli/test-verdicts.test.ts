@@ -47,6 +47,13 @@ it.each([
   })
 })
 
+it('accepts a reply with a 64-bit msg_id', async () => {
+  const program = `const { log } = console
+    console.log = (line) => log(line.replace('"big"', '9223372036854775001'))
+    const handlers = { echo: ({ echo }, reply) => reply({ echo, msg_id: 'big' }) }`
+  expect(await getResults('-w echo --node-count 1', program)).toMatchObject({ valid: true, warnings: [] })
+})
+
 it("explains a value that no client wrote, and says that Maelstrom doesn't check for it", async () => {
   const flags = '-w broadcast --node-count 1'
   const program = `const seen = [-1], handlers = {

@@ -2,7 +2,12 @@ import { expect, it } from 'vitest'
 import { expectUsageError } from './in-process.ts'
 import { createTempDir, solutionPath } from './workbench.ts'
 
-const cwd = createTempDir({ 'folder.ts/.keep': '', 'empty.ts': '\n', 'notes.txt': 'none\n' })
+const cwd = createTempDir({
+  'folder.ts/.keep': '',
+  'empty.ts': '\n',
+  'notes.txt': 'none\n',
+  'crate/Cargo.toml': '',
+})
 const solution = solutionPath('solution.ts')
 
 const cases: [args: string, error: string | RegExp, detail?: string][] = [
@@ -27,6 +32,8 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   ['grade 1.1 --file folder.ts', 'is-a-folder'],
   ['grade 1.1 --file empty.ts', 'empty-file'],
   ['grade 1.1 --file notes.txt', 'not-a-program'],
+  ['fuzz 1.1 --file notes.txt', 'not-a-program', '`grade --bin`'],
+  ['explore 1.1 --file crate', 'is-a-folder', '`grade` or `test` with `--bin'],
   [`grade 1.1 --file ${solution} --seed one`, /'one' is invalid/],
   [`grade 1.1 --file ${solution} --seed 1.5`, /'1\.5' is invalid/],
   [`grade 1.1 --file ${solution} --seed 9007199254740993`, /is invalid/],

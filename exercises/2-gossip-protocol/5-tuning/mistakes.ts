@@ -67,6 +67,11 @@ export const mistakes: Mistake[] = [
 export const original: OriginalExercise = {
   name: "Fly.io's exercise 3d",
   test: { workload: 'broadcast', nodeCount: 25, timeLimit: 20, rate: 100, latency: 100 },
+  budgets: [
+    { name: '3d', msgsPerOp: 30, medianMs: 400, maxMs: 600 },
+    { name: '3e', msgsPerOp: 20, medianMs: 1000, maxMs: 2000 },
+  ],
+  extraNemesis: 'partition',
   requests: ['topology', 'broadcast', 'read'],
   differences: [
     ...broadcastDifferences,

@@ -17,6 +17,7 @@ export async function showProgress(
 ): Promise<(event: GradeEvent) => void> {
   const display = await openDisplay(context, silent)
   context.onExit(display.clear)
+  context.signal.addEventListener('abort', display.clear)
   let snapshot: GradingSnapshot | undefined
   let verdict = ''
   return (event) => {

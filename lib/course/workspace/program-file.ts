@@ -21,7 +21,10 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
         `${file} is a compiled Go program. Pass its source instead, such as main.go, or use \`grade --bin\` to run it in real time, without the sandbox.`,
       )
     if (!extensions.includes(extname(file).toLowerCase()))
-      throw new UserError('not-a-program', `${file} must end in .ts, .js or .go. Use --bin for executables.`)
+      throw new UserError(
+        'not-a-program',
+        `${file} must end in .ts, .js or .go. To run an executable, use \`grade --bin\`.`,
+      )
     const source = readFileSync(file, 'utf8')
     if (source.trim() === '') throw new UserError('empty-file', `${file} is empty.`)
     // A Deno or Bun script that sticks to Node's APIs still runs in the simulator.

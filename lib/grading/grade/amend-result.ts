@@ -37,13 +37,17 @@ export async function addExplanation(
 export function addDifferences(job: GradingJob, judgment: Judgment, result: GradeResult): GradeResult {
   const found = findJobDifferences(job, judgment)
   if (found === undefined) return result
-  const {
-    exercise: { name, test },
-    rules,
-  } = found
+  const { name, test, budgets } = found.exercise
   const { commandLine } = job
   return amendReport(result, {
-    differences: { exercise: name, test, rules, ...(commandLine && { commandLine }), isCorrect: false },
+    differences: {
+      exercise: name,
+      test,
+      rules: found.rules,
+      ...(budgets && { budgets }),
+      ...(commandLine && { commandLine }),
+      isCorrect: false,
+    },
   })
 }
 
@@ -69,19 +73,10 @@ export async function testOriginalExercise(
   if (!shouldRegrade && !(canJudge && findJobDifferences(job, judgment)?.explainsAll)) return result
   job.onEvent({ kind: 'stage', stage: 'testing-original' })
   const { judgeOnExercise } = await import('./original-exercise.ts')
-  const {
-    rules = [],
-    otherFailure,
-    isCorrect,
-  } = await judgeOnExercise(job, bundle, exercise, { shouldRegrade })
+  const { rules = [], ...outcome } = await judgeOnExercise(job, bundle, exercise, { shouldRegrade })
   const added = rules.filter(({ id }) => !differences.rules.some((rule) => rule.id === id))
   return amendReport(result, {
-    differences: {
-      ...differences,
-      rules: [...differences.rules, ...added],
-      isCorrect,
-      ...(otherFailure && { otherFailure }),
-    },
+    differences: { ...differences, ...outcome, rules: [...differences.rules, ...added] },
   })
 }
 

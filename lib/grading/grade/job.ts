@@ -3,6 +3,7 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { BundleResult } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import type { TimedTrace } from '../../simulator/trace/trace.ts'
 import { uniqueById } from '../evaluate/evaluate.ts'
 import type { MaxCaps } from '../evaluate/heavy-runs.ts'
 import { type Execution, selectExecution } from '../grader/execution.ts'
@@ -23,6 +24,8 @@ export type GradeOptions = {
   bundled?: BundleResult
   /** The program and its arguments as the user typed them, if it runs as real processes. */
   commandLine?: string[]
+  /** Runs those processes. Unlike `sandbox`, it reports how late each run was. */
+  runInRealTime?: (plans: Plan[]) => Promise<TimedTrace[]>
   /** The same seed gives the same report, apart from its duration. */
   seed: number
   sandbox: ProgramRunner

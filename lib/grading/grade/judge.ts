@@ -1,6 +1,5 @@
 import { listCheckResults } from '../evaluate/check-results.ts'
 import type { RunEvaluation } from '../evaluate/evaluate.ts'
-import { listFailedResults } from '../evaluate/evaluate.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import { type Selection, selectFailure } from '../evaluate/select-failure.ts'
 import { addRun, type Tally } from '../evaluate/tally.ts'
@@ -10,7 +9,7 @@ import type { EarlyVerdict } from '../report/grade-event.ts'
 import type { CheckResult, SearchCoverage } from '../report/report.ts'
 import type { GradingJob } from './job.ts'
 import { rerunLastFailure } from './rerun.ts'
-import { runScenarios } from './run-scenarios.ts'
+import { runScenarios, summarizeRun } from './run-scenarios.ts'
 
 /** The verdict, and the runs that it rests on. */
 export type Judgment = Selection &
@@ -27,6 +26,13 @@ export async function judgeProgram(job: GradingJob): Promise<Judgment> {
   if (bundled.kind !== 'built') return judgeRuns(job)
   const knownCounterexample = await rerunLastFailure(job, bundled.bundle)
   const tally = await runScenarios(job)
+  // Being over budget must not hide a correctness failure.
+  if (
+    tally.standing === 'over-budget' &&
+    knownCounterexample &&
+    classifyRun(knownCounterexample) !== 'over-budget'
+  )
+    return judgeWithCounterexample(job, tally, knownCounterexample)
   if (tally.standing !== 'holds' || tally.missedGoal) return judgeTally(job, tally)
   if (knownCounterexample) return judgeWithCounterexample(job, tally, knownCounterexample)
   const search = await runGradingSearch(job, bundled.bundle)
@@ -41,14 +47,7 @@ function judgeWithCounterexample(
   evaluation: RunEvaluation,
 ): Promise<Judgment> {
   const runs = tally.scenarios.length + 1
-  job.onEvent({
-    kind: 'run',
-    done: runs,
-    runs,
-    trace: evaluation.run.trace,
-    outcome: classifyRun(evaluation),
-    failed: listFailedResults(evaluation, job.task.number),
-  })
+  job.onEvent({ kind: 'run', done: runs, runs, ...summarizeRun(job, evaluation) })
   return judgeTally(job, addRun(tally, evaluation))
 }
 
@@ -73,13 +72,20 @@ export async function judgeTally(job: GradingJob, tally: Tally): Promise<Judgmen
   return { tally, failure, verdict, fatalError }
 }
 
-/** Whether every scenario ran and reached its goals, and no required check was skipped. */
+/**
+ * Whether the program went through everything that a pass takes, and no required check was skipped. Real time leaves out
+ * runs, faults and parts of checks, and the schedule search runs only within the budget.
+ */
 function isFullyChecked(
-  { execution }: GradingJob,
-  { grader, scenarios, missedGoal }: Tally,
+  { execution, runs }: GradingJob,
+  { grader, scenarios, unfairPlans, unfinished, missedGoal }: Tally,
   checks: CheckResult[],
 ): boolean {
   return (
+    execution.kind !== 'real-time' &&
+    !grader.searchesWhileGrading &&
+    scenarios.length + unfairPlans.length >= runs.length &&
+    unfinished.length === 0 &&
     missedGoal === undefined &&
     grader.scenarios.every(
       ({ name, seeds, limit }) =>

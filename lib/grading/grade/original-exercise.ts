@@ -1,5 +1,4 @@
 import type { Bundle } from '../../runtime/program/source-location.ts'
-import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { maxCaps } from '../evaluate/heavy-runs.ts'
 import { listFailures } from '../evaluate/select-failure.ts'
@@ -10,7 +9,13 @@ import {
   extraRequests,
   renamedReadField,
 } from '../original/differences.ts'
-import { type ExerciseDifferences, findDifferences, type OriginalExercise } from '../original/exercise.ts'
+import {
+  type ExerciseDifferences,
+  findDifferences,
+  meetsBudget,
+  type OriginalExercise,
+} from '../original/exercise.ts'
+import { isOverloaded } from '../workloads/overload.ts'
 import { buildTestPlan } from '../workloads/plan.ts'
 import { computeTestResults } from '../workloads/results.ts'
 import { toTestSettings } from '../workloads/settings.ts'
@@ -20,7 +25,7 @@ import { acceptOriginalField, observeOriginalField, removeExtraRequests } from '
 import { runScenarios } from './run-scenarios.ts'
 
 type Regraded = Partial<Pick<ExerciseDifferences, 'rules' | 'otherFailure'>>
-type ExerciseOutcome = Regraded & Pick<ExerciseDifferences, 'isCorrect'>
+type ExerciseOutcome = Partial<ExerciseDifferences> & Pick<ExerciseDifferences, 'isCorrect'>
 
 /** Decides whether a node solves the original exercise. `rules` are the differences that came to light meanwhile. */
 export async function judgeOnExercise(
@@ -29,22 +34,16 @@ export async function judgeOnExercise(
   exercise: OriginalExercise,
   { shouldRegrade }: { shouldRegrade: boolean },
 ): Promise<ExerciseOutcome> {
-  const { test, readField, differences, differencesAfterTest = [] } = exercise
-  const passesTest = () => passesExerciseTest(job.sandbox, program, test)
-  if (!shouldRegrade) return { isCorrect: await passesTest() }
+  const { readField, differences, differencesAfterTest = [] } = exercise
+  if (!shouldRegrade) return judgeOnTest(job, program, exercise)
   if (readField === undefined) {
-    const { isIncomplete, ...regraded } = await gradeWithoutExtraRequests(job, exercise)
-    // The test doesn't apply the exercise's limits on cost, so only the featured run can.
-    if (isIncomplete)
-      return {
-        ...regraded,
-        otherFailure: 'A heavy run was skipped, so the result is unknown.',
-        isCorrect: false,
-      }
-    return { ...regraded, isCorrect: !regraded.otherFailure && (await passesTest()) }
+    const { isFatal, ...regraded } = await gradeWithoutExtraRequests(job, exercise)
+    if (isFatal) return { ...regraded, isCorrect: false }
+    return { ...regraded, ...(await judgeOnTest(job, program, exercise, regraded)) }
   }
   // Here the test comes first, because a pass shows that the node replies with the original field.
-  if (!(await passesTest())) return { isCorrect: false }
+  const tested = await judgeOnTest(job, program, exercise)
+  if (!tested.isCorrect) return tested
   const adapted = {
     ...job,
     grader: acceptOriginalField(job.grader, exercise),
@@ -56,7 +55,7 @@ export async function judgeOnExercise(
   })
   const fieldRule = { id: renamedReadField.id, message: describeReadField(readField) }
   if (otherFailure) return { rules: [fieldRule], otherFailure, isCorrect: false }
-  return { rules: [fieldRule, ...(await tryExtraRequests(adapted, exercise)), ...rules], isCorrect: true }
+  return { ...tested, rules: [fieldRule, ...(await tryExtraRequests(adapted, exercise)), ...rules] }
 }
 
 /** A node may acknowledge an extra request without handling it, if its own messages have the same type. */
@@ -78,31 +77,49 @@ async function tryExtraRequests(
 async function gradeWithoutExtraRequests(
   job: GradingJob,
   exercise: OriginalExercise,
-): Promise<Regraded & { isIncomplete?: boolean }> {
+): Promise<Regraded & { isFatal?: true }> {
   const runs = job.runs
     .filter(({ scenario }) => !exercise.extraScenarios?.includes(scenario.name))
     .map((run) => ({ ...run, plan: removeExtraRequests(run.plan, exercise) }))
   const quiet = { ...job, runs, onEvent: () => {} }
   const judgment = await judgeTally(quiet, await runScenarios(quiet))
   if (judgment.verdict.verdict === 'passed') return {}
-  if (judgment.fatalError) return { otherFailure: judgment.fatalError.fatalError }
+  if (judgment.fatalError) return { otherFailure: judgment.fatalError.fatalError, isFatal: true }
   const failures = listFailures(judgment)
   const unexplained = failures.find((failure) => !findDifferences(exercise, [failure]))
   if (unexplained) return { otherFailure: unexplained.finding?.message ?? 'A run ended with an error.' }
-  const rules = findDifferences(exercise, failures)?.rules ?? []
-  const isIncomplete = judgment.tally.unfinished.some(
-    ({ plan }) => plan.scenario === job.grader.featuredScenario,
-  )
-  return { rules, isIncomplete }
+  return { rules: findDifferences(exercise, failures)?.rules ?? [] }
 }
 
-/** Runs the `maelstrom test` of the exercise that a task is based on. A run that doesn't finish doesn't pass. */
-async function passesExerciseTest(
-  sandbox: ProgramRunner,
+/** Applies every rule of the exercise to its own `maelstrom test`, whichever of the task's scenarios have run. */
+async function judgeOnTest(
+  job: GradingJob,
+  program: Bundle,
+  { test, budgets: [budget] = [], extraNemesis: nemesis }: OriginalExercise,
+  { otherFailure }: Regraded = {},
+): Promise<ExerciseOutcome> {
+  const { isValid, cost } = await runTest(job, program, test)
+  const isWithinBudget = budget === undefined || (cost !== undefined && meetsBudget(cost, budget))
+  const outcome = { isCorrect: isValid && isWithinBudget && !otherFailure, ...(budget && cost && { cost }) }
+  if (!outcome.isCorrect || nemesis === undefined) return outcome
+  const withFault = { ...test, nemesis }
+  if ((await runTest(job, program, withFault)).isValid) return outcome
+  return { ...outcome, isCorrect: false, failedNemesis: nemesis, test: withFault }
+}
+
+/** A run that doesn't finish isn't valid. On an overloaded machine, its cost says nothing about the node. */
+async function runTest(
+  { sandbox, runInRealTime }: GradingJob,
   program: Bundle,
   test: OriginalExercise['test'],
-): Promise<boolean> {
-  const plan = { ...buildTestPlan(toTestSettings(test)), caps: maxCaps }
-  const [trace] = await runBundle(sandbox, program, [plan])
-  return trace !== undefined && computeTestResults(trace).valid === true
+) {
+  const plans = [{ ...buildTestPlan(toTestSettings(test)), caps: maxCaps }]
+  const [timed] = (await runInRealTime?.(plans)) ?? []
+  const [trace] = timed ? [timed.trace] : await runBundle(sandbox, program, plans)
+  const results = trace && computeTestResults(trace)
+  if (results?.valid !== true) return { isValid: false }
+  const latencies = results.workload.stableLatencies as Record<0.5 | 1, number> | undefined
+  if (latencies === undefined || (timed && isOverloaded(timed))) return { isValid: true }
+  const { msgsPerOp } = results.net.servers
+  return { isValid: true, cost: { msgsPerOp, medianMs: latencies[0.5], maxMs: latencies[1] } }
 }

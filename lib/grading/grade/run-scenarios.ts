@@ -18,19 +18,19 @@ import {
   selectChecks,
   type Tally,
 } from '../evaluate/tally.ts'
+import { explainNotApplicable } from '../grader/integer-grader.ts'
 import { isGeneratedPlan, isLimitRun, type PlannedRun } from '../grader/planned-runs.ts'
 import type { GradingJob } from './job.ts'
 
 /** The run and tally stages: evaluates the runs in order, until the rest aren't worth waiting for. */
 export async function runScenarios(job: GradingJob): Promise<Tally> {
-  const { task, grader, runs, bundled, execution, sandbox, pause, onEvent, caps = maxCaps } = job
+  const { grader, runs, bundled, execution, sandbox, pause, onEvent, caps = maxCaps } = job
   let tally = createTally(grader, runs)
   if (bundled.kind !== 'built') return tally
   let done = 0
   const count = (evaluation: RunEvaluation) => {
     tally = addRun(tally, evaluation)
-    const [{ trace }, failed] = [evaluation.run, listFailedResults(evaluation, task.number)]
-    onEvent({ kind: 'run', done: ++done, runs: runs.length, trace, outcome: classifyRun(evaluation), failed })
+    onEvent({ kind: 'run', done: ++done, runs: runs.length, ...summarizeRun(job, evaluation) })
   }
   // Each ordinary scenario runs at least once, so that every check gets a result.
   const ordinaryRuns = runs.filter((run) => !isLimitRun(run))
@@ -78,6 +78,16 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
     else tally = noteUnfairPlan(cancelRuns(tally, [runs[done++] as PlannedRun]), doubted.run.plan)
   }
   return !isFinal(tally) && done >= scenarioCount ? cancelRuns(tally, runs.slice(done)) : tally
+}
+
+/** What a `run` event says about its run. Holding in a prefix of a run doesn't count as holding in the run. */
+export function summarizeRun({ task, grader }: GradingJob, evaluation: RunEvaluation) {
+  const { trace } = evaluation.run
+  const held = evaluation.findings
+    .filter(({ check, finding }) => finding.kind === 'holds' && !explainNotApplicable(grader, check))
+    .map(({ check }) => check.id)
+  const failed = listFailedResults(evaluation, task.number)
+  return { trace, outcome: classifyRun(evaluation), failed, held: trace.end.kind === 'finished' ? held : [] }
 }
 
 /** A check that has already failed in a fair run needs no second opinion. */

@@ -14,6 +14,10 @@ export type OriginalExercise = {
     latency?: number
     nemesis?: string
   }
+  /** Limits on the cost of `test`. The first is this exercise's own, and any others are only reported. */
+  budgets?: ExerciseBudget[]
+  /** A fault with which a node must pass `test` too, at any cost. */
+  extraNemesis?: string
   /** The request types that Maelstrom sends. */
   requests: string[]
   /** Each failure is attributed to the first difference that explains it. */
@@ -29,6 +33,14 @@ export type OriginalExercise = {
   differencesAfterTest?: Difference[]
 }
 
+/** Maelstrom's messages between servers per operation, and its median and maximum stable latency. */
+export type ExerciseCost = { msgsPerOp: number; medianMs: number; maxMs: number }
+
+export type ExerciseBudget = ExerciseCost & { name: string }
+
+export const meetsBudget = (cost: ExerciseCost, budget: ExerciseBudget) =>
+  cost.msgsPerOp < budget.msgsPerOp && cost.medianMs < budget.medianMs && cost.maxMs < budget.maxMs
+
 /** A rule of the task that the original exercise doesn't have. */
 export type Difference = {
   /** A stable kebab-case code. */
@@ -41,8 +53,13 @@ export type Difference = {
 export type ExerciseDifferences = {
   exercise: string
   rules: { id: string; message: string }[]
-  /** Whether these rules explain every failure, and the node was run on the exercise's test and passed it. */
+  /** Whether these rules explain every failure, and the node passed the exercise's test within its budget. */
   isCorrect: boolean
+  budgets?: ExerciseBudget[]
+  /** Absent unless the node passed the test, on a machine that kept up with it. */
+  cost?: ExerciseCost
+  /** Set if the node was within the budget, but didn't pass the test with this fault. */
+  failedNemesis?: string
   /** What still failed when the node was graded without the task's extra requests. */
   otherFailure?: string
   test: OriginalExercise['test']

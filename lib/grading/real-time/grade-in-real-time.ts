@@ -41,7 +41,7 @@ export async function gradeInRealTime(
       }
     },
   }
-  const job = await buildJob({ ...options, grader, sandbox }, runs)
+  const job = await buildJob({ ...options, grader, sandbox, runInRealTime: run }, runs)
   const judgment = await judgeRuns(job)
   const tested = await testOriginalExercise(job, judgment, await reportJudgment(job, judgment))
   const graded = finishGrading(job, await addDebrief(job, judgment, tested))

@@ -66,7 +66,7 @@ const slowHandlerAdvice =
   'The nodes were sending large messages, so check how the work of this code grows with their size.'
 
 const busyGoroutineHint =
-  ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, or build the program and pass the binary with --bin.'
+  ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, or build the program and pass the binary to `grade --bin` or `test --bin`.'
 
 function describeThrow(end: AbnormalExit, isRealTime: boolean): string {
   // A real process that fails to start has no meaningful timestamp.

@@ -11,8 +11,16 @@ export type GradeEvent =
   | { kind: 'planned'; checks: { id: string; name: string; required: boolean }[]; runs: number }
   /** The result of `GradeOptions.rerunPlan`. `id` is its replay ID. */
   | { kind: 'rerun'; id: string; trace: Trace; outcome: RunOutcome; failed: CheckResult[] }
-  /** One per run that isn't abandoned, in plan order. `failed` covers only this run and includes stars. */
-  | { kind: 'run'; done: number; runs: number; trace: Trace; outcome: RunOutcome; failed: CheckResult[] }
+  /** One per run that isn't abandoned, in plan order. `failed` and the IDs in `held` cover only this run, and include stars. */
+  | {
+      kind: 'run'
+      done: number
+      runs: number
+      trace: Trace
+      outcome: RunOutcome
+      failed: CheckResult[]
+      held: string[]
+    }
   /** Emitted once, as soon as the required checks are decided. The report has the same values. */
   | ({ kind: 'verdict' } & EarlyVerdict)
   /** Emitted when shrinking starts, and then for each smaller counterexample. */

@@ -14,6 +14,7 @@ type Fields<Type> = Record<keyof Type, z.ZodType>
 const string = z.string()
 const strings = z.array(string)
 const count = z.int().min(0)
+const exerciseCost = z.object({ msgsPerOp: z.number(), medianMs: z.number(), maxMs: z.number() })
 const time = z.number().min(0).max(maxMs)
 const value = z.union([string, z.number()])
 const run = { scenario: string, seed: count }
@@ -237,6 +238,9 @@ export const reportSchema = z.object({
       exercise: string,
       rules: z.array(z.object({ id: string, message: string })),
       isCorrect: z.boolean(),
+      budgets: z.array(exerciseCost.extend({ name: string })).optional(),
+      cost: exerciseCost.optional(),
+      failedNemesis: string.optional(),
       otherFailure: string.optional(),
       test: z.object({
         workload: string,

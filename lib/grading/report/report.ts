@@ -44,7 +44,7 @@ export type Report = {
   explanation?: Explanation
   /** Set for a stdin/stdout node whose first failure breaks a rule that the original Maelstrom exercise doesn't have. */
   differences?: ExerciseDifferences
-  /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every scenario. */
+  /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every run that a pass takes. */
   overBudget?: { isCorrect: boolean }
   /** Observations that don't affect the verdict. */
   notes?: {

@@ -1,4 +1,5 @@
 import { type Body, isHeader, type Json } from '../../simulator/protocol/message.ts'
+import { isInteger } from '../../simulator/protocol/parse-line.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import type { WorkloadName } from './settings.ts'
 
@@ -31,7 +32,7 @@ export function findSchemaViolation(
   const body: Body = reply.body
   const expected = `${request.type}_ok`
   if (body.type !== expected) return { kind: 'wrong-type', expected }
-  if (body.msg_id !== undefined && !hasType(body.msg_id, 'integer'))
+  if (body.msg_id !== undefined && !isInteger(body.msg_id))
     return { kind: 'wrong-value', field: 'msg_id', expected: 'integer' }
   const fields = replyFields[workload][request.type] ?? {}
   for (const [field, type] of Object.entries(fields)) {

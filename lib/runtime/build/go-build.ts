@@ -62,7 +62,7 @@ export async function compileWasm(
   if (Number(/^go1\.(\d+)/.exec(settings.GOVERSION)?.[1]) < minGoMinorVersion)
     throw new UserError(
       'old-go',
-      `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. Install a newer version from https://go.dev/dl, or build the program and pass the executable with --bin.`,
+      `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. Install a newer version from https://go.dev/dl, or build the program and pass the executable to \`grade --bin\` or \`test --bin\`.`,
     )
   await go(['build', '-o', output, target], cwd, env)
   const script = await readFile(

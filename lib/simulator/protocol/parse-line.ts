@@ -54,7 +54,7 @@ export function describeUnmatchedReply(
 export const inReplyToAdvice = `Set "in_reply_to" to the request's "msg_id", or the client ignores the reply`
 
 /** Includes the big integers that `quoteBigIntegers` turned into strings. */
-const isInteger = (value: Json) => Number.isInteger(value) || /^"-?\d{16,}n"$/.test(stringify(value))
+export const isInteger = (value: Json) => Number.isInteger(value) || /^"-?\d{16,}n"$/.test(stringify(value))
 
 const maxLineLength = 120
 export const truncateLine = (text: string) =>

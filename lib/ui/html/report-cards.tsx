@@ -16,7 +16,12 @@ import {
 import { renderDebriefTable } from '../wording/debrief-table.ts'
 import { listMetrics } from '../wording/metrics.ts'
 import { describeSearch } from '../wording/search-wording.ts'
-import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../wording/verdict-wording.ts'
+import {
+  describeExerciseCost,
+  describeVerdict,
+  getVerdictBadge,
+  otherFailureLabel,
+} from '../wording/verdict-wording.ts'
 import { ExplanationView } from './explanation/explanation.tsx'
 import { Comparison } from './explanation/sequence.tsx'
 import { Panel, Prose } from './player/panel.tsx'
@@ -73,6 +78,9 @@ export function VerdictCard({
               />
               {differences.otherFailure && (
                 <Remark label={otherFailureLabel} text={differences.otherFailure} />
+              )}
+              {differences.budgets && (
+                <Remark label="Cost" text={describeExerciseCost(differences).join(' ')} />
               )}
               <Command
                 label="Test the original"

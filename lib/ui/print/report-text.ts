@@ -18,7 +18,12 @@ import { renderCause, renderExplanation } from '../pictures/explanation/explanat
 import { formatExerciseCommand, formatMistakeCommand, formatReplayCommand } from '../wording/commands.ts'
 import { listMetrics } from '../wording/metrics.ts'
 import { describeSearch } from '../wording/search-wording.ts'
-import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../wording/verdict-wording.ts'
+import {
+  describeExerciseCost,
+  describeVerdict,
+  getVerdictBadge,
+  otherFailureLabel,
+} from '../wording/verdict-wording.ts'
 import { type ReportRenderOptions, renderCheck, renderCheckRule, renderReproduction } from './check-text.ts'
 import { renderFindings, renderNotes } from './debrief-text.ts'
 
@@ -173,6 +178,7 @@ export function renderDifference(
     ...(differences.otherFailure
       ? wrap(`${otherFailureLabel}: ${sanitize(differences.otherFailure)}`, style.width)
       : []),
+    ...describeExerciseCost(differences).flatMap((sentence) => wrap(sanitize(sentence), style.width)),
     ...renderSuggestedCommand('Test the original:', formatExerciseCommand(differences, program), style),
   ]
 }

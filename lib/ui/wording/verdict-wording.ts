@@ -1,4 +1,5 @@
-import { formatDuration, pluralize } from '../../common/format.ts'
+import { formatDuration, formatList, formatMetric, pluralize } from '../../common/format.ts'
+import { type ExerciseDifferences, meetsBudget } from '../../grading/original/exercise.ts'
 import type { EarlyVerdict, GradingStage } from '../../grading/report/grade-event.ts'
 import type { Report, Verdict } from '../../grading/report/report.ts'
 import type { Tone } from '../format/paint.ts'
@@ -53,6 +54,23 @@ export function formatVerdictLabel(verdict: string): string {
 }
 
 export const otherFailureLabel = 'Graded again without those requests'
+
+/** Compares a node's cost on the original exercise's test with each budget, if the exercise has any. */
+export function describeExerciseCost({ budgets = [], cost, failedNemesis }: ExerciseDifferences): string[] {
+  if (budgets.length === 0) return []
+  if (cost === undefined)
+    return [
+      `Messages per operation and latencies weren't measured for ${formatList(budgets.map(({ name }) => name))}.`,
+    ]
+  return [
+    `The exercise's test measured ${formatMetric(cost.msgsPerOp)} messages per operation, a median latency of ${formatDuration(cost.medianMs)} and a maximum of ${formatDuration(cost.maxMs)}.`,
+    ...budgets.map(
+      (budget) =>
+        `That ${meetsBudget(cost, budget) ? 'meets' : 'misses'} the limits of ${budget.name}: under ${budget.msgsPerOp} messages, ${formatDuration(budget.medianMs)} and ${formatDuration(budget.maxMs)}.`,
+    ),
+    ...(failedNemesis ? [`The node didn't pass the same test with --nemesis ${failedNemesis}.`] : []),
+  ]
+}
 
 /** A report's headline. */
 export function describeVerdict({

@@ -10,8 +10,12 @@ import { buildJob } from '../../../lib/grading/grade/job.ts'
 import { judgeRuns } from '../../../lib/grading/grade/judge.ts'
 import { buildGradeResult } from '../../../lib/grading/grade/result.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
+import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
+import { gradeInRealTime, planRealTimeRuns } from '../../../lib/grading/real-time/grade-in-real-time.ts'
+import { bundleProgram } from '../../../lib/runtime/build/bundle.ts'
+import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { formatExerciseCommand } from '../../../lib/ui/wording/commands.ts'
-import { describeVerdict } from '../../../lib/ui/wording/verdict-wording.ts'
+import { describeExerciseCost, describeVerdict } from '../../../lib/ui/wording/verdict-wording.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()
@@ -257,6 +261,53 @@ describe('the difference from the original exercise', () => {
   ])('reports that a node without the extra requests also %s', async (_, scenario, changes) => {
     const { differences } = await gradeOn('2.5', ['mesh-5', scenario], changes, true)
     expect(differences).toMatchObject({ isCorrect: false, otherFailure: expect.any(String) })
+  })
+
+  /** Grades like `--bin`, which skips the task's load, but on simulated runs that claim to be `lateMs` late. */
+  async function gradeAsProcesses(changes: string, lateMs: number) {
+    const options = await createOptions('2.5', changes)
+    const bundled = await bundleProgram(options.file)
+    if (bundled.kind !== 'built') throw new Error('The node must build')
+    const run = async (plans: Plan[]) =>
+      (await runBundle(options.sandbox, bundled.bundle, plans)).map((trace) => ({
+        trace,
+        lateMs: { p99: lateMs, max: lateMs },
+      }))
+    const runs = planRealTimeRuns(options.grader, 1).slice(0, 1)
+    const { report } = await gradeInRealTime({ ...options, commandLine: ['node'], date: () => 0 }, run, runs)
+    return [
+      describeVerdict(report),
+      ...(report.differences ? describeExerciseCost(report.differences) : []),
+    ].join(' ')
+  }
+
+  const batchesThroughHub = `getTargets = () => []
+    let sent = 0
+    setInterval(() => {
+      const [hub] = [id, ...ids].sort()
+      const values = seen.slice(sent)
+      sent = seen.length
+      if (values.length > 0) for (const peer of id === hub ? ids : [hub]) send(peer, { type: 'state', values })
+    }, 400)`
+
+  it.each([
+    [
+      'meets only 3e',
+      batchesThroughHub,
+      0,
+      /measured [\d.]+ messages.*misses the limits of 3d.*meets the limits of 3e/,
+    ],
+    ['ran on a busy machine', sendsDirectly, 900, /weren't measured for 3d and 3e/],
+    [
+      'loses values in a partition',
+      sendsDirectly,
+      0,
+      /meets the limits of 3d.*didn't pass .* --nemesis partition/,
+    ],
+  ])("doesn't call a real process correct for 3d if it %s", async (_, changes, lateMs, expected) => {
+    const text = await gradeAsProcesses(changes, lateMs)
+    expect(text).not.toContain('Correct')
+    expect(text).toMatch(expected)
   })
 
   it('is absent for a program that uses the node API', async () => {

@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { buildJob } from '../../../lib/grading/grade/job.ts'
+import { judgeProgram, judgeTally } from '../../../lib/grading/grade/judge.ts'
+import { runScenarios } from '../../../lib/grading/grade/run-scenarios.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { failedChecks } from '../../../lib/grading/report/report.ts'
 import { describeVerdict } from '../../../lib/ui/wording/verdict-wording.ts'
@@ -30,6 +33,39 @@ it('calls a flood to all nodes correct, with the numbers and every difference', 
     ['forwards', { measured: 16, limit: 8 }],
   ])
   expect(report.differences?.rules.map(({ id }) => id)).toEqual(['neighbors-only', 'message-budget'])
+})
+
+it("doesn't call a program correct if anything that a pass takes was left out", async () => {
+  const options = await harness.createGradeOptions('1.1', flood, 'node.cjs')
+  const grader = {
+    ...options.grader,
+    scenarios: options.grader.scenarios.filter(({ name }) => name !== 'mesh-25'),
+  }
+  const job = await buildJob(
+    { ...options, grader },
+    planRuns(grader, 1).filter(({ plan }) => plan.seed === 1001),
+  )
+  const tally = await runScenarios(job)
+  const judgments = await Promise.all([
+    judgeTally(job, tally),
+    judgeTally({ ...job, execution: { ...job.execution, kind: 'real-time' } }, tally),
+    judgeTally({ ...job, runs: [...job.runs, ...job.runs] }, tally),
+    judgeTally(job, { ...tally, grader: { ...tally.grader, searchesWhileGrading: true } }),
+  ])
+  expect(judgments.map(({ verdict }) => verdict.overBudget?.isCorrect)).toEqual([true, false, false, false])
+})
+
+it("doesn't let the budget hide a known counterexample that still fails", async () => {
+  const { grader } = await loadTask('1.1')
+  const runs = planRuns(grader, 1).filter(({ plan }) => plan.scenario === 'ring-of-6')
+  const rerunPlan = runs.at(-1)?.plan
+  const lost = rerunPlan?.operations.find(({ body }) => body.type === 'broadcast')?.body.message
+  const source = flood.replace('peer !== src', `peer !== src && body.message !== ${lost}`)
+  const options = await harness.createGradeOptions('1.1', source, 'node.cjs')
+  const { verdict } = await judgeProgram(
+    await buildJob({ ...options, ...(rerunPlan && { rerunPlan }) }, runs.slice(0, 1)),
+  )
+  expect(verdict).toEqual({ verdict: 'violated' })
 })
 
 it('finds a correctness failure in a later seed, and leads with it', async () => {

@@ -91,6 +91,7 @@ export function gradeEvents(report: Report, featuredRun: Trace = ringTrace()): G
       outcome:
         index === 8 && failed.some(({ required }) => required) ? ('incorrect' as const) : ('holds' as const),
       failed: index === 8 ? failed : [],
+      held: [],
       trace: ringTrace(index + 1),
     })),
     { kind: 'done', report, featuredRun },

@@ -6,6 +6,7 @@ import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { loadGrader } from '../../../grading/grader/load-grader.ts'
 import { gradeInRealTime } from '../../../grading/real-time/grade-in-real-time.ts'
+import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
 import type { SpawnCommand } from '../../../runtime/process/subprocess.ts'
 import { emptySourceMap } from '../../../runtime/program/source-location.ts'
@@ -15,6 +16,7 @@ import { getExitCode } from '../../process/exit-code.ts'
 import { openProcesses } from '../../programs/open-processes.ts'
 import { describeProgramWarning, resolveExecutable } from '../../programs/resolve-program.ts'
 import type { GradeInvocation } from './command.ts'
+import { reportOnInterrupt } from './interruption.ts'
 import { createReporter } from './reporter.ts'
 
 /** Grades a `--bin` program in real time. The attempt isn't recorded, because it isn't a workspace file. */
@@ -30,6 +32,8 @@ export async function gradeExecutable(invocation: GradeInvocation, commandLine: 
   const { seed = defaultSeed } = options
   const reporter = createReporter(invocation)
   const processes = openProcesses(command, context)
+  const progress = await showProgress(context, { silent: reporter !== undefined })
+  const unreported = reportOnInterrupt(invocation)
   const job = {
     task,
     grader: await loadGrader(findPackageRoot(), task),
@@ -38,10 +42,14 @@ export async function gradeExecutable(invocation: GradeInvocation, commandLine: 
     now: context.now,
     date: Date.now,
     ...identifyProgram(command),
-    onEvent: await showProgress(context, { silent: reporter !== undefined }),
+    onEvent(event: GradeEvent) {
+      unreported.record(task.number, event)
+      progress(event)
+    },
   }
   const result = await gradeInRealTime(job, (plans) => processes.run(plans, { isGraded: true }))
   context.signal.throwIfAborted()
+  unreported.forget(task.number)
   const { report, featuredRun } = result
   await reporter?.add(result)
   if (reporter === undefined) await printReport(report, featuredRun, options, context)

@@ -25,6 +25,7 @@ import type { CliContext } from '../../process/context.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { GradeInvocation } from './command.ts'
+import { reportOnInterrupt } from './interruption.ts'
 import { createReporter } from './reporter.ts'
 
 export async function run(invocation: GradeInvocation): Promise<number> {
@@ -44,8 +45,10 @@ export async function run(invocation: GradeInvocation): Promise<number> {
   const reports: Report[] = []
   const recordErrors: unknown[] = []
   const progress = await showProgress(context, { silent: reporter !== undefined })
+  const unreported = reportOnInterrupt(invocation)
   const results = mapInOrder(submissions, taskLookahead, async (submission) => {
     const onEvent = (event: GradeEvent) => {
+      unreported.record(submission.task.number, event)
       // Show progress only for the task that will be printed next.
       if (submission === submissions[reports.length]) progress(event)
     }
@@ -62,6 +65,8 @@ export async function run(invocation: GradeInvocation): Promise<number> {
     const recordError = tryToRecord(submission, result, seed, context)
     if (recordError !== undefined) recordErrors.push(recordError)
     const { report } = result
+    // A reporter prints nothing until the last task is done.
+    if (reporter === undefined) unreported.forget(report.task)
     if (summary) context.print(summary.renderResultLine(submission.task, report, context.style))
     else if (reporter === undefined) {
       if (reports.length > 0) context.print('', context.style.symbols.rule.repeat(context.style.width), '')
@@ -137,12 +142,14 @@ async function watchAndGrade(
   const { renderVerdict } = await import('../../../ui/print/report-text.ts')
   const { renderRerunResult } = await import('../../../ui/print/result-lines.ts')
   const progress = await showProgress(context)
+  const unreported = reportOnInterrupt(invocation)
   const quit = listenForQuit(context)
   let exitCode = 1
   /** The most recent failing run, which is rerun first after a save. */
   let failingPlan: Plan | undefined
   const onEvent = (event: GradeEvent) => {
     if (quit.aborted) return
+    unreported.record(submission.task.number, event)
     progress(event)
     if (event.kind === 'rerun') context.print(...renderRerunResult(event, context.style))
   }
@@ -154,7 +161,7 @@ async function watchAndGrade(
       onEvent,
       keepPass: createPassKeeper(submission, seed, context, AbortSignal.any([context.signal, quit])),
       ...(failingPlan && { rerunPlan: failingPlan }),
-    })
+    }).finally(() => unreported.forget(submission.task.number))
     context.signal.throwIfAborted()
     quit.throwIfAborted()
     const recordError = tryToRecord(submission, result, seed, context)

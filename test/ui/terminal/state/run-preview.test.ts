@@ -11,7 +11,15 @@ import { violatedReport } from '../../reports.ts'
 
 function finishRun(size: number, failed: CheckResult[] = []): GradeEvent {
   const trace = floodTrace(line(size), [broadcast(0, 'n1', 7)], { scenario: `line-${size}` })
-  return { kind: 'run', done: 1, runs: 9, trace, failed, outcome: failed.length > 0 ? 'incorrect' : 'holds' }
+  return {
+    kind: 'run',
+    done: 1,
+    runs: 9,
+    trace,
+    failed,
+    held: [],
+    outcome: failed.length > 0 ? 'incorrect' : 'holds',
+  }
 }
 
 const apply = (run: RunState, ...events: GradeEvent[]) =>
