@@ -21,16 +21,16 @@ const count = (noun: string) => (amount: number) => `${formatNumber(amount)} ${n
  */
 export const quantities = {
   nodes: { max: 25, describe: count('nodes') },
-  values: { max: 2500, describe: count('distinct values') },
-  keys: { max: 2500, describe: count('keys') },
+  values: { max: 1200, describe: count('distinct values') },
+  keys: { max: 1200, describe: count('keys') },
   'value-size': { max: 100_000, describe: (bytes) => `a value of ${formatLength(bytes)}` },
-  repeats: { max: 1100, describe: count('updates of the same value or key') },
+  repeats: { max: 600, describe: count('updates of the same value or key') },
   clients: { max: 120, describe: count('clients that write to one key') },
   'timestamp-range': {
     max: 60 * year,
     describe: (seconds) => `a timestamp ${formatSeconds(seconds)} from the clock`,
   },
-  'idle-time': { max: 90 * minute, describe: (seconds) => `${formatSeconds(seconds)} without requests` },
+  'idle-time': { max: 65 * minute, describe: (seconds) => `${formatSeconds(seconds)} without requests` },
   partition: { max: 16 * minute, describe: (seconds) => `a partition of ${formatSeconds(seconds)}` },
   restarts: { max: 20, describe: count('restarts of one node') },
   stalls: { max: 30, describe: count('stalls of one node') },
