@@ -139,9 +139,13 @@ export function buildFailedResult(
   const { actual: measured, expected: limit } = finding
   const hasNumbers = typeof measured === 'number' && typeof limit === 'number'
   return {
-    ...buildResult(check, 'failed', [finding.message, ...describeLimit(run.plan, passesWith)].join(' ')),
+    ...buildResult(check, 'failed', finding.message),
     ...(check.rule !== undefined && { rule: check.rule }),
     ...toFailureDetails(finding),
+    ...(run.plan.limit && {
+      message: [finding.message, ...describeLimit(run.plan, passesWith)].join(' '),
+      threshold: { quantity: run.plan.limit.quantity, failsWith: run.plan.limit.amount, passesWith },
+    }),
     ...(check.picture && { picture: check.picture }),
     ...(isTrafficRule(check) && { traffic: hasNumbers ? { measured, limit } : {} }),
     scenario,

@@ -1,3 +1,4 @@
+import type { Amount } from '../../course/track/limits.ts'
 import type { Task } from '../../course/track/task.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { BundleResult } from '../../runtime/program/source-location.ts'
@@ -52,6 +53,8 @@ export type GradingJob = Readonly<
     runs: PlannedRun[]
     /** How many generated runs were left out, because the program is slow to simulate. */
     omittedRuns: number
+    /** The limits whose runs this kind of program doesn't get. */
+    unreachedLimits: Amount[]
     onEvent: (event: GradeEvent) => void
     /** On the clock of `now`. */
     startedAt: number
@@ -78,6 +81,7 @@ export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Pr
   })
   return {
     ...options,
+    unreachedLimits: planned.flatMap((run) => (runs.includes(run) ? [] : (run.scenario.limit ?? []))),
     omittedRuns: planned.filter((run) => !isLimitRun(run) && !runs.includes(run)).length,
     grader: execution.adaptGrader(options.grader),
     runs: runs.map((run) => ({ ...run, plan: execution.adaptPlan(run.plan) })),

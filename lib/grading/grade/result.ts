@@ -78,7 +78,7 @@ export function finishGrading({ now, startedAt, onEvent }: GradingJob, graded: G
 }
 
 function listNotes(
-  { task, grader, runs, omittedRuns, execution }: GradingJob,
+  { task, grader, runs, omittedRuns, unreachedLimits }: GradingJob,
   { tally, fatalError }: Judgment,
 ): NonNullable<Report['notes']> {
   const { standing, endlessRetries, replyLoop, stoppedRun, unfinished } = tally
@@ -115,13 +115,10 @@ function listNotes(
       id: 'fewer-runs',
       message: `Go is slower to simulate, so this grading had ${generated} of the usual ${generated + omittedRuns} generated runs. \`npx workbench fuzz ${task.number}\` runs more.`,
     })
-  const unreached = grader.scenarios.flatMap(({ limit }) =>
-    limit && !execution.canReach(limit.quantity) ? describeAmount(limit) : [],
-  )
-  if (unreached.length > 0 && standing === 'holds')
+  if (unreachedLimits.length > 0 && standing === 'holds')
     notes.push({
       id: 'unreached-limits',
-      message: `This kind of program isn't tested with ${unreached.join(', or ')}.`,
+      message: `This kind of program isn't tested with ${unreachedLimits.map(describeAmount).join(', or ')}.`,
     })
   return notes
 }

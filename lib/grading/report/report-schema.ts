@@ -69,6 +69,7 @@ const check = z.object({
   scenario: string.optional(),
   seed: count.optional(),
   shrunkFrom: runSize.optional(),
+  threshold: z.object({ quantity: string, failsWith: count, passesWith: count.optional() }).optional(),
   size: runSize.optional(),
   replay: string.optional(),
   at: time.optional(),

@@ -135,6 +135,8 @@ export type CheckResult = {
   seed?: number
   /** The run's size before shrinking, if it was shrunk. */
   shrunkFrom?: RunSize
+  /** Set if a limit run failed. Durations are in seconds. */
+  threshold?: { quantity: string; failsWith: number; passesWith?: number | undefined }
   size?: RunSize
   /** The ID to pass to `workbench replay`. */
   replay?: string
