@@ -21,6 +21,7 @@ import { nodeCommand } from './commands/node/command.ts'
 import { playCommand } from './commands/play/command.ts'
 import { prerequisitesCommand } from './commands/prerequisites/command.ts'
 import { readingCommand } from './commands/reading/command.ts'
+import { repairCommand } from './commands/repair/command.ts'
 import { replayCommand } from './commands/replay/command.ts'
 import { reportCommand } from './commands/report/command.ts'
 import { resetCommand } from './commands/reset/command.ts'
@@ -52,6 +53,7 @@ export const helpGroups = {
   ],
   Experiment: [
     withHandler(playCommand, () => import('./commands/play/run.ts')),
+    withHandler(repairCommand, () => import('./commands/repair/run.ts')),
     withHandler(fanoutCommand, () => import('./commands/fanout/run.ts')),
     withHandler(compareCommand, () => import('./commands/compare/run.ts')),
     withHandler(lwwDemoCommand, () => import('./commands/lww-demo/run.ts')),

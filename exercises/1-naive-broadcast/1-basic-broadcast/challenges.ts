@@ -1,6 +1,6 @@
 import { attack, type Challenge, leavesGap, notMet } from '#challenges'
 import { fail, format, type Run, step } from '#checks'
-import { lineTopology, rectangularGridTopology, ringTopology } from '#scenarios'
+import { lineTopology, rectangularGridTopology, ringTopology, times } from '#scenarios'
 
 const { send, wait, drop } = attack
 const broadcast = { type: 'broadcast' }
@@ -10,6 +10,7 @@ const joinEnds = { type: 'topology', topology: ringTopology(3) }
 export const challenges: Challenge[] = [
   {
     slug: 'one-left-out',
+    title: 'One node is left out',
     goal: 'Make exactly one node miss a value for good.',
     cluster: rectangularGridTopology(6, 3),
     requests: [broadcast],
@@ -23,6 +24,7 @@ export const challenges: Challenge[] = [
   },
   {
     slug: 'no-dedup',
+    title: 'A flood that never stops',
     program: 'mistakes/no-dedup.ts',
     goal: 'Make the nodes keep sending messages long after the last request.',
     note: 'The topology request on offer links all three nodes to each other.',
@@ -35,6 +37,14 @@ export const challenges: Challenge[] = [
     lesson:
       'The program forwards every copy, even of a value that it has seen, so a value circles a cycle forever. Deduplicate before forwarding.',
     attacks: () => [[send('n1', joinEnds), send('n3', joinEnds), wait(1000), send('n1', broadcast)]],
+    repair: {
+      attacks: (nodes) =>
+        [2, 10, 300].map((count) => [
+          ...nodes.map((node) => send(node, joinEnds)),
+          wait(1000),
+          ...times(count, (index) => send(nodes[index % nodes.length] as string, broadcast)),
+        ]),
+    },
   },
 ]
 

@@ -7,6 +7,7 @@ const broadcast = { type: 'broadcast' }
 export const challenges: Challenge[] = [
   {
     slug: 'split-tree',
+    title: 'One crash splits the tree',
     goal: 'Make a value reach at least two live nodes, and miss at least two for good.',
     note: 'To see the tree, broadcast a value and press space.',
     cluster: rectangularGridTopology(6, 3),

@@ -7,6 +7,7 @@ const broadcast = { type: 'broadcast' }
 export const challenges: Challenge[] = [
   {
     slug: 'no-neighbors',
+    title: 'A node runs out of neighbors',
     goal: 'Make at least one live node miss a value for good, while another one has it.',
     cluster: rectangularGridTopology(6, 3),
     requests: [broadcast],

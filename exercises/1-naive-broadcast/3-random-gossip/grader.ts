@@ -72,6 +72,10 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  answers: [
+    { task: '1.2', slug: 'split-tree' },
+    { task: '1.1', slug: 'one-left-out' },
+  ],
   challenges,
   playground: { topology: fullMeshTopology },
 })

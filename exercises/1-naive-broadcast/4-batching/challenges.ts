@@ -7,6 +7,7 @@ const broadcast = { type: 'broadcast' }
 export const challenges: Challenge[] = [
   {
     slug: 'lost-buffer',
+    title: 'A value dies in a buffer',
     goal: 'Make a live node miss a value for good, although its origin stays up and every message that carries it arrives.',
     note: 'Every node was configured with a batch delay of 2 s.',
     cluster: lineTopology(4),

@@ -1,4 +1,4 @@
-import { attack, type Challenge, leavesGap, notMet } from '#challenges'
+import { attack, type Challenge, leavesGap, listPairs, notMet } from '#challenges'
 import { type Exchange, failRequest, format, type Run, step } from '#checks'
 import { lineTopology } from '#scenarios'
 import type { Value } from '#trace'
@@ -13,6 +13,7 @@ const minAgeMs = 3000
 export const challenges: Challenge[] = [
   {
     slug: 'split-brain',
+    title: 'Split brain',
     goal: 'Get two reads that each have a value that the other lacks, at least 3 s after both values were written.',
     cluster: lineTopology(4),
     requests: [broadcast, read],
@@ -34,6 +35,7 @@ export const challenges: Challenge[] = [
   },
   {
     slug: 'fire-and-forget',
+    title: 'A lost value is never resent',
     program: 'mistakes/fire-and-forget.ts',
     goal: 'Make a node end up with a later value, but without an earlier one from the same node.',
     cluster: lineTopology(3),
@@ -52,6 +54,20 @@ export const challenges: Challenge[] = [
     attacks: () => [
       [partition('n3'), send('n1', broadcast), wait(1000), heal(), wait(1000), send('n1', broadcast)],
     ],
+    repair: {
+      attacks: (nodes) =>
+        [1000, 20_000, 600_000].flatMap((ms) =>
+          listPairs(nodes).map(([origin, victim]) => [
+            partition(victim),
+            send(origin, broadcast),
+            send(origin, broadcast),
+            wait(ms),
+            heal(),
+            wait(1000),
+            send(origin, broadcast),
+          ]),
+        ),
+    },
   },
 ]
 

@@ -8,6 +8,7 @@ const read = { type: 'read' }
 export const challenges: Challenge[] = [
   {
     slug: 'read-goes-back',
+    title: 'A read goes back in time',
     goal: "Make a value appear in one node's reads, then vanish, and then appear again.",
     note: 'A node restarts with empty memory.',
     cluster: 4,

@@ -70,5 +70,6 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  answers: [{ task: '1.3', slug: 'no-neighbors' }],
   challenges,
 })

@@ -17,6 +17,7 @@ const maxIdleRate = 2000
 export const challenges: Challenge[] = [
   {
     slug: 'only-copy',
+    title: 'The only copy is lost',
     goal: 'Make a value vanish from the whole cluster, at least 3 s after it was acknowledged.',
     note: 'A node restarts with empty memory.',
     cluster: 4,
@@ -37,6 +38,7 @@ export const challenges: Challenge[] = [
   },
   {
     slug: 'always-full-state',
+    title: 'Idle nodes waste bandwidth',
     program: 'mistakes/always-full-state.ts',
     goal: 'Make each node send over 2,000 bytes/s on average, while all nodes are in sync.',
     cluster: 3,
@@ -48,6 +50,16 @@ export const challenges: Challenge[] = [
     lesson:
       'Every exchange carries the whole set along with its digest, so idle traffic grows with the data. Send the digest first, and the values only on a mismatch.',
     attacks: () => [documents.map((document) => send('n1', document))],
+    repair: {
+      attacks: (nodes) =>
+        nodes.flatMap((node) => {
+          const writes = documents.map((document) => send(node, document))
+          return [
+            [partition(node), ...writes, wait(3000)],
+            [...writes, wait(3000), restart(node)],
+          ]
+        }),
+    },
   },
 ]
 

@@ -7,6 +7,7 @@ const broadcast = { type: 'broadcast' }
 export const challenges: Challenge[] = [
   {
     slug: 'one-message',
+    title: 'One message cuts off six nodes',
     goal: 'Make six of the seven nodes miss a value for good.',
     note: 'To see the tree, broadcast a value and press space.',
     cluster: fullMeshTopology(7),

@@ -7,6 +7,7 @@ const broadcast = { type: 'broadcast' }
 export const challenges: Challenge[] = [
   {
     slug: 'lost-twice',
+    title: 'The fallback gives up',
     goal: 'Make a node miss a value for good, although no node crashes.',
     note: 'To see the tree, broadcast a value and press space.',
     cluster: fullMeshTopology(5),
@@ -26,6 +27,7 @@ export const challenges: Challenge[] = [
   },
   {
     slug: 'premature-ack',
+    title: 'An ack comes too early',
     program: 'mistakes/premature-ack.ts',
     goal: "Make a live node miss a value for good, while the value's origin stays up.",
     note: 'To see the tree, broadcast a value and press space.',
@@ -39,5 +41,21 @@ export const challenges: Challenge[] = [
     lesson:
       'A relay acked before the nodes behind it had the value, so the origin stopped waiting, and the fallback died with the relay. With end-to-end acks, the origin keeps waiting.',
     attacks: () => [[crash('n2'), wait(1000), send('n3', broadcast), wait(300), crash('n1')]],
+    repair: {
+      attacks: (nodes) =>
+        listPairs(nodes).flatMap(([first, second]) => {
+          // The origins are the first and the last node that stay up, which are far apart in most trees.
+          const live = nodes.filter((node) => node !== first && node !== second)
+          return [live[0], live.at(-1)].flatMap((origin = '') =>
+            [25, 65, 300].map((ms) => [
+              crash(first),
+              wait(1000),
+              send(origin, broadcast),
+              wait(ms),
+              crash(second),
+            ]),
+          )
+        }),
+    },
   },
 ]

@@ -50,6 +50,7 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  answers: [{ task: '3.1', slug: 'one-message' }],
   challenges,
   playground: { nodes: 7 },
 })

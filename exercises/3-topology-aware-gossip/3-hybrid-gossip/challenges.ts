@@ -7,6 +7,7 @@ const broadcast = { type: 'broadcast' }
 export const challenges: Challenge[] = [
   {
     slug: 'beyond-repair',
+    title: 'Gossip has no copy to repair from',
     goal: 'Make every live node miss an acknowledged value for good.',
     note: 'To see the tree, broadcast a value and press space.',
     cluster: fullMeshTopology(7),

@@ -76,6 +76,7 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  answers: [{ task: '3.2', slug: 'lost-twice' }],
   challenges,
   playground: { nodes: 7 },
 })

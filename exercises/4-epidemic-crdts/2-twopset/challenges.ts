@@ -1,16 +1,18 @@
 import { attack, type Challenge, notMet } from '#challenges'
 import { fail, failRequest, format, type Run, step } from '#checks'
 
-const { send, wait, partition } = attack
+const { send, wait, partition, skew } = attack
 const read = { type: 'read' }
 const add = { type: 'add', element: 'milk' }
 const remove = { type: 'remove', element: 'milk' }
 
 const minGapMs = 3000
+const tenYearsMs = 10 * 365 * 24 * 3_600_000
 
 export const challenges: Challenge[] = [
   {
     slug: 'late-tombstone',
+    title: 'A tombstone cancels a later add',
     goal: 'Make a node hold "milk" after an add and then lose it, although that add came at least 3 s after the last remove.',
     cluster: 3,
     requests: [add, remove, read],
@@ -33,11 +35,12 @@ export const challenges: Challenge[] = [
   },
   {
     slug: 'zombie',
+    title: 'The deleted element returns',
     program: 'references/expiring-tombstones.ts',
     goal: 'Remove "milk", and make it come back on every node without adding it again.',
     cluster: 3,
     requests: [add, remove, read],
-    faults: { partition: 1 },
+    faults: { partition: 1, skew: 1 },
     evaluate: resurrects,
     hint: 'This program purges a tombstone after 5 s. What if a replica is away for longer than that?',
     lesson:
@@ -47,6 +50,18 @@ export const challenges: Challenge[] = [
       url: 'https://cassandra.apache.org/doc/latest/cassandra/managing/operating/compaction/tombstones.html',
     },
     attacks: () => [[send('n1', add), wait(1000), partition('n3'), send('n1', remove), wait(7000)]],
+    repair: {
+      attacks: (nodes) =>
+        nodes.flatMap((node) => {
+          const removal = [send(node, add), wait(1000), partition(node), send(node, remove)]
+          return [
+            [...removal, wait(90_000)],
+            [...removal, wait(1000), skew(node, tenYearsMs), wait(7000)],
+          ]
+        }),
+      tradeOff:
+        'No timeout is safe. Either keep each tombstone forever, which costs memory, or until every node has it, so that one absent node stops all purging.',
+    },
   },
 ]
 
@@ -62,7 +77,9 @@ function* losesLaterAdd(run: Run) {
     .toReversed()) {
     const loss = run.events('forget').find(({ node, at }) => node === write.node && at > write.at)
     const delay = format.time(write.at - removal.at)
-    if (loss === undefined) yield notMet(`${write.node} didn't hold "milk" after that add, or never lost it.`)
+    const isKept = !run.replicas.nodesMissing('milk').includes(write.node)
+    if (loss === undefined)
+      yield notMet(`${write.node} ${isKept ? 'kept' : 'never held'} "milk" after the last add.`)
     else if (write.at - removal.at < minGapMs)
       yield notMet(`${write.node} lost "milk", but the add came only ${delay} after the remove.`)
     else
@@ -80,7 +97,7 @@ function resurrects(run: Run) {
   if (last?.request.type !== 'remove') return notMet('The last acknowledged update must be a remove.')
   const revival = run.events('learn').findLast(({ node, at }) => node === last.node && at > last.at)
   if (!revival || run.replicas.nodesMissing('milk').length > 0)
-    return notMet('The tombstone reached every node, and "milk" stayed removed.')
+    return notMet(`"milk" didn't come back on every node.`)
   return fail({
     reason: 'element-resurrected',
     message: `${last.node} removed "milk" at ${format.time(last.at)}, and now every node has it.`,

@@ -1,4 +1,4 @@
-import { attack, type Challenge, notMet } from '#challenges'
+import { attack, type Challenge, listPairs, notMet } from '#challenges'
 import { fail, failRequest, format, type Run, step, sum } from '#checks'
 import { getStoreHistory } from '#stores'
 import { findStoreWrites } from '#trace'
@@ -17,6 +17,7 @@ const minGapMs = 3000
 export const challenges: Challenge[] = [
   {
     slug: 'older-wins',
+    title: 'The older write wins',
     goal: 'Make an acknowledged write lose to one that was made at least 3 s earlier.',
     cluster: 3,
     requests: [write, readKey],
@@ -31,6 +32,7 @@ export const challenges: Challenge[] = [
   },
   {
     slug: 'unwritable-key',
+    title: "The key can't be written",
     program: 'mistakes/wall-clock-only.ts',
     goal: 'Make a node acknowledge a write and never store it, at a time when every clock is correct.',
     cluster: 3,
@@ -47,9 +49,25 @@ export const challenges: Challenge[] = [
     attacks: () => [
       [skew('n1', 60_000), send('n1', write), wait(1000), skew('n1', -60_000), wait(2000), send('n2', write)],
     ],
+    repair: {
+      attacks: (nodes) =>
+        [60_000, 86_400_000].flatMap((ms) =>
+          nodes.flatMap((first) =>
+            nodes.map((second) => [
+              skew(first, ms),
+              send(first, write),
+              wait(1000),
+              skew(first, -ms),
+              wait(2000),
+              send(second, write),
+            ]),
+          ),
+        ),
+    },
   },
   {
     slug: 'no-tie-breaker',
+    title: 'A tie is never broken',
     program: 'mistakes/no-tie-breaker.ts',
     goal: 'Make the nodes disagree about x for good.',
     cluster: 3,
@@ -60,6 +78,13 @@ export const challenges: Challenge[] = [
     lesson:
       'With equal timestamps, each node keeps the entry that it got first, so gossip changes nothing. Break ties by node ID.',
     attacks: () => [[send('n1', red), send('n3', blue)]],
+    repair: {
+      attacks: (nodes) =>
+        listPairs(nodes).flatMap(([a, b]) => [
+          [send(a, red), send(b, blue)],
+          [partition(a), send(a, red), send(b, blue), wait(3000)],
+        ]),
+    },
   },
 ]
 

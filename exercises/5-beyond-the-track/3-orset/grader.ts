@@ -60,4 +60,5 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  answers: [{ task: '4.2', slug: 'late-tombstone' }],
 })

@@ -2,7 +2,7 @@ import { attack, type Challenge, notMet } from '#challenges'
 import { type Exchange, fail, type Run, step, sum } from '#checks'
 import { getStoreHistory } from '#stores'
 
-const { send, wait, restart } = attack
+const { send, wait, restart, partition } = attack
 const read = { type: 'read' }
 const addTen = { type: 'add', delta: 10 }
 const addThree = { type: 'add', delta: 3 }
@@ -10,6 +10,9 @@ const addThree = { type: 'add', delta: 3 }
 export const challenges: Challenge[] = [
   {
     slug: 'reused-identity',
+    title: 'A restart loses an add',
+    // Task 5.5 has no crashes, so its solution has this flaw.
+    program: 'solution.ts',
     goal: 'Make the cluster lose an add, although no crash destroys its only copy.',
     note: 'Each node counts its adds under its own ID, and restarts with empty memory.',
     cluster: 3,
@@ -21,6 +24,22 @@ export const challenges: Challenge[] = [
       'The node reused its ID with a fresh count, so merges kept only one of its two counts. Riak lost writes this way. Give each incarnation its own ID.',
     source: { title: "Riak's issue 679", url: 'https://github.com/basho/riak_kv/issues/679' },
     attacks: () => [[send('n1', addTen), wait(2000), restart('n1'), send('n1', addThree)]],
+    repair: {
+      attacks: (nodes) =>
+        [0, 3000, 60_000].flatMap((ms) =>
+          nodes.map((node) => [
+            send(node, addTen),
+            wait(2000),
+            partition(node),
+            restart(node),
+            wait(ms),
+            send(node, addThree),
+            wait(3000),
+          ]),
+        ),
+      tradeOff:
+        'Without a disk, either each restart adds an entry to the state for good, or a restarted node must hold back its count until it has heard from every peer.',
+    },
   },
 ]
 

@@ -7,10 +7,13 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
+import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import { recordChallenge } from '../../course/workspace/record.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
+import { saveAttack } from '../../grading/challenges/saved-attacks.ts'
+import { createSimulator } from '../../grading/challenges/search.ts'
 import { loadGrader } from '../../grading/grader/load-grader.ts'
 import { addReplicaModel } from '../../grading/grader/replica-rules.ts'
 import { serializePlanFile } from '../../grading/playground/plan-file.ts'
@@ -80,8 +83,13 @@ export function createPlaygroundServices(
       const { loadChallenge } = await import('./challenge.ts')
       return loadChallenge(task, request, workspace, getSandbox())
     },
-    recordWin: (task, slug) =>
-      recordChallenge(workspace, { task: task.number, at: new Date().toISOString(), slug }),
+    simulate: (bundle, plan) => createSimulator(getSandbox(), bundle)(plan),
+    recordWin(task, slug, plan) {
+      const id = { task: task.number, slug }
+      saveAttack(workspace, id, 'yours', plan)
+      if (!getTaskProgress(readProgress(workspace), task).challenges?.includes(slug))
+        recordChallenge(workspace, { ...id, at: new Date().toISOString() })
+    },
     async save({ task, plan, file, isReference }) {
       const path = findUnusedPath(cwd, `play-${task.number}`)
       const name = formatPath(path, cwd)

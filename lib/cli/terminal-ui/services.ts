@@ -71,11 +71,12 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     track,
     getProgress(task) {
       const progress = readProgress(workspace)
-      const { status, setback, challenges, attempts, hintsSeen } = getTaskProgress(progress, task)
+      const { status, setback, challenges, repairs, attempts, hintsSeen } = getTaskProgress(progress, task)
       return {
         status,
         setback,
         challenges,
+        repairs,
         stars: countEarnedStars(progress, task),
         attempts,
         hints: hintsSeen,
@@ -180,6 +181,23 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       if (editor !== undefined) await openInEditor(editor, { file, line }, process.platform)
       return read() !== before
     },
+    listChallenges: async () => (await import('../../grading/challenges/list.ts')).listChallenges(track),
+    openRepair: async (task, slug) =>
+      (await import('../../grading/repair/open-repair.ts')).openRepair(workspace, task, slug),
+    checkRepair: (repair, signal, onProgress) =>
+      runCancelable(signal, async (runner) => {
+        const { checkRepair, isRepaired } = await import('../../grading/repair/check-repair.ts')
+        const { recordRepair } = await import('../../grading/repair/open-repair.ts')
+        const result = await checkRepair(repair, {
+          sandbox: runner,
+          now,
+          signal,
+          onProgress,
+          pause: pauseForInput,
+        })
+        if (isRepaired(result)) recordRepair(workspace, repair, date())
+        return result
+      }),
     playground: createPlaygroundServices(workspace, cwd, getSandbox),
     clock: {
       now,

@@ -15,7 +15,7 @@ export type JournalEntry =
   | ({ kind: 'attempt' } & GradingAttempt)
   | ({ kind: 'hint' } & HintSeen)
   | ({ kind: 'solution' } & SolutionSeen)
-  | ({ kind: 'challenge' } & ChallengeSolved)
+  | ({ kind: 'challenge' | 'repair' } & ChallengeSolved)
 
 export type GradingAttempt = { task: string; at: string; verdict: string; stars: number; seed: number }
 
@@ -73,7 +73,7 @@ function isDamaged(line: string): boolean {
   if (line.trim() === '') return false
   const { kind } = parseFields(line)
   const isFromNewerVersion =
-    typeof kind === 'string' && !['attempt', 'hint', 'solution', 'challenge'].includes(kind)
+    typeof kind === 'string' && !['attempt', 'hint', 'solution', 'challenge', 'repair'].includes(kind)
   return !isFromNewerVersion && parseEntry(line) === undefined
 }
 
@@ -111,6 +111,7 @@ function parseEntry(line: string): JournalEntry | undefined {
     case 'hint':
       return isNonNegativeInteger(level) ? { kind, task, at, level } : undefined
     case 'challenge':
+    case 'repair':
       return typeof slug === 'string' ? { kind, task, at, slug } : undefined
     case 'solution':
       return { kind, task, at }

@@ -19,7 +19,9 @@ export type TaskProgress = {
   /** Hint levels, in the order they were shown. */
   hintsSeen: number[]
   /** The slugs of the solved challenges. They never affect the status. */
-  challenges?: string[]
+  challenges?: string[] | undefined
+  /** The slugs of the challenges whose program was also repaired. */
+  repairs?: string[] | undefined
 }
 
 export function readProgress(workspace: Workspace): Progress {
@@ -66,6 +68,8 @@ function applyEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
       return { ...before, status, hintsSeen: [...new Set([...before.hintsSeen, entry.level])] }
     case 'challenge':
       return { ...before, challenges: [...new Set([...(before.challenges ?? []), entry.slug])] }
+    case 'repair':
+      return { ...before, repairs: [...(before.repairs ?? []), entry.slug] }
     case 'solution':
       return { ...before, status }
   }

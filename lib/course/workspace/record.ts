@@ -21,8 +21,12 @@ export function recordSolution(workspace: Workspace, solution: SolutionSeen): vo
   appendEntry(workspace, { kind: 'solution', ...solution })
 }
 
-export function recordChallenge(workspace: Workspace, challenge: ChallengeSolved): void {
-  appendEntry(workspace, { kind: 'challenge', ...challenge })
+export function recordChallenge(
+  workspace: Workspace,
+  challenge: ChallengeSolved,
+  kind: 'challenge' | 'repair' = 'challenge',
+): void {
+  appendEntry(workspace, { kind, ...challenge })
 }
 
 /** Returns a task's attempts, oldest first. */

@@ -8,16 +8,14 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Challenge } from '../grader/challenge.ts'
 import type { Grader } from '../grader/grader.ts'
-import { runBundle } from '../grader/run-plans.ts'
-import { type ChallengeSearch, searchChallenge } from './search.ts'
+import { type ChallengeSearch, createSimulator, searchChallenge } from './search.ts'
 
 /** A challenge, with a program against which a solution is known. */
 export type PreparedChallenge = {
   spec: Challenge
-  program: { kind: 'own' | 'solution' | 'example'; file: string }
+  program: { kind: 'own' | 'solution' | 'example' | 'repair'; file: string }
   /** The build that was searched. Playing it, and not the file, keeps an edit from making the challenge impossible. */
   bundle: Bundle
   solution: Plan
@@ -70,11 +68,7 @@ export async function prepareChallenge(
     const built = await bundleProgram(program.file)
     if (built.kind !== 'built') return { kind: 'build-error' }
     const { bundle } = built
-    const simulate = async (plan: Plan) => {
-      const [trace] = await runBundle(sandbox, bundle, [plan])
-      signal?.throwIfAborted()
-      return trace as Trace
-    }
+    const simulate = createSimulator(sandbox, bundle, signal)
     const result = await searchChallenge({ grader, challenge: spec, simulate })
     if (result.kind === 'found' && result.par === 0 && program.kind === 'own')
       return { kind: 'already-broken' }

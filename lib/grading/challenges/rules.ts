@@ -52,9 +52,12 @@ export function completeRequest(grader: Grader, plan: Plan, node: string, reques
 
 export const countMoves = ({ faults }: Plan) => faults.length
 
+export const listMoves = (challenge: Challenge, { faults }: Plan) =>
+  faults.flatMap((fault) => classifyFault(challenge, fault) ?? [])
+
 /** The kinds of fault that the plan hasn't used up. */
-export function listMovesLeft(challenge: Challenge, { faults }: Plan): MoveKind[] {
-  const used = faults.map((fault) => classifyFault(challenge, fault))
+export function listMovesLeft(challenge: Challenge, plan: Plan): MoveKind[] {
+  const used = listMoves(challenge, plan)
   const limits = Object.entries(challenge.faults) as [MoveKind, number][]
   return limits
     .filter(([move, limit]) => used.filter((other) => other === move).length < limit)
@@ -111,7 +114,7 @@ function classifyFault({ faults }: Challenge, fault: Fault): MoveKind | undefine
 }
 
 /** The free actions that must come before a verdict: healing any partition, and starting the nodes that are restarting. */
-export function listRepairs(challenge: Challenge, plan: Plan): LiveAction[] {
+export function listRecoveryActions(challenge: Challenge, plan: Plan): LiveAction[] {
   const { partitions, nodeStates } = getActiveFaults(plan, plan.until)
   const restarting = challenge.faults.restart
     ? plan.nodes.filter((node) => nodeStates[node] === 'crashed')
@@ -120,17 +123,17 @@ export function listRepairs(challenge: Challenge, plan: Plan): LiveAction[] {
   return [...heals, ...restarting.map((node): LiveAction => ({ kind: 'restart', node }))]
 }
 
-/** When the cluster has had its time to recover. Infinity before the first action, and while a repair is outstanding. */
+/** When the cluster has had its time to recover. Infinity before the first action, and while one of those is outstanding. */
 export function getVerdictTime(challenge: Challenge, plan: Plan): number {
   const last = listActions(plan).at(-1)
-  return last === undefined || listRepairs(challenge, plan).length > 0
+  return last === undefined || listRecoveryActions(challenge, plan).length > 0
     ? Infinity
     : last.at + getRecoveryMs(challenge)
 }
 
-/** Makes the outstanding repairs, and extends the plan until its verdict is due. */
+/** Takes the outstanding recovery actions, and extends the plan until its verdict is due. */
 export function addRecovery(challenge: Challenge, plan: Plan): Plan {
-  const repaired = listRepairs(challenge, plan).reduce(applyAction, plan)
-  const lastAt = listActions(repaired).at(-1)?.at ?? 0
-  return advancePlan(repaired, Math.max(0, lastAt + getRecoveryMs(challenge) - repaired.until))
+  const healed = listRecoveryActions(challenge, plan).reduce(applyAction, plan)
+  const lastAt = listActions(healed).at(-1)?.at ?? 0
+  return advancePlan(healed, Math.max(0, lastAt + getRecoveryMs(challenge) - healed.until))
 }

@@ -96,5 +96,7 @@ export async function addDebrief(
   if (passed === undefined || result.report.verdict !== 'passed') return result
   onEvent({ kind: 'stage', stage: 'debriefing' })
   const gradedRuns = execution.kind === 'real-time' ? undefined : tally.debriefRuns
-  return amendReport(result, { debrief: await buildDebrief({ ...job, passed, gradedRuns }) })
+  const debrief = await buildDebrief({ ...job, passed, gradedRuns })
+  const rematch = job.bundled.kind === 'built' && (await job.playRematch?.(job.bundled.bundle))
+  return amendReport(result, { debrief: { ...debrief, ...(rematch && { rematch }) } })
 }

@@ -1,7 +1,7 @@
 import type { Amount } from '../../course/track/limits.ts'
 import type { Task } from '../../course/track/task.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
-import type { BundleResult } from '../../runtime/program/source-location.ts'
+import type { Bundle, BundleResult } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace } from '../../simulator/trace/trace.ts'
@@ -9,7 +9,7 @@ import { uniqueById } from '../evaluate/evaluate.ts'
 import type { MaxCaps } from '../evaluate/heavy-runs.ts'
 import { type Execution, selectExecution } from '../grader/execution.ts'
 import type { Grader, Scenario } from '../grader/grader.ts'
-import type { PassedPrograms } from '../grader/lesson.ts'
+import type { PassedPrograms, Rematch } from '../grader/lesson.ts'
 import type { PlannedRun } from '../grader/planned-runs.ts'
 import { isLimitRun } from '../grader/planned-runs.ts'
 import type { GradeEvent } from '../report/grade-event.ts'
@@ -43,6 +43,8 @@ export type GradeOptions = {
   caps?: MaxCaps
   /** If set, a pass gets a debrief, which may run these programs too. */
   passed?: PassedPrograms
+  /** Replays the learner's attack on an earlier task, for the debrief. */
+  playRematch?: ((bundle: Bundle) => Promise<Rematch | undefined>) | undefined
 }
 
 /** What every stage of a grading shares. `grader` and `runs` are adapted to the way that the program runs. */

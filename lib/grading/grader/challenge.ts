@@ -4,8 +4,10 @@ import type { PictureKind, Rule } from '../checks/finding.ts'
 
 /** A puzzle in the playground: the learner injects faults until a program shows a symptom. */
 export type Challenge = {
-  /** Unique within the task. It names the challenge on the command line, in saved plans and in the journal. */
+  /** Unique in the course. It names the challenge on the command line, in saved plans and in the journal. */
   slug: string
+  /** A few words for the list of challenges. */
+  title: string
   /** A program in the task's solutions folder, such as "mistakes/no-dedup.ts". Without it, the learner's own runs. */
   program?: string
   /** One sentence that names the symptom, and doesn't say how to produce it. */
@@ -33,6 +35,13 @@ export type Challenge = {
   source?: { title: string; url: string }
   /** The attacks that the search tries, in order. They may have more steps than they need, because a winner is shrunk. */
   attacks(nodes: string[]): Attack[]
+  /** Lets the learner fix a copy of `program`. The task's solutions folder has our fix, `repairs/<slug>.ts`. */
+  repair?: {
+    /** Tried after `attacks`, mildest first. They should break the fixes that only hide the symptom. */
+    attacks(nodes: string[]): Attack[]
+    /** What every fix has to give up, if anything. */
+    tradeOff?: string
+  }
 }
 
 /** A crashed node stays down, while a restarted one comes back empty. Healing and starting a node again are free. */

@@ -40,6 +40,8 @@ export type Grader = {
   debrief?: DebriefSpec
   /** The first one is offered after a pass. */
   challenges?: Challenge[]
+  /** Earlier tasks' challenges that this task's design withstands. The debrief replays the learner's attack on one. */
+  answers?: { task: string; slug: string }[]
   schedules?: ScheduleSpace
   /** Set if a program that passes every scenario must also pass a short search of `schedules`. */
   searchesWhileGrading?: true

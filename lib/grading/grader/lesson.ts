@@ -74,6 +74,7 @@ export type Debrief = {
   question: string
   /** The slug of the task's first challenge, if it has one. */
   challenge?: string
+  rematch?: Rematch | undefined
   /** Whether `compare --mine` has a row for this task. */
   isComparable: boolean
   /** Whether this pass is the first of the last required task that was left. */
@@ -81,6 +82,9 @@ export type Debrief = {
   /** The next task that the learner hasn't passed. */
   next?: { number: string; title: string } | undefined
 }
+
+/** What the learner's winning attack on the earlier `task` does to this program. `outcome` is a sentence. */
+export type Rematch = { task: string; isBroken: boolean; outcome: string }
 
 /** The learner's file for each task that they've passed, by task number. */
 export type PassedPrograms = ReadonlyMap<string, string>

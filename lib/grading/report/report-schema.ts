@@ -183,6 +183,7 @@ const debrief = z.object({
   ]),
   question: string,
   challenge: string.optional(),
+  rematch: z.object({ task: taskNumberSchema, isBroken: flag, outcome: string }).optional(),
   isComparable: z.boolean(),
   completesTrack: z.boolean(),
   next: z.object({ number: taskNumberSchema, title: string }).optional(),

@@ -5,9 +5,12 @@ import { tryRefreshTypes } from '../../course/workspace/create.ts'
 import type { UserSession } from '../../course/workspace/learner.ts'
 import { recordAttempt } from '../../course/workspace/record.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
+import type { Workspace } from '../../course/workspace/workspace.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { GradeOptions } from '../grade/job.ts'
 import type { GradeResult } from '../grade/result.ts'
+import type { Grader } from '../grader/grader.ts'
 import type { Report } from '../report/report.ts'
 import { saveRuns } from './saved-runs.ts'
 
@@ -31,7 +34,9 @@ export async function gradeSubmission(
     import('../lesson/programs.ts'),
   ])
   const grader = await loadGrader(findPackageRoot(), task)
-  const debrief = options.skipDebrief ? {} : { passed: listPassedPrograms(workspace) }
+  const playRematch =
+    workspace && grader.answers && ((bundle: Bundle) => tryRematch(workspace, grader, bundle, sandbox))
+  const debrief = options.skipDebrief ? {} : { passed: listPassedPrograms(workspace), playRematch }
   const isStub = isUntouchedStub(readFileSync(file, 'utf8'), task)
   const { keepPass } = options
   const finished = new AbortController()
@@ -42,6 +47,18 @@ export async function gradeSubmission(
   } finally {
     finished.abort()
   }
+}
+
+/** A damaged attack file must not cost the learner a pass. */
+async function tryRematch(workspace: Workspace, grader: Grader, bundle: Bundle, sandbox: ProgramRunner) {
+  const [{ playRematch }, { loadAttack }, { createSimulator }] = await Promise.all([
+    import('../challenges/rematch.ts'),
+    import('../challenges/saved-attacks.ts'),
+    import('../challenges/search.ts'),
+  ])
+  return playRematch(grader, createSimulator(sandbox, bundle), (id) => loadAttack(workspace, id)).catch(
+    () => undefined,
+  )
 }
 
 /** Saves the failing runs and, for an edited workspace file, records the attempt. Throws a UserError if recording fails. */

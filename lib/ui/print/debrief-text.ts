@@ -44,13 +44,20 @@ export function fitSections(height: number, allSections: string[][]): string[] {
 }
 
 /** The summary, the table and the limitation, as separate paragraphs. */
-export function renderFindings({ findings }: Debrief, style: RenderOptions): string[][] {
+export function renderFindings({ findings, rematch }: Debrief, style: RenderOptions): string[][] {
   const { width, paint } = style
   const format = (text: string) => paintCodeSpans(localizeCommands(sanitize(text)), paint)
-  if (findings.kind === 'unmeasured') return [wrap(format(findings.reason), width)]
+  const attack = rematch
+    ? wrap(
+        `${paint('strong', `Your attack on ${rematch.task} ${rematch.isBroken ? 'still works' : 'now fails'}.`)} ${sanitize(rematch.outcome)}`,
+        width,
+      )
+    : []
+  if (findings.kind === 'unmeasured') return [wrap(format(findings.reason), width), attack]
   return [
     wrap(format(style.hideCommandHints ? findings.summary : formatSummaryWithCommand(findings)), width),
     renderDebriefTable(findings, style),
+    attack,
     wrap(`${paint('warn', 'Still breaks:')} ${format(findings.limitation)}`, width),
   ]
 }

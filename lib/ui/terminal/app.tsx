@@ -1,9 +1,11 @@
 import { Box, Text } from 'ink'
+import { ChallengesScreen } from '../screens/challenges/screen.tsx'
 import { EndingScreen } from '../screens/ending/screen.tsx'
 import { FanoutScreen } from '../screens/fanout/screen.tsx'
 import { HintsScreen } from '../screens/hints/screen.tsx'
 import { LwwScreen } from '../screens/lww/screen.tsx'
 import { PlayScreen } from '../screens/playground/screen.tsx'
+import { RepairScreen } from '../screens/repair/screen.tsx'
 import { RunScreen } from '../screens/result/screen.tsx'
 import { SolutionScreen } from '../screens/solution/screen.tsx'
 import { StepperScreen } from '../screens/stepper/screen.tsx'
@@ -42,6 +44,10 @@ function CurrentScreen({ state }: { state: AppState }) {
       return <SolutionScreen screen={screen} state={state} />
     case 'play':
       return <PlayScreen screen={screen} state={state} />
+    case 'challenges':
+      return <ChallengesScreen screen={screen} state={state} />
+    case 'repair':
+      return <RepairScreen screen={screen} state={state} />
     case 'fanout':
       return <FanoutScreen screen={screen} state={state} />
     case 'lww':

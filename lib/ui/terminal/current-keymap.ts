@@ -1,8 +1,10 @@
+import { getChallengesKeymap } from '../screens/challenges/keys.ts'
 import { endingKeys } from '../screens/ending/keys.ts'
 import { getFanoutKeymap } from '../screens/fanout/keys.ts'
 import { getHintKeymap } from '../screens/hints/keys.ts'
 import { getLwwKeymap } from '../screens/lww/keys.ts'
 import { getPlayKeymap } from '../screens/playground/keys.ts'
+import { getRepairKeymap } from '../screens/repair/keys.ts'
 import { getRunKeymap } from '../screens/result/keys.ts'
 import { getSolutionKeymap } from '../screens/solution/keys.ts'
 import { getStepperKeymap } from '../screens/stepper/keys.ts'
@@ -43,6 +45,10 @@ export function getKeymap(state: AppState): Keymap {
       return getSolutionKeymap(getOpenTask(state), state)
     case 'play':
       return getPlayKeymap(screen, state)
+    case 'challenges':
+      return getChallengesKeymap(screen, state)
+    case 'repair':
+      return getRepairKeymap(screen, state)
     case 'fanout':
       return getFanoutKeymap(screen)
     case 'lww':

@@ -5,16 +5,17 @@ import { createEndingLoader } from '../screens/ending/effects.ts'
 import { createRaceLoader } from '../screens/lww/effects.ts'
 import {
   createPlayDriver,
-  createWinRecorder,
+  createWinRecorders,
   loadPlayground,
   savePlan,
 } from '../screens/playground/effects.ts'
 import type { PlaygroundSetup } from '../screens/playground/state/play.ts'
+import { createRepairEffects } from '../screens/repair/effects.ts'
 import { createGrading } from '../screens/result/grading-effects.ts'
 import { loadSavedResult } from '../screens/result/saved-result.ts'
 import type { LastGradingResult } from '../screens/result/state/run.ts'
 import { showsGrading } from '../screens/result/state/run-preview.ts'
-import { isAnimating, isShrinking } from '../screens/result/state/run-reduce.ts'
+import { isAnimating, isShrinking, restoreRun } from '../screens/result/state/run-reduce.ts'
 import { createWhyLoader } from '../screens/result/why-effects.ts'
 import { createStepperLoader } from '../screens/stepper/effects.ts'
 import { createComparisonLoader } from '../screens/study/effects.ts'
@@ -37,7 +38,7 @@ import {
   showsRun,
   type TerminalSize,
 } from './state/app.ts'
-import { type AppAction, reduce, restoreRun } from './state/reduce.ts'
+import { type AppAction, reduce } from './state/reduce.ts'
 
 /** Asks the app to release the terminal, either to quit or to run the editor. */
 export type LeaveRequest =
@@ -94,7 +95,8 @@ export function createSession(
     createComparisonLoader(services, store),
     createEndingLoader(services, store),
     createPlayDriver(services, store, () => events.emit('input')),
-    createWinRecorder(services, store, refreshProgress),
+    ...createWinRecorders(services, store, refreshProgress),
+    ...createRepairEffects(services, store, refreshProgress),
   ]
   const unwatchRecord = services.watchRecord(() => {
     const countAttempts = () => findScreen(state, 'task')?.progress.attempts
@@ -133,10 +135,14 @@ export function createSession(
     else dispatch({ kind: 'task-changed', changes: { watching: false } })
   }
 
-  /** The playground reloads the file itself, and closing it would lose the learner's plan. */
+  /** Grading would close the playground and lose the learner's plan, or close a repair, which has its own file. */
+  function isAwayFromTask(): boolean {
+    return state.stack.some(({ kind }) => kind === 'play' || kind === 'repair')
+  }
+
   function gradeSavedFile(): void {
     const task = findScreen(state, 'task')?.task
-    if (task && !findScreen(state, 'play')) handleIntent({ kind: 'grade', task })
+    if (task && !isAwayFromTask()) handleIntent({ kind: 'grade', task })
   }
 
   function loadEntries(): TrackEntry[] {
@@ -221,6 +227,21 @@ export function createSession(
             setup: await services.playground.loadChallenge(task, { slug, ownFile, signal }),
           }
         })
+      case 'challenge-list':
+        return opener.open('Loading the challenges.', async () => {
+          const challenges = await services.listChallenges()
+          const selected = Math.max(
+            0,
+            challenges.findIndex(({ task }) => task.number === intent.task?.number),
+          )
+          return { kind: 'reopen', screen: { kind: 'challenges', challenges, selected } }
+        })
+      case 'repair':
+        return opener.open('', async () => {
+          const repair = await services.openRepair(intent.task, intent.slug)
+          const revision = (findScreen(state, 'repair')?.revision ?? 0) + 1
+          return { kind: 'reopen', screen: { kind: 'repair', repair, revision } }
+        })
       case 'playground-save':
         return savePlan(intent.play, services, store)
       case 'lww-play':
@@ -265,7 +286,7 @@ export function createSession(
     previewTask: (task: Task) => attempt(() => services.readTask(task)),
     /** Call it when the editor exits. */
     finishEditing(isChanged: boolean) {
-      if (findScreen(state, 'play')) return
+      if (isAwayFromTask()) return
       if (!isChanged) notify('The file is unchanged. Press g to grade it.')
       // In watch mode, saving the file has already started grading.
       else if (!findScreen(state, 'task')?.watching) gradeSavedFile()

@@ -65,3 +65,6 @@ export function describeFailedSearch(result: FailedSearch): string {
       return "Your program doesn't build. Grade it to see the error."
   }
 }
+
+export const describeMoveCount = (moves: number) =>
+  moves === 0 ? 'without a fault' : `in ${pluralize(moves, 'move')}`

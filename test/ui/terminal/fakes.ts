@@ -62,6 +62,9 @@ export function fakeServices(
     watch: () => () => {},
     editorError: undefined,
     openEditor: async () => false,
+    listChallenges: async () => [],
+    openRepair: () => Promise.reject(new Error('This test has no repair.')),
+    checkRepair: () => Promise.reject(new Error('This test has no repair.')),
     playground: {
       load: () => Promise.reject(new Error('This test has no playground.')),
       build: async () => ({ error: { message: 'This test has no program.' } }),
@@ -69,6 +72,7 @@ export function fakeServices(
         throw new Error('This test has no program.')
       },
       loadChallenge: () => Promise.reject(new Error('This test has no challenge.')),
+      simulate: () => Promise.reject(new Error('This test has no challenge.')),
       recordWin() {},
       save: async () => ({ file: 'play-1.1-1.plan.json', command: 'replay' }),
     },

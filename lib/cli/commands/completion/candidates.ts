@@ -6,6 +6,7 @@ import { findPackageRoot } from '../../../course/track/root.ts'
 import { locateWorkspace } from '../../../course/workspace/learner.ts'
 import { statePath } from '../../../course/workspace/workspace.ts'
 import { loadComparisons } from '../../../demos/compare/load.ts'
+import { listChallenges } from '../../../grading/challenges/list.ts'
 import { loadKnownMistakes } from '../../../grading/grader/known-mistakes.ts'
 import { loadGrader } from '../../../grading/grader/load-grader.ts'
 import { parseRunId } from '../../../grading/report/run-id.ts'
@@ -51,7 +52,7 @@ async function findCompletions(
   const option = findPendingOption(command, args)
   const values = option?.choices ?? option?.suggestions
   if (values) return offerWords(values)
-  if (args.at(-1) === '--challenge') return offerWords(await listChallenges(args))
+  if (args.at(-1) === '--challenge') return offerWords(await listTaskChallenges(args))
   // Without a letter, the shell should list folders, and it can't mix those with our candidates.
   if (command.subcommands && args.length === 0 && current !== '') {
     const candidates = Object.entries(command.subcommands).map(([value, description]) => ({
@@ -104,6 +105,10 @@ async function completePlaceholder(syntax: string, current: string, cwd: string)
         allowsPaths: true,
       }
     }
+    case 'challenge':
+      return offerWords(
+        (await listChallenges(loadTrack())).flatMap(({ spec }) => (spec.repair ? spec.slug : [])),
+      )
     case 'shell':
       return offerWords(shells)
     case 'comparison':
@@ -135,7 +140,7 @@ function listTasks(current: string): Candidate[] {
   }))
 }
 
-async function listChallenges(args: string[]): Promise<string[]> {
+async function listTaskChallenges(args: string[]): Promise<string[]> {
   const task = allTasks(loadTrack()).find(({ number, slug }) => args.includes(number) || args.includes(slug))
   const grader = task && (await loadGrader(findPackageRoot(), task))
   return grader?.challenges?.map(({ slug }) => slug) ?? []

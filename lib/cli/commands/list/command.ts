@@ -6,10 +6,11 @@ export const listCommand = {
   summary: 'list the tasks and your progress',
   examples: {
     list: 'every task with its status and stars',
+    'list --challenges': 'the challenges, and which you have broken or repaired',
     'list --json': 'as JSON',
   },
   description: 'Lists the tasks in order, with your progress in this workspace.',
-  options: { json },
+  options: { challenges: { flags: '--challenges', help: 'list the challenges instead of the tasks' }, json },
 } as const satisfies CliCommand
 
 export type ListInvocation = InvocationOf<typeof listCommand>

@@ -6,18 +6,49 @@ import {
   noWorkspaceMessage,
 } from '../../../course/workspace/learner.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
+import { renderSuggestedCommand } from '../../../ui/format/suggested-command.ts'
 import { renderTrack } from '../../../ui/screens/track/text/track-text.ts'
 import type { ListInvocation } from './command.ts'
 
 export async function run({ options, context }: ListInvocation): Promise<number> {
   const track = loadTrack()
   const learner = findLearner(context)
-  if (options.json) context.printJson(toJson(track, learner))
+  if (options.challenges) await printChallenges(track, learner, { options, context })
+  else if (options.json) context.printJson(toJson(track, learner))
   else {
     context.print(...renderTrack(track, buildTrackEntries(allTasks(track), learner), context.style))
     if (learner === undefined) context.notify(noWorkspaceMessage)
   }
   return 0
+}
+
+async function printChallenges(
+  track: Track,
+  learner: Learner | undefined,
+  { options, context }: Omit<ListInvocation, 'args'>,
+) {
+  const [{ listChallenges }, { addStatuses, listChallengeRows, summarizeChallenges }] = await Promise.all([
+    import('../../../grading/challenges/list.ts'),
+    import('../../../ui/screens/challenges/text/challenge-list.ts'),
+  ])
+  const entries = addStatuses(await listChallenges(track), buildTrackEntries(allTasks(track), learner))
+  if (options.json)
+    return context.printJson(
+      entries.map(({ task, spec: { slug, title }, group, status }) => ({
+        task: task.number,
+        slug,
+        title,
+        group,
+        status,
+      })),
+    )
+  const { style } = context
+  context.print(
+    ...listChallengeRows(entries, style).map(({ text }) => text),
+    '',
+    `${summarizeChallenges(entries)}.`,
+    ...renderSuggestedCommand('Play one:', 'npx workbench play 4.2 --challenge zombie', style),
+  )
 }
 
 /** `file` is null outside of a workspace. `setback` is null unless the latest attempt failed or was inconclusive. */

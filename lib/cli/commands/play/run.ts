@@ -3,7 +3,7 @@ import { UserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
-import { locateWorkspace } from '../../../course/workspace/learner.ts'
+import { locateWorkspace, noWorkspaceMessage } from '../../../course/workspace/learner.ts'
 import { resolveSubmission } from '../../../course/workspace/submission.ts'
 import { requireChallenge } from '../../../grading/challenges/prepare.ts'
 import { loadGrader } from '../../../grading/grader/load-grader.ts'
@@ -30,13 +30,25 @@ export async function run(invocation: PlayInvocation): Promise<number> {
   ])
   const workspace = locateWorkspace(context.cwd)
   const shared = createServices(context, loadTrack(), workspace ?? { folder: context.cwd })
-  // The playground needs no workspace. Without one, a win isn't recorded.
+  // The playground needs no workspace. Without one, a win isn't recorded, so there's nothing to repair.
   const services = workspace ? shared.playground : { ...shared.playground, recordWin() {} }
   const playground = await load(services)
-  return runTerminalUi({ ...shared, playground: services, watchRecord: () => () => {} }, context, {
-    playground,
-  })
+  return runTerminalUi(
+    {
+      ...shared,
+      ...(!workspace && { openRepair: rejectRepair }),
+      playground: services,
+      watchRecord: () => () => {},
+    },
+    context,
+    {
+      playground,
+    },
+  )
 }
+
+const rejectRepair = () =>
+  Promise.reject(new UserError('no-workspace', `A repair needs a workspace. ${noWorkspaceMessage}`))
 
 /** The arguments are checked before the terminal is, and a challenge's search runs after both. */
 type SetupLoader = (services: PlaygroundServices) => PlaygroundSetup | Promise<PlaygroundSetup>

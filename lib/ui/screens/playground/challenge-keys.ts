@@ -3,6 +3,7 @@ import type { MoveKind } from '../../../grading/grader/challenge.ts'
 import { listActions } from '../../../grading/playground/actions.ts'
 import { truncatePlan } from '../../../grading/scenarios/live-plan.ts'
 import { bind, bindAction, hide, type KeyBinding, unavailable, unless } from '../../terminal/keys/keymap.ts'
+import { bindRepair } from '../../terminal/keys/task-bindings.ts'
 import type { AppState } from '../../terminal/state/app.ts'
 import { cycle } from '../../viewer/viewer-actions.ts'
 import {
@@ -33,11 +34,11 @@ export function restrictToChallenge(
   )
   const pick = (...meanings: KeyBinding['meaning'][]) =>
     bindings.filter(({ meaning }) => meanings.includes(meaning))
-  /** A repair is free. A fault that is used up leaves the footer, and its key says why. */
-  function offer(move: MoveKind, keys: KeyBinding[], isRepair = false): KeyBinding[] {
+  /** Ending a fault is free. A fault that is used up leaves the footer, and its key says why. */
+  function offer(move: MoveKind, keys: KeyBinding[], isFree = false): KeyBinding[] {
     const limit = faults[move]
     if (!limit) return []
-    if (isRepair || movesLeft.includes(move)) return keys
+    if (isFree || movesLeft.includes(move)) return keys
     const feedback = { kind: 'illegal', rule: { kind: 'too-many', move, limit } } as const
     return keys.map((key) => hide({ ...key, intent: { kind: 'play-feedback', feedback } }))
   }
@@ -74,6 +75,9 @@ export function listChallengeBindings({ isScreenReader }: AppState, play: PlaySt
     'next challenge',
   )
   return [
+    ...(challenge?.spec.repair
+      ? [showIf(hasWon, bindRepair(task, challenge.spec, challenge.solved.includes(challenge.spec.slug)))]
+      : []),
     showIf(!hasWon, check),
     ...(hasWon
       ? []

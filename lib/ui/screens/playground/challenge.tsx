@@ -1,13 +1,24 @@
 import { Box, useIsScreenReaderEnabled } from 'ink'
 import { formatDuration, formatExactTime } from '../../../common/format.ts'
-import { countMoves, getRecoveryMs, listRepairs } from '../../../grading/challenges/rules.ts'
-import { pluralize, sanitize } from '../../format/text.ts'
+import { countMoves, getRecoveryMs, listRecoveryActions } from '../../../grading/challenges/rules.ts'
+import { sanitize } from '../../format/text.ts'
 import { Lines, Paragraph } from '../../terminal/components/text.tsx'
 import { type Theme, useTheme } from '../../terminal/hooks/use-theme.ts'
 import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
-import { describeAllowedFaults, describeChallengeVerdict } from '../../wording/challenge-wording.ts'
+import {
+  describeAllowedFaults,
+  describeChallengeVerdict,
+  describeMoveCount,
+} from '../../wording/challenge-wording.ts'
 import { listActionLines, listUserActions } from './action-log.ts'
-import { type ChallengeState, getClock, getVerdict, isClockRunning, type PlayState } from './state/play.ts'
+import {
+  type ChallengeState,
+  getActionsKey,
+  getClock,
+  getVerdict,
+  isClockRunning,
+  type PlayState,
+} from './state/play.ts'
 
 type ChallengeProps = { play: PlayState; challenge: ChallengeState }
 
@@ -21,6 +32,7 @@ export function formatChallengeTitle(
   }: ChallengeProps,
   { symbols }: Theme,
 ): string {
+  if (program.kind === 'repair') return `Challenge${symbols.separator}break your repair of ${task.number}`
   const owner = { own: 'your', solution: 'our', example: 'a flawed' }[program.kind]
   const position = challenges.length > 1 ? ` ${challenges.indexOf(spec) + 1}/${challenges.length}` : ''
   const flag = solved.includes(spec.slug) ? ` ${symbols.challenge}` : ''
@@ -35,15 +47,20 @@ export function formatScore({ play, challenge }: ChallengeProps, { symbols }: Th
 export function ChallengeBrief({ play, challenge }: ChallengeProps) {
   const { paint, symbols } = useTheme()
   const isScreenReader = useIsScreenReaderEnabled()
-  const { spec, isDemo } = challenge
+  const { spec, isDemo, program } = challenge
+  const isRepair = program.kind === 'repair'
   const verdict = getVerdict(play)
   const renderWin = (moves: number, message: string) => {
-    const score = moves === 0 ? 'without a fault' : `in ${pluralize(moves, 'move')}`
+    const score = describeMoveCount(moves)
     const title = isDemo
-      ? paint('strong', `Our solution${play.history.length > 0 ? ', with your changes,' : ''} wins ${score}.`)
+      ? paint(
+          'strong',
+          `${isRepair ? 'The attack' : 'Our solution'}${play.history.length > 0 ? ', with your changes,' : ''} wins ${score}.`,
+        )
       : paint('fresh', `${symbols.passed} Broken ${score}.`)
     const source = spec.source ? [`${spec.source.title}: ${paint('accent', spec.source.url)}`] : []
-    return [`${title} ${sanitize(message)}`, spec.lesson, ...source]
+    // The lesson describes the original program.
+    return [`${title} ${sanitize(message)}`, ...(isRepair ? [] : [spec.lesson, ...source])]
   }
   const paragraphs =
     verdict?.kind === 'won'
@@ -77,15 +94,17 @@ const fixedRows = 18
 
 /** The verdict of a miss, or else what to do next. It never says how to meet the goal. */
 export function suggestChallengeStep({ play, challenge }: ChallengeProps): string {
-  const { spec, isDemo, isJudging } = challenge
+  const { spec, isDemo, isJudging, winningActions } = challenge
   const verdict = getVerdict(play)
   const recovery = formatDuration(getRecoveryMs(spec))
   if (verdict?.kind === 'won')
     return isDemo ? 'The Actions tab lists the steps. Type :retry to try it yourself.' : ''
   if (verdict)
     return `Goal not met. ${sanitize(describeChallengeVerdict(verdict))} Type :retry for a fresh start.`
-  if (isDemo) return 'Playing a solution. Space pauses, and :retry starts over.'
+  if (isDemo) return 'Playing an attack. Space pauses, and :retry starts over.'
   if (isJudging) return `The cluster gets ${recovery} to recover.`
+  if (winningActions === getActionsKey(play))
+    return 'Your moves meet the goal, and your win is saved. Press g to see it.'
   if (play.tab === 'Program') return 'Read the program, and then press tab to attack it.'
   if (getClock(play) < play.reached - 1) return 'Rewound. A new action replaces the later ones.'
   const last = listUserActions(play).at(-1)
@@ -96,5 +115,5 @@ export function suggestChallengeStep({ play, challenge }: ChallengeProps): strin
     isClockRunning(play) || elapsedMs > 1
       ? `Last action ${formatExactTime(elapsedMs)} ago.`
       : 'Space lets time pass.'
-  return `${clock} g ${listRepairs(spec, play.plan).length > 0 ? 'ends the faults, ' : ''}waits ${recovery} and checks the goal.`
+  return `${clock} g ${listRecoveryActions(spec, play.plan).length > 0 ? 'ends the faults, ' : ''}waits ${recovery} and checks the goal.`
 }

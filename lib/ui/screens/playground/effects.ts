@@ -1,4 +1,5 @@
 import type { Task } from '../../../course/track/task.ts'
+import { finishAttack } from '../../../grading/challenges/search.ts'
 import { truncatePlan } from '../../../grading/scenarios/live-plan.ts'
 import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
@@ -8,7 +9,13 @@ import type { TuiServices } from '../../terminal/effects/services.ts'
 import { type AppStore, createEffect, formatError } from '../../terminal/effects/store.ts'
 import { findScreen, getScreen } from '../../terminal/state/app.ts'
 import type { AppAction } from '../../terminal/state/reduce.ts'
-import { getProgramFile, isClockRunning, isTraceCurrent, type PlayState } from './state/play.ts'
+import {
+  getActionsKey,
+  getProgramFile,
+  isClockRunning,
+  isTraceCurrent,
+  type PlayState,
+} from './state/play.ts'
 
 const tickMs = 100
 
@@ -96,22 +103,62 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
   return { sync, close }
 }
 
-/** Records each win of a challenge once. */
-export function createWinRecorder({ playground }: TuiServices, store: AppStore, onRecorded: () => void) {
-  const getPlay = () => findScreen(store.getState(), 'play')
-  return createEffect(
-    () => getPlay()?.challenge?.result,
+/**
+ * Records each win of a challenge. It judges the learner's actions as they're made, and again as time passes, so a win is
+ * saved and announced even if they never ask for the verdict.
+ */
+export function createWinRecorders({ playground }: TuiServices, store: AppStore, onRecorded: () => void) {
+  const getPlay = () => {
+    const play = findScreen(store.getState(), 'play')
+    return play?.challenge && !play.challenge.isDemo ? { play, challenge: play.challenge } : undefined
+  }
+  function record({ task, challenge }: PlayState, plan: Plan): void {
+    if (challenge === undefined) return
+    playground.recordWin(task, challenge.spec.slug, plan)
+    onRecorded()
+    if (challenge.program.kind === 'repair') store.dispatch({ kind: 'repair-check' })
+  }
+  const notifyError = (error: unknown) => store.notify(formatError(error))
+  const onVerdict = createEffect(
+    () => getPlay()?.challenge.result,
     ({ verdict }) => {
-      const { task, challenge } = getPlay() ?? {}
-      if (!task || !challenge || challenge.isDemo || verdict.kind !== 'won') return
+      const { play } = getPlay() ?? {}
       try {
-        playground.recordWin(task, challenge.spec.slug)
-        onRecorded()
+        if (play && verdict.kind === 'won') record(play, play.plan)
       } catch (error) {
-        store.notify(formatError(error))
+        notifyError(error)
       }
     },
   )
+  const onAction = createEffect(
+    () => {
+      const { play, challenge } = getPlay() ?? {}
+      if (!play || play.history.length === 0 || challenge?.isJudging || challenge?.result) return undefined
+      const time = isClockRunning(play) ? Math.floor(play.plan.until / 1000) : play.plan.until
+      return `${time} ${getActionsKey(play)}`
+    },
+    async (_, signal) => {
+      const { play, challenge } = getPlay() ?? {}
+      if (!play || !challenge) return
+      const simulate = (plan: Plan) => playground.simulate(challenge.bundle, plan)
+      try {
+        const { plan, verdict } = await finishAttack(
+          { grader: play.grader, challenge: challenge.spec, simulate },
+          play.plan,
+        )
+        const isWon = verdict.kind === 'won'
+        // The learner may have moved on in the meantime, but the win still counts.
+        if (isWon) record(play, plan)
+        const isSameChallenge = getPlay()?.challenge.bundle === challenge.bundle
+        if (!signal.aborted) store.dispatch({ kind: 'play-foreseen', actions: getActionsKey(play), isWon })
+        else if (isWon && !isSameChallenge)
+          store.notify(`Your last moves won "${challenge.spec.title}". The win is saved.`)
+      } catch (error) {
+        if (!signal.aborted) notifyError(error)
+      }
+    },
+  )
+  return [onVerdict, onAction]
 }
 
 /** Opens a new cluster, or else a point in a run. */

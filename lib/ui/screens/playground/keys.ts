@@ -16,6 +16,7 @@ import { type AppState, findScreen, getScreen, uncover } from '../../terminal/st
 import { listChallengeBindings, restrictToChallenge } from './challenge-keys.ts'
 import { getPickerContent, toIntent } from './choices.ts'
 import {
+  getActionsKey,
   getClock,
   getErrorLine,
   getSelectedNode,
@@ -43,7 +44,11 @@ export function getPlayKeymap(play: PlayState, state: AppState): Keymap {
     { kind: 'play-value', by: 1 },
     'Follow the next value, or member in a chart',
   )
-  const hasUnsavedActions = play.history.length > 0 && play.history !== play.savedHistory && !hasWon
+  const hasUnsavedActions =
+    play.history.length > 0 &&
+    play.history !== play.savedHistory &&
+    !hasWon &&
+    play.challenge?.winningActions !== getActionsKey(play)
   const bindings = [
     ...listUpperBindings(state, play).map(
       (binding): KeyBinding => (hasWon ? hide(binding) : { place: 'above-footer', ...binding }),

@@ -70,7 +70,7 @@ function renderNextSteps(
     : []
   const hasDemo = findings.kind === 'measured' && findings.demo === 'lost-write'
   return [
-    ...(challenge ? renderStep('a', 'Challenge', 'Play the network, and break your own program') : []),
+    ...(challenge ? renderStep('a', 'Challenge', 'Play the network, and make this design fail') : []),
     ...(hasDemo ? renderStep('l', 'Lost write', 'Step through a bigger race on the reference store') : []),
     ...(question === '' ? [] : renderStep('s', 'Interview', question)),
     ...(completesTrack ? ending : comparison),

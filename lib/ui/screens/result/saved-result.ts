@@ -2,8 +2,8 @@ import type { SavedResult } from '../../../grading/submission/load-runs.ts'
 import type { TuiServices } from '../../terminal/effects/services.ts'
 import { type AppStore, formatError } from '../../terminal/effects/store.ts'
 import { findScreen } from '../../terminal/state/app.ts'
-import { restoreRun } from '../../terminal/state/reduce.ts'
 import { getReport } from './state/run.ts'
+import { restoreRun } from './state/run-reduce.ts'
 
 const getGrading = ({ getState }: AppStore) => findScreen(getState(), 'task')?.run
 

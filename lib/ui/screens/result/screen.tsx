@@ -23,13 +23,14 @@ export function RunScreen({ screen, state }: ScreenProps<'result' | 'run'>) {
   const { baseFolder } = state
   const run = screen.kind === 'run' ? screen.run : getGrading(getOpenTask(state))
   const example = screen.kind === 'run' && screen.example
-  const task = example ? undefined : findScreen(state, 'task')
+  const ownTitle = screen.kind === 'run' ? screen.title : undefined
+  const task = example || ownTitle ? undefined : findScreen(state, 'task')
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
   const { overlay, viewer } = run
   const name = isProblemRun(run) ? 'The problem' : task?.task.title
   const otherTitle = example ? `${run.task} Example: ${example.title}` : `Test of ${run.task}`
-  const title = task ? `${task.task.number} ${name}` : otherTitle
+  const title = task ? `${task.task.number} ${name}` : (ownTitle ?? otherTitle)
   const status =
     (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
   const tab = getActiveTab(run)

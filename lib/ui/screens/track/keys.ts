@@ -1,6 +1,5 @@
 import {
   bind,
-  hide,
   type Intent,
   type KeyBinding,
   type Keymap,
@@ -8,7 +7,7 @@ import {
   unless,
 } from '../../terminal/keys/keymap.ts'
 import { appKeys, bindSelection } from '../../terminal/keys/shared-bindings.ts'
-import { bindChallenge, bindPlayground, editDescription } from '../../terminal/keys/task-bindings.ts'
+import { bindChallengeList, bindPlayground, editDescription } from '../../terminal/keys/task-bindings.ts'
 import type { AppState } from '../../terminal/state/app.ts'
 import { bindEnding } from '../ending/keys.ts'
 import { openFanout } from '../fanout/state/fanout.ts'
@@ -40,8 +39,7 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
   return {
     bindings: [
       open,
-      // Only a task's grader knows whether it has a challenge, so the debrief is what offers the first one.
-      ...ifSelected(bindChallenge).map((binding) => (entry?.challenges?.length ? binding : hide(binding))),
+      bindChallengeList(task),
       unless(
         !track.entries.some(({ status }) => status === 'passed') &&
           'Pass a task first. This compares your own programs.',

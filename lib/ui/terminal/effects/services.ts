@@ -5,8 +5,11 @@ import type { Hint } from '../../../course/track/task-text.ts'
 import type { Comparison, ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import type { RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
+import type { ListedChallenge } from '../../../grading/challenges/list.ts'
 import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
+import type { RepairResult } from '../../../grading/repair/check-repair.ts'
+import type { Repair } from '../../../grading/repair/open-repair.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import type { SavedResult } from '../../../grading/submission/load-runs.ts'
@@ -82,6 +85,15 @@ export type TuiServices = {
   editorError: string | undefined
   /** Resolves when the editor exits, to whether the file changed. */
   openEditor(file: string, line?: number): Promise<boolean>
+  listChallenges(): Promise<ListedChallenge[]>
+  /** Makes the learner's copy of a challenge's program if it's missing. */
+  openRepair(task: Task, slug: string): Promise<Repair>
+  /** Records a repair that survives. Rejects soon after `signal` aborts. */
+  checkRepair(
+    repair: Repair,
+    signal: AbortSignal,
+    onProgress: (result: RepairResult) => void,
+  ): Promise<RepairResult>
   playground: PlaygroundServices
   clock: TuiClock
 }
@@ -103,7 +115,10 @@ export type PlaygroundServices = {
   save(playground: { task: Task; plan: Plan; file: string; isReference: boolean }): Promise<SavedFile>
   /** Searches for a solution first, which can take a few seconds. Rejects soon after the request's signal aborts. */
   loadChallenge(task: Task, request: ChallengeRequest): Promise<PlaygroundSetup>
-  recordWin(task: Task, slug: string): void
+  /** Runs a whole plan, apart from any live run. */
+  simulate(bundle: Bundle, plan: Plan): Promise<Trace>
+  /** Saves the winning plan too, for a repair or a later task to face. */
+  recordWin(task: Task, slug: string, plan: Plan): void
 }
 
 /** Defaults to the task's first challenge, on the learner's program if it has passed, and otherwise on our solution. */

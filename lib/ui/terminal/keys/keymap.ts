@@ -29,6 +29,9 @@ type SessionCommand =
   | { kind: 'playground'; task: Task; run?: { trace: Trace; at: number } | undefined }
   | { kind: 'playground-save'; play: PlayState }
   | { kind: 'challenge'; task: Task; slug?: string | undefined; ownFile?: string | undefined }
+  /** Selects the task's first challenge, if it has one. */
+  | { kind: 'challenge-list'; task: Task | undefined }
+  | { kind: 'repair'; task: Task; slug: string }
   /** Closes the action list first. */
   | { kind: 'run-action'; binding: KeyBinding }
 

@@ -2,6 +2,7 @@
 import { isSpoiler } from '../../../course/track/next-hint.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
+import type { Challenge } from '../../../grading/grader/challenge.ts'
 import type { CodeLine } from '../../../runtime/program/code-recording.ts'
 import { getOpeningHint } from '../../screens/hints/state/hints.ts'
 import { getDebrief, getReport } from '../../screens/result/state/run.ts'
@@ -68,6 +69,24 @@ export const bindPlayground = (task: Task) =>
 
 export const bindChallenge = (task: Task, slug?: string) =>
   bind('challenge', { kind: 'challenge', task, slug }, 'Try a challenge: make the program fail', 'challenge')
+
+export const bindChallengeList = (task: Task | undefined) =>
+  bind(
+    'challenge',
+    { kind: 'challenge-list', task },
+    'List the challenges: break programs, and repair them',
+    'challenges',
+  )
+
+export function bindRepair(task: Task, { slug, repair }: Challenge, isBroken: boolean): KeyBinding {
+  const reason = repair
+    ? !isBroken && 'Break the program yourself first.'
+    : 'Only outages and mistakes have a repair.'
+  return unless(
+    reason,
+    bind('edit', { kind: 'repair', task, slug }, 'Repair your own copy of the program', 'repair'),
+  )
+}
 
 export function bindNextTask({ run }: TaskState, state: AppState): KeyBinding {
   const debrief = getDebrief(run)

@@ -1,9 +1,11 @@
 import type { Subtrack } from '../../../course/track/task.ts'
 import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
+import type { ChallengesState } from '../../screens/challenges/state/challenges.ts'
 import type { EndingState } from '../../screens/ending/state/ending.ts'
 import type { FanoutState } from '../../screens/fanout/state/fanout.ts'
 import type { LwwState } from '../../screens/lww/state/lww.ts'
 import type { PlayState } from '../../screens/playground/state/play.ts'
+import type { RepairState } from '../../screens/repair/state/repair.ts'
 import type { RunState, SolutionSources } from '../../screens/result/state/run.ts'
 import type { StepperState } from '../../screens/stepper/state/stepper.ts'
 import type { StudyState } from '../../screens/study/state/study.ts'
@@ -16,12 +18,14 @@ export type ScreenState =
   | ({ kind: 'task' } & TaskState)
   /** Shows the grading of the task below it. The task owns that grading, so it outlasts this screen. */
   | { kind: 'result' }
-  /** A run of a program that isn't the task's own: its problem, a mistake's example, or a Maelstrom test. */
-  | { kind: 'run'; run: RunState; example?: KnownMistake }
+  /** A run of a program that isn't the task's own: its problem, a mistake's example, a repair or a Maelstrom test. */
+  | { kind: 'run'; run: RunState; example?: KnownMistake; title?: string }
   | ({ kind: 'stepper' } & StepperState)
   | { kind: 'hints'; level: number }
   | { kind: 'solution'; sources: SolutionSources }
   | ({ kind: 'play' } & PlayState)
+  | ({ kind: 'challenges' } & ChallengesState)
+  | ({ kind: 'repair' } & RepairState)
   | ({ kind: 'fanout' } & FanoutState)
   | ({ kind: 'lww' } & LwwState)
   | ({ kind: 'study' } & StudyState)

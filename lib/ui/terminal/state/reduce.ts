@@ -1,10 +1,10 @@
-import type { GradeEvent } from '../../../grading/report/grade-event.ts'
+import { type ChallengesAction, reduceChallenges } from '../../screens/challenges/state/challenges.ts'
 import { type EndingAction, reduceEnding } from '../../screens/ending/state/ending.ts'
 import { type FanoutAction, reduceFanout } from '../../screens/fanout/state/fanout.ts'
 import { type LwwAction, reduceLww } from '../../screens/lww/state/lww.ts'
 import { openPlayground, type PlaygroundSetup } from '../../screens/playground/state/play.ts'
 import { type PlayAction, reducePlay } from '../../screens/playground/state/play-reduce.ts'
-import type { LastGradingResult, RunState } from '../../screens/result/state/run.ts'
+import { type RepairAction, reduceRepair } from '../../screens/repair/state/repair.ts'
 import { type RunAction, reduceRun, startRun } from '../../screens/result/state/run-reduce.ts'
 import { reduceStepper, type StepperAction } from '../../screens/stepper/state/stepper.ts'
 import { reduceStudy, type StudyAction } from '../../screens/study/state/study.ts'
@@ -33,6 +33,10 @@ export type AppAction =
   | RunAction
   | StepperAction
   | PlayAction
+  | ChallengesAction
+  | RepairAction
+  /** Replaces any open screen of this kind, and whatever is above it. A challenge that led here closes too. */
+  | { kind: 'reopen'; screen: ScreenState }
 
 export function reduce(state: AppState, action: AppAction): AppState {
   if (isFor('track', action)) return update(state, 'track', (track) => reduceTrack(track, action))
@@ -42,6 +46,9 @@ export function reduce(state: AppState, action: AppAction): AppState {
   if (isFor('ending', action)) return update(state, 'ending', (ending) => reduceEnding(ending, action))
   if (isFor('stepper', action)) return update(state, 'stepper', (stepper) => reduceStepper(stepper, action))
   if (isFor('play', action)) return update(state, 'play', (play) => reducePlay(play, action))
+  if (isFor('challenges', action))
+    return update(state, 'challenges', (list) => reduceChallenges(list, action))
+  if (isFor('repair', action)) return update(state, 'repair', (repair) => reduceRepair(repair, action))
   switch (action.kind) {
     case 'resize':
       return { ...state, size: action.size }
@@ -51,6 +58,13 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return push(state, action.screen)
     case 'replace':
       return push(pop(state), action.screen)
+    case 'reopen': {
+      const index = state.stack.findIndex(({ kind }) => kind === action.screen.kind || kind === 'play')
+      return push(
+        { ...state, stack: index === -1 ? state.stack : state.stack.slice(0, index) },
+        action.screen,
+      )
+    }
     case 'pop':
       return pop(state)
     case 'task-opened': {
@@ -91,12 +105,6 @@ export function reduce(state: AppState, action: AppAction): AppState {
     default:
       return updateRun(state, (run) => reduceRun(run, action))
   }
-}
-
-/** The state of a grading that finished earlier, or in another terminal. */
-export function restoreRun(result: LastGradingResult, at: number): RunState {
-  const event: GradeEvent = { kind: 'done', ...result }
-  return reduceRun(startRun(result.report.task, at), { kind: 'event', event, autoplay: false })
 }
 
 type ScreenAction<Name extends string> = Extract<AppAction, { kind: `${Name}-${string}` }>

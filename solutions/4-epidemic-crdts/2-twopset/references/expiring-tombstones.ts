@@ -25,6 +25,12 @@ export default function (node: Node) {
     return { type: 'remove_ok' }
   })
 
+  node.on('merge', ({ add_set, remove_set }) => {
+    for (const element of remove_set) remove(element, node.now())
+    for (const element of add_set) if (!tombstones.has(element)) elements.add(element)
+    return { type: 'merge_ok' }
+  })
+
   node.on('state', (remote) => {
     for (const [element, removedAt] of remote.tombstones) remove(element, removedAt)
     for (const element of remote.elements) if (!tombstones.has(element)) elements.add(element)

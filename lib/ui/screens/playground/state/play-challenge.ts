@@ -1,19 +1,26 @@
 import { judgeChallenge } from '../../../../grading/challenges/judge.ts'
 import {
   addRecovery,
+  countMoves,
   createChallengePlan,
   getRecoveryMs,
   getVerdictTime,
 } from '../../../../grading/challenges/rules.ts'
 import { locateFailure } from '../../../../grading/cluster/failure.ts'
 import { explainFailure } from '../../../../grading/explain/explain.ts'
+import type { Repair } from '../../../../grading/repair/open-repair.ts'
+import type { Bundle } from '../../../../runtime/program/source-location.ts'
+import type { Plan } from '../../../../simulator/trace/plan.ts'
 import { type RunViewerState, selectValue } from '../../../viewer/viewer-state.ts'
 import { toRun } from '../../result/state/why.ts'
-import { getClock, getVerdict, isTraceCurrent, type PlayState } from './play.ts'
+import { getClock, getVerdict, isTraceCurrent, type PlaygroundSetup, type PlayState } from './play.ts'
 
 export type ChallengeAction =
   /** Without `isAnimated`, the clock jumps to the verdict. */
-  { kind: 'play-judge' | 'play-solution'; isAnimated: boolean } | { kind: 'play-hint' | 'play-retry' }
+  | { kind: 'play-judge' | 'play-solution'; isAnimated: boolean }
+  | { kind: 'play-hint' | 'play-retry' }
+  /** The outcome that the actions with this key would have after the recovery. */
+  | { kind: 'play-foreseen'; actions: string; isWon: boolean }
 
 /** The recovery takes a few seconds at this speed, which is still slow enough to see a program heal. */
 const recoverySpeed = 4
@@ -34,6 +41,17 @@ export function reduceChallenge(play: PlayState, action: ChallengeAction): PlayS
   }
   const start = createChallengePlan(grader, spec)
   switch (action.kind) {
+    case 'play-foreseen': {
+      const solved = action.isWon ? [...new Set([...challenge.solved, spec.slug])] : challenge.solved
+      const winningActions = action.isWon ? action.actions : undefined
+      // The announcement takes the place of any feedback.
+      const isNews = action.isWon && winningActions !== challenge.winningActions
+      return {
+        ...play,
+        feedback: isNews ? undefined : play.feedback,
+        challenge: { ...challenge, solved, winningActions },
+      }
+    }
     case 'play-hint':
       return { ...play, feedback: { kind: 'hint', text: spec.hint } }
     case 'play-retry': {
@@ -76,6 +94,42 @@ export function reduceChallenge(play: PlayState, action: ChallengeAction): PlayS
         isPlaying: action.isAnimated,
       }
     }
+  }
+}
+
+/** A longer attack is mostly waiting, so it opens at its verdict. */
+const maxAnimatedMs = 30_000
+
+/** Plays an attack on the learner's repair. They can then take over, as with one of our solutions. */
+export function watchAttack(
+  { task, grader, spec, file }: Repair,
+  { plan, bundle }: { plan: Plan; bundle: Bundle },
+  canAnimate: boolean,
+): PlaygroundSetup {
+  const isPlaying = canAnimate && plan.until <= maxAnimatedMs
+  return {
+    task,
+    grader,
+    plan,
+    at: isPlaying ? createChallengePlan(grader, spec).until : plan.until,
+    ownFile: file,
+    referenceFile: file,
+    isReference: false,
+    isStub: false,
+    isPlaying,
+    hasTraffic: false,
+    challenge: {
+      spec,
+      program: { kind: 'repair', file },
+      bundle,
+      solution: plan,
+      par: countMoves(plan),
+      ownFile: undefined,
+      listing: undefined,
+      solved: [spec.slug],
+      isJudging: true,
+      isDemo: true,
+    },
   }
 }
 

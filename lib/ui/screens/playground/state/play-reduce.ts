@@ -91,6 +91,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-judge':
     case 'play-solution':
     case 'play-hint':
+    case 'play-foreseen':
     case 'play-retry':
       return reduceChallenge(play, action)
     case 'play-program':

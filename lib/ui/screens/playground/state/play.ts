@@ -4,6 +4,7 @@ import type { ChallengeVerdict } from '../../../../grading/challenges/judge.ts'
 import type { PreparedChallenge } from '../../../../grading/challenges/prepare.ts'
 import type { BrokenRule } from '../../../../grading/challenges/rules.ts'
 import type { Grader } from '../../../../grading/grader/grader.ts'
+import { listActions } from '../../../../grading/playground/actions.ts'
 import type { Explanation } from '../../../../grading/report/explanation.ts'
 import type { LiveAction } from '../../../../grading/scenarios/live-plan.ts'
 import type { Plan } from '../../../../simulator/trace/plan.ts'
@@ -56,6 +57,8 @@ export type ChallengeState = PreparedChallenge & {
   isJudging: boolean
   /** The plan started as our solution, so a win doesn't count. */
   isDemo: boolean
+  /** The `getActionsKey` of actions that win if the cluster is left to recover. That win is already recorded. */
+  winningActions?: string | undefined
   /** The verdict on the current actions, the time at which it was due, and what happened if it's a win. */
   result?: { at: number; verdict: ChallengeVerdict; explanation: Explanation | undefined } | undefined
 }
@@ -108,7 +111,7 @@ export type SavedFile = { file: string; command: string }
 export function openPlayground(setup: PlaygroundSetup): PlayState {
   return {
     ...setup,
-    reached: setup.plan.until,
+    reached: setup.challenge?.isDemo ? setup.at : setup.plan.until,
     revision: 0,
     speed: 1,
     now: 0,
@@ -141,6 +144,9 @@ export function getVerdict(play: PlayState): ChallengeVerdict | undefined {
   const result = play.challenge?.result
   return result && result.at <= getClock(play) ? result.verdict : undefined
 }
+
+/** Changes with every action, but not as time passes. */
+export const getActionsKey = ({ plan }: PlayState) => JSON.stringify(listActions(plan))
 
 export function getProgramFile({ isReference, ownFile, referenceFile }: PlayState): string {
   return isReference ? referenceFile : (ownFile ?? referenceFile)

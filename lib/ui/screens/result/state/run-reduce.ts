@@ -5,6 +5,7 @@ import type { Trace } from '../../../../simulator/trace/trace.ts'
 import { maxLiveEvents } from '../../../viewer/preview.ts'
 import { advancePlayback, cycle, type RunViewerAction, reduceViewer } from '../../../viewer/viewer-actions.ts'
 import { createRerunViewer, createViewer, type RunViewerState } from '../../../viewer/viewer-state.ts'
+import type { LastGradingResult } from './run.ts'
 import { getActiveTab, listTabs, type RunState } from './run.ts'
 import { findRequired, isSameRun, listFailingRuns, listRunsToExplain } from './run-failures.ts'
 import { previewRun, skipPreview, tickPreview } from './run-preview.ts'
@@ -204,4 +205,13 @@ function pinRun(run: RunState, trace: Trace, check: CheckResult | undefined): Ru
     viewer: createViewer(trace, check),
     deferredRun: undefined,
   }
+}
+
+/** The state of a grading that finished earlier, or elsewhere. */
+export function restoreRun(result: LastGradingResult, at: number): RunState {
+  return reduceRun(startRun(result.report.task, at), {
+    kind: 'event',
+    event: { kind: 'done', ...result },
+    autoplay: false,
+  })
 }

@@ -1,0 +1,16 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+
+export const repairCommand = {
+  name: 'repair',
+  arguments: '<challenge>',
+  summary: 'fix a program that you broke in a challenge',
+  examples: {
+    'repair zombie': 'make your copy, or check it',
+    'repair zombie --watch': 'check it on every save',
+  },
+  description:
+    "Copies the program of an outage or a top mistake into the workspace's repairs/ folder, once you've won its challenge. Then replays your attack on the copy, grades it on its task, and searches for a new attack. Exits with 0 only if the copy survives all three. `list --challenges` names the challenges.",
+  options: { watch: { flags: '--watch', help: 'check again whenever the copy changes' } },
+} as const satisfies CliCommand
+
+export type RepairInvocation = InvocationOf<typeof repairCommand>

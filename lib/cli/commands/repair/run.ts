@@ -1,0 +1,71 @@
+import { formatFullList } from '../../../common/format.ts'
+import { quoteForShell } from '../../../common/quote-for-shell.ts'
+import { UserError } from '../../../common/user-error.ts'
+import { loadTrack } from '../../../course/track/load.ts'
+import { requireWorkspace } from '../../../course/workspace/learner.ts'
+import { watchChanges } from '../../../course/workspace/watch.ts'
+import { listChallenges } from '../../../grading/challenges/list.ts'
+import { saveAttack } from '../../../grading/challenges/saved-attacks.ts'
+import { checkRepair, findBreakingAttack, isRepaired } from '../../../grading/repair/check-repair.ts'
+import { openRepair, recordRepair } from '../../../grading/repair/open-repair.ts'
+import { renderSuggestedCommand } from '../../../ui/format/suggested-command.ts'
+import { formatPath, wrap } from '../../../ui/format/text.ts'
+import { renderRepair } from '../../../ui/screens/repair/text/repair-text.ts'
+import { getExitCode } from '../../process/exit-code.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import type { RepairInvocation } from './command.ts'
+
+export async function run({ args: [slug = ''], options, context }: RepairInvocation): Promise<number> {
+  const { style, signal, now, print } = context
+  const challenges = await listChallenges(loadTrack())
+  const { task } = challenges.find(({ spec }) => spec.slug === slug) ?? {}
+  if (task === undefined) {
+    const known = formatFullList(challenges.flatMap(({ spec }) => (spec.repair ? spec.slug : [])))
+    throw new UserError('no-challenge', `No challenge is named "${slug}". You can repair ${known}.`)
+  }
+  const workspace = requireWorkspace(context)
+  const { file } = await openRepair(workspace, task, slug)
+  const sandbox = openSandbox(context)
+  const toArgument = (path: string) => quoteForShell(formatPath(path, context.cwd))
+  const suggest = (label: string, command: string) =>
+    renderSuggestedCommand(label, `npx workbench ${command} --file ${toArgument(file)}`, style)
+
+  const check = async (): Promise<number> => {
+    const repair = await openRepair(workspace, task, slug)
+    print(...wrap(style.paint('title', `Repair: ${task.number} ${repair.spec.title}`), style.width))
+    print(`Your copy: ${formatPath(file, context.cwd)}`, '')
+    const result = await checkRepair(repair, { sandbox, now, signal })
+    signal.throwIfAborted()
+    print(...renderRepair(repair, result, style))
+    if (isRepaired(result)) {
+      recordRepair(workspace, repair, context.date())
+      return 0
+    }
+    const attack = findBreakingAttack(result)
+    const saved = attack && saveAttack(workspace, { task: task.number, slug }, attack.author, attack.plan)
+    const gradingCode = getExitCode(result.grading ? [result.grading.report] : [])
+    const links = [
+      ...(saved ? suggest('See the attack:', `replay ${toArgument(saved)}`) : []),
+      ...(gradingCode !== 0 && result.kind === 'built'
+        ? suggest('See why it fails:', `grade ${task.number}`)
+        : []),
+    ]
+    if (links.length > 0) print('', ...links)
+    return attack ? 1 : gradingCode
+  }
+
+  if (!options.watch) return check()
+  let exitCode = 1
+  for await (const _ of watchChanges(file, signal)) {
+    if (context.interactive) console.clear()
+    try {
+      exitCode = await check()
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error
+      context.notify(error.message)
+    }
+    if (context.isStdoutClosed()) break
+    context.notify('Watching. Save to check again, or press Ctrl-C to quit.')
+  }
+  return exitCode
+}

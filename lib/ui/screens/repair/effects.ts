@@ -1,0 +1,43 @@
+import type { TuiServices } from '../../terminal/effects/services.ts'
+import { type AppStore, createEffect, formatError, stopOnAbort } from '../../terminal/effects/store.ts'
+import { findScreen } from '../../terminal/state/app.ts'
+import type { RepairAction } from './state/repair.ts'
+
+/** Checks the open repair, and again whenever its file is saved. */
+export function createRepairEffects(
+  services: TuiServices,
+  { dispatch, getState }: AppStore,
+  onChecked: () => void,
+) {
+  const getRepair = () => findScreen(getState(), 'repair')
+  const watcher = createEffect(
+    () => getRepair()?.repair.file,
+    (file, signal) =>
+      stopOnAbort(
+        signal,
+        services.watch(file, () => dispatch({ kind: 'repair-check' })),
+      ),
+  )
+  const checker = createEffect(
+    () => {
+      const open = getRepair()
+      return open && `${open.repair.file} ${open.revision}`
+    },
+    async (_, signal) => {
+      const { task, spec } = getRepair()?.repair ?? {}
+      if (!task || !spec) return
+      const show = (changes: (RepairAction & { kind: 'repair-checked' })['changes']) => {
+        if (!signal.aborted) dispatch({ kind: 'repair-checked', changes })
+      }
+      try {
+        // The learner may have won again since, or deleted the copy to start over.
+        const repair = await services.openRepair(task, spec.slug)
+        show({ repair, result: await services.checkRepair(repair, signal, (result) => show({ result })) })
+        onChecked()
+      } catch (error) {
+        show({ error: formatError(error) })
+      }
+    },
+  )
+  return [watcher, checker]
+}

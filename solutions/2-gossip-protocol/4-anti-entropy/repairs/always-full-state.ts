@@ -1,0 +1,54 @@
+/** Repair: sends the digest alone, and the values only after a mismatch. */
+import type { Node } from 'gossip-workbench'
+
+type Value = number | string
+
+export default function (node: Node) {
+  const seen = new Set<Value>()
+
+  function digest(): string {
+    const encoded = [...seen].map((value) => JSON.stringify(value))
+    return hash(encoded.sort().join())
+  }
+
+  function learn(messages: Value[]) {
+    for (const message of messages) seen.add(message)
+  }
+
+  async function exchange() {
+    const peer = node.peers[Math.floor(node.random() * node.peers.length)]
+    if (peer === undefined) return
+    const sync = { type: 'digest_sync', remote_digest: digest() }
+    const { match, local_messages } = await node.rpc(peer, sync)
+    if (match) return
+    learn(local_messages)
+    node.send(peer, { type: 'values', messages: [...seen] })
+  }
+
+  node.every(450, () => exchange().catch(() => {}))
+
+  node.on('broadcast', ({ message }) => {
+    seen.add(message)
+    return { type: 'broadcast_ok' }
+  })
+
+  node.on('digest', () => ({ type: 'digest_ok', digest: digest() }))
+
+  node.on('digest_sync', ({ remote_digest }) => {
+    if (remote_digest === digest()) return { type: 'digest_sync_ok', match: true }
+    return { type: 'digest_sync_ok', match: false, local_messages: [...seen] }
+  })
+
+  node.on('values', ({ messages }) => learn(messages))
+
+  node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
+}
+
+function hash(text: string): string {
+  let [a, b] = [0x811c9dc5, 0x1000193]
+  for (let index = 0; index < text.length; index++) {
+    a = Math.imul(a ^ text.charCodeAt(index), 0x01000193)
+    b = Math.imul(b ^ text.charCodeAt(index), 0x5bd1e995)
+  }
+  return [a, b].map((half) => (half >>> 0).toString(16)).join('')
+}

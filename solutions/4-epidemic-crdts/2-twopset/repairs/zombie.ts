@@ -1,0 +1,43 @@
+/** Repair: keeps every tombstone, at the cost of memory. */
+import type { Node } from 'gossip-workbench'
+
+type Element = number | string
+
+export default function (node: Node) {
+  const elements = new Set<Element>()
+  const tombstones = new Map<Element, number>()
+
+  function remove(element: Element, removedAt: number) {
+    elements.delete(element)
+    if (!tombstones.has(element)) tombstones.set(element, removedAt)
+  }
+
+  node.on('add', ({ element }) => {
+    if (!tombstones.has(element)) elements.add(element)
+    return { type: 'add_ok' }
+  })
+
+  node.on('remove', ({ element }) => {
+    if (!elements.has(element)) throw node.error(20, 'not in the set')
+    remove(element, node.now())
+    return { type: 'remove_ok' }
+  })
+
+  node.on('merge', ({ add_set, remove_set }) => {
+    for (const element of remove_set) remove(element, node.now())
+    for (const element of add_set) if (!tombstones.has(element)) elements.add(element)
+    return { type: 'merge_ok' }
+  })
+
+  node.on('state', (remote) => {
+    for (const [element, removedAt] of remote.tombstones) remove(element, removedAt)
+    for (const element of remote.elements) if (!tombstones.has(element)) elements.add(element)
+  })
+
+  node.every(200, () => {
+    for (const peer of node.peers)
+      node.send(peer, { type: 'state', elements: [...elements], tombstones: [...tombstones] })
+  })
+
+  node.on('read', () => ({ type: 'read_ok', elements: [...elements] }))
+}

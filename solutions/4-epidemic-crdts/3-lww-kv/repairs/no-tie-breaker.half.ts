@@ -1,0 +1,44 @@
+/** Half-repair: on equal timestamps, the incoming entry wins, so the winner depends on the order of arrival. */
+import type { Node } from 'gossip-workbench'
+
+type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
+type Entry = { value: Json; ts: number; node: string }
+
+export default function (node: Node) {
+  const store = new Map<string, Entry>()
+
+  function merge(key: string, entry: Entry) {
+    const current = store.get(key)
+    if (current === undefined || entry.ts >= current.ts) store.set(key, entry)
+  }
+
+  function mergeAll(entries: { [key: string]: Entry }) {
+    for (const [key, entry] of Object.entries(entries)) merge(key, entry)
+  }
+
+  node.on('write', ({ key, value }) => {
+    const ts = Math.max(node.now() / 1000, (store.get(key)?.ts ?? 0) + 0.001)
+    merge(key, { value, ts, node: node.id })
+    return { type: 'write_ok', ts }
+  })
+
+  node.on('kv_read', ({ key }) => {
+    const entry = store.get(key)
+    if (entry === undefined) throw node.error(20, 'not found')
+    return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
+  })
+
+  node.on('kv_merge', ({ entries }) => {
+    mergeAll(entries)
+    return { type: 'kv_merge_ok' }
+  })
+
+  node.on('gossip', ({ entries }) => {
+    mergeAll(entries)
+  })
+
+  node.every(200, () => {
+    const peer = node.peers[Math.floor(node.random() * node.peers.length)]
+    if (peer !== undefined) node.send(peer, { type: 'gossip', entries: Object.fromEntries(store) })
+  })
+}

@@ -1,0 +1,50 @@
+/** Half-repair: waits a moment for gossip to restore its count, which doesn't help during a partition. */
+import type { Node } from 'gossip-workbench'
+
+/** A grow-only counter, with one entry per node. Only that node adds to its entry. */
+type GCounter = Record<string, number>
+
+const gossipIntervalMs = 500
+
+const sum = (counter: GCounter) => Object.values(counter).reduce((total, count) => total + count, 0)
+
+/** An entry only grows, so the larger of two copies is the newer one. */
+function merge(mine: GCounter, theirs: GCounter) {
+  for (const [id, count] of Object.entries(theirs)) mine[id] = Math.max(mine[id] ?? 0, count)
+}
+
+export default function (node: Node<'5.5'>) {
+  const increments: GCounter = {}
+  // Subtracting from an entry would make it look older, so decrements have their own counter.
+  const decrements: GCounter = {}
+
+  let earlyAdds: number[] | undefined = []
+
+  function count(delta: number) {
+    const counter = delta >= 0 ? increments : decrements
+    counter[node.id] = (counter[node.id] ?? 0) + Math.abs(delta)
+  }
+
+  node.after(2 * gossipIntervalMs, () => {
+    earlyAdds?.forEach(count)
+    earlyAdds = undefined
+  })
+
+  node.on('add', ({ delta }) => {
+    if (earlyAdds) earlyAdds.push(delta)
+    else count(delta)
+    return { type: 'add_ok' }
+  })
+
+  node.on('read', () => ({ type: 'read_ok', value: sum(increments) - sum(decrements) }))
+
+  node.on('gossip', (state) => {
+    merge(increments, state.increments)
+    merge(decrements, state.decrements)
+  })
+
+  // Each round carries the whole state, so it replaces any message that was lost.
+  node.every(gossipIntervalMs, () => {
+    for (const peer of node.peers) node.send(peer, { type: 'gossip', increments, decrements })
+  })
+}
