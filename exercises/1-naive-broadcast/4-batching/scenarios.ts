@@ -201,7 +201,7 @@ export const scenarios: Scenario[] = [
   },
   generatedScenario({
     seeds: 40,
-    faultModel: { ...reliableNetwork, latency },
+    faultModel: { reachesMaxNodes: true, ...reliableNetwork, latency },
     workload(rng, swarm) {
       const { nodes, slots } = swarm
       // Larger clusters get shorter delays, so that a value crosses even a line within 3 s.

@@ -162,6 +162,15 @@ export const scenarios: Scenario[] = [
     }),
   },
   {
+    name: 'steady-load',
+    title: 'Four nodes. One is down, and another gets a broadcast every 100 ms for 3 s.',
+    seeds: 4,
+    plan: withVictim(4, (rng, [origin], victim) => ({
+      broadcasts: randomDistinctValues(rng, 30).map((value, index) => [1200 + 100 * index, origin, value]),
+      faults: [{ kind: 'crash', node: victim, at: 1100 }],
+    })),
+  },
+  {
     name: 'crash-after-ack',
     title: 'Seven nodes. One acks a value and crashes before sending anything else.',
     seeds: 7,

@@ -145,6 +145,7 @@ export const scenarios: Scenario[] = [
     name: 'generated-large',
     seeds: 10,
     faultModel: {
+      reachesMaxNodes: true,
       nodes: { min: 6, max: 12 },
       latency,
       maxRequests: 12,

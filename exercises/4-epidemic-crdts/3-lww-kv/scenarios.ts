@@ -303,6 +303,7 @@ export const scenarios: Scenario[] = [
   generatedScenario({
     seeds: 20,
     faultModel: {
+      reachesMaxNodes: true,
       ...replicaFaultModel,
       maxRequests: 300,
       reorder: { probability: 0.2, maxDelayMs: 300 },

@@ -294,7 +294,12 @@ export const scenarios: Scenario[] = [
     title: 'Four nodes in vv mode; clients c1 and c11 write to the keys "1x" and "x".',
     plan: planAmbiguousNames,
   },
-  generatedScenario({ name: 'generated-vv', seeds: 10, faultModel, workload: planGenerated('vv') }),
+  generatedScenario({
+    name: 'generated-vv',
+    seeds: 10,
+    faultModel: { ...faultModel, reachesMaxNodes: true },
+    workload: planGenerated('vv'),
+  }),
   generatedScenario({ name: 'generated-lww', seeds: 20, faultModel, workload: planGenerated('lww') }),
   searchScenario(schedules),
 ]

@@ -159,7 +159,7 @@ export const scenarios: Scenario[] = [
   generatedScenario({
     name: 'generated-broken-link',
     seeds: 10,
-    faultModel: { ...network, nodes: { min: 3, max: 25 }, maxPhases: 1 },
+    faultModel: { ...network, nodes: { min: 3, max: 25 }, maxPhases: 1, reachesMaxNodes: true },
     extraFaults(rng, { nodes, endsAt }) {
       const [a = '', b = ''] = toShuffled(rng, nodes)
       return [partition('one link', randInt(rng, 0, endsAt), endsAt + 12_000, partitionBetween([a], [b]))]

@@ -108,7 +108,7 @@ export const scenarios: Scenario[] = [
   generatedScenario({
     name: 'generated-normal-model',
     seeds: 10,
-    faultModel,
+    faultModel: { ...faultModel, reachesMaxNodes: true },
     workload: (_, { nodes, endsAt }) => planPolls(nodes.length, endsAt + settleMs, [], 'normal'),
   }),
 ]

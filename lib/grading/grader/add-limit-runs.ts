@@ -4,6 +4,9 @@ import { scaleCaps } from '../scenarios/generated.ts'
 import type { Check, Grader, Scenario } from './grader.ts'
 import { addReplicaRules } from './replica-rules.ts'
 
+/** The caps for a run of this length are about the most that any run may use. */
+const maxScaledMs = 150_000
+
 /**
  * Adds a scenario for each limit that the grader has a limit run for. Its other scenarios must reach the remaining limits.
  * Stars and traffic rules don't apply, because their budgets are set for ordinary runs.
@@ -22,7 +25,8 @@ export function addLimitRuns(grader: Grader, limits: Amount[]): Grader {
     const withAmount = (amount: number) => {
       const build = (rng: Rng) => {
         const draft = plan(amount, rng)
-        return { ...draft, caps: scaleCaps(draft), limit: { ...limit, amount } }
+        const caps = scaleCaps({ ...draft, until: Math.min(draft.until, maxScaledMs) })
+        return { ...draft, caps, limit: { ...limit, amount } }
       }
       const scenario = { name, title: '', plan: build }
       return (addReplicaRules({ ...grader, checks, scenarios: [scenario] }).scenarios[0] as Scenario).plan

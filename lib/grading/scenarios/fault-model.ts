@@ -9,6 +9,8 @@ export type Range = { min: number; max: number }
  */
 export type FaultModel = {
   nodes: Range
+  /** Gives the first wide run of each grading `nodes.max` nodes. Set it if no other scenario reaches the task's limit. */
+  reachesMaxNodes?: boolean
   /** Half of the runs replace a range with one constant from it, so that a burst arrives in a single millisecond. */
   latency: Latency
   /** The most request slots in one run. Defaults to 600. */

@@ -32,7 +32,15 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
   const faults = { ...replicaFaultModel, ...(clockSkewMs && { clockSkewMs }) }
   const workload = (rng: Rng, swarm: Swarm) => planUpdates(rng, swarm, spec)
   return [
-    generatedScenario({ seeds: 10, faultModel: { ...faults, nodes: { min: 2, max: maxNodes } }, workload }),
+    generatedScenario({
+      seeds: 10,
+      faultModel: {
+        ...faults,
+        nodes: { min: 2, max: maxNodes },
+        reachesMaxNodes: spec.maxNodes !== undefined,
+      },
+      workload,
+    }),
     generatedScenario({
       name: 'generated-long',
       seeds: 10,

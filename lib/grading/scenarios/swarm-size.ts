@@ -50,8 +50,8 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
       return create({ min: Math.min(max, 6), max: 8 }, { min: 35, max: 50 }, 1, 4000)
     case 'wide': {
       // From 10 nodes, IDs sort differently as strings and as numbers. From 11, "n1" + "11" equals "n11" + "1".
-      // The first wide run of a grading has as many nodes as the model allows.
-      const fewest = Math.floor(seed / kinds.length) % 10 === 0 ? max : Math.min(max, 11)
+      const isFirst = Math.floor(seed / kinds.length) % 10 === 0
+      const fewest = isFirst && model.reachesMaxNodes ? max : Math.min(max, 11)
       const size = create({ min: fewest, max }, { min: 8, max: 40 }, 2, 2000)
       const hasBusyNode = Math.floor(seed / kinds.length) % 2 === 0
       return hasBusyNode ? { ...size, hasBusyNode, requests: Math.min(maxRequests, size.nodes + 12) } : size

@@ -23,6 +23,7 @@ describe('loadTrack', () => {
       slug: 'tree-house',
       title: 'Live in a Tree',
       level: 'advanced',
+      limits: [],
       subtrack: subtracks[1],
       builds: ['1.1', '1.2'],
       folder: join(root, 'exercises/2-trees/1-tree-house'),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { grade } from '../../../lib/grading/grade/grade.ts'
 import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { failedChecks } from '../../../lib/grading/report/report.ts'
@@ -23,18 +23,16 @@ async function findFailure(payload: string, scenario: string) {
       for (const peer of node.peers) node.send(peer, { type: 'state', all: ${payload} })
     })
   }`)
-  const { report } = await gradeRuns(
-    {
-      task,
-      grader,
-      file: bundle.file,
-      bundled: { kind: 'built', bundle },
-      seed: 1,
-      sandbox: harness.sandbox,
-      now: () => 0,
-    },
-    planRuns(grader, 1).filter((run) => run.scenario.name === scenario),
-  )
+  const { searchesWhileGrading: _, ...rest } = grader
+  const { report } = await grade({
+    task,
+    grader: { ...rest, scenarios: grader.scenarios.filter(({ name }) => name === scenario) },
+    file: bundle.file,
+    bundled: { kind: 'built', bundle },
+    seed: 1,
+    sandbox: harness.sandbox,
+    now: () => 0,
+  })
   return failedChecks(report)[0]
 }
 
