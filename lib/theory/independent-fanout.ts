@@ -1,4 +1,4 @@
-/** The textbook model: a single node pushes to a new random set of distinct peers in each round. */
+/** The model behind the one-sender bound: a single node pushes to a new random set of distinct peers in each round. */
 export type SingleSenderParams = { nodes: number; rounds: number }
 
 /** The probability that a given peer is missed in every round. */

@@ -4,8 +4,11 @@ import { countLiveNodes, type GossipParams } from './exact/gossip-params.ts'
 import { computeEscapeProbabilities } from './hybrid/escape.ts'
 import { computeSingleSenderMiss } from './independent-fanout.ts'
 
-/** A commonly cited approximation of pAll, the probability that every node is informed. */
-export type TextbookEstimate = { name: string; formula: string; pAll: number }
+/**
+ * A commonly cited approximation of pAll, the probability that every node is informed. Unless `modelsFaults` is set,
+ * it ignores message loss and crashes.
+ */
+export type TextbookEstimate = { name: string; formula: string; pAll: number; modelsFaults?: true }
 
 /**
  * The probability that a single sender misses one given peer in every round. It's often mistaken for the
@@ -25,7 +28,7 @@ export function computeTextbookEstimates(
   if (countLiveNodes(params) === 1 || params.fanout === 0) return []
   if (rounds === 'inf') return [estimateRandomGraph(params), estimateIsolatedNodes(params)]
   const singleSender = {
-    name: 'single sender',
+    name: 'one-sender bound',
     formula: '1 - (1 - K/(N-1))^R',
     pAll: 1 - computeIndependentMiss(params, rounds),
   }
@@ -59,7 +62,9 @@ function estimateBinomialChain(params: GossipParams, rounds: number): TextbookEs
     }
     current = next
   }
-  return [{ name: 'binomial chain', formula: 'w -> Bin(w, q^i)', pAll: current[0] as number }]
+  return [
+    { name: 'binomial chain', formula: 'w -> Bin(w, q^i)', pAll: current[0] as number, modelsFaults: true },
+  ]
 }
 
 /** Logistic growth at a rate of `fanout` per round, interpreted as a probability. */
@@ -77,7 +82,12 @@ function estimateMeanField(params: GossipParams, rounds: number): TextbookEstima
   const { logSingle } = computeEscapeProbabilities(params)
   let missed = alive - 1
   for (let round = 0; round < rounds; round++) missed *= Math.exp(logSingle * (alive - missed))
-  return { name: 'mean field', formula: "e^(-w), w' = w q^(N-w)", pAll: Math.exp(-missed) }
+  return {
+    name: 'mean field',
+    formula: "e^(-w), w' = w q^(N-w)",
+    pAll: Math.exp(-missed),
+    modelsFaults: true,
+  }
 }
 
 /** The Erdős–Rényi connectivity threshold, applied to gossip by Kermarrec, Massoulié and Ganesh (2003). */

@@ -32,13 +32,31 @@ describe('workbench fanout', () => {
     })
   })
 
-  it('prints the answer, the inputs, the chart and the textbook estimates', async () => {
+  it('prints the answer, the inputs, and the same probabilities in the chart and the table', async () => {
     const text = await fanout('--nodes 25 --target 0.99 --rounds 5')
-    expect(text).toMatch(/\b15\.\s/)
-    expect(text).toMatch(/▸ 3 {2}0\.994726/)
-    expect(text).toMatch(/0\.979813 +-0\.0149/)
-    expect(text).toMatch(/^K = 3 .*25 nodes.*by fanout.*73\.3% +99\.4%/s)
+    expect(text).toMatch(/^K = 3 .*25 nodes.*by fanout.*73\.40% +99\.47%/s)
+    expect(text).toMatch(/103 +73\.40%.*\n +▸ 3 +196 +99\.47% +0\.00527/)
+    expect(text).not.toMatch(/one-sender|estimate|sampling/)
     expect(measureWidth(text)).toBeLessThanOrEqual(80)
+  })
+
+  it('adds the textbook estimates with --formulas', async () => {
+    const text = await fanout('--nodes 25 --target 0.99 --rounds 5 --formulas')
+    expect(text).toMatch(/\b15\.\s/)
+    expect(text).toMatch(/97\.98% +1\.49\n.*sampling strategy/s)
+    expect(text).not.toContain('Estimates that ignore')
+    expect(measureWidth(text)).toBeLessThanOrEqual(80)
+  })
+
+  it.each([
+    ['--loss 0.1 --rounds 5', 'crashes: one-sender bound and logistic curve.'],
+    ['--crashed 2 --rounds 5', 'crashes: one-sender bound and logistic curve.'],
+    ['--loss 0.1 --model once --rounds inf', 'crashes: random graph and isolated nodes.'],
+    ['--loss 0.1 --solve rounds --fanout 2', 'It ignores forwarding, message loss and crashes.'],
+  ])('names the estimates that ignore %s', async (args, caveat) => {
+    expect((await fanout(`--nodes 25 --target 0.99 --formulas ${args}`)).replaceAll('\n', ' ')).toContain(
+      caveat,
+    )
   })
 
   it('reports the defaults it assumes', async () => {

@@ -71,7 +71,7 @@ describe('textbook estimates', () => {
     expect(computeIndependentMiss({ ...noFaults, nodes: 1, fanout: 0 }, 3)).toBe(0)
   })
 
-  it('require a fanout of 15 for 99% on 25 nodes in the single-sender model', () => {
+  it('require a fanout of 15 for 99% on 25 nodes by the one-sender bound', () => {
     const computeMiss = (fanout: number) => computeIndependentMiss({ ...noFaults, nodes: 25, fanout }, 5)
     expect(computeMiss(15)).toBeCloseTo(0.007416, 6)
     expect(computeMiss(14)).toBeGreaterThan(0.01)

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { computeSingleSenderMiss, findSingleSenderFanout } from '../../lib/theory/independent-fanout.ts'
 
-describe('the single-sender model', () => {
+describe('the one-sender bound', () => {
   it.each([
     [25, 0.99, 5, 15],
     [5, 0.99, 5, 3],

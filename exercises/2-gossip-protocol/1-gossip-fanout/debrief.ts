@@ -1,5 +1,6 @@
-import { type DebriefSpec, format, type Run, sum } from '#checks'
+import { type DebriefSpec, type Run, sum } from '#checks'
 import { computeReachDistribution } from '#theory'
+import { formatRate, formatSampledMean, formatSampledRate } from '../../shared/sampled-rates.ts'
 import { measureCoverage } from './checks.ts'
 import { planCoverage } from './scenarios.ts'
 
@@ -8,19 +9,13 @@ const [fanouts, values] = [[2, 3, 5], 100]
 export const debrief: DebriefSpec = {
   async measure({ run }) {
     const runs = await Promise.all(fanouts.map((fanout) => run((rng) => planCoverage(rng, values, fanout))))
-    const rows = runs.map(summarize)
-    const { fanout, nodes, meanReach, complete } = rows[0] as (typeof rows)[number]
     return {
-      summary: `Each row broadcasts the same ${values} values to ${nodes} nodes, with no faults. With K = ${fanout}, your gossip reached ${format.metric(meanReach)} nodes on average, and all of them in ${format.percent(complete)} of broadcasts. Forwarding once isn't reliable.`,
+      summary: `Only K changes between rows: the same ${values} values go to ${runs[0]?.nodes.length} nodes, with no faults. Coverage is the mean share of nodes that a value reached. P(all) is the share of values that reached every node. Parentheses show 95% confidence intervals, so about 1 in 20 misses the theory by chance.`,
       table: {
-        columns: [
-          { heading: 'K' },
-          { heading: 'forwards/value' },
-          { heading: 'nodes reached, mean' },
-          { heading: 'reached all', unit: 'fraction' },
-          { heading: 'in theory', unit: 'fraction' },
-        ],
-        rows: rows.map((row) => [row.fanout, row.messages, row.meanReach, row.complete, row.expected]),
+        columns: ['K', 'forwards/value', 'your coverage', 'theory', 'your P(all)', 'theory'].map(
+          (heading) => ({ heading }),
+        ),
+        rows: runs.map(summarize),
       },
       limitation:
         'a node that is never picked never gets the value, even on a perfect network. Short of sending to every node, a larger K only makes that less likely.',
@@ -30,12 +25,13 @@ export const debrief: DebriefSpec = {
 
 function summarize(run: Run) {
   const { nodes, fanout, reached } = measureCoverage(run)
-  return {
-    nodes,
+  const pmf = computeReachDistribution({ nodes, fanout, excludesSource: true })
+  return [
     fanout,
-    messages: run.forwards().length / values,
-    meanReach: sum(reached) / values,
-    complete: reached.filter((count) => count === nodes).length / values,
-    expected: computeReachDistribution({ nodes, fanout, excludesSource: true })[nodes] ?? 0,
-  }
+    Math.round(run.forwards().length / values),
+    formatSampledMean(reached.map((count) => count / nodes)),
+    formatRate(sum(pmf.map((p, count) => p * count)) / nodes),
+    formatSampledRate(reached.filter((count) => count === nodes).length, values),
+    formatRate(pmf[nodes] ?? 0),
+  ]
 }

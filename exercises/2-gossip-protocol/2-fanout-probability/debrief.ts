@@ -1,6 +1,7 @@
 import { type DebriefSpec, format } from '#checks'
 import { computeSingleSenderMiss } from '#theory'
-import { independentModel, poolSimulations, solveGossip } from './checks.ts'
+import { formatRate, formatSampledRate } from '../../shared/sampled-rates.ts'
+import { independentModel, poolSimulations } from './checks.ts'
 import { planScript, simulate } from './scenarios.ts'
 
 const [nodes, rounds, target] = [25, 5, 0.99]
@@ -8,7 +9,7 @@ const [nodes, rounds, target] = [25, 5, 0.99]
 /** The grader asks this question too, so every passing program gave this answer. */
 const bound = independentModel.findFanout({ nodes, rounds, target })
 
-/** Fanout 3 only just meets the target, so it takes this many trials to tell. */
+/** Fanout 3 only just meets the target, so fewer trials would often fall short by chance. */
 const [batches, batchSize] = [20, 100]
 
 const requests = [2, 3, 4, bound].flatMap((fanout) =>
@@ -19,37 +20,20 @@ export const debrief: DebriefSpec = {
   async measure({ run }) {
     const pools = poolSimulations(await run(() => planScript(requests)))
     const enough = pools.find(({ successes, trials }) => successes / trials >= target)?.params.fanout
-    const answer =
-      enough === undefined ? 'Your simulation never met the target.' : describeSimulatedFanout(enough)
+    const answer = enough === undefined ? 'never met the target' : `met the target with K = ${enough}`
     return {
-      summary: `For ${nodes} nodes, ${rounds} rounds and a ${format.percent(target)} target, the one-sender bound says K = ${bound}. ${answer}`,
+      summary: `For ${nodes} nodes, ${rounds} rounds and a ${format.percent(target)} target, the one-sender bound says K = ${bound}. Your simulation ${answer}. The bound is the probability that the first node alone reaches a given peer. P(all) is the probability that gossip reaches every node. Each row has ${format.count(batches * batchSize, 'trial')} with no faults, and parentheses show 95% confidence intervals.`,
       table: {
-        columns: [
-          { heading: 'K' },
-          { heading: 'one sender reaches a peer' },
-          { heading: 'your gossip reaches all' },
-          { heading: 'theory' },
-          { heading: 'trials' },
-        ],
+        columns: ['K', 'one-sender bound', 'your P(all)', 'theory'].map((heading) => ({ heading })),
         rows: pools.map(({ params, successes, trials, theory }) => [
           params.fanout,
           formatRate(1 - computeSingleSenderMiss(params, params.fanout)),
-          formatRate(successes / trials),
-          formatRate(theory.pSuccess),
-          trials,
+          formatSampledRate(successes, trials),
+          // No row is certain to succeed, but a probability within 1e-16 of 1 is stored as 1.
+          formatRate(Math.min(theory.pSuccess, 1 - Number.EPSILON)),
         ]),
       },
-      limitation: `this gossip stops after ${rounds} rounds. A node that is down until then never gets the value, however large K is.`,
+      limitation: `this gossip stops after ${rounds} rounds, so a node that it has missed by then never gets the value.`,
     }
   },
-}
-
-/** Whole percentages would hide whether a rate meets the target. */
-const formatRate = (rate: number) => format.fixedPercent(rate, 2)
-
-function describeSimulatedFanout(fanout: number): string {
-  const senders = solveGossip({ nodes, fanout, rounds: rounds - 1 }).map(({ missed }) =>
-    Math.round(nodes - missed),
-  )
-  return `Your simulation says that K = ${fanout} is enough. The bound answers a different question: reaching one given peer, not all ${nodes} nodes. It also ignores forwarding, which adds senders each round (with K = ${fanout}, in theory about ${senders.join(', ')}).`
 }

@@ -36,7 +36,7 @@ export const mistakes: Mistake[] = [
     slug: 'cluster-wide-miss-probability',
     title: 'Cluster-wide instead of per-node miss probability',
     cause:
-      'The independent model uses the probability of missing one given node. Your program uses the probability of missing at least one node, so its fanout is too large.',
+      'The one-sender bound uses the probability of missing one given node. Your program uses the probability of missing at least one node, so its fanout is too large.',
     fix: 'Compare (1 - K/(N - 1))^R directly with 1 - target_prob. Reserve the cluster-wide miss probability for the epidemic model.',
     *evidence(run) {
       const miss = computeSingleSenderMiss

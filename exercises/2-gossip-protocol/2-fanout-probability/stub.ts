@@ -20,7 +20,7 @@ export default function (node: Node<'2.2'>) {
     throw node.error(10, `Not written yet: find the fanout that reaches ${nodes} nodes in ${rounds} rounds.`)
   })
 
-  // Reply with the smallest fanout for which a single sender meets the target, and its miss probability:
+  // Reply with the smallest fanout for which the one-sender bound meets the target, and its miss probability:
   //   { type: 'calc_fanout_ok', min_fanout: 3, miss_prob: 0.0625 }
   node.on('calc_fanout', ({ nodes, target_prob, rounds }) => {
     throw node.error(

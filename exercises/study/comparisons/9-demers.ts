@@ -73,7 +73,7 @@ const comparison: Comparison = {
       'Residue: the fraction of nodes that never got the rumor. Traffic: rumors sent per node, without polls and feedback. t_ave and t_last: the mean and the last cycle in which a node first got the rumor.',
       "Where our t_ave for push differs from the paper's, we don't know why. We couldn't verify the paper's t_ave for pull, so it's omitted.",
       'With a coin and k = 1, the rumor follows a single chain of nodes. Its length varies widely and is skewed toward long chains, so those intervals are rough.',
-      `The network has no faults. To save time, runs with pull stop after ${maxPullCycles} cycles, and we skip the paper's rows for larger k.`,
+      `The network has no faults. To save time, runs with pull stop after ${maxPullCycles} cycles. We repeat 6 of the 13 rows in the paper's Tables 1 to 3: k = 1 and 2 of each. The paper goes up to k = 5 for push and k = 3 for pull.`,
     ],
   },
 }

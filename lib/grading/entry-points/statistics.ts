@@ -9,3 +9,5 @@ export {
   pearsonChiSquare,
 } from '../../theory/statistics/chi-square.ts'
 export { gammaTail } from '../../theory/statistics/gamma-tail.ts'
+export { studentInterval } from '../../theory/statistics/mean-interval.ts'
+export { wilsonInterval } from '../../theory/statistics/wilson-interval.ts'

@@ -14,5 +14,6 @@ export function wilsonInterval(k: number, n: number, error: number): ConfidenceI
   const center = proportion + zSquared / (2 * n)
   const margin = Math.sqrt(zSquared * ((proportion * (1 - proportion)) / n + zSquared / (4 * n * n)))
   const scale = 1 + zSquared / n
-  return { low: Math.max(0, (center - margin) / scale), high: Math.min(1, (center + margin) / scale) }
+  // Without the special cases, rounding errors could leave the observed proportion outside the interval.
+  return { low: k === 0 ? 0 : (center - margin) / scale, high: k === n ? 1 : (center + margin) / scale }
 }

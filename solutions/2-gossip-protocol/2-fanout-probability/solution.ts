@@ -1,7 +1,7 @@
 import type { Node } from 'gossip-workbench'
 
 /**
- * Computes the minimum fanout under two models. In the independent model, a single node pushes, and the
+ * Computes the minimum fanout under two models. For the one-sender bound, a single node pushes, and the
  * probability that it misses a given peer has a closed form. In the epidemic model, every informed node
  * pushes, and the probability that any node is missed comes from a Markov chain. `find_fanout` estimates
  * the same probability by simulation.

@@ -26,7 +26,8 @@ const requiredTerms =
   2P-Set, tombstone set, add-remove semantics, LWW register, conflict resolution, timestamp ordering,
   gossip replication, LWW limitation, data loss, version vectors, conflict detection, benchmarking,
   message overhead, consistency, happens-before, G-Counter, delta-state, CAP, hybrid logical clock, backoff,
-  state-based CRDT, operation-based CRDT, read repair`
+  state-based CRDT, operation-based CRDT, read repair, strong eventual consistency, sloppy quorum, partial views,
+  causal broadcast, packet size limits`
     .split(',')
     .map((term) => term.trim())
 

@@ -31,13 +31,13 @@ const solveOnce = (nodes: number, target = 0.99) =>
   findMinFanout({ nodes, target, model: 'once', rounds: 'inf', loss: 0, crashed: 0 })
 const solveForever = (rounds: number) =>
   findMinFanout({ nodes: 25, target: 0.99, model: 'forever', rounds, loss: 0, crashed: 0 })
-const formatPercent = (fraction: number, digits = 0) => `${(100 * fraction).toFixed(digits)}%`
+const formatPercent = (fraction: number) => `${(100 * fraction).toFixed(2)}%`
 
 /** Returns the mean reach and the probability of full reach for forward-once gossip on 25 nodes. */
-function formatReach(fanout: number, excludesSource: boolean, digits: [number, number]): [string, string] {
+function formatReach(fanout: number, excludesSource: boolean): [string, string] {
   const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource })
   const mean = reach.reduce((sum, p, nodes) => sum + p * nodes, 0)
-  return [formatPercent(mean / 25, digits[0]), formatPercent(reach[25] ?? 0, digits[1])]
+  return [formatPercent(mean / 25), formatPercent(reach[25] ?? 0)]
 }
 
 const countFloodMessages = (nodes: number, links: number) => 2 * links - (nodes - 1)
@@ -49,8 +49,8 @@ function computeClaims(): string[] {
   const [k25, k100, k1000, k10000] = [25, 100, 1000, 10_000].map((nodes) => solveOnce(nodes).minFanout)
   const lowTarget = solveOnce(1000, 0.7)
   const fiveRounds = solveForever(5)
-  const [fanout2, fanout3] = [formatReach(2, false, [1, 0]), formatReach(3, false, [1, 0])]
-  const [fanout2NoEcho, fanout3NoEcho] = [formatReach(2, true, [2, 2]), formatReach(3, true, [2, 2])]
+  const [fanout2, fanout3] = [formatReach(2, false), formatReach(3, false)]
+  const [fanout2NoEcho, fanout3NoEcho] = [formatReach(2, true), formatReach(3, true)]
   const [push, pull, pushPull] = (['push', 'pull', 'push-pull'] as const).map((mode) =>
     computeExpectedRounds(1000, mode).toFixed(2),
   )
@@ -67,10 +67,10 @@ function computeClaims(): string[] {
     // The same command with --loss 0.1
     `Each sender reaches ${1 - 0.1}·K`,
     // npx workbench fanout --nodes 25 --target 0.99 --rounds 5 (or --rounds 7)
-    `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds with probability ${fiveRounds.deliveryAt(3).reach.pAll.toFixed(4)}`,
+    `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds in ${formatPercent(fiveRounds.deliveryAt(3).reach.pAll)} of runs`,
     `the formula's answer of ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} for comparison`,
     `Missing at least one of the ${25 - 1} peers is up to ${25 - 1} times`,
-    `Periodic rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds with probability ${solveForever(7).deliveryAt(2).reach.pAll.toFixed(3)}`,
+    `Periodic rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds in ${formatPercent(solveForever(7).deliveryAt(2).reach.pAll)} of runs`,
     // npx workbench fanout --nodes 25 --target 0.01 --rounds inf --model once
     `With 25 nodes, a value reaches ${fanout2[0]} of them on average, but reaches all of them in only ${fanout2[1]} of runs`,
     `With three peers, the numbers are ${fanout3[0]} and ${fanout3[1]}`,
@@ -168,6 +168,7 @@ describe('numbers in the glossary and key mistakes', () => {
   const known = [
     // The entries cite sources for these.
     'every 200 ms on a local network',
+    'limits a gossip packet to 1,400 bytes by default',
     'In July 2008, Amazon S3',
     'Bailis and Kingsbury, 2014',
     // These follow from the definitions.

@@ -23,7 +23,7 @@ const [push, pull, pushPull] = (['push', 'pull', 'push-pull'] as const).map((mod
 )
 
 const sentences: [task: string, sentence: string][] = [
-  ['2.1', `For K = 2, the solution is ${solveReach(2).toFixed(3)}. That is the limit for large n`],
+  ['2.1', `For K = 2, the solution is ${(100 * solveReach(2)).toFixed(2)}%. That is the limit for large n`],
   [
     '2.1',
     `exceed ln n, which is ${Math.log(25).toFixed(1)} for 25 nodes and ${Math.log(1000).toFixed(1)} for 1,000`,

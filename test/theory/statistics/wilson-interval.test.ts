@@ -4,6 +4,10 @@ import { binomialBounds } from '../../../lib/theory/statistics/binomial-bounds.t
 import { wilsonInterval } from '../../../lib/theory/statistics/wilson-interval.ts'
 
 describe('wilsonInterval', () => {
+  it('includes 1 if every trial succeeded', () => {
+    expect(wilsonInterval(1000, 1000, 0.01).high).toBe(1)
+  })
+
   // Newcombe, "Two-sided confidence intervals for the single proportion", 1998, table I, method 3.
   it.each([
     [81, 263, 0.2553, 0.3662],

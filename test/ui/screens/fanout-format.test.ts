@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import {
-  formatPercentage,
   formatProbability,
   formatSmallProbability,
   keepUncertain,
@@ -8,7 +7,12 @@ import {
 
 it('shows certainty only if a miss is impossible', () => {
   expect(formatSmallProbability(0.99996)).toBe('>0.999')
-  expect(formatProbability(keepUncertain(1, 1e-30))).toBe('>0.999999')
-  expect(formatPercentage(keepUncertain(1, 1e-30), 0.99)).toBe('99.9%')
-  expect(formatProbability(keepUncertain(1, 0))).toBe('1.000000')
+  expect(formatProbability(keepUncertain(1, 1e-30), 0.99)).toBe('>99.99%')
+  expect(formatProbability(keepUncertain(1, 0), 0.99)).toBe('100.00%')
+})
+
+it('never rounds a near miss up to the target', () => {
+  expect(formatProbability(0.98999, 0.99)).toBe('>98.99%')
+  expect(formatProbability(0.06999, 0.07)).toBe('>6.99%')
+  expect(formatProbability(0.99, 0.99)).toBe('99.00%')
 })

@@ -9,7 +9,7 @@ export const fanoutCommand = {
     'fanout --nodes 25 --target 0.99 --rounds 5 --json': 'as JSON',
   },
   description:
-    'Calculates the smallest fanout that reaches every live node with the target probability, and compares it with textbook formulas. The result is exact unless an error bound is shown. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
+    'Calculates the smallest fanout that reaches every live node with the target probability. The result is exact unless an error bound is shown. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
   options: {
     nodes,
     target: {
@@ -35,6 +35,7 @@ export const fanoutCommand = {
       help: 'number of peers each node picks per round',
       integer: { min: 0, max: maxNodes },
     },
+    formulas: { flags: '--formulas', help: 'compare the result with textbook formulas' },
     trials,
     seed,
     json,

@@ -36,12 +36,8 @@ async function solveFanout(query: MinFanoutQuery, invocation: FanoutInvocation):
   const { renderFanoutReport } = await import('../../../ui/screens/fanout/text/fanout-text.ts')
   const delivery = result.deliveryAt(fanout)
   const fraction = await findExactFraction({ ...query, fanout }, query.rounds)
-  context.print(
-    ...renderFanoutReport(
-      { question: query, answer: result, rows, delivery, fraction, trials },
-      context.style,
-    ),
-  )
+  const report = { question: query, answer: result, rows, delivery, fraction, trials }
+  context.print(...renderFanoutReport({ ...report, showsFormulas: options.formulas === true }, context.style))
 }
 
 async function solveRounds(query: MinRoundsQuery, invocation: FanoutInvocation): Promise<void> {
@@ -57,7 +53,8 @@ async function solveRounds(query: MinRoundsQuery, invocation: FanoutInvocation):
     return
   }
   const { renderRoundsReport } = await import('../../../ui/screens/fanout/text/rounds-text.ts')
-  context.print(...renderRoundsReport({ question: query, answer: result, trials }, context.style))
+  const report = { question: query, answer: result, trials, showsFormulas: options.formulas === true }
+  context.print(...renderRoundsReport(report, context.style))
 }
 
 async function runRequestedTrials(
@@ -88,7 +85,7 @@ async function findExactFraction(
   return computeExactFraction(query, rounds)
 }
 
-/** The JSON format calls the error bounds `promise`, and the single-sender miss probability `independent`. */
+/** The JSON format calls the error bounds `promise`, and the one-sender bound's miss probability `independent`. */
 function fanoutToJson(
   query: MinFanoutQuery,
   { minFanout, method }: MinFanoutResult,

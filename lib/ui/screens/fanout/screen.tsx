@@ -14,7 +14,7 @@ import { type FanoutState, fanoutTabs } from './state/fanout.ts'
 import { fieldLabels, fields } from './state/fanout-inputs.ts'
 import type { FanoutResults } from './state/fanout-results.ts'
 import { fanoutChartTitle, renderFanoutChart } from './text/fanout-chart.ts'
-import { describeAnswer, describeAssumptions, renderFormulas } from './text/fanout-text.ts'
+import { describeAnswer, describeAssumptions, renderDetails } from './text/fanout-text.ts'
 import { formatProbability, formatSmallProbability, keepUncertain } from './text/format.ts'
 
 export function FanoutScreen({ screen: fanout }: ScreenProps<'fanout'>) {
@@ -26,7 +26,9 @@ export function FanoutScreen({ screen: fanout }: ScreenProps<'fanout'>) {
       {tab === 'Calculator' && <Calculator {...fanout} />}
       {tab === 'Formulas' && (
         <Pane title="Formulas" isFocused>
-          <ScrollText render={(style) => renderFormulas(results, results.fanout, style)} />
+          <ScrollText
+            render={(style) => renderDetails({ ...results, showsFormulas: true }, results.fanout, style)}
+          />
         </Pane>
       )}
     </Screen>
@@ -108,7 +110,7 @@ function OutcomePane({ results, hasTable }: { results: FanoutResults; hasTable: 
   const { paint } = useTheme()
   const { reach, messages, byRound } = delivery
   const metrics = {
-    'P(all reached)': formatProbability(keepUncertain(reach.pAll, reach.pMiss)),
+    'P(all)': formatProbability(keepUncertain(reach.pAll, reach.pMiss), question.target),
     'P(some missed)': formatSmallProbability(reach.pMiss),
     'Mean messages': formatMetric(Math.round(messages)),
   }

@@ -5,8 +5,8 @@ import solution from '../../../../solutions/2-gossip-protocol/2-fanout-probabili
 import { measureDebrief } from '../../../support/debrief.ts'
 
 it("contrasts the one-sender bound with the program's own simulation", async () => {
-  const { summary } = await measureDebrief(grader, solution)
-  expect(summary).toContain('the one-sender bound says K = 15. Your simulation says that K = 3 is enough')
-  expect(summary).toContain('1, 4, 13, 23, 25')
+  const { summary, table } = await measureDebrief(grader, solution)
+  expect(summary).toContain('the one-sender bound says K = 15. Your simulation met the target with K = 3')
+  expect(table.rows[0]).toEqual([2, '35.28%', expect.stringMatching(/^7\d\.\d\d% \(\S+–\S+\)$/), '73.40%'])
   expect((await measureDebrief(grader, forwardOnce)).summary).not.toContain('K = 3')
 })

@@ -36,7 +36,11 @@ describe('the numbers in task.md and hints.md', () => {
     expect(minFanoutFor99(miss)).toBe(fanout)
     const row = taskText.split('\n').find((line) => line.startsWith('| ') && line.includes(`**${word}**`))
     const cells = row?.split('|').map((cell) => cell.trim())
-    expect(cells?.slice(2, 5)).toEqual([String(fanout), miss(fanout).toFixed(5), miss(fanout - 1).toFixed(5)])
+    expect(cells?.slice(2, 5)).toEqual([
+      String(fanout),
+      miss(fanout).toPrecision(3),
+      miss(fanout - 1).toPrecision(3),
+    ])
   })
 
   it('give fanout 19 even if misses are treated as independent', () => {

@@ -13,7 +13,7 @@ describe('fanout screen', () => {
     const { press } = await renderApp({}, { columns, rows })
     const text = await press('f')
     expect(text).toMatch(/(K = 3|0\.99: 3).*Inputs.*Target/s)
-    expect(/73\.3% +99\.4%/.test(text)).toBe(columns >= 80)
+    expect(/73\.40% +99\.47%/.test(text)).toBe(columns >= 80)
   })
 
   it('follows the answer in the side pane, the chart and the formulas', async () => {

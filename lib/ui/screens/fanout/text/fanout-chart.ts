@@ -1,7 +1,7 @@
 import type { DeliveryStats } from '../../../../theory/delivery.ts'
 import type { Canvas } from '../../../format/render-options.ts'
 import { pickLevelGlyph } from '../../../pictures/chart/level-glyph.ts'
-import { formatPercentage, keepUncertain } from './format.ts'
+import { formatProbability, keepUncertain } from './format.ts'
 
 export type FanoutRow = { fanout: number; delivery: DeliveryStats }
 
@@ -17,8 +17,9 @@ export function renderFanoutChart(
   { width, height, paint, symbols }: Canvas,
 ): string[] {
   const { axis, levels } = symbols
+  // Five labels fit in 80 columns only without the sign of ">99.99%".
   const formatReach = ({ delivery: { reach } }: FanoutRow) =>
-    formatPercentage(keepUncertain(reach.pAll, reach.pMiss), target)
+    formatProbability(keepUncertain(reach.pAll, reach.pMiss), target).replace('>', '')
   const neededWidth = candidates.length * Math.max(...candidates.map((row) => formatReach(row).length + 1))
   // A precise target makes the labels long, so a narrow chart keeps only the answer and its neighbors.
   const answer = minFanout ?? Math.max(...candidates.map(({ fanout }) => fanout))

@@ -1,25 +1,14 @@
-import { formatMetric, formatPortion, pluralize } from '../../../../common/format.ts'
+import { formatFullList, formatMetric, pluralize } from '../../../../common/format.ts'
 import { type ErrorBounds, getErrorBounds } from '../../../../theory/accuracy.ts'
 import type { DeliveryStats, InfectionModel, RoundLimit } from '../../../../theory/delivery.ts'
 import type { GossipParams } from '../../../../theory/exact/gossip-params.ts'
 import { computeReachWithSampling } from '../../../../theory/exact/peer-sampling.ts'
-import {
-  computeIndependentMiss,
-  computeTextbookEstimates,
-  type TextbookEstimate,
-} from '../../../../theory/textbook.ts'
+import { computeIndependentMiss, computeTextbookEstimates } from '../../../../theory/textbook.ts'
 import type { RenderOptions } from '../../../format/render-options.ts'
 import { wrapSimple } from '../../../format/simple-line.ts'
 import { renderTable } from '../../../format/simple-table.ts'
 import { type FanoutRow, fanoutChartTitle, renderFanoutChart } from './fanout-chart.ts'
-import {
-  formatClusterSize,
-  formatLossClause,
-  formatProbability,
-  formatProbabilityDelta,
-  formatSmallProbability,
-  keepUncertain,
-} from './format.ts'
+import { formatProbability, formatSmallProbability, keepUncertain } from './format.ts'
 
 export type FanoutAssumptions = Omit<GossipParams, 'fanout'> & { model: InfectionModel; rounds: RoundLimit }
 
@@ -35,6 +24,7 @@ export type FanoutReport = {
   /** P(all) as an exact fraction, if it's short enough to print. */
   fraction: string | undefined
   trials: TrialSummary | undefined
+  showsFormulas: boolean
 }
 
 export function renderFanoutReport(report: FanoutReport, style: RenderOptions): string[] {
@@ -52,9 +42,9 @@ export function renderFanoutReport(report: FanoutReport, style: RenderOptions): 
     ...wrapSimple(describeAssumptions(question), width),
     ...(rows.length > 1 ? ['', paint('strong', fanoutChartTitle), ...chart] : []),
     ...(fraction === undefined ? [] : ['', `P(all) with K = ${fanout} is exactly ${fraction}.`]),
-    ...renderTrialSummary(trials, delivery.reach.pAll, style),
+    ...renderTrialSummary(trials, delivery.reach.pAll, question.target, style),
     '',
-    ...renderFormulas(report, fanout, style),
+    ...renderDetails(report, fanout, style),
   ]
 }
 
@@ -65,41 +55,73 @@ export function describeAnswer({ question, answer }: Pick<FanoutReport, 'questio
     : `K = ${answer.minFanout} is the smallest fanout that reaches ${goal}.`
 }
 
-/** Compares the computed probabilities with textbook approximations. `report.delivery` must be for `fanout`. */
-export function renderFormulas(
+/** The table of fanouts, and the textbook approximations if requested. `report.delivery` must be for `fanout`. */
+export function renderDetails(
   report: Omit<FanoutReport, 'fraction' | 'trials'>,
   fanout: number,
   style: RenderOptions,
 ): string[] {
-  const { question, answer, delivery } = report
-  const { model, rounds } = question
+  const { question, answer, delivery, showsFormulas } = report
+  const { rounds } = question
   const params = { ...question, fanout }
-  const estimates = computeTextbookEstimates(params, model, rounds)
+  const hasBound = showsFormulas && rounds !== 'inf'
+  const rows = report.rows.map(({ fanout: k, delivery: { reach, messages } }) => [
+    `${k === fanout ? style.symbols.pointer : ' '} ${formatMetric(k)}`,
+    formatMetric(Math.round(messages)),
+    ...formatReachCells(reach, { ...question, fanout: k }, hasBound),
+  ])
+  const head = ['K', 'mean messages', ...getReachHeadings(hasBound)]
+  const formulas = showsFormulas
+    ? [
+        renderOneSenderFanout(question, style),
+        renderEstimates(params, delivery.reach.pAll, style),
+        renderSamplingStrategies(params, style),
+      ]
+    : []
   const accuracy = describeAccuracy(answer.method, getErrorBounds(params, answer.method, rounds))
-  const sections = [
-    renderTextbookFanout(question, style),
-    renderFormulaTable(estimates, fanout, delivery.reach.pAll, style),
-    renderSamplingStrategies(params, model, rounds, style),
-    wrapSimple(accuracy, style.width),
-  ]
   return [
-    ...renderFanoutTable(report, fanout, style),
-    ...sections.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])),
+    ...renderTable({ head, rows }, style.width, style.paint),
+    ...[...formulas, wrapSimple(accuracy, style.width)].flatMap((lines) =>
+      lines.length === 0 ? [] : ['', ...lines],
+    ),
   ]
 }
 
-/** The fanout you would get by mistaking the textbook formula for the probability that any node is missed. */
-function renderTextbookFanout(
-  { target, ...assumptions }: FanoutReport['question'],
+type FanoutCase = FanoutReport['question'] & { fanout: number }
+
+export const getReachHeadings = (hasBound: boolean) => [
+  'P(all)',
+  'P(some missed)',
+  'coverage',
+  ...(hasBound ? ['one-sender bound'] : []),
+]
+
+export function formatReachCells(
+  { pAll, pMiss, missed }: DeliveryStats['reach'],
+  params: FanoutCase,
+  hasBound: boolean,
+): string[] {
+  const { nodes, crashed, rounds, target } = params
+  return [
+    formatProbability(keepUncertain(pAll, pMiss), target),
+    formatSmallProbability(pMiss),
+    formatProbability(keepUncertain(1 - missed / (nodes - crashed), missed), target),
+    ...(hasBound ? [formatProbability(1 - computeIndependentMiss(params, rounds), target)] : []),
+  ]
+}
+
+export const oneSenderBound =
+  'The one-sender bound, 1 - (1 - K/(N-1))^R, is the probability that the first node alone reaches a given peer. It ignores forwarding, message loss and crashes.'
+
+/** The fanout you would get by mistaking the one-sender bound for P(all). */
+function renderOneSenderFanout(
+  { target, rounds, nodes }: FanoutReport['question'],
   { width }: RenderOptions,
 ): string[] {
-  const { rounds, nodes } = assumptions
-  if (rounds === 'inf' || nodes === 1 || target === 1) return []
+  if (rounds === 'inf' || nodes === 1) return []
   // (1 − K ÷ (N − 1))^R ≤ 1 − target, solved for K.
   const fanout = Math.ceil((nodes - 1) * (1 - (1 - target) ** (1 / rounds)) - 1e-9)
-  const caveat = assumptions.loss > 0 ? ' It ignores message loss.' : ''
-  const text = `The textbook's (1-K/(N-1))^R, the probability that a single sender misses a given node, suggests K = ${formatMetric(Math.max(1, fanout))}.`
-  return wrapSimple(text + caveat, width)
+  return wrapSimple(`${oneSenderBound} It suggests K = ${formatMetric(Math.max(1, fanout))}.`, width)
 }
 
 export function describeAssumptions({ nodes, crashed, loss, model, rounds }: FanoutAssumptions): string {
@@ -108,82 +130,62 @@ export function describeAssumptions({ nodes, crashed, loss, model, rounds }: Fan
     model === 'forever'
       ? 'every informed node sends to K distinct peers in every round,'
       : 'a node sends to K distinct peers once, in the round after it is informed,'
-  return `${formatClusterSize({ nodes, crashed })}; ${rule} ${until}${formatLossClause(loss)}.`
-}
-
-/** One row per fanout, with a pointer at `chosen`. */
-function renderFanoutTable(
-  { rows, question: assumptions }: Pick<FanoutReport, 'rows' | 'question'>,
-  chosen: number,
-  { width, paint, symbols }: RenderOptions,
-): string[] {
-  const alive = assumptions.nodes - assumptions.crashed
-  const cells = rows.map(({ fanout, delivery: { reach, messages } }) => [
-    `${fanout === chosen ? symbols.pointer : ' '} ${formatMetric(fanout)}`,
-    formatProbability(keepUncertain(reach.pAll, reach.pMiss)),
-    formatSmallProbability(reach.pMiss),
-    formatProbability(keepUncertain(1 - reach.missed / alive, reach.missed)),
-    formatMetric(Math.round(messages)),
-    formatSmallProbability(computeIndependentMiss({ ...assumptions, fanout }, assumptions.rounds)),
-  ])
-  const head = ['K', 'P(all)', 'P(missed)', 'coverage', 'messages', '(1-K/(N-1))^R']
-  return renderTable({ head, rows: cells }, width, paint)
+  const crashes = crashed === 0 ? '' : `, ${formatMetric(crashed)} of them crashed`
+  const losses = loss === 0 ? '' : `; each message is lost with probability ${loss}`
+  return `${pluralize(nodes, 'node')}${crashes}; ${rule} ${until}${losses}.`
 }
 
 /** Compares the simulation with the computed probability. */
 export function renderTrialSummary(
   trials: TrialSummary | undefined,
   pAll: number,
+  target: number,
   { width }: RenderOptions,
 ): string[] {
   if (trials === undefined) return []
   const { delivered, trials: total, share, low, high } = trials
   const verdict =
     pAll >= low && pAll <= high
-      ? 'It agrees.'
+      ? 'It contains the computed probability.'
       : 'The computed probability is outside this interval, which happens by chance 1 time in 100.'
-  const measured = `${formatMetric(delivered)} of ${pluralize(total, 'simulated run')} informed every node: ${formatProbability(share)}`
+  const measured = `${formatMetric(delivered)} of ${pluralize(total, 'simulated run')} reached every node: ${formatProbability(share, target)}`
+  const interval = `${formatProbability(low, target)} to ${formatProbability(high, target)}`
   return [
     '',
-    ...wrapSimple(
-      `${measured}, so P(all) is in ${formatProbability(low)} … ${formatProbability(high)} (Wilson, 99 %). ${verdict}`,
-      width,
-    ),
+    ...wrapSimple(`${measured}. The 99% confidence interval (Wilson) is ${interval}. ${verdict}`, width),
   ]
 }
 
 /** Textbook approximations and their errors. */
-function renderFormulaTable(
-  formulas: TextbookEstimate[],
-  fanout: number,
-  pAll: number,
-  { width, paint }: RenderOptions,
-): string[] {
-  if (formulas.length === 0) return []
-  const rows = formulas.map(({ name, formula, pAll: estimate }) => [
+function renderEstimates(params: FanoutCase, pAll: number, { width, paint }: RenderOptions): string[] {
+  const { model, rounds, fanout, target, loss, crashed } = params
+  const estimates = computeTextbookEstimates(params, model, rounds)
+  if (estimates.length === 0) return []
+  const rows = estimates.map(({ name, formula, pAll: estimate }) => [
     name,
     formula,
-    formatProbability(estimate),
-    formatProbabilityDelta(estimate - pAll),
+    formatProbability(estimate, target),
+    formatProbability(Math.abs(estimate - pAll), target).replace('%', ''),
   ])
-  const head = [`estimate for K = ${fanout}`, 'formula', 'P(all)', 'error']
-  return renderTable({ head, rows, align: ['left', 'left'] }, width, paint)
+  const head = [`estimate for K = ${fanout}`, 'formula', 'P(all)', 'points off']
+  const faultFree = estimates.filter(({ modelsFaults }) => !modelsFaults).map(({ name }) => name)
+  const caveat = `Estimates that ignore message loss and crashes: ${formatFullList(faultFree)}.`
+  return [
+    ...renderTable({ head, rows, align: ['left', 'left'] }, width, paint),
+    ...(loss > 0 || crashed > 0 ? wrapSimple(caveat, width) : []),
+  ]
 }
 
 /** Larger clusters are slow to compute, and the sampling strategies barely differ there. */
 const maxSamplingNodes = 200
 
 /** P(all) under each peer sampling strategy. */
-function renderSamplingStrategies(
-  params: GossipParams,
-  model: InfectionModel,
-  rounds: RoundLimit,
-  { width }: RenderOptions,
-): string[] {
-  if (model === 'once' || rounds === 'inf' || params.nodes > maxSamplingNodes || params.fanout < 2) return []
+function renderSamplingStrategies(params: FanoutCase, { width }: RenderOptions): string[] {
+  const { model, rounds, nodes, fanout, target } = params
+  if (model === 'once' || rounds === 'inf' || nodes > maxSamplingNodes || fanout < 2) return []
   const parts = strategies.map(
     ({ name, sampling }) =>
-      `${name} ${formatPortion(computeReachWithSampling(params, rounds, sampling), 1, 3)}`,
+      `${name} ${formatProbability(computeReachWithSampling(params, rounds, sampling), target)}`,
   )
   return wrapSimple(`P(all) by peer sampling strategy: ${parts.join(', ')}.`, width)
 }
@@ -196,8 +198,8 @@ export function describeAccuracy(method: 'exact' | 'hybrid', bounds: ErrorBounds
   if (bounds === undefined)
     return `${description} The error has been measured for fanouts up to 20 and 200 rounds only.`
   return method === 'exact'
-    ? `${description} P(missed) is accurate to a relative ${formatExponential(bounds.pMiss)}.`
-    : `${description} P(all) is accurate within ${formatExponential(bounds.pAll)}, P(missed) to a relative ${formatExponential(bounds.pMiss)}.`
+    ? `${description} P(some missed) is accurate to a relative ${formatExponential(bounds.pMiss)}.`
+    : `${description} P(all) is accurate within ${formatExponential(bounds.pAll)}, P(some missed) to a relative ${formatExponential(bounds.pMiss)}.`
 }
 
 /** "5e-6" */
