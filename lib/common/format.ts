@@ -22,6 +22,11 @@ export function formatDuration(ms: number): string {
   return ms < 1000 ? `${formatMetric(ms)} ms` : `${formatMetric(ms / 1000)} s`
 }
 
+/** The spread of some samples: "40 ms to 1.2 s", or "40 ms" if they round to the same value. */
+export function formatDurationRange(samples: readonly number[]): string {
+  return [...new Set([Math.min(...samples), Math.max(...samples)].map(formatDuration))].join(' to ')
+}
+
 /** A clock's offset: "+5 s". */
 export const formatOffset = (ms: number) => `${ms < 0 ? '-' : '+'}${formatDuration(Math.abs(ms))}`
 
@@ -144,6 +149,7 @@ export const format = {
   number: formatNumber,
   metric: formatMetric,
   percent: formatPercent,
+  durationRange: formatDurationRange,
   fixedPercent: formatFixedPercent,
   portion: formatPortion,
   bytes: formatBytes,

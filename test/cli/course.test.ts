@@ -36,7 +36,10 @@ it('adds a row to compare --mine for each broadcast task that is passed', async 
   for (const task of ['1.2', '1.3', '2.2']) markPassed(task)
   const { broadcasts }: OwnComparison = await runJson('compare --mine', { cwd })
   expect(broadcasts).toMatchObject([
-    { task: '1.2', result: { messagesPerValue: 15, idleMessages: 0, delivered: { restart: 0 } } },
+    {
+      task: '1.2',
+      result: { costs: { faultFree: { messagesPerValue: 15 } }, idleMessages: 0, delivered: { restart: 0 } },
+    },
     { task: '1.3', result: { delivered: { loss: 1, crash: 1, partition: 1 } } },
   ])
   const { loss, crash, partition } = broadcasts[0]?.result?.delivered ?? {}
@@ -97,6 +100,14 @@ it('ends the track with the last pass, in whatever order the tasks were solved',
   expect(await expectSuccess('grade 1.1', { cwd })).toMatch(ending)
   expect(await expectSuccess('grade 1.1', { cwd })).not.toMatch(ending)
   expect(await expectSuccess('status', { cwd })).toMatch(ending)
+})
+
+it('ends the track once, if the last tasks are graded together', async () => {
+  const { cwd, solve, markPassed } = await setUp()
+  for (const { number } of track.tasks.slice(2)) markPassed(number)
+  for (const task of ['1.1', '1.2']) solve(task)
+  const output = await expectSuccess('grade 1.1 1.2', { cwd })
+  expect(output.match(/You passed all 19 tasks/g)).toHaveLength(1)
 })
 
 it('prints one line per task and a summary for grade --all', async () => {

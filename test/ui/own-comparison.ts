@@ -1,20 +1,34 @@
-import type { BroadcastFigures } from '../../lib/demos/compare/own-broadcasts.ts'
+import type { BroadcastCosts, BroadcastFigures } from '../../lib/demos/compare/own-broadcasts.ts'
 import type { OwnComparison } from '../../lib/demos/compare/own-programs.ts'
+
+export function createCosts(messagesPerValue: number, medianMs: number | null): BroadcastCosts {
+  return {
+    messagesPerValue,
+    bytesPerValue: 32_200,
+    medianMs,
+    seedMediansMs: medianMs === null ? [] : [medianMs],
+  }
+}
 
 export function createBroadcastRow(
   name: string,
   messagesPerValue: number,
   medianMs: number | null,
   delivered: Partial<BroadcastFigures['delivered']> = {},
+  loss = createCosts(messagesPerValue, medianMs),
 ): OwnComparison['broadcasts'][number] {
   const [task = '', slug = ''] = name.split(' ')
   const everything = { faultFree: 1, loss: 1, crash: 1, restart: 1, partition: 1 }
-  const result = { messagesPerValue, bytesPerValue: 32_200, idleMessages: 0, medianMs }
+  const result = { costs: { faultFree: createCosts(messagesPerValue, medianMs), loss }, idleMessages: 0 }
   return { task, slug, result: { ...result, delivered: { ...everything, ...delivered } } }
 }
 
-function createCrdtRow(task: string, bytesPerUpdate: number, kept: number, reAdded?: number) {
-  const result = { messagesPerUpdate: 50, bytesPerUpdate, partition: { kept, agreeMs: 200 } }
+export function createCrdtRow(task: string, bytesPerUpdate: number, kept: number, reAdded?: number) {
+  const result = {
+    messagesPerUpdate: 50,
+    bytesPerUpdate: 1000,
+    partition: { kept, bytesPerUpdate, agreeMs: 200 },
+  }
   return { task, slug: 'crdt', result: { ...result, ...(reAdded !== undefined && { reAdded }) } }
 }
 

@@ -27,29 +27,27 @@ const listPlans = (loss: number) =>
     return { ...plan, seed: randInt(rng, 1, 1_000_000) + index }
   })
 
+/** The tree is always ours. The learner's file for 1.2 may no longer be a tree, and could even be this same program. */
 export const debrief: DebriefSpec = {
-  async measure({ run, runEarlier, runReference }) {
-    const plans = [...listPlans(0), ...listPlans(loss)]
-    const [gossipRuns, earlier] = await Promise.all([
-      Promise.all(plans.map(run)),
-      Promise.all(plans.map((plan) => runEarlier('1.2', plan))),
-    ])
-    // Our tree stands in for the learner's in any run that theirs doesn't finish. Both rows must show the same program.
-    const [label, otherLabel] = new Set(earlier.map(({ label }) => label))
-    const treeLabel = `${otherLabel === undefined ? label : 'our 1.2'} tree`
-    const treeRuns =
-      otherLabel === undefined
-        ? earlier.map(({ run }) => run)
-        : await Promise.all(plans.map((plan) => runReference('tree', plan)))
-    const [tree, gossip] = [summarize(treeRuns.slice(seeds)), summarize(gossipRuns.slice(seeds))]
-    const rows = [
-      { design: treeLabel, loss: 0, ...summarize(treeRuns.slice(0, seeds)) },
-      { design: 'your gossip', loss: 0, ...summarize(gossipRuns.slice(0, seeds)) },
-      { design: treeLabel, loss, ...tree },
-      { design: 'your gossip', loss, ...gossip },
-    ]
+  async measure({ run, runReference }) {
+    const measure = async (design: string, loss: number, runPlan: typeof run) => ({
+      design,
+      loss,
+      ...summarize(await Promise.all(listPlans(loss).map(runPlan))),
+    })
+    const rows = await Promise.all(
+      [0, loss].flatMap((loss) => [
+        measure('our 1.2 tree', loss, (plan) => runReference('tree', plan)),
+        measure('your gossip', loss, run),
+      ]),
+    )
+    const [tree, gossip] = [rows[2] as Spread, rows[3] as Spread]
+    const range =
+      gossip.reached === 1
+        ? ` Depending on the seed, yours took ${format.durationRange(gossip.spreadsMs)}.`
+        : ''
     return {
-      summary: `With 20% loss, your gossip reached ${format.percent(gossip.reached)} of the nodes, and ${treeLabel} reached ${format.percent(tree.reached)}. Yours sent ${format.metric(gossip.spreading)} messages until the last arrival, and ${format.metric(gossip.afterward)} afterward. Each row follows a single value on a 5×5 grid for 5 s (mean of ${seeds} seeds), so no other values share those messages.`,
+      summary: `Each row follows a single value on a 5×5 grid for 5 s (mean of ${seeds} seeds), so no other values share its messages. With 20% loss, your gossip reached ${format.percent(gossip.reached)} of the nodes, and our tree reached ${format.percent(tree.reached)}.${range}`,
       table: {
         columns: [
           { heading: 'design' },
@@ -63,7 +61,8 @@ export const debrief: DebriefSpec = {
           row.design,
           row.loss,
           row.reached,
-          row.spreadMs,
+          // A design that gives up early mustn't look fast.
+          row.reached === 1 ? sum(row.spreadsMs) / seeds : 'incomplete',
           row.spreading,
           row.afterward,
         ]),
@@ -74,13 +73,15 @@ export const debrief: DebriefSpec = {
   },
 }
 
+type Spread = ReturnType<typeof summarize>
+
 function summarize(runs: Run[]) {
   const samples = runs.map(measureSpread)
   const mean = (key: keyof (typeof samples)[number]) =>
     sum(samples.map((sample) => sample[key])) / runs.length
   return {
     reached: mean('reached'),
-    spreadMs: mean('spreadMs'),
+    spreadsMs: samples.map(({ spreadMs }) => spreadMs),
     spreading: Math.round(mean('spreading')),
     afterward: Math.round(mean('afterward')),
   }

@@ -23,7 +23,7 @@ export const debrief: DebriefSpec = {
       const forwards = sum(runs.map((result) => result.forwards().length / result.replicas.stored.size))
       const medians = runs.flatMap((result) => measureBroadcast(result).medianMs ?? [])
       const latencyMs = medians.length === seeds ? sum(medians) / seeds : null
-      return { maxDelayMs, forwards: forwards / seeds, latencyMs }
+      return { maxDelayMs, forwards: forwards / seeds, latencyMs, medians }
     }
     const rows = await Promise.all([measure(10), measure(50), measure(250)])
     const [short, , long] = rows
@@ -43,13 +43,13 @@ export const debrief: DebriefSpec = {
   },
 }
 
-type Row = { maxDelayMs: number; forwards: number; latencyMs: number | null }
+type Row = { maxDelayMs: number; forwards: number; latencyMs: number | null; medians: number[] }
 
 /** A program may flush early, so the longer delay doesn't have to change anything. */
 function describeChange(short: Row, long: Row): string {
   const forwards = `Raising max_delay_ms from ${short.maxDelayMs} to ${long.maxDelayMs} took your forwards per value from ${format.metric(short.forwards)} to ${format.metric(long.forwards)}`
   if (short.latencyMs === null || long.latencyMs === null) return `${forwards}.`
-  const change = `${forwards}, and the median latency from ${format.duration(short.latencyMs)} to ${format.duration(long.latencyMs)}.`
+  const change = `${forwards}, and the median latency from ${format.duration(short.latencyMs)} to ${format.duration(long.latencyMs)} (${format.durationRange(long.medians)} by seed).`
   const isTradeOff = short.forwards > minRatio * long.forwards && long.latencyMs > minRatio * short.latencyMs
   return isTradeOff ? `${change} That change buys fewer messages with latency.` : change
 }

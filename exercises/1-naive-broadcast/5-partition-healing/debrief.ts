@@ -16,7 +16,7 @@ const references = {
   'ack-per-value': 'our acks, per value',
 }
 
-/** The heals are spread evenly over a second, so that no timer is favored by firing just after all of them. */
+/** The faults end at even steps over a second, so that no timer is favored by firing just after all of them. */
 const plans = times(seeds, (index) => (rng: Rng) => {
   const seed = randInt(rng, 1, 1_000_000) + index
   const from = 1000 + Math.round((1000 * (index + 0.5)) / seeds)
@@ -25,30 +25,53 @@ const plans = times(seeds, (index) => (rng: Rng) => {
   return { ...planPartition(createRng(seed, 'load'), setup), seed }
 })
 
+/** The same runs with another fault: n5 restarts empty when the partition would have healed, well after the last write. */
+const restartPlans = plans.map((plan) => (rng: Rng): PlanDraft => {
+  const draft = plan(rng)
+  const { to } = draft.faults[0] as { to: number }
+  return { ...draft, faults: [{ kind: 'crash', node: 'n5', at: to - 100, restartAt: to }] }
+})
+
 export const debrief: DebriefSpec = {
   async measure({ run, runReference }) {
-    const measure = async (design: string, runPlan: (plan: (rng: Rng) => PlanDraft) => Promise<Run>) => ({
-      design,
-      ...summarize(await Promise.all(plans.map(runPlan))),
-    })
+    const measure = async (design: string, runPlan: typeof run) => {
+      const [partitioned, restartMs] = await Promise.all([
+        Promise.all(plans.map(runPlan)),
+        // The task promises no crashes, so a passing program may fail here.
+        Promise.all(restartPlans.map(runPlan)).then(
+          (runs) => average(listDelays(runs)),
+          () => 'stopped',
+        ),
+      ])
+      return { design, restartMs, ...summarize(partitioned) }
+    }
     const rows = await Promise.all([
       measure('your program', run),
       ...Object.entries(references).map(([name, label]) =>
         measure(label, (plan) => runReference(name, plan)),
       ),
     ])
-    const [own] = rows
+    const [{ delays }] = rows
+    const range = delays.length === seeds ? `; yours converged in ${format.durationRange(delays)}` : ''
     return {
-      summary: `A full mesh of 5 takes ${writes} writes during a 10 s partition (mean of ${seeds} seeds). The partition dropped ${format.number(own.messages)} of your messages. Our designs all retry once a second. Our anti-entropy also floods each new value, and keeps sending when idle. With acks per value, each value has its own retries.`,
+      summary: `A full mesh of 5 takes ${writes} writes during a 10 s partition (mean of ${seeds} seeds${range}). In the last column, a node restarts empty instead, and our acks never resend an acked value. Our designs all retry once a second, and our anti-entropy also floods new values.`,
       table: {
         columns: [
           { heading: 'design' },
-          { heading: 'converges in', unit: 'ms' },
-          { heading: 'dropped' },
+          { heading: 'converges after heal', unit: 'ms' },
+          { heading: 'messages dropped' },
           { heading: 'bytes dropped', unit: 'bytes' },
           { heading: 'idle messages/s' },
+          { heading: 'converges after restart', unit: 'ms' },
         ],
-        rows: rows.map((row) => [row.design, row.convergenceMs, row.messages, row.bytes, row.idleRate]),
+        rows: rows.map((row) => [
+          row.design,
+          average(row.delays),
+          row.messages,
+          row.bytes,
+          row.idleRate,
+          row.restartMs,
+        ]),
       },
       limitation:
         "reads miss the other side's writes. In a partition, no design can both answer every request and keep reads up to date (the CAP theorem).",
@@ -56,11 +79,15 @@ export const debrief: DebriefSpec = {
   },
 }
 
+const listDelays = (runs: Run[]) => runs.flatMap((run) => measureBroadcast(run).convergenceMs ?? [])
+
+/** Null unless every run converged. */
+const average = (delays: number[]) => (delays.length === seeds ? sum(delays) / seeds : null)
+
 function summarize(runs: Run[]) {
   const dropped = runs.flatMap((run) => run.messages({ droppedBy: 'partition' }))
-  const delays = runs.flatMap((run) => measureBroadcast(run).convergenceMs ?? [])
   return {
-    convergenceMs: delays.length === seeds ? sum(delays) / seeds : null,
+    delays: listDelays(runs),
     messages: Math.round(dropped.length / seeds),
     bytes: sum(dropped.map(({ event }) => envelopeBytes(event.src, event.dest, event.body))) / seeds,
     idleRate: sum(runs.map(measureIdleRate)) / seeds,

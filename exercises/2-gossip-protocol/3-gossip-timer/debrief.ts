@@ -1,18 +1,18 @@
-import { type DebriefSpec, format, type Run, sum } from '#checks'
+import { type DebriefSpec, format } from '#checks'
 import { measureBroadcast } from '#demos'
 import { buildIdlePlan, idleSetSizes, measureIdleBytes } from '../idle-cost.ts'
 
 export const debrief: DebriefSpec = {
-  scenarios: ['lossy-25', 'late-join'],
+  scenarios: ['lossy-25'],
   async measure({ getGradedRuns, run }) {
-    const lossy = formatConvergence(getGradedRuns('lossy-25'))
-    const late = formatConvergence(getGradedRuns('late-join'))
+    // Every run converged, or the program wouldn't have passed.
+    const delays = getGradedRuns('lossy-25').map((lossy) => measureBroadcast(lossy).convergenceMs ?? 0)
     const bytes = await Promise.all(
       idleSetSizes.map(async (size) => measureIdleBytes(await run((rng) => buildIdlePlan(rng, size)))),
     )
     const [smallest = 0, largest = 0] = [bytes[0], bytes.at(-1)]
     return {
-      summary: `With 30% loss, your 25 nodes converged ${lossy} after the last write. With 9 nodes and no loss, a late node caught up in ${late}. Both are means of ${getGradedRuns('late-join').length} runs. The price is that rounds continue when there's nothing new. Here, 3 nodes are in sync, with the default K and interval:`,
+      summary: `In ${delays.length} runs with 30% loss, your 25 nodes converged ${format.durationRange(delays)} after the last write. The price is that rounds continue when there's nothing new. Here, 3 nodes are in sync, with the default K and interval:`,
       table: {
         columns: [
           { heading: 'values stored' },
@@ -26,9 +26,4 @@ export const debrief: DebriefSpec = {
           : `your idle traffic barely grows with the set, but it never stops. With ${format.number(idleSetSizes.at(-1) ?? 0)} values, each node sends ${format.bytes(largest)}/s to peers that need nothing.`,
     }
   },
-}
-
-function formatConvergence(runs: Run[]): string {
-  // Every run converged, or the program wouldn't have passed.
-  return format.duration(sum(runs.map((run) => measureBroadcast(run).convergenceMs ?? 0)) / runs.length)
 }

@@ -32,7 +32,7 @@ export const debrief: DebriefSpec = {
     const [run] = runs as [Run]
     const mergeTimes = runs.map(measureMergeMs)
     const outcome = mergeTimes.every(Number.isFinite)
-      ? `merged ${format.duration(Math.min(...mergeTimes))} to ${format.duration(Math.max(...mergeTimes))} after healing`
+      ? `merged ${format.durationRange(mergeTimes)} after healing`
       : "hadn't always merged by the end"
     const readsAt = (at: number) => run.requests('read').filter(({ invokedAt }) => invokedAt === at)
     return {

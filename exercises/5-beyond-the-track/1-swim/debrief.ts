@@ -15,7 +15,7 @@ export const debrief: DebriefSpec = {
     const measure = async (size: number) => summarize(await run(() => planCrashes(size)))
     const [small, medium, large] = await Promise.all([measure(5), measure(15), measure(30)])
     return {
-      summary: `Only the cluster size changes between rows. From ${small.nodes} to ${large.nodes} nodes, your load ${describeTrend(format.metric(small.load), format.metric(large.load))} messages/s per node, where a heartbeat per second to every peer would go from ${small.nodes - 1} to ${large.nodes - 1}. Your time to notice a crash ${describeTrend(formatDetection(small.detectionMs), formatDetection(large.detectionMs))}, though ${crashCount} crashes are a small sample. ${describeStall(getGradedRuns('stall')[0])}`,
+      summary: `Only the cluster size changes between rows. From ${small.nodes} to ${large.nodes} nodes, your load ${describeTrend(format.metric(small.load), format.metric(large.load))} messages/s per node, where a heartbeat per second to every peer would go from ${small.nodes - 1} to ${large.nodes - 1}. Your time to notice a crash ${describeTrend(formatDetection(small.detectionMs), formatDetection(large.detectionMs))}, but single crashes took ${describeRange([...small.delays, ...large.delays])}. ${describeStall(getGradedRuns('stall')[0])}`,
       table: {
         columns: [
           { heading: 'nodes' },
@@ -39,6 +39,8 @@ export const debrief: DebriefSpec = {
 const describeTrend = (from: string, to: string) =>
   from === to ? `stayed at ${to}` : `went from ${from} to ${to}`
 const formatDetection = (ms: number) => (ms < downMs ? format.duration(ms) : `over ${format.time(downMs)}`)
+const describeRange = (delays: number[]) =>
+  [...new Set([Math.min(...delays), Math.max(...delays)].map(formatDetection))].join(' to ')
 
 function planCrashes(size: number) {
   // The extra fraction of a second spreads the crashes evenly over the ping period.
@@ -58,6 +60,7 @@ function summarize(run: Run) {
   })
   return {
     nodes: run.nodes.length,
+    delays,
     load: sent.length / run.nodes.length / ((faultFree.to - faultFree.from) / 1000),
     detectionMs: delays.sort((a, b) => a - b)[Math.floor(crashCount / 2)] ?? downMs,
   }

@@ -32,7 +32,7 @@ function buildPlan(seed: number, setup: PlanSetup = {}) {
 const comparison: Comparison = {
   slug: 'registry',
   title: 'Gossip or a central registry',
-  question: `Centralized or peer-to-peer? Every 100 ms, each of ${nodes.length} nodes syncs with the registry or with a random peer. Clients broadcast ${valueCount} values, one every ${everyMs} ms, to nodes other than n1.`,
+  question: `Centralized or peer-to-peer? Every 100 ms, each of ${nodes.length} nodes syncs with the registry or with a random peer. Latency is 10 ms. Clients broadcast ${valueCount} values, one every ${everyMs} ms, to nodes other than n1.`,
   contenders: [
     {
       name: 'registry',
@@ -50,7 +50,8 @@ const comparison: Comparison = {
       name: 'fault-free',
       title: `No faults. Measured until ${lingerMs / 1000} s after the last value.`,
       plan: (seed) => buildPlan(seed),
-      metrics: [metrics.messagesPerValue, metrics.bytesPerValue, metrics.medianLatency, metrics.maxLatency],
+      // Bytes would compare the registry's deltas with the gossip's full state, and not the two architectures.
+      metrics: [metrics.messagesPerValue, metrics.medianLatency, metrics.maxLatency],
     },
     {
       name: 'crash',

@@ -12,7 +12,7 @@ import { createHalvesFault } from './halves.ts'
 import { averageBy, listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
 import { averageSamples } from './winners.ts'
 
-/** Each node gets one value. Costs cover `costMs` from the first value, and idle traffic the `idleMs` after that. */
+/** Each node gets one value. Costs cover at least `costMs` from the first value, and idle traffic the `idleMs` after that. */
 export const broadcastLoad = {
   side: 4,
   everyMs: 100,
@@ -28,14 +28,21 @@ export const broadcastLoad = {
 export const broadcastFaults = ['loss', 'crash', 'restart', 'partition'] as const
 export type BroadcastFault = (typeof broadcastFaults)[number]
 
-/** Means over several seeds. */
-export type BroadcastFigures = {
+/** Means over several seeds, under one condition. */
+export type BroadcastCosts = {
   messagesPerValue: number
   bytesPerValue: number
-  /** Per node and second. */
-  idleMessages: number
-  /** The median time for a value to reach every node. Null if most values never did. */
+  /** The median time for a value to reach every node. Null if, in some run, most values never did. */
   medianMs: number | null
+  /** The medians that `medianMs` averages. */
+  seedMediansMs: number[]
+}
+
+export type BroadcastFigures = {
+  /** `loss` is null if a run didn't finish. */
+  costs: { faultFree: BroadcastCosts; loss: BroadcastCosts | null }
+  /** Per node and second, without faults. */
+  idleMessages: number
   /**
    * The fraction of (value, live node) pairs that were delivered. `crash` is the minimum over crashes of the
    * main relays, and `restart` covers only the restarted node. Null if a run didn't finish.
@@ -49,6 +56,7 @@ const nodes = Object.keys(topology)
 const writesFrom = 1000
 const faultsFrom = writesFrom - 50
 const faultsTo = faultsFrom + broadcastLoad.partitionMs
+const idleFrom = faultsFrom + broadcastLoad.costMs
 
 export async function measureBroadcastProgram(
   run: OwnRunner,
@@ -57,57 +65,60 @@ export async function measureBroadcastProgram(
 ): Promise<BroadcastFigures | OwnProgramProblem> {
   const { costMs, idleMs, loss, repairMs } = broadcastLoad
   const seeds = listOwnSeeds(baseSeed)
-  const costs = await measureEach(seeds, async (seed) => {
+  const faultFree = await measureEach(seeds, async (seed) => {
     const result = await run(seed, buildPlan(contract, seed, [], writesFrom + costMs + idleMs))
-    return result && measureCosts(result)
+    return result && { ...measureRun(result), relays: listRelays(result) }
   })
-  if (costs === undefined) return 'unfinished'
-  if (costs.some(({ delivered }) => delivered === 0)) return 'wrong-reads'
+  if (faultFree === undefined) return 'unfinished'
+  if (faultFree.some(({ delivered }) => delivered === 0)) return 'wrong-reads'
 
   const deadline = faultsTo + repairMs
-  const goesQuiet = costs.every(({ idleMessages }) => idleMessages === 0)
+  const goesQuiet = faultFree.every(({ idleMessages }) => idleMessages === 0)
   /** Most programs that repair a fault do it quickly, so a short run usually saves the long one. */
-  async function deliver(seed: number, fault: Fault, quickUntil: number, measure = measureDelivery) {
+  async function runFault<Sample extends { delivered: number }>(
+    seed: number,
+    fault: Fault,
+    quickUntil: number,
+    measure: (run: Run) => Sample,
+  ) {
     const runUntil = async (until: number) => {
       const result = await run(seed, buildPlan(contract, seed, [fault], until))
       return result && measure(result)
     }
     if (goesQuiet) return runUntil(deadline)
     const early = await runUntil(quickUntil)
-    return early === undefined || early === 1 ? early : runUntil(deadline)
-  }
-  const average = async (measure: (seed: number) => Promise<number | undefined>) => {
-    const fractions = await measureEach(seeds, measure)
-    return fractions === undefined ? null : averageSamples(fractions)
+    return early === undefined || early.delivered === 1 ? early : runUntil(deadline)
   }
   // A random node could be a leaf of the learner's tree, and the busiest node needn't be its center.
-  const relays = costs.flatMap((cost) => cost.relays)
+  const relays = faultFree.flatMap((sample) => sample.relays)
   const countRelayed = (node: string) => relays.filter((relay) => relay === node).length
   const mainRelays = nodes
     .toSorted((a, b) => countRelayed(b) - countRelayed(a))
     .slice(0, broadcastLoad.crashes)
+  const measureShare = (result: Run) => ({ delivered: measureDelivery(result) })
   const crashes = await measureEach(mainRelays, (node) =>
-    deliver(baseSeed, { kind: 'crash', node, at: faultsFrom }, faultsTo),
+    runFault(baseSeed, { kind: 'crash', node, at: faultsFrom }, faultsTo, measureShare),
   )
+  const lossy = await measureEach(seeds, (seed) =>
+    runFault(seed, { kind: 'loss', from: faultsFrom, to: deadline, probability: loss }, idleFrom, measureRun),
+  )
+  const restarts = await measureEach(seeds, (seed) => {
+    const node = pickRandom(createRng(seed, 'restart'), nodes)
+    const fault = { kind: 'crash', node, at: faultsTo - 100, restartAt: faultsTo } as const
+    return runFault(seed, fault, idleFrom, (result) => ({ delivered: measureShareAt(result, node) }))
+  })
+  const halves = createHalvesFault(nodes, { from: faultsFrom, to: faultsTo })
+  const partitions = await measureEach(seeds, (seed) => runFault(seed, halves, idleFrom, measureShare))
+  const getShare = ({ delivered }: { delivered: number }) => delivered
   return {
-    messagesPerValue: averageBy(costs, ({ messages }) => messages) / nodes.length,
-    bytesPerValue: averageBy(costs, ({ bytes }) => bytes) / nodes.length,
-    idleMessages: averageBy(costs, ({ idleMessages }) => idleMessages) / nodes.length / (idleMs / 1000),
-    medianMs: averageSamples(costs.map(({ medianMs }) => medianMs)),
+    costs: { faultFree: averageCosts(faultFree), loss: lossy ? averageCosts(lossy) : null },
+    idleMessages: averageBy(faultFree, ({ idleMessages }) => idleMessages) / nodes.length / (idleMs / 1000),
     delivered: {
-      faultFree: averageBy(costs, ({ delivered }) => delivered),
-      loss: await average((seed) =>
-        deliver(seed, { kind: 'loss', from: faultsFrom, to: deadline, probability: loss }, faultsTo + 2000),
-      ),
-      crash: crashes === undefined ? null : Math.min(...crashes),
-      restart: await average((seed) => {
-        const node = pickRandom(createRng(seed, 'restart'), nodes)
-        const fault = { kind: 'crash', node, at: faultsTo - 100, restartAt: faultsTo } as const
-        return deliver(seed, fault, faultsTo + 2000, (result) => measureShareAt(result, node))
-      }),
-      partition: await average((seed) =>
-        deliver(seed, createHalvesFault(nodes, { from: faultsFrom, to: faultsTo }), faultsTo + 2000),
-      ),
+      faultFree: averageBy(faultFree, getShare),
+      loss: lossy ? averageBy(lossy, getShare) : null,
+      crash: crashes ? Math.min(...crashes.map(getShare)) : null,
+      restart: restarts ? averageBy(restarts, getShare) : null,
+      partition: partitions ? averageBy(partitions, getShare) : null,
     },
   }
 }
@@ -126,17 +137,26 @@ function buildPlan(contract: Contract, seed: number, faults: Fault[], until: num
   return plan({ nodes, requests, faults, until, latency: { kind: 'constant', ms: broadcastLoad.latencyMs } })
 }
 
-function measureCosts(run: Run) {
-  const idleFrom = faultsFrom + broadcastLoad.costMs
+function measureRun(run: Run) {
   const countSent = (from: number, to: number) =>
     run.messages().filter(({ event }) => from < event.at && event.at <= to).length
+  // A fixed interval would leave out part of a slow program's cost.
+  const costsTo = Math.max(idleFrom, run.events('learn').at(-1)?.at ?? 0)
   return {
-    messages: countSent(faultsFrom, idleFrom),
-    bytes: sumBytesBetween(run, faultsFrom, idleFrom),
+    messages: countSent(faultsFrom, costsTo),
+    bytes: sumBytesBetween(run, faultsFrom, costsTo),
     idleMessages: countSent(idleFrom, idleFrom + broadcastLoad.idleMs),
     medianMs: measureTimeToCoverage(run, 1, 'median') ?? null,
     delivered: measureDelivery(run),
-    relays: listRelays(run),
+  }
+}
+
+function averageCosts(samples: ReturnType<typeof measureRun>[]): BroadcastCosts {
+  return {
+    messagesPerValue: averageBy(samples, ({ messages }) => messages) / nodes.length,
+    bytesPerValue: averageBy(samples, ({ bytes }) => bytes) / nodes.length,
+    medianMs: averageSamples(samples.map(({ medianMs }) => medianMs)),
+    seedMediansMs: samples.flatMap(({ medianMs }) => medianMs ?? []),
   }
 }
 

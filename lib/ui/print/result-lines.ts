@@ -35,7 +35,11 @@ export function renderResultTotals(reports: Report[], style: RenderOptions): str
 function renderNextCommand(unfinished: Report[], style: RenderOptions): string[] {
   const next = unfinished.find(({ isStub }) => !isStub) ?? unfinished[0]
   if (next === undefined)
-    return renderSuggestedCommand('See what you built, and where to go next:', 'npx workbench status', style)
+    return renderSuggestedCommand(
+      'That completes the track. See which design to use:',
+      'npx workbench status',
+      style,
+    )
   return next.isStub
     ? renderSuggestedCommand('Read the next task:', `npx workbench show ${next.task}`, style)
     : renderSuggestedCommand(

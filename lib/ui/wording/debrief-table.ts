@@ -6,7 +6,7 @@ import { padEnd, sanitize } from '../format/text.ts'
 import { formatDebriefTable } from './metrics.ts'
 
 const plotRows = 6
-const plotColumns = 30
+const plotColumns = 23
 const gap = 3
 
 /** A debrief's table, with its plot beside it if there's room, and otherwise below it. A screen reader gets no plot. */
@@ -36,16 +36,18 @@ function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderO
     ),
   )
   const notes = new Set([`${shade} in budget`])
+  let offScale = 0
   for (const row of table.rows) {
     const [column, line] = [x.locate(row), cells[y.locate(row) ?? -1]]
     if (column === undefined || line === undefined) {
-      notes.add('some off scale')
+      offScale++
       continue
     }
     const isTaken = line[column] !== shade && line[column] !== ' '
     line[column] = isTaken ? '+' : sanitize(String(row[0])).charAt(0)
     if (isTaken) notes.add('+ overlap')
   }
+  if (offScale > 0) notes.add(`${offScale} off scale`)
   // A row is labeled with its upper edge.
   const labels = new Map([
     [plotRows - 1, y.max],

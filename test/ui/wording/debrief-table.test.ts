@@ -20,7 +20,7 @@ it('shades a point only if it is under both limits', () => {
     ['B', 29.9, 400],
     ['C', 30, 0],
   ])
-  expect(text).toMatch(/│C *\n.* 30 │░{19}AB/)
+  expect(text).toMatch(/│C *\n.* 30 │░{14}AB/)
 })
 
 it('says when points share a cell or are missing', () => {
@@ -29,7 +29,7 @@ it('says when points share a cell or are missing', () => {
     ['B', 1, 101],
     ['C', 1, '> 2 s'],
   ])
-  expect(text).toContain('+ overlap, some off scale')
+  expect(text).toContain('+ overlap, 1 off scale')
   expect(text).toMatch(/│░+\+░/)
 })
 

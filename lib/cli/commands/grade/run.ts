@@ -8,6 +8,7 @@ import type { Task } from '../../../course/track/task.ts'
 import { resolveSubmission, type TaskSubmission } from '../../../course/workspace/submission.ts'
 import { watchChanges } from '../../../course/workspace/watch.ts'
 import type { GradeResult } from '../../../grading/grade/result.ts'
+import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import {
@@ -62,7 +63,7 @@ export async function run(invocation: GradeInvocation): Promise<number> {
     return { submission, result }
   })
   for await (const { submission, result } of results) {
-    const recordError = tryToRecord(submission, result, seed, context)
+    const { recordError, completesTrack } = recordResult(submission, result, seed, context)
     if (recordError !== undefined) recordErrors.push(recordError)
     const { report } = result
     // A reporter prints nothing until the last task is done.
@@ -70,7 +71,8 @@ export async function run(invocation: GradeInvocation): Promise<number> {
     if (summary) context.print(summary.renderResultLine(submission.task, report, context.style))
     else if (reporter === undefined) {
       if (reports.length > 0) context.print('', context.style.symbols.rule.repeat(context.style.width), '')
-      await printResult(submission, result, sandbox, invocation)
+      await printReport(report, result.featuredRun, options, context)
+      if (completesTrack) await announceEnding(submission, sandbox, context)
     }
     reports.push(report)
     await reporter?.add(result)
@@ -99,15 +101,21 @@ function selectTasks(track: Track, names: string[], all: boolean, { cwd }: CliCo
   return [...new Set(names.map((name) => requireTask(track, name, cwd)))]
 }
 
-async function printResult(
-  { workspace }: TaskSubmission,
-  { report, featuredRun }: GradeResult,
-  sandbox: ProgramRunner,
-  { options, context }: GradeInvocation,
-): Promise<void> {
-  await printReport(report, featuredRun, options, context)
-  if (report.debrief?.completesTrack && workspace !== undefined)
-    await (await import('../../printing/print-ending.ts')).printEnding(workspace, context, sandbox)
+/** Asks the journal whether the track is complete, because tasks that are graded together don't see each other's passes. */
+function recordResult(submission: TaskSubmission, result: GradeResult, seed: number, context: CliContext) {
+  const isComplete = () => {
+    const passed = listPassedPrograms(submission.workspace)
+    return loadTrack().tasks.every(({ number }) => passed.has(number))
+  }
+  const wasComplete = isComplete()
+  const recordError = tryToRecord(submission, result, seed, context)
+  return { recordError, completesTrack: !wasComplete && isComplete() }
+}
+
+async function announceEnding({ workspace }: TaskSubmission, sandbox: ProgramRunner, context: CliContext) {
+  if (workspace === undefined) return
+  context.print('', context.style.paint('strong', 'That completes the track.'))
+  await (await import('../../printing/print-ending.ts')).printEnding(workspace, context, sandbox)
 }
 
 function createPassKeeper(
@@ -164,9 +172,10 @@ async function watchAndGrade(
     }).finally(() => unreported.forget(submission.task.number))
     context.signal.throwIfAborted()
     quit.throwIfAborted()
-    const recordError = tryToRecord(submission, result, seed, context)
+    const { recordError, completesTrack } = recordResult(submission, result, seed, context)
     const { report, featuredRun } = result
-    await printResult(submission, result, sandbox, invocation)
+    await printReport(report, featuredRun, invocation.options, context)
+    if (completesTrack) await announceEnding(submission, sandbox, context)
     // A long report scrolls its first line off the screen.
     if (context.interactive) context.print('', ...renderVerdict(report, context.style))
     exitCode = getExitCode([report])

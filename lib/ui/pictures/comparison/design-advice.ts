@@ -1,187 +1,105 @@
-import { maxBy } from '../../../common/collections.ts'
 import {
   formatBytes,
   formatDuration,
+  formatDurationRange,
   formatFullList,
-  formatList,
   formatMetric,
   formatPercent,
 } from '../../../common/format.ts'
+import { broadcastLoad } from '../../../demos/compare/own-broadcasts.ts'
+import { type CrdtFigures, crdtLoad } from '../../../demos/compare/own-crdts.ts'
+import type { OwnComparison } from '../../../demos/compare/own-programs.ts'
 import {
-  type BroadcastFault,
-  type BroadcastFigures,
-  broadcastFaults,
-  broadcastLoad,
-} from '../../../demos/compare/own-broadcasts.ts'
-import { type CrdtFigures, crdtLoad, type EscrowFigures } from '../../../demos/compare/own-crdts.ts'
-import type { OwnComparison, OwnProgramRow } from '../../../demos/compare/own-programs.ts'
+  type BroadcastRecommendation,
+  listFaultTolerantTasks,
+  listMeasured,
+  recommendBroadcasts,
+  tieRatio,
+} from '../../../demos/compare/recommendations.ts'
 
-/** "If you need X, use Y, and pay Z." Every figure and comparison in it comes from the learner's measurements. */
-export type DesignAdvice = { need: string; use: string; pay: string }
+/** "If you need X, use Y." `evidence` comes only from runs under the conditions that the advice names. */
+export type DesignAdvice = { need: string; use: string; evidence: string }
 
-type Measured<Figures> = Figures & { task: string; slug: string }
-type Broadcast = Measured<BroadcastFigures> & { medianMs: number }
+const conditionNames = { faultFree: 'no faults', loss: `${formatPercent(broadcastLoad.loss)} loss` }
 
-/** Results this close could swap places on another seed. */
-const tieRatio = 1.1
-
-function listMeasured<Figures>(rows: OwnProgramRow<Figures>[]): Measured<Figures>[] {
-  return rows.flatMap(({ task, slug, result }) => (result === null ? [] : [{ task, slug, ...result }]))
+const goalNames: Record<BroadcastRecommendation['goal'], string> = {
+  messages: 'few messages',
+  latency: 'low latency',
+  product: 'the lowest product of messages and latency',
+  both: 'few messages and low latency',
+  delivery: 'every value delivered',
 }
 
-const getMessages = ({ messagesPerValue }: Broadcast) => messagesPerValue
-const getLatency = ({ medianMs }: Broadcast) => medianMs
-const getProduct = (program: Broadcast) => getMessages(program) * getLatency(program)
-
-/** Considers only programs that deliver every value without faults. Needs with the same answer share a row. */
-export function adviseOnBroadcasts({ broadcasts }: OwnComparison): DesignAdvice[] {
-  const complete = listMeasured(broadcasts).filter(
-    (program): program is Broadcast => program.delivered.faultFree === 1 && program.medianMs !== null,
-  )
-  const tolerant = complete.filter(({ delivered }) =>
-    broadcastFaults.every((fault) => delivered[fault] === 1),
-  )
-  const despiteFaults = listChoices(tolerant)
-  const withoutFaults = listChoices(complete).filter(
-    ({ program, isBalanced }) => !isBalanced && !despiteFaults.some((choice) => choice.program === program),
-  )
-  const noneTolerant = {
-    need: 'to survive faults',
-    use: 'none of these',
-    pay: 'Each program missed values or stopped under some fault.',
-  }
+export function adviseOnBroadcasts(comparison: OwnComparison): DesignAdvice[] {
+  if (listMeasured(comparison.broadcasts).length === 0) return []
+  const tolerant = listFaultTolerantTasks(comparison)
   return [
-    ...withoutFaults.map((choice) => describeChoice(choice, 'and nothing fails')),
-    ...despiteFaults.map((choice) => describeChoice(choice, 'despite faults')),
-    ...(tolerant.length === 0 && complete.length > 0 ? [noneTolerant] : []),
+    ...recommendBroadcasts(comparison).map(describeRecommendation),
+    {
+      need: 'to survive loss, a crash, a restart or a partition',
+      use: tolerant.join(', ') || 'none yet',
+      evidence:
+        tolerant.length > 0
+          ? 'Every value arrived, with one fault at a time.'
+          : 'Each program missed values or stopped under some fault.',
+    },
   ]
 }
 
-type Choice = { need: string; program: Broadcast; ties: Broadcast[]; isBalanced?: boolean }
-
-function listChoices(candidates: Broadcast[]): Choice[] {
-  const cheapest = pickBest(candidates, getMessages, getLatency)
-  const fastest = pickBest(candidates, getLatency, getMessages)
-  const balanced = pickBest(candidates, getProduct, getMessages)
-  if (!cheapest || !fastest || !balanced) return []
-  const choose = (need: string, program: Broadcast, ...costs: (typeof getMessages)[]): Choice => ({
-    need,
-    program,
-    ties: candidates.filter(
-      (other) => other !== program && costs.every((cost) => cost(other) <= tieRatio * cost(program)),
-    ),
-  })
-  if (candidates.length === 1) return [choose('every value delivered', cheapest)]
-  if (cheapest === fastest) return [choose('few messages and low latency', cheapest, getMessages, getLatency)]
-  const hasCompromise = balanced !== cheapest && balanced !== fastest
-  return [
-    choose('few messages', cheapest, getMessages),
-    choose('low latency', fastest, getLatency),
-    ...(hasCompromise ? [{ ...choose('a balance of the two', balanced, getProduct), isBalanced: true }] : []),
-  ]
-}
-
-function describeChoice({ need, program, ties }: Choice, condition: string): DesignAdvice {
+function describeRecommendation({ condition, goal, program, costs, ties }: BroadcastRecommendation) {
   const alternatives =
-    ties.length === 0
-      ? ''
-      : ` (close: ${formatList(
-          ties.map(({ task }) => task),
-          3,
-        )})`
+    ties.length === 0 ? '' : ` (within ${formatPercent(tieRatio - 1)}: ${formatFullList(ties)})`
+  const range = new Set(costs.seedMediansMs).size > 1 ? ` (${formatDurationRange(costs.seedMediansMs)})` : ''
   return {
-    need: `${need}, ${condition}`,
+    need: `${goalNames[goal]}, with ${conditionNames[condition]}`,
     use: `${program.task} ${program.slug.replaceAll('-', ' ')}${alternatives}`,
-    pay: describeBroadcastPrice(program),
+    evidence: `${formatDuration(Math.round(costs.medianMs))}${range} and ${formatMetric(costs.messagesPerValue)} messages per value.`,
   }
 }
 
-/** Among the programs that are nearly best on `getCost`, the best on `getOtherCost`. */
-function pickBest(
-  programs: Broadcast[],
-  getCost: (program: Broadcast) => number,
-  getOtherCost: typeof getCost,
-) {
-  const lowest = Math.min(...programs.map(getCost))
-  return maxBy(
-    programs.filter((program) => getCost(program) <= tieRatio * lowest),
-    (program) => -getOtherCost(program),
-  )
-}
+/** `isMet` tests the need on the measurements, because a program may have changed since it passed. */
+type CrdtDesign = { name: string; need: string; isMet?(figures: CrdtFigures): boolean }
 
-const faultNames: Record<BroadcastFault, string> = {
-  loss: `${formatPercent(broadcastLoad.loss)} loss`,
-  crash: 'a crash',
-  restart: 'a restart',
-  partition: 'a partition',
-}
+const keepsUpdates = ({ partition }: CrdtFigures) => partition?.kept === crdtLoad.updates
 
-function describeBroadcastPrice({ messagesPerValue, medianMs, idleMessages, delivered }: Broadcast): string {
-  const listFaults = (matches: (fraction: number | null) => boolean) =>
-    formatFullList(
-      broadcastFaults.filter((fault) => matches(delivered[fault])).map((fault) => faultNames[fault]),
-    )
-  const lossy = listFaults((fraction) => fraction !== null && fraction < 1)
-  const stopped = listFaults((fraction) => fraction === null)
-  return [
-    `${formatMetric(messagesPerValue)} messages and ${formatDuration(Math.round(medianMs))} per value.`,
-    idleMessages > 0 && `Idle: ${formatMetric(idleMessages)} messages/s per node.`,
-    lossy && `It missed values with ${lossy}.`,
-    stopped && `It didn't finish the run with ${stopped}.`,
-  ]
-    .filter(Boolean)
-    .join(' ')
-}
-
-/** What each task's checks require of its CRDT. */
-export const crdtDesigns: Record<string, { name: string; need: string }> = {
-  '4.1': { name: 'G-Set', need: 'a set that only grows' },
-  '4.2': { name: '2P-Set', need: 'to remove elements for good' },
-  '5.3': { name: 'OR-Set', need: 'to remove elements and add them again' },
+export const crdtDesigns: Record<string, CrdtDesign> = {
+  '4.1': { name: 'G-Set', need: 'a set that only grows', isMet: keepsUpdates },
+  '4.2': { name: '2P-Set', need: 'to remove elements for good', isMet: ({ reAdded }) => reAdded === 0 },
+  '5.3': {
+    name: 'OR-Set',
+    need: 'to remove elements and add them again',
+    isMet: ({ reAdded }) => reAdded === crdtLoad.reAdds,
+  },
   '4.3': { name: 'LWW store', need: 'one value per key' },
   '4.5': { name: 'LWW with metrics', need: 'one value per key, and to monitor its cost' },
-  '4.4': { name: 'version vectors', need: 'to keep concurrent writes to a key' },
-  '5.5': { name: 'PN-Counter', need: 'a total that goes up and down' },
-  '5.4': { name: 'escrow', need: 'a total that never exceeds a limit' },
+  '4.4': { name: 'version vectors', need: 'to keep concurrent writes to a key', isMet: keepsUpdates },
+  '5.5': { name: 'PN-Counter', need: 'a total that any node can add to', isMet: keepsUpdates },
+  '5.4': { name: 'escrow', need: 'a total with a limit' },
 }
 
-/** The simpler design that each one replaces. */
-const baselines: Record<string, string> = { '4.2': '4.1', '5.3': '4.2', '4.4': '4.3' }
-
+/** Omits a CRDT whose replicas didn't agree after the partition, or that didn't meet its need. */
 export function adviseOnCrdts({ crdts, escrow }: OwnComparison): DesignAdvice[] {
-  const measured = listMeasured(crdts)
-  const prices = new Map([
-    ...measured.map((crdt) => [crdt.task, describeCrdtPrice(crdt, measured)] as const),
-    ...listMeasured(escrow).map((figures) => [figures.task, describeEscrowPrice(figures)] as const),
-  ])
+  const { updates, reAdds, seats } = crdtLoad
+  const evidenceByTask = new Map<string, string>()
+  for (const crdt of listMeasured(crdts)) {
+    const { task, partition, reAdded } = crdt
+    if (partition === null || partition.agreeMs === null || crdtDesigns[task]?.isMet?.(crdt) === false)
+      continue
+    evidenceByTask.set(
+      task,
+      reAdded === undefined
+        ? `${formatBytes(partition.bytesPerUpdate)} per update. It kept ${formatMetric(partition.kept)} of ${updates} updates.`
+        : `Without the partition, it kept ${reAdded} of ${reAdds} adds after a remove.`,
+    )
+  }
+  for (const { task, sold, rejected } of listMeasured(escrow))
+    if (sold <= seats)
+      evidenceByTask.set(
+        task,
+        `It rejected ${rejected} of ${seats} buyers, with ${seats - sold} seats unsold.`,
+      )
   return Object.entries(crdtDesigns).flatMap(([task, { name, need }]) => {
-    const pay = prices.get(task)
-    return pay === undefined ? [] : [{ need, use: `${task} ${name}`, pay }]
+    const evidence = evidenceByTask.get(task)
+    return evidence === undefined ? [] : [{ need, use: `${task} ${name}`, evidence }]
   })
-}
-
-function describeCrdtPrice(
-  { task, bytesPerUpdate, partition, reAdded }: Measured<CrdtFigures>,
-  all: Measured<CrdtFigures>[],
-): string {
-  const { updates, reAdds } = crdtLoad
-  const baseline = all.find((other) => other.task === baselines[task])
-  const against = baseline ? ` (your ${baseline.task}: ${formatBytes(baseline.bytesPerUpdate)})` : ''
-  const lost = partition === null ? 0 : updates - partition.kept
-  return [
-    `${formatBytes(bytesPerUpdate)} per update${against}.`,
-    partition === null && "It didn't finish the run with a partition.",
-    partition?.agreeMs === null && 'Its replicas disagreed after a partition.',
-    lost > 0 && `It lost ${formatMetric(lost)} of ${updates} concurrent updates.`,
-    lost < 0 && `It counted ${updates} concurrent updates as ${formatMetric(updates - lost)}.`,
-    task === '4.4' && lost === 0 && 'Clients must merge the siblings.',
-    typeof reAdded === 'number' && reAdded < reAdds && `It ignored ${reAdds - reAdded} of ${reAdds} re-adds.`,
-  ]
-    .filter(Boolean)
-    .join(' ')
-}
-
-function describeEscrowPrice({ sold, rejected }: EscrowFigures): string {
-  const { seats } = crdtLoad
-  return `In a partition, it rejected ${rejected} of ${seats} buyers with ${seats - sold} seats unsold.`
 }

@@ -2,9 +2,9 @@ import { formatFullList } from '../../../common/format.ts'
 import { broadcastLoad } from '../../../demos/compare/own-broadcasts.ts'
 import { crdtLoad } from '../../../demos/compare/own-crdts.ts'
 import { listOwnRows, type OwnComparison, type OwnProgramRow } from '../../../demos/compare/own-programs.ts'
-import type { OwnProgramProblem } from '../../../demos/compare/own-runs.ts'
+import { type OwnProgramProblem, ownSeedCount } from '../../../demos/compare/own-runs.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { padEnd, wrap } from '../../format/text.ts'
+import { hardWrap, padEnd, wrap } from '../../format/text.ts'
 import { adviseOnBroadcasts, adviseOnCrdts, type DesignAdvice } from './design-advice.ts'
 
 export const designQuestion = 'Which design should I use?'
@@ -27,21 +27,20 @@ export function renderDesignGuide(comparison: OwnComparison, style: RenderOption
       adviseOnBroadcasts(comparison),
       broadcasts.length === 0
         ? "You haven't passed a broadcast task yet."
-        : 'None of your programs delivered every value, even without faults.',
+        : 'None of your broadcasts could be measured.',
     ),
     ...renderSection(
-      `To merge concurrent updates (${crdtLoad.nodes} replicas, ${1000 / crdtLoad.everyMs} updates/s)`,
+      `To merge updates from both sides of a partition (${crdtLoad.nodes} replicas, ${1000 / crdtLoad.everyMs} updates/s)`,
       adviseOnCrdts(comparison),
       crdts.length + escrow.length === 0
         ? "You haven't passed a CRDT task yet. They start with 4.1."
-        : 'None of your CRDTs could be measured.',
+        : 'None of your CRDTs did its job in these runs.',
     ),
     ...wrap(paint('quiet', caveat), width),
   ]
 }
 
-const caveat =
-  'The faults are message loss, a crash, a restart and a partition, one at a time. A balance is the lowest product of messages and latency, and "close" means within 10%. These are your programs as they are now, with their default settings. Their costs also depend on your gossip intervals and encodings, and on the load.'
+const caveat = `A time is the median for a value to reach every node: the mean of ${ownSeedCount} seeds, with their range if they differ. These are your programs as they are now, so the figures also depend on your gossip intervals and encodings.`
 
 const problemTexts: Record<OwnProgramProblem, string> = {
   missing: 'the file is missing',
@@ -69,7 +68,7 @@ function renderAdvice(advice: DesignAdvice[], { width, paint, symbols }: RenderO
   const useWidth = Math.min(24, Math.round(0.29 * free))
   const widths = [needWidth, useWidth, free - needWidth - useWidth]
   const renderRow = (marker: string, cells: string[]) => {
-    const columns = widths.map((columnWidth, index) => wrap(cells[index] ?? '', columnWidth))
+    const columns = widths.map((columnWidth, index) => hardWrap(cells[index] ?? '', columnWidth))
     return Array.from({ length: Math.max(...columns.map(({ length }) => length)) }, (_, line) => {
       const parts = columns.map((lines, index) => padEnd(lines[line] ?? '', widths[index] ?? 0))
       return `${line === 0 ? marker : ' '} ${parts.join(' '.repeat(gap))}`.trimEnd()
@@ -78,8 +77,10 @@ function renderAdvice(advice: DesignAdvice[], { width, paint, symbols }: RenderO
   return [
     ...renderRow(
       ' ',
-      ['If you need', 'use your', 'and pay'].map((heading) => paint('strong', heading)),
+      ['If you need', 'use your', 'In those runs'].map((heading) => paint('strong', heading)),
     ),
-    ...advice.flatMap(({ need, use, pay }) => renderRow(symbols.bullet, [need, paint('accent', use), pay])),
+    ...advice.flatMap(({ need, use, evidence }) =>
+      renderRow(symbols.bullet, [need, paint('accent', use), evidence]),
+    ),
   ]
 }

@@ -1,6 +1,6 @@
 import { formatBytes, formatPercent } from '../../../common/format.ts'
 import type { ComparisonProgress } from '../../../demos/compare/comparison.ts'
-import { broadcastFaults, broadcastLoad } from '../../../demos/compare/own-broadcasts.ts'
+import { type BroadcastCosts, broadcastFaults, broadcastLoad } from '../../../demos/compare/own-broadcasts.ts'
 import { crdtLoad } from '../../../demos/compare/own-crdts.ts'
 import type { OwnComparison, OwnProgramRow } from '../../../demos/compare/own-programs.ts'
 import { ownSeedCount } from '../../../demos/compare/own-runs.ts'
@@ -44,26 +44,31 @@ export function renderBroadcastCosts({ broadcasts }: OwnComparison, style: Rende
   const table = renderSection(
     {
       title: 'What your broadcasts cost without faults',
-      head: ['messages per value', 'bytes per value', 'median latency', 'idle messages per node'],
+      head: [...costHeadings, 'idle messages per node'],
       rows: broadcasts,
       getName: ({ task, slug }, index) => `${getMarker(index)} ${task} ${slug}`,
-      getCells: ({ messagesPerValue, bytesPerValue, medianMs, idleMessages }) => [
-        toCountCell(messagesPerValue),
-        toBytesCell(bytesPerValue),
-        toTimeCell(medianMs),
+      getCells: ({ costs, idleMessages }) => [
+        ...toCostCells(costs.faultFree),
         { text: `${formatMetric(idleMessages)}/s`, value: idleMessages },
       ],
       notes: [
         `Means of ${ownSeedCount} runs on ${nodeCount} nodes, with ${latencyMs} ms per hop. Programs that use a topology get a grid. Each node gets one value, ${everyMs} ms apart. Latency is the time until every node has a value.`,
-        `Costs per value cover ${formatDuration(costMs)}, and idle traffic the next ${formatDuration(idleMs)}. Values can share a round of gossip, so a debrief with fewer values or more nodes may show a much higher cost per value.`,
+        `Costs include replies, and cover ${formatDuration(costMs)} or until the last delivery, whichever is later. Idle traffic is measured for ${formatDuration(idleMs)} after the first ${formatDuration(costMs)}.`,
+        `At ${1000 / everyMs} values/s, few values share a batch or a round. So 1.4 can cost more than 1.1 here if it acks its batches, while its debrief has a far higher load and counts no replies.`,
       ],
     },
     style,
   )
   const points = broadcasts.flatMap(({ result }, index) =>
-    result === null || result.medianMs === null
+    result === null || result.costs.faultFree.medianMs === null
       ? []
-      : [{ label: getMarker(index), cost: result.messagesPerValue, ms: result.medianMs }],
+      : [
+          {
+            label: getMarker(index),
+            cost: result.costs.faultFree.messagesPerValue,
+            ms: result.costs.faultFree.medianMs,
+          },
+        ],
   )
   const columns = Math.min(plotWidth.max, style.width - axisWidth - 1)
   if (points.length === 0 || columns < plotWidth.min) return table
@@ -76,7 +81,8 @@ export function renderBroadcastCosts({ broadcasts }: OwnComparison, style: Rende
 
 export function renderBroadcastFaults({ broadcasts }: OwnComparison, style: RenderOptions): string[] {
   const { loss, partitionMs, repairMs, crashes } = broadcastLoad
-  return renderSection(
+  const getName = ({ task, slug }: OwnProgramRow<unknown>) => `${task} ${slug}`
+  const shares = renderSection(
     {
       title: 'The share of values that arrived at the live nodes',
       head: [
@@ -87,7 +93,7 @@ export function renderBroadcastFaults({ broadcasts }: OwnComparison, style: Rend
         'after partition',
       ],
       rows: broadcasts,
-      getName: ({ task, slug }) => `${task} ${slug}`,
+      getName,
       getCells: ({ delivered }) =>
         [delivered.faultFree, ...broadcastFaults.map((fault) => delivered[fault])].map((fraction) => {
           if (fraction === null) return unfinished
@@ -102,6 +108,20 @@ export function renderBroadcastFaults({ broadcasts }: OwnComparison, style: Rend
     },
     style,
   )
+  const rows = broadcasts.filter(({ result }) => result?.delivered.loss === 1)
+  if (rows.length === 0) return shares
+  const lossCosts = renderSection(
+    {
+      title: `What it cost to deliver every value with ${formatPercent(loss)} loss`,
+      head: costHeadings,
+      rows,
+      getName,
+      getCells: ({ costs }) => (costs.loss ? toCostCells(costs.loss) : []),
+      notes: ['Measured like the costs without faults. Only the loss differs.'],
+    },
+    style,
+  )
+  return [...shares, '', ...lossCosts]
 }
 
 export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: RenderOptions): string[] {
@@ -181,6 +201,14 @@ const toTimeCell = (ms: number | null): BarCell => ({
   text: ms === null ? 'never' : formatDuration(Math.round(ms)),
   value: ms,
 })
+
+const costHeadings = ['messages per value', 'bytes per value', 'median latency']
+
+const toCostCells = (costs: BroadcastCosts): BarCell[] => [
+  toCountCell(costs.messagesPerValue),
+  toBytesCell(costs.bytesPerValue),
+  toTimeCell(costs.medianMs),
+]
 
 const toShareCell = (value: number | null, max: number): BarCell =>
   value === null ? unfinished : { text: `${formatMetric(value)} of ${max}`, value, max }

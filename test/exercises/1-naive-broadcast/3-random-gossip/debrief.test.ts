@@ -1,9 +1,14 @@
 import { expect, it } from 'vitest'
+import { debrief } from '../../../../exercises/1-naive-broadcast/3-random-gossip/debrief.ts'
 import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader.ts'
+import type { PlanBuilder } from '../../../../lib/grading/grader/lesson.ts'
+import { buildSeededPlan } from '../../../../lib/grading/grader/planned-runs.ts'
 import tree from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
 import gossipsOnce from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/gossips-once.ts'
 import pushForever from '../../../../solutions/1-naive-broadcast/3-random-gossip/variants/push-forever.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { runPlan } from '../../../support/run.ts'
 
 it('separates the messages that spread a value from the later ones', async () => {
   const [tree0, endless, tree20, endless20] = (await measureDebrief(grader, pushForever, tree)).table.rows
@@ -13,4 +18,17 @@ it('separates the messages that spread a value from the later ones', async () =>
   expect(endless20?.[2]).toBe(1)
   expect(endless?.[5]).toBeGreaterThan(Number(endless?.[4]))
   expect(quiet?.[5]).toBeLessThan(25)
+})
+
+it("compares with our tree, even if the learner's file for 1.2 is now the same gossip", async () => {
+  const run = async (main: ProgramMain, plan: PlanBuilder) =>
+    runPlan(main, buildSeededPlan({ name: 'debrief', plan }, 1))
+  const { table } = await debrief.measure({
+    getGradedRuns: () => expect.unreachable(),
+    run: (plan) => run(pushForever, plan),
+    runEarlier: async (_, plan) => ({ run: await run(pushForever, plan), label: 'your 1.2' }),
+    runReference: (_, plan) => run(tree, plan),
+  })
+  expect(new Set(table.rows.map((row) => row.slice(2).join())).size).toBe(4)
+  expect(table.rows[2]?.[3]).toBe('incomplete')
 })

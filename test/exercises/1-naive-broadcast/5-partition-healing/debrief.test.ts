@@ -11,6 +11,7 @@ import comparesLogs from '../../../../solutions/1-naive-broadcast/5-partition-he
 import gossipsTwiceASecond from '../../../../solutions/1-naive-broadcast/5-partition-healing/variants/state-gossip.ts'
 import { setUpHarness } from '../../../runtime/sandbox/harness.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
+import { runPlan } from '../../../support/run.ts'
 
 it('counts the retries of the program that was graded', async () => {
   const [compared, gossiped] = (await measureDebrief(grader, comparesLogs, gossipsTwiceASecond)).table.rows
@@ -18,6 +19,18 @@ it('counts the retries of the program that was graded', async () => {
   // 12 blocked links for 10 s, and 20 links when idle, each used twice a second.
   expect([gossiped?.[2], gossiped?.[4]]).toEqual([240, 40])
   expect(compared?.[2]).toBeLessThan(240)
+})
+
+it('keeps its other figures if a restart stops the program', async () => {
+  const runReference = async (_: string, build: PlanBuilder) =>
+    runPlan(gossipsTwiceASecond, buildSeededPlan({ name: 'debrief', plan: build }, 1))
+  async function run(build: PlanBuilder) {
+    const result = await runReference('', build)
+    if (result.events('crash').length > 0) throw new Error("The run didn't finish.")
+    return result
+  }
+  const [own] = (await debrief.measure({ run, runReference } as DebriefContext)).table.rows
+  expect([own?.[2], own?.[5]]).toEqual([240, 'stopped'])
 })
 
 const harness = await setUpHarness()
@@ -34,5 +47,6 @@ it('shows what its summary says about our three designs', async () => {
   const [, ...ours] = (await debrief.measure(context as DebriefContext)).table.rows
   const [antiEntropy = 0, batched = 0, perValue = 0] = ours.map((row) => Number(row[2]))
   expect(ours.map((row) => row[4])).toEqual([20, 0, 0])
+  expect(ours.map((row) => row[5])).toEqual([expect.any(Number), null, null])
   expect(perValue).toBeGreaterThan(2 * Math.max(antiEntropy, batched))
 })

@@ -24,6 +24,9 @@ it("sweeps the program's own settings", async () => {
   )
   const medians = table.rows.map(([, , , median]) => Number(median))
   expect(medians.slice(1)).toEqual(medians.slice(1).sort((a, b) => b - a))
+  // D and E send equally many messages, but a longer interval puts more values in each.
+  const [, , , slowRounds, fastRounds] = table.rows.map((row) => Number(row[5]))
+  expect(slowRounds).toBeGreaterThan(1.5 * Number(fastRounds))
 })
 
 it('leaves the star within reach of a hub', async () => {

@@ -1,51 +1,45 @@
 import { expect, it } from 'vitest'
 import type { OwnComparison } from '../../../../lib/demos/compare/own-programs.ts'
 import { adviseOnBroadcasts, adviseOnCrdts } from '../../../../lib/ui/pictures/comparison/design-advice.ts'
-import { createBroadcastRow, ownComparison } from '../../own-comparison.ts'
+import { createBroadcastRow, createCosts, createCrdtRow, ownComparison } from '../../own-comparison.ts'
 
 const advise = (...broadcasts: OwnComparison['broadcasts']) =>
-  adviseOnBroadcasts({ ...ownComparison, broadcasts }).map(({ need, use }) => `${need}: ${use}`)
+  adviseOnBroadcasts({ ...ownComparison, broadcasts }).map((advice) => Object.values(advice).join(' | '))
 
-const tree = createBroadcastRow('1.2 tree', 15, 60, { crash: 0.3 })
+it('names each condition beside the figures that were measured under it', () => {
+  const loss = { ...createCosts(44, 1930), seedMediansMs: [1500, 2290, 2000] }
+  expect(
+    advise(createBroadcastRow('3.3 a', 37, 50, {}, loss), createBroadcastRow('3.1 b', 38, 52, { loss: 0.5 })),
+  ).toEqual([
+    'few messages and low latency, with no faults | 3.3 a (within 10%: 3.1) | 50 ms and 37 messages per value.',
+    'every value delivered, with 20% loss | 3.3 a | 1.93 s (1.5 s to 2.29 s) and 44 messages per value.',
+    'to survive loss, a crash, a restart or a partition | 3.3 | Every value arrived, with one fault at a time.',
+  ])
+})
 
-it('recommends programs by their figures, whatever their task', () => {
-  const others = [
-    createBroadcastRow('1.1 a', 30, 2000),
-    createBroadcastRow('2.4 b', 300, 10),
-    createBroadcastRow('3.1 c', 40, 50),
+it('admits that no program survives every fault', () => {
+  expect(advise(createBroadcastRow('1.2 tree', 15, 60, { crash: 0.3 })).at(-1)).toContain('| none yet |')
+})
+
+it('describes each CRDT by the run that tests its need', () => {
+  expect(adviseOnCrdts(ownComparison).map(({ evidence }) => evidence)).toEqual([
+    'Without the partition, it kept 0 of 5 adds after a remove.',
+    '9 kB per update. It kept 5 of 10 updates.',
+    '4 kB per update. It kept 10 of 10 updates.',
+    'It rejected 12 of 20 buyers, with 12 seats unsold.',
+  ])
+})
+
+it("doesn't recommend a CRDT that failed its need in those runs", () => {
+  const diverged = createCrdtRow('4.3', 9000, 5)
+  const crdts = [
+    createCrdtRow('4.2', 5000, 10, 1),
+    createCrdtRow('5.3', 5000, 10, 4),
+    createCrdtRow('4.4', 4000, 5),
+    {
+      ...diverged,
+      result: { ...diverged.result, partition: { ...diverged.result.partition, agreeMs: null } },
+    },
   ]
-  expect(advise(tree, ...others)).toEqual([
-    'few messages, and nothing fails: 1.2 tree',
-    'few messages, despite faults: 1.1 a',
-    'low latency, despite faults: 2.4 b',
-    'a balance of the two, despite faults: 3.1 c',
-  ])
-})
-
-it('names the programs that are nearly as good', () => {
-  expect(advise(createBroadcastRow('1.3 a', 30, 100), createBroadcastRow('2.3 b', 31, 104))).toEqual([
-    'few messages and low latency, despite faults: 1.3 a (close: 2.3)',
-  ])
-})
-
-it('claims no ranking for a single program, and admits that none survives faults', () => {
-  expect(advise(tree)).toEqual([
-    'every value delivered, and nothing fails: 1.2 tree',
-    'to survive faults: none of these',
-  ])
-})
-
-it('never recommends a program that misses values without faults, or counts a stopped run as survived', () => {
-  const [fast, tolerant, ...others] = adviseOnBroadcasts(ownComparison)
-  expect(fast?.pay).toContain("It missed values with a crash. It didn't finish the run with a partition.")
-  expect([tolerant?.use, others]).toEqual(['1.1 gossip', []])
-})
-
-it('prices each CRDT from its measurements', () => {
-  expect(adviseOnCrdts(ownComparison).map(({ pay }) => pay)).toEqual([
-    '5 kB per update. It ignored 5 of 5 re-adds.',
-    '9 kB per update. It lost 5 of 10 concurrent updates.',
-    '4 kB per update (your 4.3: 9 kB). Clients must merge the siblings.',
-    'In a partition, it rejected 12 of 20 buyers with 12 seats unsold.',
-  ])
+  expect(adviseOnCrdts({ ...ownComparison, crdts, escrow: [] })).toEqual([])
 })

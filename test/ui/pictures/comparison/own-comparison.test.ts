@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest'
-import { renderOwnComparison } from '../../../../lib/ui/pictures/comparison/own-comparison.ts'
-import { ownComparison } from '../../own-comparison.ts'
+import {
+  renderBroadcastFaults,
+  renderOwnComparison,
+} from '../../../../lib/ui/pictures/comparison/own-comparison.ts'
+import { createBroadcastRow, createCosts, ownComparison } from '../../own-comparison.ts'
 import { plainStyle } from '../../style.ts'
 
 const render = (width: number) => renderOwnComparison(ownComparison, plainStyle(width))
@@ -12,6 +15,17 @@ it('lists every program, and never rounds a loss up to a pass', () => {
   expect(text).toMatch(/C 2\.1 .* never/)
   expect(text).toMatch(/D 2\.3 timer +\?/)
   expect(text).toContain('Not measured: 2.3, because the program no longer builds.')
+})
+
+it('shows the costs with loss, for the programs that delivered every value', () => {
+  const broadcasts = [
+    createBroadcastRow('3.3 hybrid', 37, 50, {}, createCosts(44, 1930)),
+    createBroadcastRow('3.1 tree', 15, 50, { loss: 0.5 }),
+  ]
+  const text = renderBroadcastFaults({ ...ownComparison, broadcasts }, plainStyle(80)).join('\n')
+  const table = text.slice(text.indexOf('What it cost'))
+  expect(table).toMatch(/3\.3 hybrid +44 +32\.2 kB +1\.93 s/)
+  expect(table).not.toContain('3.1')
 })
 
 it('plots latency upward and cost to the right, for the programs that delivered', () => {
