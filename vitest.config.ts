@@ -9,7 +9,7 @@ import { v8Flags } from './test/support/v8-flags.ts'
 const slowTests = [
   // Sweeps over many programs, screens or sessions.
   /\/(regressions|lessons|mutated-programs|explain\/explain|saved-sessions|any-screen|keymap|correct-programs|shipped-programs)\.test/,
-  /\/(original\/|challenges\/|journeys\/|run\/(layout|why))/,
+  /\/(original\/|challenges\/|repair\/|journeys\/|run\/(layout|why))/,
   // Programs that attack the sandbox or run into its limits.
   /attacks|isolation\.test|realm-boundary|live-run|message-storm|untrusted-output|test-limits|\/heavy\/|large-cluster/,
   // Real terminals, browsers, shells, debuggers, Go and processes.

@@ -79,7 +79,12 @@ describe.each(shippedChallenges)('$name', ({ task, grader, challenge }) => {
 
   if (challenge.program)
     it("has a solution that doesn't break a correct program", async () => {
-      const trace = await simulate(solutionFile(task), (await prepare()).solution)
+      // A task without crashes has no use for the repair, so its solution can be the flawed program.
+      const correct =
+        file === solutionFile(task)
+          ? path.join(path.dirname(file), 'repairs', `${challenge.slug}.ts`)
+          : solutionFile(task)
+      const trace = await simulate(correct, (await prepare()).solution)
       expect(judgeChallenge(grader, challenge, trace).kind).toBe('survived')
     })
   else

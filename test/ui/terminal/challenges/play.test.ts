@@ -1,14 +1,14 @@
-import { copyFileSync, readFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, assert, describe, expect, it, vi } from 'vitest'
-import { createPlaygroundServices } from '../../../../lib/cli/terminal-ui/playground.ts'
+import { assert, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { createServices } from '../../../../lib/cli/terminal-ui/services.ts'
 import { loadTrack } from '../../../../lib/course/track/load.ts'
+import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
-import { solutionsFolder } from '../../../../lib/course/track/solutions.ts'
+import { solutionFile, solutionsFolder } from '../../../../lib/course/track/solutions.ts'
 import { getTaskProgress, readProgress } from '../../../../lib/course/workspace/progress.ts'
 import { recordAttempt } from '../../../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../../../lib/course/workspace/workspace.ts'
-import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
 import {
   getSelectedNode,
   getVerdict,
@@ -16,17 +16,16 @@ import {
   type PlayState,
 } from '../../../../lib/ui/screens/playground/state/play.ts'
 import { listMessages } from '../../../../lib/ui/screens/playground/state/play-clock.ts'
+import { isChecking } from '../../../../lib/ui/screens/repair/state/repair.ts'
 import { getKeymap } from '../../../../lib/ui/terminal/current-keymap.ts'
 import { getKeys } from '../../../../lib/ui/terminal/keys/keymap.ts'
+import { createCapturingContext } from '../../../cli/harness/context.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { collapseWhitespace, createDirWithWorkspace } from '../../../cli/workbench.ts'
 import { shippedChallenges } from '../../../grading/challenges/shipped.ts'
 import { manualClock } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 import { inspect, toKeys } from '../start-session.ts'
-
-const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
-afterAll(() => sandbox.close())
 
 /**
  * What a person would press. `n2` selects a node, `send:1` and `clock:1` choose from a list, `wait:3` is in seconds, and
@@ -52,21 +51,25 @@ const solutions: Record<string, string> = {
   '4.3 older-wins': 'clock:0 b enter send:0 wait:4 n2 send:0',
   '4.3 unwritable-key': 'tab clock:0 send:0 clock:7 send:0',
   '4.3 no-tie-breaker': 'tab send:0 n2 send:2',
-  '5.5 reused-identity': 'send:0 wait:1 x x send:1',
+  '5.5 reused-identity': 'tab send:0 wait:1 x x send:1',
 }
 
 /** Opens a challenge from the task list, in a real workspace in which `program` has passed. */
 async function openChallenge(name: string, { isScreenReader = false, program = 'solution.ts' } = {}) {
   const shipped = shippedChallenges.find((other) => other.name === name)
   assert(shipped)
-  const { task, grader, challenge } = shipped
+  const { task, challenge } = shipped
   const cwd = await createDirWithWorkspace()
   const workspace = { folder: path.join(cwd, 'gossip-workspace') }
   copyFileSync(path.join(solutionsFolder(task), program), taskFilePath(workspace, task))
   recordAttempt(workspace, { task: task.number, at: '', verdict: 'passed', stars: 0, seed: 1 })
   const clock = manualClock()
-  const playground = createPlaygroundServices(workspace, cwd, () => sandbox)
-  const app = await renderApp({ track: loadTrack(), playground, clock }, undefined, isScreenReader)
+  const { context } = createCapturingContext(cwd, { EDITOR: 'true' }, onTestFinished)
+  const app = await renderApp(
+    { ...createServices(context, loadTrack(), workspace), clock },
+    undefined,
+    isScreenReader,
+  )
   const getPlay = () => inspect(app.session).play as PlayState
   const waitUntil = (isDone: () => unknown) => vi.waitUntil(isDone, { timeout: 60_000, interval: 2 })
   const settle = () => waitUntil(() => isTraceCurrent(getPlay()) && !getPlay().pendingStep)
@@ -106,15 +109,16 @@ async function openChallenge(name: string, { isScreenReader = false, program = '
     return collapseWhitespace(await app.press())
   }
 
-  await app.press('/', ...task.number, 'esc')
-  for (const { slug } of grader.challenges ?? []) {
-    await app.press('a')
-    await waitUntil(() => getPlay()?.challenge?.spec.slug === slug)
-    if (slug === challenge.slug) break
-  }
+  await app.press('a')
+  await waitUntil(() => inspect(app.session).challenges)
+  const index = inspect(app.session).challenges?.challenges.findIndex(
+    ({ spec }) => spec.slug === challenge.slug,
+  )
+  await app.press('home', ...Array<string>(index ?? 0).fill('down'), 'enter')
+  await waitUntil(getPlay)
   await settle()
   const listSolved = () => getTaskProgress(readProgress(workspace), task).challenges
-  return { ...app, cwd, getPlay, perform, listSolved, waitUntil }
+  return { ...app, cwd, workspace, task, getPlay, perform, listSolved, waitUntil }
 }
 
 describe.each(shippedChallenges)('$name', ({ name, challenge }) => {
@@ -130,7 +134,7 @@ describe.each(shippedChallenges)('$name', ({ name, challenge }) => {
     expect(opening).not.toContain('Bug:')
 
     await perform(solutions[name] ?? '')
-    expect([getVerdict(getPlay()), listSolved()]).toEqual([undefined, undefined])
+    expect(getVerdict(getPlay())).toBeUndefined()
     const keys = getKeymap(session.state).bindings.flatMap(getKeys)
     expect(keys).toEqual([...new Set(keys)].slice(0, 20))
 
@@ -154,9 +158,9 @@ it('offers only the allowed faults, and only as many', async () => {
 it.each([
   ['1.4 lost-buffer', 'send:0 x', 'survived'],
   ['2.4 always-full-state', 'tab send:0 send:0 send:0', 'survived'],
-  ['5.5 reused-identity', 'send:0 wait:1 send:1 x x send:0', 'won'],
-  ['5.5 reused-identity', 'send:0 x x', 'survived'],
-  ['5.5 reused-identity', 'send:0 wait:1 n2 send:1 n3 send:1 n1 x x send:0', 'won'],
+  ['5.5 reused-identity', 'tab send:0 wait:1 send:1 x x send:0', 'won'],
+  ['5.5 reused-identity', 'tab send:0 x x', 'survived'],
+  ['5.5 reused-identity', 'tab send:0 wait:1 n2 send:1 n3 send:1 n1 x x send:0', 'won'],
 ])('judges %s after "%s" as %s', async (name, script, kind) => {
   const { getPlay, perform } = await openChallenge(name)
   await perform(`${script} g`)
@@ -218,6 +222,84 @@ it('saves an attack that `replay` judges, and shows the win in the task list', a
     expect.objectContaining({ task: '1.5', solvedChallenges: ['fire-and-forget'] }),
   )
   expect((await runWorkbench(['list'], { cwd })).stdout).toMatch(/1\.5 .*\n?.*passed ⚑/)
+})
+
+it('announces and saves a win before the learner asks, so that `a` discards nothing', async () => {
+  const { perform, press, getPlay, listSolved, waitUntil } = await openChallenge('4.2 zombie')
+  await perform(solutions['4.2 zombie'] ?? '')
+  await waitUntil(() => getPlay().challenge?.winningActions)
+  expect(collapseWhitespace(await press())).toContain('Your moves meet the goal')
+  expect(listSolved()).toEqual(['zombie'])
+})
+
+it('saves a win that is still being judged when the learner leaves', async () => {
+  const { perform, session, listSolved, waitUntil } = await openChallenge('1.5 fire-and-forget')
+  await perform('tab b enter send:0 b')
+  for (const key of ['enter', 'enter', 'a']) session.press(key)
+  await waitUntil(listSolved)
+  expect(listSolved()).toEqual(['fire-and-forget'])
+})
+
+it('repairs an outage: checks each save, shows the new attack, and records the repair', async () => {
+  const { perform, press, session, workspace, task, getPlay, waitUntil } = await openChallenge('4.2 zombie')
+  const ownProgram = readFileSync(taskFilePath(workspace, task), 'utf8')
+  await perform(`${solutions['4.2 zombie']} g`)
+  await press('e')
+  const getRepair = () => inspect(session).repair
+  const check = async (source?: string) => {
+    const { revision = 0, repair } = getRepair() ?? {}
+    if (source && repair) writeFileSync(repair.file, source)
+    await waitUntil(() => {
+      const open = getRepair()
+      return open && (source === undefined || open.revision > revision) && !isChecking(open)
+    })
+    return collapseWhitespace(await press())
+  }
+  const readShipped = (name: string) =>
+    readFileSync(path.join(solutionsFolder(task), 'repairs', name), 'utf8')
+
+  expect(await check()).toContain('Your attack still breaks your copy')
+  expect(await check('export default (')).toContain("Your copy doesn't build")
+  expect(await check(readShipped('zombie.half.ts'))).toMatch(
+    /survives your attack.*passes task 4.2.*search broke it in 2 moves/,
+  )
+  expect(await perform('w')).toContain('The attack wins in 2 moves')
+  expect(getPlay().challenge?.program.kind).toBe('repair')
+  await press('esc')
+  expect(await check(readShipped('zombie.ts'))).toMatch(/isn't a proof.*Repaired.*Trade-off/)
+  expect(await press('esc')).toMatch(/The deleted element returns +repaired/)
+  expect(readFileSync(taskFilePath(workspace, task), 'utf8')).toBe(ownProgram)
+})
+
+it("replays the learner's attack in the debrief of the task that answers it", async () => {
+  const { perform, cwd, workspace } = await openChallenge('1.2 split-tree')
+  const next = resolveTask('1.3', { cwd })
+  copyFileSync(solutionFile(next), taskFilePath(workspace, next))
+  await perform(`${solutions['1.2 split-tree']} g`)
+  const { stdout } = await runWorkbench(['grade', '1.3'], { cwd })
+  expect(collapseWhitespace(stdout)).toContain('Your attack on 1.2 now fails. Every live node got every')
+})
+
+it('repairs on the command line, and never replaces the copy', async () => {
+  const { perform, cwd, workspace, task } = await openChallenge('1.5 fire-and-forget')
+  const repair = () => runWorkbench(['repair', 'fire-and-forget'], { cwd })
+  expect(await repair()).toMatchObject({ code: 2, stderr: expect.stringContaining('Break the program') })
+  await perform(`${solutions['1.5 fire-and-forget']} g`)
+  expect(await repair()).toMatchObject({ code: 1, stdout: expect.stringContaining('still breaks') })
+
+  const copy = path.join(workspace.folder, 'repairs', '1.5-fire-and-forget.ts')
+  const install = (name: string) => copyFileSync(path.join(solutionsFolder(task), 'repairs', name), copy)
+  install('fire-and-forget.half.ts')
+  const [, suggested = ''] = /npx workbench (replay .+)/.exec((await repair()).stdout) ?? []
+  expect(await runWorkbench(suggested.split(' '), { cwd })).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('meets the goal'),
+  })
+  install('fire-and-forget.ts')
+  expect((await repair()).code).toBe(0)
+  expect(JSON.parse((await runWorkbench(['list', '--challenges', '--json'], { cwd })).stdout)).toContainEqual(
+    expect.objectContaining({ slug: 'fire-and-forget', status: 'repaired' }),
+  )
 })
 
 it.each([

@@ -109,9 +109,10 @@ const canGrade = ({ screen }: Model['view']) => ['task', 'result', 'hints', 'sol
 const isInChallenge = ({ screen, challenge, hasPicker }: Model['view']) =>
   screen === 'play' && challenge && !hasPicker
 
-/** What a learner presses to win a task's first challenge. */
+/** What a learner presses to win a challenge. */
 const attacks: Record<string, string[]> = {
   'split-tree': [':retry', 'down', 'x', 'up', 'enter', 'enter', 'g'],
+  'no-dedup': [':retry', 'enter', 'down', 'down', 'enter', 'enter', 'enter', 'g'],
 }
 
 async function playOut(world: World): Promise<void> {

@@ -145,6 +145,10 @@ export async function createWorlds() {
       // These take many seconds, so a learner in a hurry leaves before they finish.
       runComparison: (_comparison, signal) => waitForAbort(signal),
       compare: waitForAbort,
+      checkRepair: (_repair, signal) => waitForAbort(signal),
+      listChallenges: async () =>
+        (await once(['challenges'], real.listChallenges)).filter(({ task }) => task.number in buggyPrograms),
+      openRepair: (task, slug) => watchWork(real.openRepair(task, slug)),
       watchRecord: () => () => {},
       watch(file, onChange) {
         watchers.set(onChange, file)
@@ -154,6 +158,7 @@ export async function createWorlds() {
         ...real.playground,
         load: (...args) => watchWork(real.playground.load(...args)),
         save: (plan) => watchWork(real.playground.save(plan)),
+        simulate: (bundle, plan) => watchWork(real.playground.simulate(bundle, plan)),
         start: (bundle) => trackRuns(real.playground.start(bundle)),
         build: (file) =>
           watchWork(
