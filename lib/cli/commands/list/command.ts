@@ -6,7 +6,7 @@ export const listCommand = {
   summary: 'list the tasks and your progress',
   examples: {
     list: 'every task with its status and stars',
-    'list --challenges': 'the challenges, and which you have broken or repaired',
+    'list --challenges': 'every challenge with its status',
     'list --json': 'as JSON',
   },
   description: 'Lists the tasks in order, with your progress in this workspace.',

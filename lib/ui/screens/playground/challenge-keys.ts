@@ -2,7 +2,15 @@ import { listMovesLeft } from '../../../grading/challenges/rules.ts'
 import type { MoveKind } from '../../../grading/grader/challenge.ts'
 import { listActions } from '../../../grading/playground/actions.ts'
 import { truncatePlan } from '../../../grading/scenarios/live-plan.ts'
-import { bind, bindAction, hide, type KeyBinding, unavailable, unless } from '../../terminal/keys/keymap.ts'
+import {
+  bind,
+  bindAction,
+  hide,
+  type KeyBinding,
+  unavailable,
+  unless,
+  withoutKey,
+} from '../../terminal/keys/keymap.ts'
 import { bindRepair } from '../../terminal/keys/task-bindings.ts'
 import type { AppState } from '../../terminal/state/app.ts'
 import { cycle } from '../../viewer/viewer-actions.ts'
@@ -74,10 +82,11 @@ export function listChallengeBindings({ isScreenReader }: AppState, play: PlaySt
     "Try this task's next challenge",
     'next challenge',
   )
+  const repair =
+    challenge?.spec.repair && bindRepair(task, challenge.spec, challenge.solved.includes(challenge.spec.slug))
   return [
-    ...(challenge?.spec.repair
-      ? [showIf(hasWon, bindRepair(task, challenge.spec, challenge.solved.includes(challenge.spec.slug)))]
-      : []),
+    // A screen has at most 20 keys, so this one takes the place of the hint's.
+    ...(repair ? [hasWon ? repair : withoutKey(repair)] : []),
     showIf(!hasWon, check),
     ...(hasWon
       ? []

@@ -106,6 +106,7 @@ it('reaches every screen, and the tabs of a run', () => {
     'hints',
     'solution',
     'play',
+    'challenges',
     'fanout',
     'lww',
     'study',
@@ -141,6 +142,7 @@ it('runs the same command for a character key on every screen', () => {
   // These screens keep separate state, so one meaning takes several commands.
   expect(Object.fromEntries(Object.entries(commands).filter(([, kinds]) => kinds.size > 1))).toEqual({
     '/': new Set(['track-search', 'study-focus']),
+    a: new Set(['challenge-list', 'challenge']),
     e: new Set(['edit-task', 'edit']),
     q: new Set(['quit', 'pop']),
     v: new Set(['node', 'play-value']),
