@@ -27,8 +27,14 @@ export function formatDurationRange(samples: readonly number[]): string {
   return [...new Set([Math.min(...samples), Math.max(...samples)].map(formatDuration))].join(' to ')
 }
 
+const dayMs = 86_400_000
+
+/** The size of a clock's error: "5 s" or "10 days". */
+export const formatSkew = (ms: number) =>
+  ms < 2 * dayMs ? formatDuration(ms) : `${formatMetric(ms / dayMs)} days`
+
 /** A clock's offset: "+5 s". */
-export const formatOffset = (ms: number) => `${ms < 0 ? '-' : '+'}${formatDuration(Math.abs(ms))}`
+export const formatOffset = (ms: number) => `${ms < 0 ? '-' : '+'}${formatSkew(Math.abs(ms))}`
 
 /** Seconds with fixed decimals: "17.10 s". Use this instead of `toFixed`, which rounds some halves down. */
 export function formatFixedSeconds(ms: number, decimals: number): string {

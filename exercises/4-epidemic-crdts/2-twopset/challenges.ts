@@ -7,7 +7,7 @@ const add = { type: 'add', element: 'milk' }
 const remove = { type: 'remove', element: 'milk' }
 
 const minGapMs = 3000
-const tenYearsMs = 10 * 365 * 24 * 3_600_000
+const thirtyYearsMs = 30 * 365 * 24 * 3_600_000
 
 export const challenges: Challenge[] = [
   {
@@ -56,7 +56,7 @@ export const challenges: Challenge[] = [
           const removal = [send(node, add), wait(1000), partition(node), send(node, remove)]
           return [
             [...removal, wait(90_000)],
-            [...removal, wait(1000), skew(node, tenYearsMs), wait(7000)],
+            [...removal, wait(1000), skew(node, thirtyYearsMs), wait(7000)],
           ]
         }),
       tradeOff:

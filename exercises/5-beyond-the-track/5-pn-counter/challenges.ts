@@ -1,4 +1,4 @@
-import { attack, type Challenge, notMet } from '#challenges'
+import { attack, type Challenge, listPairs, notMet } from '#challenges'
 import { type Exchange, fail, type Run, step, sum } from '#checks'
 import { getStoreHistory } from '#stores'
 
@@ -27,15 +27,17 @@ export const challenges: Challenge[] = [
     repair: {
       attacks: (nodes) =>
         [0, 3000, 60_000].flatMap((ms) =>
-          nodes.map((node) => [
-            send(node, addTen),
-            wait(2000),
-            partition(node),
-            restart(node),
-            wait(ms),
-            send(node, addThree),
-            wait(3000),
-          ]),
+          listPairs(nodes).flatMap(([node, other]) => {
+            const [first, second] = [
+              [send(node, addTen), wait(2000)],
+              [restart(node), wait(ms), send(node, addThree), wait(3000)],
+            ]
+            // The restarted node hears from no peer, or not from all of them.
+            return [
+              [...first, partition(node), ...second],
+              [partition(other), ...first, ...second],
+            ]
+          }),
         ),
       tradeOff:
         'Without a disk, either each restart adds an entry to the state for good, or a restarted node must hold back its count until it has heard from every peer.',
@@ -64,7 +66,10 @@ function losesAdd(run: Run) {
     reason: 'wrong-total',
     message: summary,
     nodes: [node],
-    steps: [step.missing(run.endsAt, summary, { node })],
+    steps: [
+      ...adds.slice(-4).map(({ operation }) => step.requested(operation)),
+      step.missing(run.endsAt, summary, { node }),
+    ],
   })
 }
 

@@ -195,7 +195,8 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
           onProgress,
           pause: pauseForInput,
         })
-        if (isRepaired(result)) recordRepair(workspace, repair, date())
+        signal.throwIfAborted()
+        recordRepair(workspace, repair, isRepaired(result), date())
         return result
       }),
     playground: createPlaygroundServices(workspace, cwd, getSandbox),

@@ -20,7 +20,7 @@ export type TaskProgress = {
   hintsSeen: number[]
   /** The slugs of the solved challenges. They never affect the status. */
   challenges?: string[] | undefined
-  /** The slugs of the challenges whose program was also repaired. */
+  /** The slugs of the challenges whose copy survived its latest check. */
   repairs?: string[] | undefined
 }
 
@@ -67,7 +67,11 @@ function applyEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
     case 'hint':
       return { ...before, status, hintsSeen: [...new Set([...before.hintsSeen, entry.level])] }
     case 'challenge':
-      return { ...before, challenges: [...new Set([...(before.challenges ?? []), entry.slug])] }
+      return {
+        ...before,
+        challenges: [...new Set([...(before.challenges ?? []), entry.slug])],
+        repairs: before.repairs?.filter((slug) => slug !== entry.slug),
+      }
     case 'repair':
       return { ...before, repairs: [...(before.repairs ?? []), entry.slug] }
     case 'solution':

@@ -1,6 +1,7 @@
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { applyRule } from '../checks/finding.ts'
+import { applyRule, fail, type Violation } from '../checks/finding.ts'
 import { Run } from '../checks/run.ts'
+import { step } from '../checks/steps.ts'
 import type { Challenge } from '../grader/challenge.ts'
 import type { Grader } from '../grader/grader.ts'
 import type { PlanReplay } from '../playground/replay-plan.ts'
@@ -46,9 +47,17 @@ export function judgeChallenge(grader: Grader, challenge: Challenge, trace: Trac
         status: 'failed',
         required: true,
         ...(picture && { picture }),
-        ...toFailureDetails(finding),
+        ...toFailureDetails(addMoves(finding, run)),
       }
       return { kind: 'won', moves: countMoves(trace.plan), symptom }
     }
   }
+}
+
+/** A goal cites only its symptom, but the faults that led up to it are the reason. */
+function addMoves(finding: Violation, run: Run): Violation {
+  const moves = run
+    .events('crash', 'start', 'clock', 'partition', 'heal')
+    .filter(({ at }) => at > 0 && at <= finding.at)
+  return fail({ ...finding, steps: [...moves.map(step.fault), ...finding.steps] })
 }

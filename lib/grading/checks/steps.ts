@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatList, formatTime, formatValue } from '../../common/format.ts'
+import { formatList, formatSkew, formatValue } from '../../common/format.ts'
 import { type Body, isClient, isHeader, isService, type Value } from '../../simulator/protocol/message.ts'
 import { describeUnmatchedReply, inReplyToAdvice } from '../../simulator/protocol/parse-line.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
@@ -222,7 +222,7 @@ function describeFault(event: FaultEvent): string {
     case 'resume':
       return `${event.node} resumed.`
     case 'clock':
-      return `${event.node}'s clock jumped ${event.stepMs < 0 ? 'back' : 'forward'} ${formatTime(Math.abs(event.stepMs))}.`
+      return `${event.node}'s clock jumped ${event.stepMs < 0 ? 'back' : 'forward'} ${formatSkew(Math.abs(event.stepMs))}.`
     case 'partition': {
       const [{ from, to } = { from: [], to: [] }, ...others] = event.links
       const [senders, receivers] = [formatList(from), formatList(to)]

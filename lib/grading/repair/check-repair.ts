@@ -13,6 +13,9 @@ import { grade } from '../grade/grade.ts'
 import type { GradeResult } from '../grade/result.ts'
 import { defaultSeed } from '../submission/grade-submission.ts'
 import type { Repair } from './open-repair.ts'
+import { drawAttacks } from './random-attacks.ts'
+
+const randomAttacks = 150
 
 /** A step that is absent hasn't finished yet. */
 export type RepairResult =
@@ -52,9 +55,14 @@ export async function checkRepair(
   signal.throwIfAborted()
   onProgress?.(graded)
   const { nodes } = createChallengePlan(grader, spec)
+  const attacks = [
+    ...spec.attacks(nodes),
+    ...spec.repair.attacks(nodes),
+    ...drawAttacks(spec, nodes, randomAttacks),
+  ]
   return {
     ...graded,
-    search: await searchChallenge(target, [...spec.attacks(nodes), ...spec.repair.attacks(nodes)]),
+    search: await searchChallenge(target, attacks),
   }
 }
 

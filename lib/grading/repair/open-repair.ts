@@ -44,8 +44,14 @@ export async function openRepair(workspace: Workspace, task: Task, slug: string)
 
 const hasRepair = (spec: Challenge): spec is Repair['spec'] => spec.repair !== undefined
 
-/** Like a pass, a repair stays on record if a later edit breaks it. */
-export function recordRepair(workspace: Workspace, { task, spec: { slug } }: Repair, at: string): void {
-  if (!getTaskProgress(readProgress(workspace), task).repairs?.includes(slug))
-    recordChallenge(workspace, { task: task.number, at, slug }, 'repair')
+/** Records a change between broken and repaired, so the status is that of the copy's latest check. */
+export function recordRepair(
+  workspace: Workspace,
+  { task, spec: { slug } }: Repair,
+  isRepaired: boolean,
+  at: string,
+): void {
+  const { repairs = [] } = getTaskProgress(readProgress(workspace), task)
+  if (isRepaired !== repairs.includes(slug))
+    recordChallenge(workspace, { task: task.number, at, slug }, isRepaired ? 'repair' : 'challenge')
 }

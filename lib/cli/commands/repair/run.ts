@@ -37,10 +37,8 @@ export async function run({ args: [slug = ''], options, context }: RepairInvocat
     const result = await checkRepair(repair, { sandbox, now, signal })
     signal.throwIfAborted()
     print(...renderRepair(repair, result, style))
-    if (isRepaired(result)) {
-      recordRepair(workspace, repair, context.date())
-      return 0
-    }
+    recordRepair(workspace, repair, isRepaired(result), context.date())
+    if (isRepaired(result)) return 0
     const attack = findBreakingAttack(result)
     const saved = attack && saveAttack(workspace, { task: task.number, slug }, attack.author, attack.plan)
     const gradingCode = getExitCode(result.grading ? [result.grading.report] : [])

@@ -10,13 +10,14 @@ export function createRepairEffects(
   onChecked: () => void,
 ) {
   const getRepair = () => findScreen(getState(), 'repair')
+  /** An attack or a failure that is open on top is about the old code, so it closes. */
+  function onSave(): void {
+    const screen = getRepair()
+    if (screen) dispatch({ kind: 'notice', text: '' }, { kind: 'reopen', screen }, { kind: 'repair-check' })
+  }
   const watcher = createEffect(
     () => getRepair()?.repair.file,
-    (file, signal) =>
-      stopOnAbort(
-        signal,
-        services.watch(file, () => dispatch({ kind: 'repair-check' })),
-      ),
+    (file, signal) => stopOnAbort(signal, services.watch(file, onSave)),
   )
   const checker = createEffect(
     () => {

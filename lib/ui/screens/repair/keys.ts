@@ -24,19 +24,19 @@ export function getRepairKeymap({ repair, result }: RepairState, state: AppState
         'watchAttack',
         attack
           ? () => ({ kind: 'playground-opened', setup: watchAttack(repair, attack, !state.isScreenReader) })
-          : unavailable('No attack has broken this version.'),
+          : unavailable('There is no attack to watch.'),
         'Watch the attack that breaks your copy',
         `watch ${attack?.author === 'ours' ? 'our' : 'your'} attack`,
       ),
+      ...(state.stack.length > 1 ? [back] : []),
       bind(
         'open',
         grading && hasFailingRun
           ? () => ({ kind: 'push', screen: { kind: 'run', run: restoreRun(grading, 0), title } })
-          : unavailable('No graded run has failed.'),
+          : unavailable('There is no failing run to show.'),
         `See why your copy fails task ${task.number}`,
-        `why it fails ${task.number}`,
+        'see why',
       ),
-      ...(state.stack.length > 1 ? [back] : []),
       bind('grade', 'repair-check', 'Check your copy again', 'check again'),
       ...(state.stack[0]?.kind === 'track' ? [bindChallengeList(task)] : []),
       ...scrolling,

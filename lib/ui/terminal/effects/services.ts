@@ -88,7 +88,7 @@ export type TuiServices = {
   listChallenges(): Promise<ListedChallenge[]>
   /** Makes the learner's copy of a challenge's program if it's missing. */
   openRepair(task: Task, slug: string): Promise<Repair>
-  /** Records a repair that survives. Rejects soon after `signal` aborts. */
+  /** Records the outcome. Rejects soon after `signal` aborts. */
   checkRepair(
     repair: Repair,
     signal: AbortSignal,

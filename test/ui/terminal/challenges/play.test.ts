@@ -265,9 +265,13 @@ it('repairs an outage: checks each save, shows the new attack, and records the r
   )
   expect(await perform('w')).toContain('The attack wins in 2 moves')
   expect(getPlay().challenge?.program.kind).toBe('repair')
-  await press('esc')
+  // Saving closes the attack, which ran the old code.
   expect(await check(readShipped('zombie.ts'))).toMatch(/isn't a proof.*Repaired.*Trade-off/)
   expect(await press('esc')).toMatch(/The deleted element returns +repaired/)
+  await press('e')
+  await check()
+  await check(readShipped('zombie.half.ts'))
+  expect(await press('esc')).toMatch(/The deleted element returns +broken/)
   expect(readFileSync(taskFilePath(workspace, task), 'utf8')).toBe(ownProgram)
 })
 

@@ -9,7 +9,7 @@ import type { RenderOptions } from '../../../format/render-options.ts'
 import { noVerdictGlyph } from '../../../format/symbols.ts'
 import { sanitize, wrap, wrapIndented } from '../../../format/text.ts'
 import { renderFatalError } from '../../../print/report-text.ts'
-import { describeChallengeVerdict, describeMoveCount } from '../../../wording/challenge-wording.ts'
+import { describeMoveCount } from '../../../wording/challenge-wording.ts'
 
 type StepLine = { status: 'passed' | 'failed' | 'unknown' | 'pending'; title: string; detail?: string }
 
@@ -36,25 +36,32 @@ export function renderRepair(
     describeGrading(task.number, result?.grading?.report),
     describeSearch(result?.search),
   ]
-  const { tradeOff } = spec.repair
+  const { lesson, source, repair } = spec
+  const renderNote = (label: string, text: string) => ['', ...wrap(`${paint('warn', label)} ${text}`, width)]
   return [
     ...steps.flatMap(({ status, title, detail }) => [
       ...wrapIndented(`${glyphs[status]} `, paint(status === 'pending' ? 'quiet' : 'strong', title), width),
       ...(detail ? wrapIndented('  ', sanitize(detail), width) : []),
     ]),
     ...(isRepaired(result) ? ['', paint('fresh', 'Repaired.')] : []),
-    ...(tradeOff ? ['', ...wrap(`${paint('warn', 'Trade-off:')} ${tradeOff}`, width)] : []),
+    ...renderNote('The original flaw:', source ? `${lesson} ${paint('accent', source.url)}` : lesson),
+    ...(repair.tradeOff ? renderNote('Trade-off:', repair.tradeOff) : []),
   ]
 }
 
 function describeReplay(verdict: ChallengeVerdict | undefined): StepLine {
   if (verdict === undefined) return { status: 'pending', title: 'Replay your attack' }
   if (verdict.kind === 'survived') return { status: 'passed', title: 'Your copy survives your attack' }
-  const title =
-    verdict.kind === 'illegal'
-      ? "Your saved attack isn't valid, so win the challenge again"
-      : 'Your attack still breaks your copy'
-  return { status: 'failed', title, detail: describeChallengeVerdict(verdict) }
+  const titles = {
+    won: 'Your attack still breaks your copy',
+    stopped: 'Your copy stopped with an error or hit a limit under your attack',
+    illegal: "Your saved attack isn't valid, so win the challenge again",
+  }
+  return {
+    status: 'failed',
+    title: titles[verdict.kind],
+    ...(verdict.kind === 'won' && { detail: verdict.symptom.message }),
+  }
 }
 
 function describeGrading(task: string, report: Report | undefined): StepLine {
