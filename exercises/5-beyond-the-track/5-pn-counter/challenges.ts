@@ -25,20 +25,28 @@ export const challenges: Challenge[] = [
     source: { title: "Riak's issue 679", url: 'https://github.com/basho/riak_kv/issues/679' },
     attacks: () => [[send('n1', addTen), wait(2000), restart('n1'), send('n1', addThree)]],
     repair: {
-      attacks: (nodes) =>
-        [0, 3000, 60_000].flatMap((ms) =>
-          listPairs(nodes).flatMap(([node, other]) => {
-            const [first, second] = [
-              [send(node, addTen), wait(2000)],
-              [restart(node), wait(ms), send(node, addThree), wait(3000)],
-            ]
-            // The restarted node hears from no peer, or not from all of them.
-            return [
-              [...first, partition(node), ...second],
-              [partition(other), ...first, ...second],
-            ]
-          }),
+      attacks: (nodes) => [
+        // The restarted node hears from no peer for a while.
+        ...[0, 3000, 60_000].flatMap((ms) =>
+          nodes.map((node) => [
+            send(node, addTen),
+            wait(2000),
+            partition(node),
+            restart(node),
+            wait(ms),
+            send(node, addThree),
+            wait(3000),
+          ]),
         ),
+        // The partition heals as the node restarts, so it may first hear from a peer that missed its earlier add.
+        ...listPairs(nodes).map(([node, other]) => [
+          partition(other),
+          send(node, addTen),
+          wait(2000),
+          restart(node),
+          send(node, addThree),
+        ]),
+      ],
       tradeOff:
         'Without a disk, either each restart adds an entry to the state for good, or a restarted node must hold back its count until it has heard from every peer.',
     },
