@@ -39,13 +39,16 @@ export const challenges: Challenge[] = [
           ]),
         ),
         // The partition heals as the node restarts, so it may first hear from a peer that missed its earlier add.
-        ...listPairs(nodes).map(([node, other]) => [
-          partition(other),
-          send(node, addTen),
-          wait(2000),
-          restart(node),
-          send(node, addThree),
-        ]),
+        // Which peer is first depends on where in a round that happens.
+        ...[900, 1000, 1100, 1200, 1300].flatMap((ms) =>
+          listPairs(nodes).map(([node, other]) => [
+            partition(other),
+            send(node, addTen),
+            wait(ms),
+            restart(node),
+            send(node, addThree),
+          ]),
+        ),
       ],
       tradeOff:
         'Without a disk, either each restart adds an entry to the state for good, or a restarted node must hold back its count until it has heard from every peer.',
