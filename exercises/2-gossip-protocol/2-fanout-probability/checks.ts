@@ -59,7 +59,7 @@ export const epidemicModel: Model = {
 }
 
 /** The exact statistics after each round, starting with round 0. */
-export const solveGossip = ({ nodes, fanout, rounds }: Omit<Simulation, 'trials'>) =>
+const solveGossip = ({ nodes, fanout, rounds }: Omit<Simulation, 'trials'>) =>
   solveInfectForever({ nodes, fanout, loss: 0, crashed: 0 }, rounds)
 
 /** The reported and correct answers to the `calc_fanout` requests for one model. */

@@ -167,6 +167,8 @@ export function createSession(
     if (hasStopped) notify(isDebriefing ? 'Passed. The debrief was skipped.' : 'Grading stopped.')
     if (screen.kind === 'task' && screen.watching) notify(describeWatching(false))
     dispatch({ kind: 'pop' })
+    // The learner took over an attack on their repair, and may have saved a new one.
+    if (screen.kind === 'play' && screen.challenge?.isDemo === false) dispatch({ kind: 'repair-check' })
     // A task may have been graded in another terminal.
     if (hasStopped || screen.kind === 'task') refreshProgress()
   }

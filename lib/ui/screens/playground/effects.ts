@@ -116,7 +116,6 @@ export function createWinRecorders({ playground }: TuiServices, store: AppStore,
     if (challenge === undefined) return
     playground.recordWin(task, challenge.spec.slug, plan)
     onRecorded()
-    if (challenge.program.kind === 'repair') store.dispatch({ kind: 'repair-check' })
   }
   const notifyError = (error: unknown) => store.notify(formatError(error))
   const onVerdict = createEffect(
