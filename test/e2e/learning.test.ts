@@ -25,7 +25,8 @@ const cases = [
     task: '3.2',
     next: '3.3',
     mistake: 'fallback-skips-nodes',
-    reason: /✗ n\d (did not|didn't|never) sen[dt] .*to n\d/,
+    // The mark is on the node's lifeline, which may be on either side of the sentence.
+    reason: /✗ n\d never sent .*to n\d|n\d never sent .*to n\d\. ✗/,
   },
   { task: '4.4', next: '4.5', mistake: 'merge-drops-siblings', reason: /"cart" at n\d/ },
 ]

@@ -52,9 +52,9 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
         'Study interview questions, mistakes and concepts',
         'study',
       ),
-      ...ifSelected(bindPlayground),
       bind('fanout', showFanout, 'Open the fanout calculator', 'fanout'),
       bindLostWrite(state),
+      ...ifSelected(bindPlayground),
       ...ifSelected((selected) =>
         unless(
           state.editorError,
