@@ -124,7 +124,7 @@ function addCode(
 
 /** Past the end of a recording, an earlier call shows which code is relevant, but not what it did in this event. */
 function toUnrecorded({ node, lines }: CodeExcerpt, { at, eventId }: ExplainedEvent): CodeExcerpt {
-  const title = `Related code on ${node}. This event wasn't recorded.`
+  const title = `${node} ran this code earlier. Only the run's start was recorded.`
   return { title, node, at, eventId, lines: lines.map((line) => ({ ...line, hasRun: false, notes: [] })) }
 }
 

@@ -18,8 +18,12 @@ const maxLabelLength = 30
 const maxValueLength = 44
 const maxMembers = 3
 
-const shorten = (text: string, max = maxValueLength) =>
-  text.length <= max ? text : `${text.slice(0, max - 3)}...`
+/** Never cuts inside a number, because its first digits would read as another value. */
+function shorten(text: string, max = maxValueLength): string {
+  if (text.length <= max) return text
+  const kept = text.slice(0, max - 3)
+  return `${/[\d.]/.test(text.charAt(kept.length)) ? kept.replace(/[\d.]+$/, '') : kept}...`
+}
 
 /** A message for an arrow: `sync [7, 8]`. If the payload is too long, it says only whether `value` is in it. */
 export function formatMessage(body: Body, value?: Value, maxLength = maxLabelLength): string {

@@ -1,4 +1,4 @@
-import { formatValue } from '../../../lib/common/format.ts'
+import { formatExactTime, formatValue } from '../../../lib/common/format.ts'
 import type { Run } from '../../../lib/grading/checks/run.ts'
 import type { ExplainedEvent, Explanation, Picture } from '../../../lib/grading/report/explanation.ts'
 import type { CodeStep } from '../../../lib/runtime/program/code-recording.ts'
@@ -85,7 +85,13 @@ function checkEvent(event: ExplainedEvent, run: Run, calls: CodeStep[]): Claim[]
             node === change.node && message?.deliveries.some(({ id }) => id === cause) ? value : [],
           )
     const known = new Set(listNumbers(recorded.flat(2).join(' ')))
-    const isKnown = listNumbers(stripOmissions(change.text)).every((number) => known.has(number))
+    // The effect of a message that is drawn as one arrow ends with the time of its delivery.
+    const times = message?.deliveries.map((delivery) => ` at ${formatExactTime(delivery.at)}`) ?? []
+    const effect = change.text.slice(
+      0,
+      change.text.length - (times.find((time) => change.text.endsWith(time))?.length ?? 0),
+    )
+    const isKnown = listNumbers(stripOmissions(effect)).every((number) => known.has(number))
     claims.push([`the change "${change.text}"`, recorded.length > 0 && isKnown])
   }
   return claims
