@@ -186,8 +186,8 @@ describe.concurrent('in a terminal', () => {
     expect(text).toMatch(/1 of \d questions/)
   })
 
-  it("start doesn't open the UI when CI is set", async () => {
-    const { code, text } = await runInTerminal(['start'], { env: { CI: 'true' } })
+  it.for(['true', ''])("start doesn't open the UI when CI is set to %j", async (CI) => {
+    const { code, text } = await runInTerminal(['start'], { env: { CI } })
     expect(code).toBe(0)
     expect(text).not.toContain('\u001b[?1049h')
     expect(text).toContain('Your programs are in')

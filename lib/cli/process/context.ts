@@ -29,6 +29,10 @@ export type CliContext = UserSession & {
   onExit(cleanUp: () => void): void
 }
 
+/** Ink's own rule, by which even an empty variable counts. Where the two differed, the screen would stay blank. */
+export const isCi = (env: NodeJS.ProcessEnv) =>
+  [env.CI, env.CONTINUOUS_INTEGRATION].some((value) => ![undefined, '0', 'false'].includes(value))
+
 export function createContext(
   { env, cwd, stdout }: Pick<NodeJS.Process, 'env' | 'cwd' | 'stdout'>,
   io: {
@@ -44,7 +48,7 @@ export function createContext(
     cwd: cwd(),
     env,
     // Ink draws only the final frame when CI is set, and a dumb terminal can't move the cursor.
-    interactive: stdinIsTty && stdoutIsTty && !env.CI && env.TERM !== 'dumb',
+    interactive: stdinIsTty && stdoutIsTty && !isCi(env) && env.TERM !== 'dumb',
     style: {
       width: (stdoutIsTty && stdout.columns) || getWidthFromEnv(env),
       paint: stdoutIsTty && shouldUseColor(env) ? paintAnsi : paintPlain,

@@ -9,7 +9,7 @@ import {
 } from '../../../grading/health-checks.ts'
 import { paintPlain } from '../../../ui/format/paint.ts'
 import { pluralize, wrapIndented } from '../../../ui/format/text.ts'
-import type { CliContext } from '../../process/context.ts'
+import { type CliContext, isCi } from '../../process/context.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { Invocation } from '../definition.ts'
 
@@ -41,7 +41,7 @@ export async function run({ context }: Invocation): Promise<number> {
 
 function checkTerminal({ interactive, env }: CliContext): HealthStatus {
   if (!interactive) {
-    const reason = env.CI ? 'CI is set' : "This isn't an interactive terminal"
+    const reason = isCi(env) ? 'CI is set' : "This isn't an interactive terminal"
     return { kind: 'note', text: `${reason}, so \`npx workbench start\` only prints the task list.` }
   }
   const { columns, rows } = process.stdout
