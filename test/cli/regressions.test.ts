@@ -52,6 +52,7 @@ it.each([
   '2.4-repair-keeps-cached-digest',
   '2.5-counts-fanout-as-sent',
   '3.2-acks-after-first-copy',
+  '3.2-delays-its-ack',
   '3.2-each-write-resets-fallback',
   '3.2-timeout-fits-small-trees',
   '3.3-repaired-values-not-passed-on',

@@ -1,7 +1,7 @@
 import { attack, type Challenge, leavesGap, listPairs } from '#challenges'
-import { fullMeshTopology } from '#scenarios'
+import { fullMeshTopology, times } from '#scenarios'
 
-const { send, wait, crash, drop } = attack
+const { send, wait, waitForSend, crash, drop } = attack
 const broadcast = { type: 'broadcast' }
 
 export const challenges: Challenge[] = [
@@ -47,11 +47,12 @@ export const challenges: Challenge[] = [
           // The origins are the first and the last node that stay up, which are far apart in most trees.
           const live = nodes.filter((node) => node !== first && node !== second)
           return [live[0], live.at(-1)].flatMap((origin = '') =>
-            [25, 65, 300].map((ms) => [
+            // A relay forwards, acks and falls back. It crashes after each of those in turn.
+            [1, 2, 3].map((sends) => [
               crash(first),
               wait(1000),
               send(origin, broadcast),
-              wait(ms),
+              ...times(sends, () => waitForSend(second)),
               crash(second),
             ]),
           )

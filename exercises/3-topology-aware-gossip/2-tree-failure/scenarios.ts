@@ -185,15 +185,23 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'crash-pairs',
-    title: 'Six nodes. One is down, and another crashes before it can time out on the first.',
-    // Every ordered pair crashes once, and every survivor broadcasts, so the shape of the tree doesn't matter.
-    seeds: 30,
+    title:
+      'Six nodes. One is down, and another crashes while it relays values, or right after its first ack.',
+    // Every survivor broadcasts, and every ordered pair crashes in both ways, so the shape of the tree doesn't matter.
+    seeds: 60,
     plan(rng, seed) {
       const origins = nodeIds(6)
       const [first = '', second = ''] = [6, 5].flatMap((size) => origins.splice(seed % size, 1))
       const broadcasts = randomDistinctValues(rng, 4).map((value, i): Broadcast => [1100, origins[i], value])
-      const crash = (node: string, at: number): Fault => ({ kind: 'crash', node, at })
-      return planFailure(rng, nodeIds(6), { broadcasts, faults: [crash(first, 1050), crash(second, 1185)] })
+      // A program that delays its acks outlasts any fixed time.
+      const secondCrash: Fault =
+        seed % 60 < 30
+          ? { kind: 'crash', node: second, at: 1185 }
+          : { kind: 'crash-after-sending', node: second, type: 'broadcast_ack', from: 1100 }
+      const faults: Fault[] = [{ kind: 'crash', node: first, at: 1050 }, secondCrash]
+      // A late crash moves the deadline, and the run must last until then.
+      const faultsEndAt = secondCrash.kind === 'crash' ? 0 : 1100 + deliveryDeadlineMs
+      return planFailure(rng, nodeIds(6), { broadcasts, faults, faultsEndAt })
     },
   },
   {

@@ -5,6 +5,7 @@ import type { AttackStep } from '../grader/challenge.ts'
 export const attack = {
   send: (node: string, request: Body): AttackStep => ({ kind: 'send', node, request }),
   wait: (ms: number): AttackStep => ({ kind: 'wait', ms }),
+  waitForSend: (node: string): AttackStep => ({ kind: 'wait-for-send', node }),
   crash: (node: string): AttackStep => ({ kind: 'crash', node }),
   restart: (node: string): AttackStep => ({ kind: 'restart', node }),
   partition: (...side: string[]): AttackStep => ({ kind: 'partition', side }),

@@ -56,8 +56,13 @@ export function judgeChallenge(grader: Grader, challenge: Challenge, trace: Trac
 
 /** A goal cites only its symptom, but the faults that led up to it are the reason. */
 function addMoves(finding: Violation, run: Run): Violation {
-  const moves = run
-    .events('crash', 'start', 'clock', 'partition', 'heal')
-    .filter(({ at }) => at > 0 && at <= finding.at)
-  return fail({ ...finding, steps: [...moves.map(step.fault), ...finding.steps] })
+  const faults = run.events('crash', 'start', 'clock', 'partition', 'heal').map(step.fault)
+  const drops = run
+    .events('drop')
+    .flatMap((drop) => (drop.reason === 'manual' ? step.sent(run.messageOf(drop), finding.value) : []))
+  const moves = [...faults, ...drops].filter(
+    ({ at, eventId }) =>
+      at > 0 && at <= finding.at && !finding.steps.some((cited) => cited.eventId === eventId),
+  )
+  return fail({ ...finding, steps: [...moves, ...finding.steps] })
 }

@@ -7,7 +7,7 @@ import { Run } from '../checks/run.ts'
 import type { Attack, AttackStep, Challenge, MoveKind } from '../grader/challenge.ts'
 import type { Grader } from '../grader/grader.ts'
 import { runBundle } from '../grader/run-plans.ts'
-import { labelMessages } from '../playground/messages.ts'
+import { getReceiver, labelMessages } from '../playground/messages.ts'
 import { sendRequest } from '../playground/requests.ts'
 import { advancePlan, applyAction } from '../scenarios/live-plan.ts'
 import { type ChallengeVerdict, judgeChallenge } from './judge.ts'
@@ -72,7 +72,9 @@ export async function searchChallenge(
     }
   }
   // Waits cost nothing, and they make the solution easier to watch.
-  for (const step of best.attack.filter(({ kind }) => kind !== 'wait').toReversed()) {
+  for (const step of best.attack
+    .filter(({ kind }) => kind !== 'wait' && kind !== 'wait-for-send')
+    .toReversed()) {
     const attack: Attack = best.attack.filter((other) => other !== step)
     const { plan, verdict } = await playAttack(target, attack)
     if (verdict.kind === 'won' && verdict.moves <= countMoves(best.plan))
@@ -113,7 +115,7 @@ export async function replayAttack(target: ChallengeTarget, saved: Plan): Promis
   })
   for (const fault of saved.faults) {
     if (fault.kind !== 'drop-message') continue
-    const drop = findNextDelivery(await target.simulate(plan), fault.at - 1, fault.message.split(/[>#]/)[1])
+    const drop = findNextDelivery(await target.simulate(plan), fault.at - 1, getReceiver(fault.message))
     if (drop === undefined) return undefined
     plan = { ...plan, faults: [...plan.faults, { kind: 'drop-message', ...drop }] }
   }
@@ -131,6 +133,8 @@ function applyStep(target: ChallengeTarget, plan: Plan, step: AttackStep): Plan 
       )
     case 'wait':
       return advancePlan(plan, step.ms)
+    case 'wait-for-send':
+      return waitForSend(target, plan, step.node)
     case 'crash':
     case 'restart':
     case 'heal':
@@ -142,6 +146,24 @@ function applyStep(target: ChallengeTarget, plan: Plan, step: AttackStep): Plan 
     case 'drop':
       return dropNextDelivery(target, plan, step.to)
   }
+}
+
+/** Skips retries and unchanged gossip. Does nothing if `node` has nothing new to send. */
+async function waitForSend(
+  { challenge, simulate }: ChallengeTarget,
+  plan: Plan,
+  node: string,
+): Promise<Plan> {
+  const trace = await simulate(advancePlan(plan, getRecoveryMs(challenge)))
+  const sent = new Set<string>()
+  for (const { src, dest, body, sentAt } of labelMessages(trace, Infinity).values()) {
+    if (src !== node) continue
+    const content = JSON.stringify([dest, { ...body, msg_id: undefined, in_reply_to: undefined }])
+    if (sentAt >= plan.until && !sent.has(content))
+      return advancePlan(plan, Math.floor(sentAt) + 1 - plan.until)
+    sent.add(content)
+  }
+  return plan
 }
 
 /** Does nothing if no message would give `to`, or else any node, a new value. */

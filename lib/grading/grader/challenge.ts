@@ -53,6 +53,8 @@ export type AttackStep =
   /** `request` is one of the challenge's requests. */
   | { kind: 'send'; node: string; request: Body }
   | { kind: 'wait'; ms: number }
+  /** Waits until just after `node` next sends a peer something new. This aims a fault, whatever timers the program has. */
+  | { kind: 'wait-for-send'; node: string }
   | { kind: 'crash' | 'restart'; node: string }
   /** Cuts `side` off from the other nodes. */
   | { kind: 'partition'; side: string[] }

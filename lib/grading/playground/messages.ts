@@ -6,6 +6,9 @@ import { truncatePlan } from '../scenarios/live-plan.ts'
 /** `message` is the label that `drop-message` and `duplicate-message` take, such as "n1>n2#3". */
 export type MessageInFlight = { message: string; src: string; dest: string; body: Body; sentAt: number }
 
+/** A plan file names a message only by its label. */
+export const getReceiver = (label: string) => label.slice(label.indexOf('>') + 1, label.lastIndexOf('#'))
+
 /** Returns the node-to-node messages that were sent before `atMs` and not yet delivered or dropped, oldest first. */
 export function listInFlight(trace: Trace, atMs: number): MessageInFlight[] {
   const sent = labelMessages(trace, atMs)

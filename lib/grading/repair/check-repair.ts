@@ -5,6 +5,7 @@ import { createChallengePlan } from '../challenges/rules.ts'
 import {
   type ChallengeSearch,
   createSimulator,
+  finishAttack,
   type PlayedAttack,
   replayAttack,
   searchChallenge,
@@ -44,12 +45,9 @@ export async function checkRepair(
   if (bundled.kind !== 'built') return { kind: 'build-error', grading: await runGrader() }
   const { bundle } = bundled
   const target = { grader, challenge: spec, simulate: createSimulator(options.sandbox, bundle, signal) }
-  // No challenge with a repair lets the learner drop messages, so the attack always carries over.
-  const replayed = {
-    kind: 'built',
-    bundle,
-    replay: (await replayAttack(target, attack)) as PlayedAttack,
-  } as const
+  // Only a drop can fail to carry over. No challenge with a repair allows one, so such an attack is judged illegal.
+  const replay = (await replayAttack(target, attack)) ?? (await finishAttack(target, attack))
+  const replayed = { kind: 'built', bundle, replay } as const
   onProgress?.(replayed)
   const graded = { ...replayed, grading: await runGrader() }
   signal.throwIfAborted()

@@ -35,8 +35,13 @@ function drawAttack(rng: Rng, { requests, faults }: Challenge, nodes: string[]):
     times(limit, () => drawMove(move)),
   )
   const sends = times(randInt(rng, 2, 4), () => attack.send(drawNode(), pickRandom(rng, requests)))
-  return toShuffled(rng, [...moves, ...sends]).flatMap((step) => [
+  // Fixed waits miss a narrow window, so some crashes are aimed at one of the node's own sends.
+  const drawWait = (next: AttackStep | undefined): AttackStep[] =>
+    (next?.kind === 'crash' || next?.kind === 'restart') && rng() < 0.3
+      ? times(randInt(rng, 1, 3), () => attack.waitForSend(next.node))
+      : [attack.wait(pickRandom(rng, waitsMs))]
+  return toShuffled(rng, [...moves, ...sends]).flatMap((step, index, steps) => [
     step,
-    attack.wait(pickRandom(rng, waitsMs)),
+    ...drawWait(steps[index + 1]),
   ])
 }

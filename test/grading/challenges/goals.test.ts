@@ -121,6 +121,22 @@ describe('the first challenge', () => {
     expect(findBrokenRule(grader, challenge, { ...plan, ...edit })?.kind).toBe(kind)
   })
 
+  it('cites each dropped message as a reason for a win', async () => {
+    const { solution, program } = await prepareChallenge(challenge, {
+      task,
+      grader,
+      ownFile: undefined,
+      sandbox,
+    })
+    const trace = await simulate(program.file, solution)
+    const verdict = judgeChallenge(grader, challenge, trace)
+    assert(verdict.kind === 'won')
+    const run = new Run(trace)
+    const dropped = run.events('drop').map((drop) => run.messageOf(drop).event.id)
+    expect(dropped).toHaveLength(verdict.moves)
+    expect(verdict.symptom.steps?.map(({ eventId }) => eventId)).toEqual(expect.arrayContaining(dropped))
+  })
+
   it("falls back on our solution if the learner's program can't finish a run", async () => {
     const source = "export default (node) => node.on('broadcast', () => { throw new Error('oops') })"
     const ownFile = path.join(createTempDir({ 'throws.js': source }), 'throws.js')

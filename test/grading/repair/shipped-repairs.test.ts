@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
@@ -5,6 +6,7 @@ import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
 import { getChallengeProgram, prepareChallenge } from '../../../lib/grading/challenges/prepare.ts'
 import { checkRepair, isRepaired, type RepairResult } from '../../../lib/grading/repair/check-repair.ts'
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
+import { createTempDir } from '../../cli/workbench.ts'
 import { shippedChallenges } from '../challenges/shipped.ts'
 
 const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
@@ -65,6 +67,16 @@ describe.each(
     const result = await check(getFile(''))
     expect([...summarize(result), isRepaired(result)]).toEqual(['survived', 'passed', 'not-found', true])
   })
+
+  if (spec.slug === 'premature-ack')
+    it('aims a crash at a window that no fixed wait hits', async () => {
+      const source = readFileSync(
+        new URL('../../cli/regressions/3.2-delays-its-ack.txt', import.meta.url),
+        'utf8',
+      )
+      const result = await check(path.join(createTempDir({ 'copy.ts': source }), 'copy.ts'))
+      expect(summarize(result)).toEqual(['survived', 'violated', 'found'])
+    })
 
   it('has a half-repair that is caught', async () => {
     const result = await check(getFile('.half'))
