@@ -1,5 +1,6 @@
 import { maxBy } from '../../common/collections.ts'
 import { type BroadcastCosts, type BroadcastFigures, broadcastFaults } from './own-broadcasts.ts'
+import { type CrdtFigures, crdtLoad, type EscrowFigures } from './own-crdts.ts'
 import type { OwnComparison, OwnProgramRow } from './own-programs.ts'
 
 type Measured<Figures> = Figures & { task: string; slug: string }
@@ -71,4 +72,37 @@ export function listFaultTolerantTasks({ broadcasts }: OwnComparison): string[] 
   return listMeasured(broadcasts)
     .filter(({ delivered }) => broadcastFaults.every((fault) => delivered[fault] === 1))
     .map(({ task }) => task)
+}
+
+/** The figures from the workload that tests a task's design. Only `re-adds` runs without a partition. */
+export type CrdtRecommendation = { task: string } & (
+  | { workload: 'conflicts'; bytesPerUpdate: number; kept: number }
+  | { workload: 're-adds'; reAdded: number }
+  | ({ workload: 'buyers' } & EscrowFigures)
+)
+
+const keepsUpdates = ({ partition }: CrdtFigures) => partition?.kept === crdtLoad.updates
+
+/** What a task's design promises beyond convergence. A program may have changed since it passed. */
+const promises: Record<string, (figures: CrdtFigures) => boolean> = {
+  '4.1': keepsUpdates,
+  '4.2': ({ reAdded }) => reAdded === 0,
+  '4.4': keepsUpdates,
+  '5.3': ({ reAdded }) => reAdded === crdtLoad.reAdds,
+  '5.5': keepsUpdates,
+}
+
+/** Omits a CRDT whose replicas didn't agree after the partition, or that broke its design's promise. */
+export function recommendCrdts({ crdts, escrow }: OwnComparison): CrdtRecommendation[] {
+  return [
+    ...listMeasured(crdts).flatMap((crdt): CrdtRecommendation[] => {
+      const { task, partition, reAdded } = crdt
+      if (partition === null || partition.agreeMs === null || promises[task]?.(crdt) === false) return []
+      if (typeof reAdded === 'number') return [{ task, workload: 're-adds', reAdded }]
+      return [{ task, workload: 'conflicts', bytesPerUpdate: partition.bytesPerUpdate, kept: partition.kept }]
+    }),
+    ...listMeasured(escrow).flatMap(({ task, sold, rejected }): CrdtRecommendation[] =>
+      sold <= crdtLoad.seats ? [{ task, workload: 'buyers', sold, rejected }] : [],
+    ),
+  ]
 }

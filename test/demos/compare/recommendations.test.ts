@@ -1,18 +1,34 @@
-import { describe, expect, it } from 'vitest'
+import { assert, describe, expect, it } from 'vitest'
 import timerGrader from '../../../exercises/2-gossip-protocol/3-gossip-timer/grader.ts'
 import treeGrader from '../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader.ts'
 import hybridGrader from '../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader.ts'
 import { sum } from '../../../lib/common/collections.ts'
-import { measureBroadcast } from '../../../lib/demos/compare/broadcast-metrics.ts'
+import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
+import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import { solutionFile } from '../../../lib/course/track/solutions.ts'
+import { measureBroadcast, sumBytesBetween } from '../../../lib/demos/compare/broadcast-metrics.ts'
+import { crdtClients } from '../../../lib/demos/compare/crdt-clients.ts'
+import { createHalvesFault } from '../../../lib/demos/compare/halves.ts'
 import { measureBroadcastProgram } from '../../../lib/demos/compare/own-broadcasts.ts'
+import { measureCrdtProgram, measureEscrowProgram } from '../../../lib/demos/compare/own-crdts.ts'
 import type { OwnComparison } from '../../../lib/demos/compare/own-programs.ts'
-import { listFaultTolerantTasks, recommendBroadcasts } from '../../../lib/demos/compare/recommendations.ts'
-import type { Run } from '../../../lib/grading/checks/run.ts'
+import type { OwnRunner } from '../../../lib/demos/compare/own-runs.ts'
+import {
+  listFaultTolerantTasks,
+  recommendBroadcasts,
+  recommendCrdts,
+} from '../../../lib/demos/compare/recommendations.ts'
+import { Run } from '../../../lib/grading/checks/run.ts'
+import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
+import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
 import timer from '../../../solutions/2-gossip-protocol/3-gossip-timer/solution.ts'
 import tree from '../../../solutions/3-topology-aware-gossip/1-tree-broadcast/solution.ts'
 import hybrid from '../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/solution.ts'
+import { bundleOrThrow, setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { runPlan } from '../../support/run.ts'
 import { createBroadcastRow, createCosts, ownComparison } from '../../ui/own-comparison.ts'
+
+const harness = await setUpHarness()
 
 const toComparison = (broadcasts: OwnComparison['broadcasts']) => ({ ...ownComparison, broadcasts })
 
@@ -105,6 +121,80 @@ describe('on real runs', async () => {
     )
     expect(tolerant.map(({ task }) => task)).toEqual(['2.3', '3.3'])
     expect(listFaultTolerantTasks(toComparison(broadcasts))).toEqual(['2.3', '3.3'])
+  })
+})
+
+describe('CRDTs on real runs', () => {
+  /** Measures a task's solution, and keeps every run. */
+  async function measure(number: string) {
+    const task = resolveTask(number, { cwd: process.cwd() })
+    const { contract } = await loadGrader(findPackageRoot(), task)
+    const bundle = await bundleOrThrow(solutionFile(task))
+    const runs: Run[] = []
+    const run: OwnRunner = async (seed, plan) => {
+      const traces = await runBundle(harness.sandbox, bundle, [{ ...plan, scenario: 'mine', seed }])
+      runs.push(...traces.map((trace) => new Run(trace)))
+      return runs.at(-1)
+    }
+    const toRows = <Figures extends object>(result: Figures | string) =>
+      typeof result === 'string' ? expect.unreachable(result) : [{ task: number, slug: task.slug, result }]
+    const client = crdtClients[number]
+    const [recommendation] = recommendCrdts({
+      ...ownComparison,
+      crdts: client ? toRows(await measureCrdtProgram({ run, contract, client }, 1)) : [],
+      escrow: client ? [] : toRows(await measureEscrowProgram(run, contract, 1)),
+    })
+    return { recommendation, runs }
+  }
+
+  it.each([
+    ['4.1', 10],
+    ['4.3', 5],
+    ['4.4', 10],
+    ['4.5', 5],
+    ['5.5', 10],
+  ])('computes the figures of %s from runs with updates on both sides of a partition', async (task, kept) => {
+    const { recommendation, runs } = await measure(task)
+    const partitioned = runs.filter((run) => run.partitions.length > 0)
+    expect(partitioned).toHaveLength(3)
+    for (const { partitions, plan } of partitioned) {
+      const updates = plan.operations.filter(({ at }) =>
+        partitions.some(({ from, to }) => from < at && at < to),
+      )
+      expect(updates).toHaveLength(10)
+      expect(updates.filter(({ node }) => ['n1', 'n2'].includes(node))).toHaveLength(5)
+    }
+    const bytesPerUpdate = sum(partitioned.map((run) => sumBytesBetween(run, 0, 5000))) / 3 / 10
+    expect(recommendation).toEqual({
+      task,
+      workload: 'conflicts',
+      kept,
+      bytesPerUpdate: expect.closeTo(bytesPerUpdate),
+    })
+  })
+
+  it.each([
+    ['4.2', 0],
+    ['5.3', 5],
+  ])('counts the re-adds of %s in a run without faults', async (task, reAdded) => {
+    const { recommendation, runs } = await measure(task)
+    const withRemoves = runs.filter((run) => run.requests('remove').length > 0)
+    expect(withRemoves.map(({ plan }) => plan.faults)).toEqual([[]])
+    expect(withRemoves[0]?.exchanges('read').at(-1)?.reply.elements).toHaveLength(reAdded)
+    expect(recommendation).toEqual({ task, workload: 're-adds', reAdded })
+  })
+
+  it("counts escrow's buyers on the smaller side of a partition that outlasts them", async () => {
+    const {
+      recommendation,
+      runs: [run],
+    } = await measure('5.4')
+    assert(run)
+    const buys = run.requests('buy')
+    expect(new Set(buys.map(({ node }) => node))).toEqual(new Set(['n1', 'n2']))
+    expect(run.plan.faults).toEqual([createHalvesFault(run.nodes, { from: 100, to: run.endsAt })])
+    const sold = buys.filter(({ reply }) => reply?.body.type === 'buy_ok').length
+    expect(recommendation).toEqual({ task: '5.4', workload: 'buyers', sold, rejected: buys.length - sold })
   })
 })
 

@@ -7,18 +7,20 @@ import {
   formatPercent,
 } from '../../../common/format.ts'
 import { broadcastLoad } from '../../../demos/compare/own-broadcasts.ts'
-import { type CrdtFigures, crdtLoad } from '../../../demos/compare/own-crdts.ts'
+import { crdtLoad } from '../../../demos/compare/own-crdts.ts'
 import type { OwnComparison } from '../../../demos/compare/own-programs.ts'
 import {
   type BroadcastRecommendation,
+  type CrdtRecommendation,
   listFaultTolerantTasks,
   listMeasured,
   recommendBroadcasts,
+  recommendCrdts,
   tieRatio,
 } from '../../../demos/compare/recommendations.ts'
 
-/** "If you need X, use Y." `evidence` comes only from runs under the conditions that the advice names. */
-export type DesignAdvice = { need: string; use: string; evidence: string }
+/** "If you need X, use Y." `measured` comes only from runs under the conditions that the advice names. */
+export type DesignAdvice = { need: string; use: string; measured: string }
 
 const conditionNames = { faultFree: 'no faults', loss: `${formatPercent(broadcastLoad.loss)} loss` }
 
@@ -38,7 +40,7 @@ export function adviseOnBroadcasts(comparison: OwnComparison): DesignAdvice[] {
     {
       need: 'to survive loss, a crash, a restart or a partition',
       use: tolerant.join(', ') || 'none yet',
-      evidence:
+      measured:
         tolerant.length > 0
           ? 'Every value arrived, with one fault at a time.'
           : 'Each program missed values or stopped under some fault.',
@@ -53,53 +55,37 @@ function describeRecommendation({ condition, goal, program, costs, ties }: Broad
   return {
     need: `${goalNames[goal]}, with ${conditionNames[condition]}`,
     use: `${program.task} ${program.slug.replaceAll('-', ' ')}${alternatives}`,
-    evidence: `${formatDuration(Math.round(costs.medianMs))}${range} and ${formatMetric(costs.messagesPerValue)} messages per value.`,
+    measured: `${formatDuration(Math.round(costs.medianMs))}${range} and ${formatMetric(costs.messagesPerValue)} messages per value.`,
   }
 }
 
-/** `isMet` tests the need on the measurements, because a program may have changed since it passed. */
-type CrdtDesign = { name: string; need: string; isMet?(figures: CrdtFigures): boolean }
-
-const keepsUpdates = ({ partition }: CrdtFigures) => partition?.kept === crdtLoad.updates
-
-export const crdtDesigns: Record<string, CrdtDesign> = {
-  '4.1': { name: 'G-Set', need: 'a set that only grows', isMet: keepsUpdates },
-  '4.2': { name: '2P-Set', need: 'to remove elements for good', isMet: ({ reAdded }) => reAdded === 0 },
-  '5.3': {
-    name: 'OR-Set',
-    need: 'to remove elements and add them again',
-    isMet: ({ reAdded }) => reAdded === crdtLoad.reAdds,
-  },
+export const crdtDesigns: Record<string, { name: string; need: string }> = {
+  '4.1': { name: 'G-Set', need: 'a set that only grows' },
+  '4.2': { name: '2P-Set', need: 'to remove elements for good' },
+  '5.3': { name: 'OR-Set', need: 'to remove elements and add them again' },
   '4.3': { name: 'LWW store', need: 'one value per key' },
   '4.5': { name: 'LWW with metrics', need: 'one value per key, and to monitor its cost' },
-  '4.4': { name: 'version vectors', need: 'to keep concurrent writes to a key', isMet: keepsUpdates },
-  '5.5': { name: 'PN-Counter', need: 'a total that any node can add to', isMet: keepsUpdates },
+  '4.4': { name: 'version vectors', need: 'to keep concurrent writes to a key' },
+  '5.5': { name: 'PN-Counter', need: 'a total that any node can add to' },
   '5.4': { name: 'escrow', need: 'a total with a limit' },
 }
 
-/** Omits a CRDT whose replicas didn't agree after the partition, or that didn't meet its need. */
-export function adviseOnCrdts({ crdts, escrow }: OwnComparison): DesignAdvice[] {
-  const { updates, reAdds, seats } = crdtLoad
-  const evidenceByTask = new Map<string, string>()
-  for (const crdt of listMeasured(crdts)) {
-    const { task, partition, reAdded } = crdt
-    if (partition === null || partition.agreeMs === null || crdtDesigns[task]?.isMet?.(crdt) === false)
-      continue
-    evidenceByTask.set(
-      task,
-      reAdded === undefined
-        ? `${formatBytes(partition.bytesPerUpdate)} per update. It kept ${formatMetric(partition.kept)} of ${updates} updates.`
-        : `Without the partition, it kept ${reAdded} of ${reAdds} adds after a remove.`,
-    )
-  }
-  for (const { task, sold, rejected } of listMeasured(escrow))
-    if (sold <= seats)
-      evidenceByTask.set(
-        task,
-        `It rejected ${rejected} of ${seats} buyers, with ${seats - sold} seats unsold.`,
-      )
+export function adviseOnCrdts(comparison: OwnComparison): DesignAdvice[] {
+  const recommendations = recommendCrdts(comparison)
   return Object.entries(crdtDesigns).flatMap(([task, { name, need }]) => {
-    const evidence = evidenceByTask.get(task)
-    return evidence === undefined ? [] : [{ need, use: `${task} ${name}`, evidence }]
+    const recommendation = recommendations.find((other) => other.task === task)
+    return recommendation ? { need, use: `${task} ${name}`, measured: describeCrdt(recommendation) } : []
   })
+}
+
+function describeCrdt(figures: CrdtRecommendation): string {
+  const { updates, reAdds, seats } = crdtLoad
+  switch (figures.workload) {
+    case 'conflicts':
+      return `${formatBytes(figures.bytesPerUpdate)} per update. It kept ${formatMetric(figures.kept)} of ${updates} updates.`
+    case 're-adds':
+      return `Without the partition, it kept ${figures.reAdded} of ${reAdds} adds after a remove.`
+    case 'buyers':
+      return `The smaller side rejected ${figures.rejected} of ${seats} buyers, with ${seats - figures.sold} seats unsold.`
+  }
 }

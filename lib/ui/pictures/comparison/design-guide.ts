@@ -79,8 +79,8 @@ function renderAdvice(advice: DesignAdvice[], { width, paint, symbols }: RenderO
       ' ',
       ['If you need', 'use your', 'In those runs'].map((heading) => paint('strong', heading)),
     ),
-    ...advice.flatMap(({ need, use, evidence }) =>
-      renderRow(symbols.bullet, [need, paint('accent', use), evidence]),
+    ...advice.flatMap(({ need, use, measured }) =>
+      renderRow(symbols.bullet, [need, paint('accent', use), measured]),
     ),
   ]
 }

@@ -23,20 +23,13 @@ import {
 type ChallengeProps = { play: PlayState; challenge: ChallengeState }
 
 export function formatChallengeTitle(
-  {
-    play: {
-      task,
-      grader: { challenges = [] },
-    },
-    challenge: { program, spec, solved },
-  }: ChallengeProps,
+  { play: { task }, challenge: { program, spec, solved } }: ChallengeProps,
   { symbols }: Theme,
 ): string {
   if (program.kind === 'repair') return `Challenge${symbols.separator}break your repair of ${task.number}`
   const owner = { own: 'your', solution: 'our', example: 'a flawed' }[program.kind]
-  const position = challenges.length > 1 ? ` ${challenges.indexOf(spec) + 1}/${challenges.length}` : ''
   const flag = solved.includes(spec.slug) ? ` ${symbols.challenge}` : ''
-  return `Challenge${position}${flag}${symbols.separator}break ${owner} ${task.number}`
+  return `Challenge${flag}${symbols.separator}break ${owner} ${task.number}`
 }
 
 export function formatScore({ play, challenge }: ChallengeProps, { symbols }: Theme): string {

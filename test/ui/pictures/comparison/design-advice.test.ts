@@ -22,11 +22,11 @@ it('admits that no program survives every fault', () => {
 })
 
 it('describes each CRDT by the run that tests its need', () => {
-  expect(adviseOnCrdts(ownComparison).map(({ evidence }) => evidence)).toEqual([
+  expect(adviseOnCrdts(ownComparison).map(({ measured }) => measured)).toEqual([
     'Without the partition, it kept 0 of 5 adds after a remove.',
     '9 kB per update. It kept 5 of 10 updates.',
     '4 kB per update. It kept 10 of 10 updates.',
-    'It rejected 12 of 20 buyers, with 12 seats unsold.',
+    'The smaller side rejected 12 of 20 buyers, with 12 seats unsold.',
   ])
 })
 

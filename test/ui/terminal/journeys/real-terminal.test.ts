@@ -41,7 +41,7 @@ describe.concurrent('in a real terminal', () => {
   it('grades the next task after a challenge', async () => {
     const { pressAndWait, cwd } = await start({ '1.1': 'solution.ts', '1.2': 'solution.ts' })
     await pressAndWait('g', 'a challenge')
-    await pressAndWait('a', 'Challenge 1/2')
+    await pressAndWait('a', 'break your 1.1')
     await pressAndWait(`:show${keys.enter}`, 'n next task')
     await pressAndWait('n', /1\.2 .*g grade/s)
     await pressAndWait('g', /1\.2 .*n next task/s)

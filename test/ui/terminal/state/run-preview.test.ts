@@ -44,7 +44,7 @@ it('switches at once to a much larger cluster, and to the first failure', () => 
   expect(failed.preview?.viewer.focus).toBeDefined()
 })
 
-it('has the verdict while the table is still playing, and then uncovers the focus', () => {
+it('has the verdict while the table is still playing, and then uncovers the explanation', () => {
   const run = start(finishRun(4, failedChecks(violatedReport)), { kind: 'done', report: violatedReport })
   expect([getReport(run), getScenario(run)]).toEqual([violatedReport, 'line-4'])
   for (const after of [wait(run, 2800), reduceRun(run, { kind: 'skip-preview' })])

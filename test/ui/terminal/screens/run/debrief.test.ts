@@ -40,7 +40,7 @@ it('opens after a pass without a timeline, and keeps the other tabs reachable', 
   expect(await press('tab')).toMatch(/\[Table].*run 3 of 12/s)
 })
 
-it("keeps each missed star's focus with 13 lines of findings, two missed stars and a long question", async () => {
+it("keeps each missed star's explanation with 13 lines of findings, two missed stars and a long question", async () => {
   const findings = { kind: 'unmeasured', reason: `${'x'.repeat(39)} ${'y'.repeat(40)} `.repeat(13) } as const
   const stars = ['a', 'b'].map((letter) => createMissedStar(letter.repeat(72)))
   const { text, press } = await renderPass({ findings, question: 'Why? '.repeat(25) }, {}, stars)
