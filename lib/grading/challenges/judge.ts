@@ -59,7 +59,7 @@ function addMoves(finding: Violation, run: Run): Violation {
   const faults = run.events('crash', 'start', 'clock', 'partition', 'heal').map(step.fault)
   const drops = run
     .events('drop')
-    .flatMap((drop) => (drop.reason === 'manual' ? step.sent(run.messageOf(drop), finding.value) : []))
+    .flatMap((drop) => (drop.reason === 'manual' ? step.sent(run.messageOf(drop)) : []))
   const moves = [...faults, ...drops].filter(
     ({ at, eventId }) =>
       at > 0 && at <= finding.at && !finding.steps.some((cited) => cited.eventId === eventId),

@@ -271,6 +271,14 @@ it('repairs an outage: checks each save, shows the new attack, and records the r
   await press('e')
   await check()
   await check(readShipped('zombie.half.ts'))
+  // The learner's own attack may have been saved, so leaving it checks the copy again. Only watching doesn't.
+  const revision = getRepair()?.revision ?? 0
+  await perform('w')
+  await press('esc')
+  expect(getRepair()?.revision).toBe(revision)
+  await perform('w')
+  await press(':retry', 'esc')
+  expect(getRepair()?.revision).toBe(revision + 1)
   expect(await press('esc')).toMatch(/The deleted element returns +broken/)
   expect(readFileSync(taskFilePath(workspace, task), 'utf8')).toBe(ownProgram)
 })
