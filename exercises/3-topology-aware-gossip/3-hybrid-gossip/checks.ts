@@ -60,11 +60,21 @@ export function* spreadsAtTreeSpeed(run: Run) {
       steps: learn
         ? [
             step.requested(write, value),
+            findTreeEnd(run, value, first),
             { ...describeArrival(run, learn), node: arrival?.from ?? first, text },
           ]
         : explainMissingValue(run, value, [first], write),
     })
   }
+}
+
+/** If the tree never reached a node, the bug is where forwarding stopped, not in the gossip that repaired it. */
+function findTreeEnd(run: Run, value: Value, missed: string) {
+  const copies = run.messages({ type: treeMessageType, carrying: value })
+  const delivery = copies.at(-1)?.deliveries[0]
+  if (delivery === undefined || copies.some(({ event }) => event.dest === missed)) return undefined
+  const text = `The last tree message with it went to ${delivery.dest}. None went to ${missed}.`
+  return step.cause(step.event(delivery, text, value))
 }
 
 /**

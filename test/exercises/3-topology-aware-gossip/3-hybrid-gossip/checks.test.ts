@@ -10,6 +10,7 @@ import {
 } from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import { findFirstArrivals } from '../../../../lib/grading/checks/values/first-arrivals.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
@@ -124,6 +125,19 @@ describe('latency and cost checks', () => {
       expected: 200,
     })
     expect(applyRule(treeBeatsGossip, run)).toMatchObject({ reason: 'low-tree-share', actual: 0 })
+  })
+
+  it('point to where the tree stopped, not to the gossip that repaired it', () => {
+    const stopsAtRoot = (node: Node) => {
+      const send: Node['send'] = (dest, body) => {
+        if (body.type !== 'tree_broadcast' || node.id !== 'n1') node.send(dest, body)
+      }
+      solution({ ...node, send })
+    }
+    const run = simulateHybrid(stopsAtRoot, 3, [broadcast(2100, 'n2', 4242)])
+    const { steps } = expectFailure(applyRule(spreadsAtTreeSpeed, run))
+    expect(steps.at(-1)?.link?.to).toBe('n3')
+    expect(findCauseStep(steps)).toMatchObject({ kind: 'deliver', node: 'n1', at: 2125 })
   })
 
   it('reject a path one hop over the limit', () => {
