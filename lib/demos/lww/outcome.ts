@@ -1,5 +1,5 @@
 import type { Run } from '../../grading/checks/run.ts'
-import { isVersionVector, type VersionVector } from '../../grading/checks/version-vector.ts'
+import { isVersionVector, type VersionVector } from '../../simulator/protocol/version-vector.ts'
 import { createClockReader, epochMs } from '../../simulator/trace/clock.ts'
 import type { PlannedWrite } from './config.ts'
 import { type PlannedRace, raceTimeline } from './race.ts'

@@ -1,5 +1,5 @@
 import type { Json, Value } from '../../simulator/protocol/message.ts'
-import { dominates, type VersionVector } from './version-vector.ts'
+import { dominates, type VersionVector } from '../../simulator/protocol/version-vector.ts'
 
 /** One key or set element of a replica, next to the reference model. Rows that the trace can't establish are absent. */
 export type StateComparison = { node: string; subject: Value; rows: StateRow[] }

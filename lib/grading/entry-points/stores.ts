@@ -1,5 +1,15 @@
 // `#stores`, an entry point for tasks that replicate a key-value store or a counter.
 
+export {
+  areVectorsEqual,
+  dominates,
+  findMaximalVersions,
+  formatVector,
+  getVectorEntry,
+  isVersionVector,
+  mergeVectors,
+  type VersionVector,
+} from '../../simulator/protocol/version-vector.ts'
 export { describeDeviation } from '../checks/deviation.ts'
 export { compareKey } from '../checks/state-comparison.ts'
 export {
@@ -24,15 +34,5 @@ export {
   type VersionedWrite,
 } from '../checks/store/write-order.ts'
 export { checkCausalPaths } from '../checks/values/causal-paths.ts'
-export {
-  areVectorsEqual,
-  dominates,
-  findMaximalVersions,
-  formatVector,
-  getVectorEntry,
-  isVersionVector,
-  mergeVectors,
-  type VersionVector,
-} from '../checks/version-vector.ts'
 export { type ConflictMode, parseReadVersions, type VersionedValue } from '../checks/versions/versions.ts'
 export { getDelta, sumDeltas } from '../replicas/counter.ts'

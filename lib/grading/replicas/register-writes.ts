@@ -1,5 +1,6 @@
 import { groupBy } from '../../common/collections.ts'
 import { isRecord } from '../../simulator/protocol/message.ts'
+import { findMaximalVersions, type VersionVector } from '../../simulator/protocol/version-vector.ts'
 import { isAcknowledged, type Operation } from '../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../simulator/trace/writes.ts'
 import { memoizePerRun } from '../checks/memoize-per-run.ts'
@@ -11,7 +12,6 @@ import {
   isLwwMode,
   type Timestamp,
 } from '../checks/store/write-order.ts'
-import { findMaximalVersions, type VersionVector } from '../checks/version-vector.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import type { PropagatedValue } from '../cluster/propagation.ts'
 

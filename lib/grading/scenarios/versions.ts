@@ -1,14 +1,14 @@
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
-import type { ObserverConfig, Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
-import type { ReplySchemas } from '../checks/requests/replies.ts'
 import {
   areVectorsEqual,
   dominates,
   findMaximalVersions,
   mergeVectors,
   type VersionVector,
-} from '../checks/version-vector.ts'
+} from '../../simulator/protocol/version-vector.ts'
+import type { ObserverConfig, Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
+import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { ConflictMode } from '../checks/versions/versions.ts'
 import type { PlanSetup } from './define-plans.ts'
 

@@ -1,6 +1,6 @@
 import { formatTime, formatValue } from '../../common/format.ts'
 import type { StateComparison, StateReason, StateRow } from '../../grading/checks/state-comparison.ts'
-import { formatVector } from '../../grading/checks/version-vector.ts'
+import { formatVector } from '../../simulator/protocol/version-vector.ts'
 import { sanitize } from '../format/text.ts'
 
 const reasonLabels: Record<StateReason, string> = {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import grader from '../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader.ts'
-import type { VersionVector } from '../../../lib/grading/checks/version-vector.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { repairContexts } from '../../../lib/grading/scenarios/versions.ts'
+import type { VersionVector } from '../../../lib/simulator/protocol/version-vector.ts'
 import { createPlan } from '../../support/run.ts'
 
 type Write = [client: string, key: string, context: VersionVector]

@@ -1,6 +1,6 @@
+import { isVersionVector, type VersionVector } from '../../../simulator/protocol/version-vector.ts'
 import { findStoreWrites, type StoreWrite } from '../../../simulator/trace/writes.ts'
 import type { IndexedTrace } from '../memoize-per-run.ts'
-import { isVersionVector, type VersionVector } from '../version-vector.ts'
 
 // How the writes to one key are ordered. The stores' checks and their replica model both use these rules.
 

@@ -1,5 +1,5 @@
 import { type Body, isRecord, type Json } from '../../../simulator/protocol/message.ts'
-import { isVersionVector, type VersionVector } from '../version-vector.ts'
+import { isVersionVector, type VersionVector } from '../../../simulator/protocol/version-vector.ts'
 
 /** How concurrent writes are resolved: version vectors or last write wins. */
 export type ConflictMode = 'vv' | 'lww'

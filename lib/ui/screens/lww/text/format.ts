@@ -1,8 +1,8 @@
 import { formatTimestamp } from '../../../../common/format.ts'
 import type { RaceOutcome, RaceWrite } from '../../../../demos/lww/outcome.ts'
 import type { ValuesByReplica } from '../../../../demos/lww/steps.ts'
-import { formatVector } from '../../../../grading/checks/version-vector.ts'
 import type { ConflictMode } from '../../../../grading/checks/versions/versions.ts'
+import { formatVector } from '../../../../simulator/protocol/version-vector.ts'
 
 export const strategyNames: { [mode in ConflictMode]: string } = {
   lww: 'last writer wins',

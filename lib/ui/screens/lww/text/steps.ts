@@ -3,8 +3,8 @@ import { fastClockNode, type RaceConfig, raceKey } from '../../../../demos/lww/c
 import type { LwwDemo } from '../../../../demos/lww/demo.ts'
 import type { RaceOutcome, RaceWrite } from '../../../../demos/lww/outcome.ts'
 import type { RaceStep } from '../../../../demos/lww/steps.ts'
-import { dominates, formatVector } from '../../../../grading/checks/version-vector.ts'
 import type { ConflictMode } from '../../../../grading/checks/versions/versions.ts'
+import { dominates, formatVector } from '../../../../simulator/protocol/version-vector.ts'
 import { bothOrAll, findWriteByName, formatVersion } from './format.ts'
 import { findLostWrites } from './summary.ts'
 

@@ -1,4 +1,4 @@
-import { isRecord } from '../../simulator/protocol/message.ts'
+import { isRecord } from './message.ts'
 /** The number of writes from each client that a version has seen. A missing entry means 0. */
 export type VersionVector = { [client: string]: number }
 

@@ -6,7 +6,7 @@ import {
   formatVector,
   isVersionVector,
   mergeVectors,
-} from '../../../lib/grading/checks/version-vector.ts'
+} from '../../../lib/simulator/protocol/version-vector.ts'
 
 describe('a version vector', () => {
   it('dominates any vector with no larger entry, including itself', () => {
