@@ -15,10 +15,11 @@ export {
   messageSizeMetric,
   missingElementsMetric,
 } from './compare/set-metrics.ts'
+export { tallyItems } from './lww/cart.ts'
 export {
   buildLostWritePlan,
-  countFinalValues,
-  countLostWrites,
+  countFinalCarts,
   type LostWriteParams,
+  lossWorkload,
 } from './lww/lost-writes.ts'
 export { toLwwKvPlan } from './lww/lww-kv.ts'

@@ -1,39 +1,30 @@
-import { copyFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import type { RaceOutcome } from '../../lib/demos/lww/outcome.ts'
 import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
 import { createTempDir, measureWidth, programPath } from './workbench.ts'
 
-type Write = { name: string; receivedAt: number; outcome: { kind: string } }
-type StoreResult = {
-  writes: Write[]
-  settledValues: { [node: string]: string[] }
-  resolution?: { write: { name: string }; convergedAt: number }
-}
 type Demo = {
   files: { lww: string; vv: string }
-  race: { lww: StoreResult; vv: StoreResult }
+  race: { lww: RaceOutcome; vv: RaceOutcome }
   losses: { cells: { clients: number; acknowledged: number; lost: { lww: number; vv: number } }[] }
 }
 
 const runDemo = (args: string, options?: { cwd: string }): Promise<Demo> =>
   runJson(`lww-demo --trials 1 ${args}`, options)
-const listLostWrites = ({ writes }: StoreResult) =>
-  writes.filter(({ outcome }) => outcome.kind === 'lost').map(({ name }) => name)
 
 describe('workbench lww-demo', () => {
   it('shows a write that LWW loses and version vectors keep', async () => {
     const text = await expectSuccess('lww-demo --trials 1')
-    const lost = listLostWrites((await runDemo('')).race.lww)
-    expect(lost).toHaveLength(1)
-    expect(text).toMatch(/500\sms/)
-    expect(text).toMatch(new RegExp(`^ +${lost[0]} .*LOST +sibling`, 'm'))
+    expect(text).toMatch(/replicas merge +jam bread +eggs milk \| jam bread/)
+    expect(text).toMatch(/lost 2 of 4.*kept 4 of 4.*8 clients +\d+% █+ +0%/s)
     expect(measureWidth(text)).toBeLessThanOrEqual(80)
   })
 
   it('gives both stores the same requests at the same times', async () => {
     const { race } = await runDemo('--clients 3 --replicas 3')
-    const listWriteTimes = ({ writes }: StoreResult) =>
+    const listWriteTimes = ({ writes }: RaceOutcome) =>
       writes.map(({ name, receivedAt }) => `${name} ${receivedAt}`)
     expect(listWriteTimes(race.vv)).toEqual(listWriteTimes(race.lww))
     expect(race.lww.writes).toHaveLength(6)
@@ -41,18 +32,17 @@ describe('workbench lww-demo', () => {
 
   it('keeps one of four concurrent writes with LWW, and all four with version vectors', async () => {
     const { race } = await runDemo('--clients 4 --replicas 4 --writes 1 --skew 0 --seed 3')
-    expect(listLostWrites(race.lww)).toHaveLength(3)
-    expect(listLostWrites(race.vv)).toEqual([])
-    expect(Object.values(race.vv.settledValues)).toEqual(Array(4).fill(['bread', 'eggs', 'jam', 'milk']))
-    expect(race.vv.resolution).toMatchObject({
-      write: { name: 'bread+eggs+jam+milk' },
-      convergedAt: expect.any(Number),
-    })
+    expect(race.lww.lost).toHaveLength(3)
+    expect(race.vv.lost).toEqual([])
+    expect(Object.values(race.vv.settledCarts)).toEqual(
+      Array(4).fill([['bread'], ['eggs'], ['jam'], ['milk']]),
+    )
+    expect(race.vv.resolution?.cart.toSorted()).toEqual(['bread', 'eggs', 'jam', 'milk'])
   })
 
   it('loses nothing with a single client', async () => {
     const { race, losses } = await runDemo('--clients 1 --writes 3')
-    expect(race.lww.writes.map(({ outcome }) => outcome.kind)).toEqual(['built-on', 'built-on', 'kept'])
+    expect(race.lww).toMatchObject({ acknowledged: ['eggs', 'bread', 'milk'], lost: [] })
     for (const { clients, lost } of losses.cells) if (clients === 1) expect(lost).toEqual({ lww: 0, vv: 0 })
   })
 
@@ -68,9 +58,9 @@ describe('workbench lww-demo', () => {
   it('reports a margin of error that shrinks with more trials', async () => {
     const getMarginOfError = async (trials: string) => {
       const { stdout } = await runWorkbench(['lww-demo', '--trials', trials])
-      return Number(/(\d+)\s(percentage\s)?points/.exec(stdout)?.[1])
+      return Number(/([\d.]+)\spoints/.exec(stdout)?.[1])
     }
-    const [few, many] = await Promise.all([getMarginOfError('2'), getMarginOfError('6')])
+    const [few, many] = await Promise.all([getMarginOfError('10'), getMarginOfError('40')])
     expect(few).toBeGreaterThan(many)
     expect(many).toBeGreaterThan(0)
   })
@@ -95,7 +85,42 @@ describe('workbench lww-demo --mine', () => {
     copyFileSync(programPath('4.4', 'solution.ts'), file)
     const { files, race } = await runDemo('--mine', { cwd: workspace })
     expect(files).toEqual({ lww: file, vv: file })
-    expect(listLostWrites(race.lww)).toHaveLength(1)
+    expect(race.lww.lost).toEqual(['eggs', 'milk'])
+  })
+
+  const saveEdited = (from: string, to: string) => {
+    const source = readFileSync(programPath('4.4', 'solution.ts'), 'utf8')
+    expect(source).toContain(from)
+    writeFileSync(file, source.replace(from, to))
+  }
+
+  it("doesn't need the star's context in a read", async () => {
+    saveEdited('context: elementwiseMax', 'unused: elementwiseMax')
+    const { race } = await runDemo('--mine', { cwd: workspace })
+    expect(race.vv.resolution?.vc).toEqual({ c1: 2, c2: 3 })
+  })
+
+  it('counts the losses of a store that drops siblings, in the race and in the chart', async () => {
+    saveEdited('mode = body.mode as typeof mode', "mode = 'lww'")
+    const { race, losses } = await runDemo('--mine', { cwd: workspace })
+    expect(race.vv.lost).toEqual(['eggs', 'milk'])
+    expect(losses.cells.at(-1)?.lost.vv).toBeGreaterThan(0)
+  })
+
+  it.each([
+    ['never replicates', 'node.every(200', 'node.every(200_000'],
+    ['rejects reads', 'node.error(20', 'node.error(11'],
+  ])('counts nothing for a store that %s', async (_, from, to) => {
+    saveEdited(from, to)
+    await expectUsageError('lww-demo --mine', 'store-failed', workspace)
+  })
+
+  it("runs the learner's 4.3 as the last-writer-wins store", async () => {
+    const lwwFile = path.join(workspace, '4-epidemic-crdts', '3-lww-kv.ts')
+    copyFileSync(programPath('4.3', 'solution.ts'), lwwFile)
+    copyFileSync(programPath('4.4', 'solution.ts'), file)
+    const { files, race } = await runDemo('--mine', { cwd: workspace })
+    expect([files.lww, race.lww.lost]).toEqual([lwwFile, ['eggs', 'milk']])
   })
 
   it('reports a store that throws', async () => {

@@ -160,8 +160,8 @@ describe.concurrent('in a terminal', () => {
   it('l in the task list opens the lost-write demo', async () => {
     const inputs = [
       { after: /lost write/, keys: 'l' },
-      { after: /will write "cart"/, keys: '\u001b[F' },
-      { after: /milk .*LOST/, keys: 'q' },
+      { after: /will fill a cart/, keys: '\u001b[F' },
+      { after: /lost 2 of 4/, keys: 'q' },
     ]
     const { code, text } = await runInTerminal([], { inputs })
     expect(code).toBe(0)

@@ -3,33 +3,33 @@ import {
   type Comparison,
   type ComparisonMetric,
   type ComparisonTrial,
-  countFinalValues,
-  countLostWrites,
+  countFinalCarts,
   type LostWriteParams,
+  lossWorkload,
   messageSizeMetric,
+  tallyItems,
 } from '#demos'
 import type { ConflictMode } from '#stores'
 
 const program = 'solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
-const replicas = 3
-const writes = 4
+const { replicas, writesPerClient: writes } = lossWorkload
 const modes: { [contender: string]: ConflictMode } = { 'last writer wins': 'lww', 'version vectors': 'vv' }
 
 const metrics: ComparisonMetric[] = [
   {
     id: 'writesLost',
-    heading: 'writes lost',
-    legend: 'Writes lost: acknowledged, then discarded although no later writer had read them.',
+    heading: 'items lost',
+    legend: 'Items lost: acknowledged, but missing from the final cart.',
     unit: 'count',
-    winnerLabel: 'fewest writes lost',
-    measure: (run) => countLostWrites(run).lost,
+    winnerLabel: 'fewest items lost',
+    measure: (run) => tallyItems(run).lost.length,
   },
   {
     id: 'valuesToSettle',
-    heading: 'values at the end',
-    legend: 'Values at the end: more than one means siblings, which a client must merge.',
+    heading: 'carts at the end',
+    legend: 'Carts at the end: more than one means siblings, which a client must merge.',
     unit: 'count',
-    measure: countFinalValues,
+    measure: countFinalCarts,
   },
   messageSizeMetric(0),
 ]
@@ -39,26 +39,25 @@ function createTrial(name: string, title: string, params: LostWriteParams): Comp
     name,
     title,
     metrics,
-    plan: (seed, contender) =>
-      buildLostWritePlan(params, replicas, writes, seed, modes[contender.name] ?? 'vv'),
+    plan: (seed, contender) => buildLostWritePlan(params, seed, modes[contender.name] ?? 'vv'),
   }
 }
 
 const comparison: Comparison = {
   slug: 'lww-vv',
   title: 'Last writer wins, version vectors',
-  question: `What happens to concurrent writes to one key? Each client reads and writes ${writes} times in two seconds. The ${replicas} replicas gossip continuously, with no partitions or message loss.`,
+  question: `What happens to concurrent writes to one key? Each client reads a shopping cart, adds an item and writes it back, ${writes} times in two seconds. The ${replicas} replicas gossip continuously, with no partitions or message loss.`,
   contenders: [
     { name: 'last writer wins', program, description: 'keeps only the write with the latest timestamp' },
     { name: 'version vectors', program, description: 'keeps concurrent writes as siblings' },
   ],
   trials: [
-    createTrial('two', `Two clients make ${2 * writes} writes, and clocks agree.`, { clients: 2, skewMs: 0 }),
-    createTrial('eight', `Eight clients make ${8 * writes} writes, and clocks agree.`, {
+    createTrial('two', `Two clients add ${2 * writes} items, and clocks agree.`, { clients: 2, skewMs: 0 }),
+    createTrial('eight', `Eight clients add ${8 * writes} items, and clocks agree.`, {
       clients: 8,
       skewMs: 0,
     }),
-    createTrial('skewed', `Eight clients make ${8 * writes} writes, and clocks are up to 1 s apart.`, {
+    createTrial('skewed', `Eight clients add ${8 * writes} items, and clocks are up to 1 s apart.`, {
       clients: 8,
       skewMs: 1000,
     }),

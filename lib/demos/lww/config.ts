@@ -1,4 +1,6 @@
-/** Configures the lost-write demo, in which clients race to write one key. */
+import { pairwise } from '../../common/collections.ts'
+
+/** Configures the lost-write demo, in which clients race to add items to one cart. */
 export type RaceConfig = {
   clients: number
   /** Writes per client. */
@@ -13,6 +15,7 @@ export const defaultRaceConfig: RaceConfig = { clients: 2, writes: 2, replicas: 
 
 export const raceKey = 'cart'
 
+/** `name` is the item that the write adds. */
 export type PlannedWrite = { name: string; client: string; node: string; at: number }
 
 /**
@@ -33,7 +36,10 @@ export function planWrites(
       at: Math.round(writesFrom + pickPosition(write) * slotMs),
     })),
   )
-  return planned.flat().sort((a, b) => a.at - b.at)
+  const sorted = planned.flat().sort((a, b) => a.at - b.at)
+  // Two updates at one instant would interleave at a replica, and lose an item without any replication.
+  for (const [previous, write] of pairwise(sorted)) write.at = Math.max(write.at, previous.at + 1)
+  return sorted
 }
 
 /** The clients' last writes decide the outcome, so they get the first names. */

@@ -2,19 +2,19 @@ import { Run } from '../../grading/checks/run.ts'
 import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import type { RunEnd } from '../../simulator/trace/event.ts'
+import { keyDoesNotExist } from '../../simulator/cluster/observer.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { findFinalCart, tallyItems } from './cart.ts'
 import type { RaceConfig } from './config.ts'
 import {
   buildLostWritePlan,
-  countLostWrites,
+  type LostWriteParams,
   type LostWriteStats,
-  lostWriteGrid,
-  standardError,
+  summarizeLosses,
 } from './lost-writes.ts'
 import { toLwwKvPlan } from './lww-kv.ts'
 import { analyzeRace, type RaceOutcome } from './outcome.ts'
-import { planRace } from './race.ts'
+import { planRace, raceTimeline } from './race.ts'
 
 /** A store program. The `versions` protocol uses `vv_write`, and `values` uses plain `write`. */
 export type DemoStore = { file: string; protocol: 'versions' | 'values'; isSubmission: boolean }
@@ -26,7 +26,7 @@ export type LwwDemo = {
   outcomes: { [mode in ConflictMode]: RaceOutcome }
 }
 
-/** A store failed to build or to finish its run. */
+/** A store doesn't work well enough for its losses to be counted. */
 export class StoreFailedError extends Error {
   readonly store: DemoStore
   constructor(store: DemoStore, message: string) {
@@ -55,42 +55,31 @@ async function runMode(
   sandbox: ProgramRunner,
 ): Promise<RaceOutcome> {
   const planned = planRace(config, mode)
-  const plan = store.protocol === 'values' ? toLwwKvPlan(planned.plan) : planned.plan
-  const [outcome] = await runStore(store, [plan], sandbox, (run) => analyzeRace(planned, run))
+  const [outcome] = await runStore(store, [planned.plan], sandbox, (run) => analyzeRace(planned, run))
   if (outcome === undefined) throw new Error('The sandbox returned no trace')
   return outcome
 }
 
-/** Counts lost writes in both modes, over `seeds` runs per combination of client count and skew. */
+/** Counts lost items in both modes, over `trials` runs for each entry of `grid`. Throws StoreFailedError. */
 export async function measureLostWrites(
-  config: Pick<RaceConfig, 'replicas' | 'writes' | 'seed'>,
-  seeds: number,
-  store: DemoStore,
+  { config, stores }: Pick<LwwDemo, 'config' | 'stores'>,
+  grid: LostWriteParams[],
+  trials: number,
   sandbox: ProgramRunner,
 ): Promise<LostWriteStats[]> {
-  const { replicas, writes, seed } = config
-  const modes: ConflictMode[] = ['lww', 'vv']
-  const trials = lostWriteGrid.flatMap((params) =>
-    modes.flatMap((mode) =>
-      Array.from({ length: seeds }, (_, index) => ({ params, mode, seed: seed + index })),
-    ),
-  )
-  const plans = trials.map(({ params, mode, seed }) =>
-    buildLostWritePlan(params, replicas, writes, seed, mode),
-  )
-  const runs = await runStore(store, plans, sandbox, countLostWrites)
-  return lostWriteGrid.map((params) => {
-    const runsFor = (mode: ConflictMode) =>
-      runs.filter((_, index) => trials[index]?.params === params && trials[index].mode === mode)
-    const totalLost = (mode: ConflictMode) => runsFor(mode).reduce((sum, { lost }) => sum + lost, 0)
-    return {
-      ...params,
-      // Both modes get the same requests and acknowledge all of them.
-      acknowledged: runsFor('lww').reduce((sum, { acknowledged }) => sum + acknowledged, 0),
-      lost: { lww: totalLost('lww'), vv: totalLost('vv') },
-      standardError: standardError(runsFor('lww').map(({ lost, acknowledged }) => lost / acknowledged)),
-    }
-  })
+  // Different values of `seed` share no runs.
+  const seeds = Array.from({ length: trials }, (_, index) => config.seed * trials + index)
+  const tally = (params: LostWriteParams, mode: ConflictMode) => {
+    const store = stores[mode]
+    // A learner's store may need all the time that its task allows.
+    const settleMs = store.isSubmission ? raceTimeline.settledAt - raceTimeline.healAt : undefined
+    const plans = seeds.map((seed) => buildLostWritePlan(params, seed, mode, settleMs))
+    return runStore(store, plans, sandbox, tallyItems)
+  }
+  const stats: LostWriteStats[] = []
+  for (const params of grid)
+    stats.push(summarizeLosses(params, { lww: await tally(params, 'lww'), vv: await tally(params, 'vv') }))
+  return stats
 }
 
 async function runStore<Result>(
@@ -103,12 +92,25 @@ async function runStore<Result>(
   if (bundled.kind === 'build-error')
     throw new StoreFailedError(store, `it does not build: ${bundled.error.message}`)
   const results: Result[] = []
-  let failure: RunEnd | undefined
-  await sandbox.run(bundled.bundle, plans, (trace, index) => {
-    if (trace.end.kind === 'finished') results[index] = analyze(new Run(trace))
-    else failure ??= trace.end
+  let failure: string | undefined
+  const adapted = store.protocol === 'values' ? plans.map(toLwwKvPlan) : plans
+  await sandbox.run(bundled.bundle, adapted, (trace, index) => {
+    const run = new Run(trace)
+    failure ??= describeFailure(run)
+    if (failure === undefined) results[index] = analyze(run)
   })
-  if (failure !== undefined)
-    throw new StoreFailedError(store, `the run ended early (${failure.kind} at ${failure.at} ms)`)
+  if (failure !== undefined) throw new StoreFailedError(store, failure)
   return results
+}
+
+/** Counting such a run would blame the conflict rule for a bug, or credit a store that never replicates. */
+function describeFailure(run: Run): string | undefined {
+  const { end } = run.trace
+  if (end.kind !== 'finished') return `the run ended early (${end.kind} at ${end.at} ms)`
+  for (const { node, request, reply } of run.index.operations) {
+    const isEmptyRead = reply?.body.code === keyDoesNotExist && !('value' in request)
+    if (reply?.body.type !== `${request.type}_ok` && !isEmptyRead)
+      return `${node} didn't reply to "${request.type}" with "${request.type}_ok"`
+  }
+  return findFinalCart(run) === undefined ? "its replicas didn't converge" : undefined
 }

@@ -13,7 +13,9 @@ export function toLwwKvPlan<Draft extends PlanDraft>(plan: Draft): Draft {
   return {
     ...plan,
     contract,
-    observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: [raceKey] },
+    ...(plan.observe && {
+      observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: [raceKey] },
+    }),
     operations: plan.operations.flatMap(translateOperation),
   }
 }

@@ -5,6 +5,7 @@ import { VersionedWorkload, versionsContract } from '../../grading/scenarios/ver
 import { createRng } from '../../simulator/random.ts'
 import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { planCartUpdate } from './cart.ts'
 import { fastClockNode, type PlannedWrite, planWrites, type RaceConfig, raceKey } from './config.ts'
 
 const plan = definePlans({ contract: versionsContract })
@@ -21,10 +22,7 @@ export const raceTimeline = {
   endsAt: 13_300,
 }
 
-/** The gap between a client's read and its write, long enough for the reply to arrive. */
-const readLeadMs = 20
-
-/** In `vv` mode, `resolution` is a final write by a client that has read every sibling. */
+/** In `vv` mode, `resolution` writes back the union of the siblings, and adds no item. */
 export type PlannedRace = { plan: Plan; writes: PlannedWrite[]; resolution: PlannedWrite | undefined }
 
 /**
@@ -39,25 +37,11 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
   const rng = createRng(seed, 'lww race')
   // Stay clear of the slot's edges so that a client's consecutive requests never overlap.
   const writes = planWrites(config, raceTimeline, (slot) => slot + 0.2 + 0.7 * rng())
-  const addWrite = ({ name, client, node, at }: PlannedWrite) =>
-    workload.write({
-      at,
-      client,
-      node,
-      key: raceKey,
-      value: name,
-      context: workload.contextAt(node, raceKey),
-    })
-  for (const write of writes) {
-    const { client, node, at } = write
-    workload.operations.push({ at: at - readLeadMs, client, node, body: { type: 'vv_read', key: raceKey } })
-    addWrite(write)
-  }
-  workload.assumeSynced()
-  workload.readAll(raceTimeline.settledAt)
+  workload.operations.push(...writes.flatMap((write) => planCartUpdate(write, [write.name])))
+  for (const node of nodes) workload.read(raceTimeline.settledAt, node, raceKey)
   const resolution = mode === 'vv' ? planResolution(writes) : undefined
   if (resolution !== undefined) {
-    addWrite(resolution)
+    workload.operations.push(...planCartUpdate(resolution, []))
     workload.readAll(raceTimeline.endsAt)
   }
   const draft = plan({
@@ -77,13 +61,10 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
   return { plan: { scenario: `race-${mode}`, seed, ...draft }, writes, resolution }
 }
 
-/** Each write supersedes the previous one at its replica, so the siblings are each replica's last write. */
-function planResolution(writes: PlannedWrite[]): PlannedWrite | undefined {
-  const lastWrites = new Map(writes.map((write) => [write.node, write.name]))
-  const [first] = writes
-  if (first === undefined || lastWrites.size < 2) return undefined
-  const name = [...lastWrites.values()].sort().join('+')
-  return { ...first, name, at: raceTimeline.resolveAt }
+/** There are siblings only if several replicas took writes. */
+function planResolution([first, ...others]: PlannedWrite[]): PlannedWrite | undefined {
+  if (first === undefined || others.every(({ node }) => node === first.node)) return undefined
+  return { ...first, name: 'union', at: raceTimeline.resolveAt }
 }
 
 function isolateAll(nodes: readonly string[]): PartitionLinks {

@@ -1,24 +1,28 @@
 import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
 import type { LwwDemo } from './demo.ts'
-import { getLatestValues, type RaceOutcome, type RaceWrite, type ReplicaChange } from './outcome.ts'
+import {
+  type CartsByReplica,
+  getCartsAt,
+  type RaceOutcome,
+  type RaceWrite,
+  type ReplicaChange,
+} from './outcome.ts'
 import { raceTimeline } from './race.ts'
 
 type PerMode<T> = { [mode in ConflictMode]: T }
 
-export type ValuesByReplica = { [node: string]: string[] }
-
 /** An event in the race, with the replica state before and after it in both conflict modes. */
 export type RaceStep = {
   at: number
-  before: PerMode<ValuesByReplica>
-  after: PerMode<ValuesByReplica>
+  before: PerMode<CartsByReplica>
+  after: PerMode<CartsByReplica>
 } & RaceEvent
 
 type RaceEvent =
   | { kind: 'begin' | 'partition' | 'heal' | 'read' | 'end' }
   | { kind: 'write'; write: PerMode<RaceWrite> }
   /** Gossip changes a replica's state. */
-  | { kind: 'gossip'; node: string; newValues: string[] }
+  | { kind: 'gossip'; node: string }
   /** A client resolves the siblings. Happens only with version vectors. */
   | { kind: 'resolve'; write: RaceWrite }
 
@@ -39,7 +43,7 @@ export function buildRaceSteps({ outcomes }: LwwDemo): RaceStep[] {
     { kind: 'read', at: raceTimeline.settledAt },
     ...(vv.resolution === undefined
       ? []
-      : [{ kind: 'resolve' as const, at: vv.resolution.write.receivedAt, write: vv.resolution.write }]),
+      : [{ kind: 'resolve' as const, at: vv.resolution.receivedAt, write: vv.resolution }]),
     { kind: 'end', at: raceTimeline.endsAt },
   ]
   let before = getStateAt(outcomes, -1)
@@ -59,31 +63,36 @@ function findGossipEvents({
 }: PerMode<RaceOutcome>): (Extract<RaceEvent, { kind: 'gossip' }> & { at: number })[] {
   const keyOf = ({ node, at }: Pick<ReplicaChange, 'node' | 'at'>) => `${node} ${at}`
   const writeKeys = new Set(
-    [...lww.writes, ...vv.writes, ...(vv.resolution ? [vv.resolution.write] : [])].map(
-      ({ node, receivedAt: at }) => keyOf({ node, at }),
+    [...lww.writes, ...vv.writes, ...(vv.resolution ? [vv.resolution] : [])].map(({ node, receivedAt: at }) =>
+      keyOf({ node, at }),
     ),
   )
   const changes = [...lww.replicaChanges, ...vv.replicaChanges].filter(
     (change) => !writeKeys.has(keyOf(change)),
   )
-  return [...new Map(changes.map((change) => [keyOf(change), change])).values()].map(({ node, at }) => {
-    const added = [lww, vv].flatMap(({ replicaChanges }) => findAddedValues(replicaChanges, node, at))
-    return { kind: 'gossip', at, node, newValues: [...new Set(added)].sort() }
-  })
+  return [...new Map(changes.map((change) => [keyOf(change), change])).values()].map(({ node, at }) => ({
+    kind: 'gossip',
+    at,
+    node,
+  }))
 }
 
-function findAddedValues(changes: ReplicaChange[], node: string, at: number): string[] {
-  const nodeChanges = changes.filter((change) => change.node === node)
-  const index = nodeChanges.findIndex((change) => change.at === at)
-  const previous = nodeChanges[index - 1]?.values ?? []
-  return (nodeChanges[index]?.values ?? []).filter((name) => !previous.includes(name))
-}
-
-function getStateAt({ lww, vv }: PerMode<RaceOutcome>, at: number): PerMode<ValuesByReplica> {
-  const snapshot = ({ settledValues, replicaChanges }: RaceOutcome): ValuesByReplica =>
-    getLatestValues(
-      Object.keys(settledValues),
-      replicaChanges.filter((change) => change.at <= at),
-    )
+function getStateAt({ lww, vv }: PerMode<RaceOutcome>, at: number): PerMode<CartsByReplica> {
+  const snapshot = ({ settledCarts, replicaChanges }: RaceOutcome) =>
+    getCartsAt(Object.keys(settledCarts), replicaChanges, at)
   return { lww: snapshot(lww), vv: snapshot(vv) }
+}
+
+/** The lost items whose last copy this step discards. */
+export function findDroppedItems(
+  { outcomes }: LwwDemo,
+  { at, before, after }: RaceStep,
+  mode: ConflictMode,
+): string[] {
+  const { lost, replicaChanges } = outcomes[mode]
+  const held = Object.values(before[mode]).flat(2)
+  // A copy that's in flight may still reach another replica.
+  const later = replicaChanges.filter((change) => change.at > at).map(({ carts }) => carts)
+  const remaining = [...Object.values(after[mode]), ...later].flat(2)
+  return lost.filter((item) => held.includes(item) && !remaining.includes(item))
 }

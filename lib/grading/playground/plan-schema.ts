@@ -145,6 +145,7 @@ function createPlanSchema(nodes: string[]) {
     timeoutMs: time.optional(),
     notAfter: time.optional(),
     copies: z.record(label, label).optional(),
+    appends: z.array(label).optional(),
     isSetup: z.boolean().optional(),
     isTraffic: z.boolean().optional(),
   })

@@ -1,4 +1,5 @@
 import type { Body, Json, Message } from '../protocol/message.ts'
+import { appendToRead } from '../protocol/read-modify-write.ts'
 import type { PlannedOperation } from '../trace/plan.ts'
 import { type Micros, type Rank, toMicros } from './event-queue.ts'
 
@@ -59,7 +60,9 @@ export class SimClient {
     }
     this.#position++
     const msgId = ++this.#msgId
-    const body: Body = { ...operation.body, ...this.#copyReplyFields(operation), msg_id: msgId }
+    const { appends } = operation
+    const request = appends ? appendToRead(operation.body, this.#lastReply, appends) : operation.body
+    const body: Body = { ...request, ...this.#copyReplyFields(operation), msg_id: msgId }
     this.#outstanding = { msgId, message: -1, node: operation.node }
     const message = this.#host.send({ src: this.id, dest: operation.node, body })
     this.#outstanding.message = message

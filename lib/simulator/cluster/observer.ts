@@ -10,7 +10,7 @@ export type Observation =
   | { kind: 'unreadable'; reason: UnreadableReason; detail: string }
 
 /** A Maelstrom error code. */
-const keyDoesNotExist = 20
+export const keyDoesNotExist = 20
 /** The detail may quote the program's reply. */
 const maxDetailLength = 500
 

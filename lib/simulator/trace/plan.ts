@@ -113,6 +113,8 @@ export type PlannedOperation = {
   notAfter?: number
   /** Maps request fields to the fields of the client's last reply that supply their values. */
   copies?: { [field: string]: string }
+  /** Makes the request a read-modify-write, which adds these items to the client's last reply (see `appendToRead`). */
+  appends?: string[]
   /** The task guarantees that every node gets this request, so shrinking removes it only together with its node. */
   isSetup?: boolean
   /** The playground's steady traffic sent this request, not the learner. It doesn't affect the run. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { buildRaceSteps, type RaceStep } from '../../../lib/demos/lww/steps.ts'
+import { maxBy } from '../../../lib/common/collections.ts'
+import { buildRaceSteps, findDroppedItems, type RaceStep } from '../../../lib/demos/lww/steps.ts'
 import { runRaceInProcess } from '../../support/race.ts'
 
 const kinds = (steps: RaceStep[]) => steps.map(({ kind }) => kind)
@@ -17,10 +18,18 @@ describe('buildRaceSteps', () => {
     expect(kinds(buildRaceSteps(runRaceInProcess({ clients: 1 })))).not.toContain('resolve')
   })
 
-  it('lists the values that each replica receives by gossip', () => {
+  it('shows what each replica holds after gossip', () => {
+    const siblings = [
+      ['eggs', 'milk'],
+      ['jam', 'bread'],
+    ]
     expect(
-      gossipSteps(buildRaceSteps(runRaceInProcess())).map(({ node, newValues }) => `${node} ${newValues}`),
-    ).toEqual(['n1 bread', 'n2 milk', 'n1 bread+milk'])
+      gossipSteps(buildRaceSteps(runRaceInProcess())).map(({ node, after }) => [node, after.vv[node]]),
+    ).toEqual([
+      ['n1', siblings],
+      ['n2', siblings],
+      ['n1', [['jam', 'bread', 'eggs', 'milk']]],
+    ])
   })
 
   it("includes each write's timestamp and version vector", () => {
@@ -49,20 +58,22 @@ describe('buildRaceSteps', () => {
 
       it("matches the race's final state", () => {
         const read = steps.find(({ kind }) => kind === 'read')
-        expect(read?.after.lww).toEqual(demo.outcomes.lww.settledValues)
-        expect(read?.after.vv).toEqual(demo.outcomes.vv.settledValues)
+        expect(read?.after.lww).toEqual(demo.outcomes.lww.settledCarts)
+        expect(read?.after.vv).toEqual(demo.outcomes.vv.settledCarts)
         expect(Object.values(steps.at(-1)?.after.vv ?? {})).toEqual(
-          Array(3).fill([demo.outcomes.vv.resolution?.write.name]),
+          Array(3).fill([demo.outcomes.vv.resolution?.cart]),
         )
       })
 
-      it('shows a gossip step discarding each lost write', () => {
-        for (const { name, outcome } of demo.outcomes.lww.writes) {
-          const isDiscarded = gossipSteps(steps).some(
-            ({ node, before, after }) => before.lww[node]?.includes(name) && !after.lww[node]?.includes(name),
-          )
-          expect(isDiscarded, name).toBe(outcome.kind === 'lost')
-        }
+      it('shows one gossip step discarding each item that was added away from the winning replica', () => {
+        const { writes } = demo.outcomes.lww
+        const winner = maxBy(writes, ({ at, node }) => at + (node === 'n3' ? skewMs : 0))
+        const expected = writes.filter(({ node }) => node !== winner?.node).map(({ name }) => name)
+        expect(
+          gossipSteps(steps)
+            .flatMap((step) => findDroppedItems(demo, step, 'lww'))
+            .sort(),
+        ).toEqual(expected.sort())
       })
     },
   )

@@ -2,11 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { RaceConfig } from '../../../lib/demos/lww/config.ts'
 import { buildRaceSteps } from '../../../lib/demos/lww/steps.ts'
 import { describeRaceStep } from '../../../lib/ui/screens/lww/text/steps.ts'
-import {
-  describeWriteOutcomes,
-  renderRaceSummary,
-  renderWriteOutcomeTable,
-} from '../../../lib/ui/screens/lww/text/summary.ts'
+import { renderRaceResult } from '../../../lib/ui/screens/lww/text/summary.ts'
 import { runRaceInProcess } from '../../support/race.ts'
 import { plainStyle } from '../style.ts'
 
@@ -18,62 +14,52 @@ function describeSteps(changes: Partial<RaceConfig> = {}) {
 describe('describeRaceStep', () => {
   it('labels each step', () => {
     expect(describeSteps().map(({ event }) => event)).toEqual([
-      'c1 and c2 will write "cart"',
+      'c1 and c2 will fill a cart',
       'the network splits',
-      'c2 writes jam at n2: ok',
-      'c1 writes eggs at n1: ok',
-      'c2 writes bread at n2: ok',
-      'c1 writes milk at n1: ok',
+      'c2 adds jam at n2',
+      'c1 adds eggs at n1',
+      'c2 adds bread at n2',
+      'c1 adds milk at n1',
       'the partition heals',
-      'n1 receives bread',
-      'n2 receives milk',
-      'clients read at both replicas',
-      'c2 merges them at n2',
-      'n1 receives bread+milk',
-      'the outcome of each write',
+      'gossip reaches n1',
+      'gossip reaches n2',
+      'clients read the cart',
+      'c2 writes the union at n2',
+      'gossip reaches n1',
+      'the result',
     ])
   })
 
-  it('explains that clock skew drops the later write', () => {
+  it('explains that clock skew drops the newer cart', () => {
     expect(describeSteps()[7]?.lww).toBe(
-      "n1 drops milk: bread is stamped 2.700 s, later than milk's 2.464 s. Yet milk was written 264 ms after bread: n2's clock is 500 ms ahead. c1 got an ack and is never notified.",
+      'n1 drops its cart: 2.700 s is later than its 2.464 s. The dropped cart was really 264 ms newer. c1 got an ack and is never notified.',
     )
   })
 
-  it('reports a lost write even without clock skew', () => {
-    const [first, second] = describeSteps({ skewMs: 0 }).slice(7, 9)
-    expect(first?.lww).toBe(
-      "n1 keeps milk, and not bread: milk is stamped 2.464 s, later than bread's 2.200 s.",
-    )
-    expect(second?.lww).toBe(
-      "n2 drops bread: milk is stamped 2.464 s, later than bread's 2.200 s. c2 got an ack and is never notified.",
-    )
+  it('reports a loss even without clock skew', () => {
+    expect(
+      describeSteps({ skewMs: 0 })
+        .slice(7, 9)
+        .map(({ lww }) => lww),
+    ).toEqual([
+      'n1 keeps its cart, because it has seen no later timestamp.',
+      'n2 drops its cart: 2.464 s is later than its 2.200 s. c2 got an ack and is never notified.',
+    ])
   })
 
   it('explains the tie-breaker', () => {
-    expect(describeSteps({ skewMs: 264 })[7]?.lww).toBe(
-      "n1 drops milk: both are stamped 2.464 s, and the larger node ID wins the tie. Yet milk was written 264 ms after bread: n2's clock is 264 ms ahead. c1 got an ack and is never notified.",
+    expect(describeSteps({ skewMs: 264 })[7]?.lww).toContain(
+      'both are stamped 2.464 s, and the larger node ID wins',
     )
-  })
-
-  it('reports no change if the losing write is already gone', () => {
-    expect(describeSteps()[8]?.lww).toBe('Nothing changes at n2: no replica holds milk any more.')
   })
 
   it('explains when vectors keep siblings and when they drop versions', () => {
     const steps = describeSteps()
-    expect(steps[2]?.vv).toBe(
-      'No clock is used. jam gets the vector {c2:1}: it includes only this write by c2.',
-    )
-    expect(steps[5]?.vv).toBe(
-      'c1 had read eggs, so milk gets {c1:2}, which dominates {c1:1}: eggs can be dropped.',
-    )
-    expect(steps[7]?.vv).toBe(
-      "n1 keeps bread {c2:2} and milk {c1:2} as siblings: neither vector dominates, because neither client had read the other's write.",
-    )
-    expect(steps[10]?.vv).toBe(
-      'c2 had read bread and milk, so bread+milk gets {c1:2, c2:3}, which dominates {c2:2} and {c1:2}: bread and milk can be dropped.',
-    )
+    expect(steps[2]?.vv).toContain('the vector {c2:1}: it includes only this write by c2')
+    expect(steps[5]?.vv).toContain('c1 had read {c1:1}, so the new cart gets {c1:2}')
+    expect(steps[7]?.vv).toContain('n1 keeps the carts as siblings')
+    expect(steps[10]?.vv).toContain('c2 had read {c1:2} and {c2:2}, so the new cart gets {c1:2, c2:3}')
+    expect(steps[11]?.vv).toContain('{c1:2, c2:3} dominates {c1:2} and {c2:2}')
   })
 
   it('describes both stores at every step, for any configuration', () => {
@@ -88,30 +74,15 @@ describe('describeRaceStep', () => {
   })
 })
 
-describe('race summary', () => {
-  const demo = runRaceInProcess()
-  const style = plainStyle(80)
-
-  it('names the lost write and the winner, and notes that the loss was silent', () => {
-    const text = renderRaceSummary(demo, style).join(' ')
-    expect(text).toContain('of 4 acknowledged writes, one was lost: milk.')
-    expect(text).toContain('although it was written 264 ms after bread')
-    expect(text).toContain('the loss was silent')
-  })
-
-  it('names the siblings and the write that resolves them', () => {
-    const text = renderRaceSummary(demo, style).join(' ')
-    expect(text).toContain('of the same 4 writes, none was lost.')
-    expect(text).toMatch(/bread \{c2:2\} and milk \{c1:2\} are concurrent/)
-    expect(text).toMatch(/c2, having read them, wrote bread\+milk \{c1:2, c2:3\}/)
-  })
-
-  it('lists the outcome of every write, as a table and as sentences', () => {
-    expect(renderWriteOutcomeTable(demo, style).join('\n')).toMatch(
-      /^ +milk +c1 at n1 +2\.464 s +2\.464 s +LOST +sibling of bread$/m,
-    )
-    expect(describeWriteOutcomes(demo)).toContain(
-      'milk, by c1 at n1: last writer wins: LOST; version vectors: sibling of bread.',
-    )
+describe('renderRaceResult', () => {
+  it.each([
+    ['lww', {}, /lost 2 of 4 acknowledged items: eggs and milk.*n2's, at 2.700 s.*264 ms newer/],
+    ['lww', { skewMs: 0 }, /jam and bread.*n1's, at 2.464 s.*better clocks wouldn't help/],
+    ['lww', { skewMs: 264 }, /timestamps tie at 2.464 s/],
+    ['lww', { clients: 1 }, /kept 2 of 2 acknowledged items.$/],
+    ['vv', {}, /kept 4 of 4.*\{c1:2\} and \{c2:2\} are concurrent/],
+    ['vv', { clients: 1 }, /kept 2 of 2 acknowledged items.$/],
+  ] as const)('explains %s with %j', (mode, config, expected) => {
+    expect(renderRaceResult(runRaceInProcess(config), mode, plainStyle(400)).join(' ')).toMatch(expected)
   })
 })

@@ -35,17 +35,17 @@ it('screen-reader mode reads the lost write as sentences, and steps only on requ
   await terminal.pressAndWait(' ', /Step 1\/13.*Playback is off for screen readers/s)
   await terminal.pressAndWait(
     right.repeat(7),
-    /Last writer wins.*n1 has bread.*milk lost.*Version vectors.*n1 has bread \{c2:2\}/s,
+    /Last writer wins.*n1 has jam bread.*milk lost.*Version vectors.*n1 has eggs milk \{c1:2\}/s,
   )
-  await terminal.pressAndWait(end, /milk, [^\n]*c1 at n1[^\n]*LOST/)
+  await terminal.pressAndWait(end, /lost 2 of 4 acknowledged items: eggs and milk/)
   expect(terminal.output()).not.toMatch(/Timeline|[─│╭◆]/)
 })
 
 it('draws the lost write in ASCII outside a UTF-8 locale', async () => {
   const terminal = await start('violated', { env: { LC_ALL: 'C' } })
   await terminal.pressAndWait('l', 'Step 1/13')
-  await terminal.pressAndWait(right.repeat(7), /Timeline.*x milk lost/s)
-  await terminal.pressAndWait(end, 'LOST')
+  await terminal.pressAndWait(right.repeat(7), /Timeline.*x eggs and milk lost/s)
+  await terminal.pressAndWait(end, 'lost 2 of 4')
   expect(terminal.frames.flatMap(({ lines }) => lines).filter((line) => /[^ -~]/.test(line))).toEqual([])
 })
 

@@ -10,18 +10,18 @@ export const lwwDemoCommand = {
     'lww-demo --mine': 'use your own 4.3 and 4.4',
   },
   description:
-    'Clients write concurrently to partitioned replicas. The same requests go to a last-writer-wins store and a version-vector store. The results show which acknowledged writes are lost and why. The demo then measures the loss rate over many runs. You can also step through the race in `npx workbench start`.',
+    'Clients add items to one shopping cart on partitioned replicas, once with last-writer-wins and once with version vectors. An item is lost if it was acknowledged but is missing from the final cart. A chart then shows loss against contention, on a fixed workload without a partition. You can also step through the race in `npx workbench start`.',
   options: {
-    clients: { flags: '--clients <n>', help: 'number of clients', integer: { min: 1, max: 8 } },
-    writes: { flags: '--writes <n>', help: 'writes per client', integer: { min: 1, max: 9 } },
-    replicas: { flags: '--replicas <n>', help: 'number of replicas', integer: { min: 2, max: 5 } },
+    clients: { flags: '--clients <n>', help: 'clients in the race', integer: { min: 1, max: 8 } },
+    writes: { flags: '--writes <n>', help: 'items per client in the race', integer: { min: 1, max: 9 } },
+    replicas: { flags: '--replicas <n>', help: 'replicas in the race', integer: { min: 2, max: 5 } },
     skew: {
       flags: '--skew <ms>',
       help: "how far the last replica's clock runs ahead",
       integer: { min: 0, max: 60_000 },
     },
     seed,
-    trials,
+    trials: { ...trials, help: 'runs for each bar of the chart', integer: { min: 1, max: 10_000 } },
     mine: { flags: '--mine', help: "use your own programs for the tasks you've started" },
     json,
   },

@@ -3,17 +3,14 @@ import { loadTrack } from '../../../course/track/load.ts'
 import { requireLearner } from '../../../course/workspace/learner.ts'
 import { defaultRaceConfig, type RaceConfig } from '../../../demos/lww/config.ts'
 import { type LwwDemo, measureLostWrites, runRace, StoreFailedError } from '../../../demos/lww/demo.ts'
-import type { LostWriteStats } from '../../../demos/lww/lost-writes.ts'
+import { type LostWriteStats, lossWorkload, lostWriteGrid } from '../../../demos/lww/lost-writes.ts'
 import { getLearnerStores, getReferenceStore, lwwTask, versionVectorTask } from '../../../demos/lww/stores.ts'
 import { renderLossRates, renderLwwDemo } from '../../../ui/screens/lww/text/lww-text.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { LwwDemoInvocation } from './command.ts'
 
-/** Runs per combination of client count and skew. Enough to estimate loss rates within a few percent. */
-const defaultTrials = 10
-/** With three replicas, some writes propagate indirectly. */
-const lossReplicas = 3
-const lossWrites = 4
+/** Runs per bar of the chart. Two standard errors are then about 3 points, beside a trend of 55. */
+const defaultTrials = 100
 
 export async function run({ options, context }: LwwDemoInvocation): Promise<number> {
   const { trials = defaultTrials, json = false, mine = false } = options
@@ -28,15 +25,11 @@ export async function run({ options, context }: LwwDemoInvocation): Promise<numb
     const demo = await runRace(config, stores, sandbox)
     context.signal.throwIfAborted()
     if (!json) context.print(...renderLwwDemo(demo, context.style), '')
-    const lossStats = await measureLostWrites(
-      { replicas: lossReplicas, writes: lossWrites, seed: config.seed },
-      trials,
-      reference,
-      sandbox,
-    )
+    const grid = lostWriteGrid.filter(({ skewMs }) => json || skewMs === 0)
+    const lossStats = await measureLostWrites(demo, grid, trials, sandbox)
     context.signal.throwIfAborted()
     if (json) context.printJson(toJson(demo, lossStats, trials))
-    else context.print(...renderLossRates(lossStats, trials, lossReplicas, context.style))
+    else context.print(...renderLossRates(demo, lossStats, trials, context.style))
   } catch (error) {
     if (!(error instanceof StoreFailedError && error.store.isSubmission)) throw error
     const task = error.store.protocol === 'versions' ? versionVectorTask : lwwTask
@@ -62,10 +55,11 @@ function parseRaceConfig(options: LwwDemoInvocation['options']): RaceConfig {
 /** Times are in simulated milliseconds. */
 function toJson({ config, stores, outcomes }: LwwDemo, lossStats: LostWriteStats[], trials: number) {
   const { lww, vv } = outcomes
+  const { replicas, writesPerClient } = lossWorkload
   return {
     ...config,
     files: { lww: stores.lww.file, vv: stores.vv.file },
     race: { lww, vv },
-    losses: { trials, replicas: lossReplicas, writesPerClient: lossWrites, cells: lossStats },
+    losses: { trials, replicas, writesPerClient, cells: lossStats },
   }
 }

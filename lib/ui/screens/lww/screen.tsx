@@ -1,6 +1,8 @@
+import { isDeepStrictEqual } from 'node:util'
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { capitalize, formatDuration, formatTimestamp } from '../../../common/format.ts'
 import { fastClockNode } from '../../../demos/lww/config.ts'
+import { findDroppedItems } from '../../../demos/lww/steps.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { sanitize } from '../../format/text.ts'
 import { Pane } from '../../terminal/components/pane.tsx'
@@ -12,21 +14,13 @@ import { useTheme } from '../../terminal/hooks/use-theme.ts'
 import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
 import type { ScreenProps } from '../../terminal/state/app.ts'
 import { isLoading, type LoadedRace } from './state/lww.ts'
-import { formatReplicaStates, strategyNames } from './text/format.ts'
-import { findDroppedWrites, renderReplicas } from './text/replicas.ts'
+import { formatCarts, formatReplicaStates, modes, strategyNames } from './text/format.ts'
+import { renderReplicas } from './text/replicas.ts'
 import { describeRaceStep } from './text/steps.ts'
-import {
-  describeWriteOutcomes,
-  explainStrategy,
-  renderRaceSummary,
-  renderRaceVerdicts,
-  renderWriteOutcomeTable,
-} from './text/summary.ts'
+import { renderRaceResult } from './text/summary.ts'
 import { renderRaceTimeline } from './text/timeline.ts'
 
 type StepProps = { race: LoadedRace; stepIndex: number }
-
-const modes = ['lww', 'vv'] as const
 
 /** Steps through the same concurrent writes under last writer wins and version vectors. */
 export function LwwScreen({ screen: lww }: ScreenProps<'lww'>) {
@@ -64,12 +58,8 @@ function Step({ race, stepIndex }: StepProps) {
   const isEnd = step.kind === 'end'
   const hasTimeline = rows >= 22 && !isScreenReader
   const isLarge = hasTimeline && columns >= 100 && rows >= 38
-  const renderOutcome = (style: RenderOptions) => [
-    ...renderRaceVerdicts(demo, style),
-    '',
-    ...(isScreenReader ? describeWriteOutcomes(demo) : renderWriteOutcomeTable(demo, style)),
-    ...(isLarge ? [] : ['', ...renderRaceSummary(demo, style)]),
-  ]
+  const renderOutcome = (style: RenderOptions) =>
+    modes.flatMap((mode) => ['', ...renderRaceResult(demo, mode, style)]).slice(1)
   const renderBothStores = (style: RenderOptions) =>
     modes.flatMap((mode) => [
       paint('title', capitalize(strategyNames[mode])),
@@ -83,29 +73,20 @@ function Step({ race, stepIndex }: StepProps) {
           <Plot draw={(canvas) => renderRaceTimeline(race, step, canvas)} />
         </Pane>
       )}
-      {isEnd && isLarge && (
-        <Pane title="Outcome" height={12}>
-          <ScrollText render={renderOutcome} />
-        </Pane>
-      )}
       <Box key={stepIndex} flexGrow={1} flexBasis={0}>
-        {(isEnd && !isLarge) || columns < 72 || isScreenReader ? (
+        {isEnd || columns < 72 || isScreenReader ? (
           <Pane title={isEnd ? 'Outcome' : 'Replicas'}>
             <ScrollText render={isEnd ? renderOutcome : renderBothStores} />
           </Pane>
         ) : (
           modes.map((mode) => (
             <Pane key={mode} title={capitalize(strategyNames[mode])}>
-              <ScrollText
-                render={(style) =>
-                  isEnd ? explainStrategy(demo, mode, style) : renderReplicas(demo, step, mode, style)
-                }
-              />
+              <ScrollText render={(style) => renderReplicas(demo, step, mode, style)} />
             </Pane>
           ))
         )}
       </Box>
-      {isLarge && !isEnd && <HistoryPane race={race} stepIndex={stepIndex} />}
+      {isLarge && <HistoryPane race={race} stepIndex={stepIndex} />}
     </>
   )
 }
@@ -115,8 +96,16 @@ function HistoryPane({ race: { demo, steps }, stepIndex }: StepProps) {
   const { paint, symbols } = useTheme()
   const rows = steps.slice(0, -1).map((step, index) => {
     const states = modes.map((mode) => {
-      const losses = findDroppedWrites(demo, step, mode).map((name) => `  ${symbols.failed} ${name} lost`)
-      return formatReplicaStates(step.after[mode], (names) => names.join(' | ') || 'empty') + losses.join('')
+      const { length } = findDroppedItems(demo, step, mode)
+      // There's only room for the replica that the step changes.
+      const changed = Object.entries(step.after[mode]).filter(
+        ([node, carts]) => !isDeepStrictEqual(carts, step.before[mode][node]),
+      )
+      const state =
+        step.kind === 'read'
+          ? formatReplicaStates(step.after[mode])
+          : changed.map(([node, carts]) => `${node}: ${formatCarts(carts)}`).join(', ')
+      return length === 0 ? state : `${state}  ${symbols.failed} ${length} lost`
     })
     const time = `${index === stepIndex ? symbols.pointer : ' '} ${formatTimestamp(step.at)}`
     const event = sanitize(describeRaceStep(step, demo).event)
@@ -133,7 +122,7 @@ function HistoryPane({ race: { demo, steps }, stepIndex }: StepProps) {
 
 const historyColumns = [
   { heading: '  true time' },
-  { heading: 'event', width: 32 },
+  { heading: 'event', width: 28 },
   { heading: strategyNames.lww, width: 24 },
   { heading: strategyNames.vv },
 ]

@@ -14,8 +14,8 @@ describe('lost write screen', () => {
     const { press } = await renderApp()
     expect(await press('l')).toMatch(/n1 clock 0\.500.*◆milk.*╌ partition ╌.*◆bread.*n2 clock 1\.000/s)
     const text = await press(...stepsToLoss)
-    expect(text).toMatch(/◆eggs─+✗ milk/)
-    expect(text).toMatch(/✗ milk lost.*n1 has bread \{c2:2\} \| milk \{c1:2\}/)
+    expect(text).toMatch(/✗ eggs─+✗ milk/)
+    expect(text).toMatch(/n1 has eggs milk \{c1:2\}.*and jam bread \{c2:2\}.*✗ eggs and milk lost/s)
   })
 
   it('has one step counter, and clips no label as the timeline scrolls', async () => {
@@ -23,7 +23,7 @@ describe('lost write screen', () => {
     await press('l')
     for (let step = 1; step < 13; step++)
       expect(await press('right')).not.toMatch(/…|\d events|network +[a-z]*tion/)
-    expect(await press()).toContain('◆bread+milk')
+    expect(await press()).toContain('◆union')
   })
 
   it('scrolls to the second store in a small window', async () => {
@@ -34,8 +34,8 @@ describe('lost write screen', () => {
 
   it('loses the other write with less skew', async () => {
     const { press } = await renderApp()
-    expect(await press('l', 'end')).toMatch(/one was lost: milk.*milk +c1 at n1[^\n]*LOST/s)
-    expect(await press(':skew 250')).toMatch(/bread +c2 at n2.*LOST/)
+    expect(await press('l', 'end')).toMatch(/lost 2 of 4 acknowledged items: eggs and milk/)
+    expect(await press(':skew 250')).toMatch(/items: jam and bread/)
   })
 
   it('accepts keys while loading, and skips outdated configs', async () => {

@@ -1,134 +1,112 @@
-import { formatDuration, formatPortion, formatTimestamp, pluralize } from '../../../../common/format.ts'
+import { formatDuration, formatPercent, formatTimestamp, pluralize } from '../../../../common/format.ts'
+import type { Cart } from '../../../../demos/lww/cart.ts'
 import { fastClockNode } from '../../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../../demos/lww/demo.ts'
-import type { LostWriteStats } from '../../../../demos/lww/lost-writes.ts'
+import { type LostWriteStats, lossWorkload, referenceGossipMs } from '../../../../demos/lww/lost-writes.ts'
 import { buildRaceSteps, type RaceStep } from '../../../../demos/lww/steps.ts'
-import type { ConflictMode } from '../../../../grading/checks/versions/versions.ts'
 import type { RenderOptions } from '../../../format/render-options.ts'
-import { wrapIndentedSimple, wrapSimple } from '../../../format/simple-line.ts'
+import { wrapSimple } from '../../../format/simple-line.ts'
 import { renderTable } from '../../../format/simple-table.ts'
-import { formatReplicaStates, formatVersions, strategyNames } from './format.ts'
+import { renderBarTable } from '../../../pictures/comparison/bar-table.ts'
+import { formatCarts, formatReplicaStates, modes, strategyNames } from './format.ts'
 import { describeRaceStep } from './steps.ts'
-import { renderRaceSummary, renderWriteOutcomeTable } from './summary.ts'
+import { renderRaceResult } from './summary.ts'
 
 /** Shows the same race under last writer wins and version vectors, side by side. */
 export function renderLwwDemo(demo: LwwDemo, style: RenderOptions): string[] {
-  const { width } = style
+  const head = ['time', '', strategyNames.lww, strategyNames.vv]
+  const rows = buildRaceSteps(demo).flatMap((step, index, steps) =>
+    buildRow(step, steps[index - 1]?.at ?? 0, demo),
+  )
   return [
-    ...wrapSimple(describeConfig(demo), width),
+    ...wrapSimple(describeConfig(demo) + describeStores(demo), style.width),
     '',
-    ...wrapIndentedSimple('  ', describeStrategy(demo, 'lww'), width),
-    ...wrapIndentedSimple('  ', describeStrategy(demo, 'vv'), width),
+    ...renderTable({ head, rows, align: ['right', 'left', 'left', 'left'] }, style.width, style.paint),
     '',
-    ...renderEventTable(demo, style),
-    '',
-    ...renderRaceSummary(demo, style),
-    '',
-    ...renderWriteOutcomeTable(demo, style),
+    ...modes.flatMap((mode) => renderRaceResult(demo, mode, style)),
   ]
 }
 
+/** Charts loss against contention. `losses` must have been measured without clock skew. */
 export function renderLossRates(
+  { stores }: LwwDemo,
   losses: LostWriteStats[],
-  seeds: number,
-  replicas: number,
-  { width, paint }: RenderOptions,
+  trials: number,
+  style: RenderOptions,
 ): string[] {
-  const skews = [...new Set(losses.map(({ skewMs }) => skewMs))]
-  const skewLabels = skews.filter((ms) => ms > 0).map((ms) => formatDuration(ms))
-  const clientCounts = [...new Set(losses.map(({ clients }) => clients))]
-  const rows = clientCounts.map((clients) => {
-    const row = losses.filter((loss) => loss.clients === clients)
-    const rates = row.map(({ acknowledged, lost }) => formatPercent(lost.lww, acknowledged))
-    const total = row.reduce((sum, { acknowledged }) => sum + acknowledged, 0)
-    const lost = row.reduce((sum, loss) => sum + loss.lost.vv, 0)
-    return [pluralize(clients, 'client'), ...rates, formatPercent(lost, total)]
-  })
-  const head = [
-    '',
-    ...skews.map((ms) => (ms === 0 ? 'lww, no skew' : `≤ ${formatDuration(ms)} ahead`)),
-    strategyNames.vv,
-  ]
+  const { replicas, writesPerClient, writesFrom, writesTo } = lossWorkload
+  const rows = losses.map(({ clients, acknowledged, lost }) => ({
+    name: pluralize(clients, 'client'),
+    cells: modes
+      .map((mode) => lost[mode] / acknowledged)
+      .map((value) => ({ text: formatPercent(value), value })),
+  }))
+  const gossip = stores.lww.isSubmission ? '' : ` that gossip every ${formatDuration(referenceGossipMs)}`
+  const caption = `Acknowledged items lost with no partition and exact clocks, when each client adds ${writesPerClient} items in ${formatDuration(writesTo - writesFrom)} at one of ${replicas} replicas${gossip}:`
   return [
-    ...wrapSimple(describeExperiment(seeds, replicas, skewLabels), width),
-    '',
-    ...renderTable({ head, rows, align: ['left'] }, width, paint),
-    ...wrapSimple(describeSamplingError(losses, seeds), width).map((line) => paint('quiet', line)),
+    ...wrapSimple(caption, style.width),
+    ...renderBarTable({ head: modes.map((mode) => strategyNames[mode]), rows }, style),
+    ...wrapSimple(describeSamplingError(losses, trials), style.width).map((line) =>
+      style.paint('quiet', line),
+    ),
   ]
 }
 
-function describeSamplingError(losses: LostWriteStats[], seeds: number): string {
-  const errors = losses.flatMap(({ standardError }) => (standardError === null ? [] : [standardError]))
-  const hint = `--trials ${10 * seeds} is more precise.`
-  if (errors.length === 0) return `One run per cell is mostly noise; ${hint}`
-  return `Sampling error is up to ${(200 * Math.max(...errors)).toFixed(0)} points (two standard errors), so ignore smaller differences; ${hint}`
-}
+/** With fewer runs, the standard error is itself too uncertain to quote. */
+const minTrialsForError = 10
 
-function renderEventTable(demo: LwwDemo, { width, paint }: RenderOptions): string[] {
-  const rows = buildLwwRows(demo).map(({ at, event, lww, vv }) => [formatTimestamp(at), event, lww, vv])
-  const head = ['time', 'what happens', strategyNames.lww, strategyNames.vv]
-  return renderTable({ head, rows, align: ['right', 'left', 'left', 'left'] }, width, paint)
+function describeSamplingError(losses: LostWriteStats[], trials: number): string {
+  const runs = `${pluralize(trials, 'run')} each`
+  if (trials < minTrialsForError) return `${runs}: too few to estimate the sampling error.`
+  const points = 200 * Math.max(...losses.map(({ standardError }) => standardError ?? 0))
+  return `${runs}. Sampling error: up to ${points.toFixed(1)} points (two standard errors).`
 }
 
 function describeConfig({ config }: LwwDemo): string {
-  const { clients, writes, replicas, skewMs, seed } = config
+  const { clients, replicas, skewMs, seed } = config
   const skew =
     skewMs === 0
-      ? 'There is no clock skew'
+      ? 'The clocks are exact'
       : `${fastClockNode(config)}'s clock is ${formatDuration(skewMs)} ahead`
-  return `${pluralize(clients, 'client')} ${clients === 1 ? 'writes' : 'write'} the key "cart" ${pluralize(writes, 'time')} each, at ${pluralize(replicas, 'replica')} that are partitioned from 0.5 s to 3 s. A client reads at its replica before it writes. ${skew}. Seed ${seed}. The same requests at the same times go to two stores:`
+  return `A shopping cart has ${replicas} replicas and ${pluralize(clients, 'client')}. A client reads the cart, adds an item and writes it back. ${skew}. Seed ${seed}.`
 }
 
-function describeStrategy({ stores }: LwwDemo, mode: ConflictMode): string {
-  return `${rules[mode]} (${stores[mode].isSubmission ? 'Yours.' : 'The reference solution.'})`
+function describeStores({ stores: { lww, vv } }: LwwDemo): string {
+  if (!lww.isSubmission) return ''
+  return vv.isSubmission
+    ? ' Both stores are yours.'
+    : ' The last-writer-wins store is yours, and the other is ours.'
 }
-
-const rules: { [mode in ConflictMode]: string } = {
-  lww: 'Last writer wins: a replica timestamps each write with its own clock, and the later timestamp wins.',
-  vv: 'Version vectors: a write records the versions that its client had read, and replaces only those.',
-}
-
-const describeExperiment = (seeds: number, replicas: number, skewLabels: string[]) =>
-  `How often does it happen without a partition? ${pluralize(replicas, 'replica')} gossip every 200 ms; clients read and then write one key within two seconds; clocks are exact, or each is ahead by up to ${skewLabels.join(' or ')}; a write always beats the value that it overwrites; ${pluralize(seeds, 'run')} per cell. The share of acknowledged writes lost before any later writer read them:`
-
-function formatPercent(part: number, whole: number): string {
-  return whole === 0 ? '-' : `${formatPortion((100 * part) / whole, 100, 1)} %`
-}
-
-/** An event in the race and the resulting replica state under each strategy. */
-export type LwwRow = { at: number; event: string } & { [mode in ConflictMode]: string }
 
 /** The gossip steps before the clients read are collapsed into one row. */
-function buildLwwRows(demo: LwwDemo): LwwRow[] {
-  return buildRaceSteps(demo).flatMap((step, index, steps) => buildRow(step, steps[index - 1]?.at ?? 0, demo))
-}
-
-function buildRow(step: RaceStep, previousAt: number, demo: LwwDemo): LwwRow[] {
-  const { at, after } = step
-  const { event } = describeRaceStep(step, demo)
-  // Includes timestamps but not vectors, which are too wide for the table.
-  const formats = {
-    lww: (names: string[]) => formatVersions(names, 'lww', demo.outcomes.lww),
-    vv: (names: string[]) => names.join(' | ') || 'nothing',
-  }
-  const formatReplica = (mode: ConflictMode, { node }: { node: string }) =>
-    `${node}: ${formats[mode](after[mode][node] ?? [])}`
-  const formatAll = (mode: ConflictMode) => formatReplicaStates(after[mode], formats[mode])
+function buildRow(step: RaceStep, previousAt: number, demo: LwwDemo): string[][] {
+  const label = [formatTimestamp(step.at), describeRaceStep(step, demo).event]
   switch (step.kind) {
     case 'begin':
     case 'gossip':
+    case 'resolve':
     case 'end':
       return []
     case 'partition':
     case 'heal':
-      return [{ at, event, lww: '', vv: '' }]
-    case 'write':
-      return [
-        { at, event, lww: formatReplica('lww', step.write.lww), vv: formatReplica('vv', step.write.vv) },
-      ]
-    case 'read':
-      return [{ at: previousAt, event: 'the replicas converge', lww: formatAll('lww'), vv: formatAll('vv') }]
-    case 'resolve':
-      return [{ at, event, lww: 'nothing to resolve', vv: formatReplica('vv', step.write) }]
+      return [label]
+    case 'write': {
+      const { node } = step.write.lww
+      return [[...label, ...modes.map((mode) => abbreviate(step.after[mode][node] ?? [], `${node}: `))]]
+    }
+    case 'read': {
+      const states = modes.map((mode) => formatReplicaStates(step.after[mode], abbreviate))
+      return [[formatTimestamp(previousAt), 'the replicas merge', ...states]]
+    }
   }
+}
+
+/** Two such cells fit beside the event in 80 columns. */
+const maxCellWidth = 22
+
+function abbreviate(carts: Cart[], prefix = ''): string {
+  const text = prefix + formatCarts(carts)
+  if (text.length <= maxCellWidth) return text
+  const items = pluralize(new Set(carts.flat()).size, 'item')
+  return prefix + (carts.length > 1 ? `${items} in ${carts.length} siblings` : items)
 }

@@ -1,9 +1,11 @@
+import { isDeepStrictEqual } from 'node:util'
+import { formatFullList } from '../../../../common/format.ts'
 import type { LwwDemo } from '../../../../demos/lww/demo.ts'
-import type { RaceStep } from '../../../../demos/lww/steps.ts'
+import { findDroppedItems, type RaceStep } from '../../../../demos/lww/steps.ts'
 import type { ConflictMode } from '../../../../grading/checks/versions/versions.ts'
 import type { RenderOptions } from '../../../format/render-options.ts'
 import { sanitize, wrap, wrapIndented } from '../../../format/text.ts'
-import { formatVersions } from './format.ts'
+import { formatVersion } from './format.ts'
 import { describeRaceStep } from './steps.ts'
 
 /** Each replica's state after the step, and the reason for any change. */
@@ -13,21 +15,18 @@ export function renderReplicas(
   mode: ConflictMode,
   { width, paint, symbols }: RenderOptions,
 ): string[] {
-  const replicas = Object.entries(step.after[mode]).flatMap(([node, names]) => {
-    const previous = step.before[mode][node] ?? []
-    const versions = sanitize(formatVersions(names, mode, demo.outcomes[mode]))
-    const losses = findDroppedWrites(demo, step, mode)
-      .filter((name) => previous.includes(name))
-      .map((name) => paint('bad', `  ${symbols.failed} ${name} lost`))
-    const tone = names.join() === previous.join() ? 'strong' : 'fresh'
-    return wrapIndented(`${node} has `, paint(tone, versions) + losses.join(''), width)
+  const replicas = Object.entries(step.after[mode]).flatMap(([node, carts]) => {
+    const tone = isDeepStrictEqual(carts, step.before[mode][node]) ? 'strong' : 'fresh'
+    const versions = carts.map((cart) => formatVersion(cart, mode, demo.outcomes[mode]))
+    return (versions.length === 0 ? ['nothing'] : versions).flatMap((version, index) =>
+      wrapIndented(index === 0 ? `${node} has ` : '   and ', paint(tone, version), width),
+    )
   })
-  return [...replicas, '', ...wrap(sanitize(describeRaceStep(step, demo)[mode]), width)]
-}
-
-/** The names of the acknowledged writes that this step loses. */
-export function findDroppedWrites({ outcomes }: LwwDemo, step: RaceStep, mode: ConflictMode): string[] {
-  return outcomes[mode].writes
-    .filter(({ outcome }) => outcome.kind === 'lost' && outcome.at === step.at)
-    .map(({ name }) => name)
+  const lost = findDroppedItems(demo, step, mode)
+  return [
+    ...replicas,
+    ...(lost.length === 0 ? [] : wrap(paint('bad', `${symbols.failed} ${formatFullList(lost)} lost`), width)),
+    '',
+    ...wrap(sanitize(describeRaceStep(step, demo)[mode]), width),
+  ]
 }

@@ -1,18 +1,17 @@
 import { formatDuration, formatFullList, formatTimestamp } from '../../../../common/format.ts'
-import { fastClockNode, type RaceConfig, raceKey } from '../../../../demos/lww/config.ts'
+import type { Cart } from '../../../../demos/lww/cart.ts'
+import { fastClockNode, type RaceConfig } from '../../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../../demos/lww/demo.ts'
-import type { RaceOutcome, RaceWrite } from '../../../../demos/lww/outcome.ts'
-import type { RaceStep } from '../../../../demos/lww/steps.ts'
+import { findWriteOf, type RaceOutcome, type RaceWrite } from '../../../../demos/lww/outcome.ts'
+import { findDroppedItems, type RaceStep } from '../../../../demos/lww/steps.ts'
 import type { ConflictMode } from '../../../../grading/checks/versions/versions.ts'
-import { dominates, formatVector } from '../../../../simulator/protocol/version-vector.ts'
-import { bothOrAll, findWriteByName, formatVersion } from './format.ts'
-import { findLostWrites } from './summary.ts'
+import { formatVector } from '../../../../simulator/protocol/version-vector.ts'
 
 /** A short label for the step, and an explanation of its effect under each strategy. */
 export type RaceStepDescription = { event: string } & { [mode in ConflictMode]: string }
 
+/** The explanations describe our own stores, which are the only ones that the UI steps through. */
 export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescription {
-  const quantifier = bothOrAll(demo.config.replicas)
   switch (step.kind) {
     case 'begin':
       return { event: describeStart(demo), lww: describeLwwRule(demo.config), vv: vectorRule }
@@ -20,33 +19,32 @@ export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescrip
       return {
         event: 'the network splits',
         lww: describePartition(step),
-        vv: 'Both stores get the same requests at the same times.',
+        vv: 'In both stores, clients add the same items at the same times.',
       }
     case 'write': {
       const { client, name, node } = step.write.lww
-      const status = step.write.lww.outcome.kind === 'refused' ? 'rejected' : 'ok'
-      return { event: `${client} writes ${name} at ${node}: ${status}`, ...describeWrite(step, demo) }
+      return { event: `${client} adds ${name} at ${node}`, ...describeWrite(step, demo) }
     }
     case 'heal':
       return {
         event: 'the partition heals',
-        lww: 'The replicas gossip their values and timestamps. The later timestamp wins.',
-        vv: 'The replicas gossip their values and vectors. A version is dropped only if another dominates it.',
+        lww: 'The replicas gossip their carts and timestamps. The later timestamp wins.',
+        vv: 'The replicas gossip their carts and vectors. A cart is dropped only if another dominates it.',
       }
     case 'gossip':
       return {
-        event: `${step.node} receives ${formatFullList(step.newValues)}`,
+        event: `gossip reaches ${step.node}`,
         lww: describeLwwMerge(step, demo),
         vv: describeVectorMerge(step, demo),
       }
     case 'read':
-      return { event: `clients read at ${quantifier} replicas`, ...describeRead(step, demo) }
+      return { event: 'clients read the cart', ...describeRead(step, demo) }
     case 'resolve': {
       const { client, node } = step.write
-      return { event: `${client} merges them at ${node}`, ...describeResolution(step, demo) }
+      return { event: `${client} writes the union at ${node}`, ...describeResolution(step, demo) }
     }
     case 'end':
-      return { event: 'the outcome of each write', lww: '', vv: '' }
+      return { event: 'the result', lww: '', vv: '' }
   }
 }
 
@@ -56,101 +54,80 @@ type ResolveStep = Extract<RaceStep, { kind: 'resolve' }>
 
 function describeWrite({ write: { lww, vv }, before }: WriteStep, { config, outcomes }: LwwDemo) {
   const isAhead = lww.localTime > lww.receivedAt
-  const stamp = `${lww.node} stamps ${lww.name} with its clock: ${formatTimestamp(lww.localTime)}${isAhead ? `, ${formatDuration(config.skewMs)} ahead of the true time` : ''}.`
-  const old = before.lww[lww.node] ?? []
-  const replaced =
-    old.length === 0 ? '' : ` It replaces ${formatFullList(old)}, which ${lww.client} had read.`
-  return { lww: stamp + replaced, vv: describeVector(vv, before.vv[vv.node] ?? [], outcomes.vv) }
+  const skew = isAhead ? `, ${formatDuration(config.skewMs)} ahead of the true time` : ''
+  const read = formatFullList(lww.cart.slice(0, -1)) || 'an empty cart'
+  return {
+    lww: `${lww.client} reads ${read}, adds ${lww.name} and writes the cart back. ${lww.node} acks, and stamps it ${formatTimestamp(lww.localTime)}${skew}.`,
+    vv: describeVector(vv, before.vv[vv.node] ?? [], outcomes.vv),
+  }
 }
 
-function describeVector({ name, client, vc }: RaceWrite, old: string[], outcome: RaceOutcome) {
-  if (vc === undefined) return `${name} is kept.`
-  const vector = formatVector(vc)
-  if (old.length === 0)
-    return `No clock is used. ${name} gets the vector ${vector}: it includes only this write by ${client}.`
-  const dominated = old.flatMap((other) => {
-    const otherVector = findWriteByName(outcome, other)?.vc
-    return otherVector === undefined || !dominates(vc, otherVector) ? [] : [formatVector(otherVector)]
-  })
-  const end = dominated.length === old.length ? `: ${formatFullList(old)} can be dropped.` : '.'
-  return `${client} had read ${formatFullList(old)}, so ${name} gets ${vector}, which dominates ${formatFullList(dominated)}${end}`
+function describeVector({ client, vc = {} }: RaceWrite, read: Cart[], outcome: RaceOutcome) {
+  return read.length === 0
+    ? `No clock is used. The cart gets the vector ${formatVector(vc)}: it includes only this write by ${client}.`
+    : `${client} had read ${formatVectors(read, outcome)}, so the new cart gets ${formatVector(vc)}, which dominates and replaces ${read.length === 1 ? 'it' : 'them'}.`
 }
 
-function describeLwwMerge(
-  { node, newValues, before, after }: GossipStep,
-  { config, outcomes: { lww } }: LwwDemo,
-): string {
-  const [previous, current] = [before.lww[node] ?? [], after.lww[node] ?? []]
-  const winner = findWriteByName(lww, current[0] ?? '')
+function formatVectors(carts: Cart[], outcome: RaceOutcome): string {
+  return formatFullList(carts.map((cart) => formatVector(findWriteOf(outcome, cart)?.vc ?? {})))
+}
+
+function describeLwwMerge(step: GossipStep, demo: LwwDemo): string {
+  const { node, before, after } = step
+  const [loser, winner] = [before, after].map(({ lww }) => findWriteOf(demo.outcomes.lww, lww[node]?.[0]))
   if (winner === undefined) return describeNoChange(node)
-  const dropped = previous.filter((name) => !current.includes(name))
-  const losers = (dropped.length > 0 ? dropped : newValues).flatMap(
-    (name) => findWriteByName(lww, name) ?? [],
-  )
-  const [loser] = losers.filter(({ name }) => name !== winner.name)
-  if (previous.length === 0) return `${node} was empty and stores ${winner.name}.`
-  if (loser === undefined || loser.localTime > winner.localTime) return describeNoChange(node)
+  if (loser === undefined) return describeFirstCart(node)
+  if (loser === winner) return `${node} keeps its cart, because it has seen no later timestamp.`
   const reason =
     loser.localTime === winner.localTime
       ? `both are stamped ${formatTimestamp(winner.localTime)}, and the larger node ID wins the tie`
-      : `${winner.name} is stamped ${formatTimestamp(winner.localTime)}, later than ${loser.name}'s ${formatTimestamp(loser.localTime)}`
-  if (dropped.length === 0 && !Object.values(before.lww).flat().includes(loser.name))
-    return `Nothing changes at ${node}: no replica holds ${loser.name} any more.`
-  if (dropped.length === 0) return `${node} keeps ${winner.name}, and not ${loser.name}: ${reason}.`
-  const dropNote = `${node} drops ${loser.name}: ${reason}.`
-  const skewNote =
-    loser.receivedAt > winner.receivedAt
-      ? ` Yet ${loser.name} was written ${formatDuration(loser.receivedAt - winner.receivedAt)} after ${winner.name}: ${winner.node}'s clock is ${formatDuration(config.skewMs)} ahead.`
-      : ''
-  return `${dropNote}${skewNote}${loser.outcome.kind === 'lost' ? ` ${loser.client} got an ack and is never notified.` : ''}`
+      : `${formatTimestamp(winner.localTime)} is later than its ${formatTimestamp(loser.localTime)}`
+  const lateByMs = loser.receivedAt - winner.receivedAt
+  const skewNote = lateByMs > 0 ? ` The dropped cart was really ${formatDuration(lateByMs)} newer.` : ''
+  const ackNote =
+    findDroppedItems(demo, step, 'lww').length > 0 ? ` ${loser.client} got an ack and is never notified.` : ''
+  return `${node} drops its cart: ${reason}.${skewNote}${ackNote}`
 }
 
 function describeVectorMerge({ node, before, after }: GossipStep, { outcomes: { vv } }: LwwDemo): string {
   const [previous, current] = [before.vv[node] ?? [], after.vv[node] ?? []]
-  const format = (names: string[]) => formatFullList(names.map((name) => formatVersion(name, 'vv', vv)))
-  const added = current.filter((name) => !previous.includes(name))
-  const dropped = previous.filter((name) => !current.includes(name))
+  const added = current.filter((cart) => !previous.includes(cart))
+  const dropped = previous.filter((cart) => !current.includes(cart))
   if (added.length === 0) return describeNoChange(node)
-  if (previous.length === 0) return `${node} was empty and stores ${format(added)}.`
+  if (previous.length === 0) return describeFirstCart(node)
   if (dropped.length > 0)
-    return `${format(added)} dominates ${format(dropped)}: its writer had read the older data, so ${node} drops it.`
-  const reason =
-    current.length === 2
-      ? "neither vector dominates, because neither client had read the other's write"
-      : "no vector dominates, because no client had read another's write"
-  return `${node} keeps ${format(current)} as siblings: ${reason}.`
+    return `${formatVectors(added, vv)} dominates ${formatVectors(dropped, vv)}, so the new cart replaces the siblings.`
+  return `${node} keeps the carts as siblings. No vector dominates, because no writer had read another sibling.`
 }
 
-function describeRead({ after }: RaceStep, { config, outcomes: { lww } }: LwwDemo) {
-  const quantifier = config.replicas === 2 ? 'Both' : 'All'
-  const readValues = (mode: ConflictMode) => [...new Set(Object.values(after[mode]).flat())].sort()
-  const lost = findLostWrites(lww).map(({ name }) => name)
+function describeRead({ after }: RaceStep, { outcomes }: LwwDemo) {
+  const { lost } = outcomes.lww
   const lossNote =
     lost.length === 0
       ? ''
       : ` Nothing shows that ${formatFullList(lost)} ${lost.length === 1 ? 'was' : 'were'} ever there.`
-  const conflict = readValues('vv').length < 2 ? '' : ' and report a conflict for a client to resolve'
+  const hasSiblings = Object.values(after.vv).some((carts) => carts.length > 1)
   return {
-    lww: `${quantifier} return ${formatFullList(readValues('lww'))}.${lossNote}`,
-    vv: `${quantifier} return ${formatFullList(readValues('vv'))}${conflict}.`,
+    lww: `A read returns one cart.${lossNote}`,
+    vv: hasSiblings
+      ? 'A read returns the siblings, and the client takes their union.'
+      : 'A read returns one cart.',
   }
 }
 
-function describeResolution({ write, before }: ResolveStep, demo: LwwDemo) {
-  const isLost = findLostWrites(demo.outcomes.lww).length > 0
+function describeResolution({ write, before }: ResolveStep, { outcomes }: LwwDemo) {
   return {
-    lww: isLost
-      ? 'There is nothing to resolve: a lost write cannot be read.'
-      : 'There is nothing to resolve.',
-    vv: describeVector(write, before.vv[write.node] ?? [], demo.outcomes.vv),
+    lww: "There are no siblings to merge, so this write doesn't happen here.",
+    vv: describeVector(write, before.vv[write.node] ?? [], outcomes.vv),
   }
 }
 
+const describeFirstCart = (node: string) => `${node} was empty, and stores the cart.`
 const describeNoChange = (node: string) => `Nothing changes at ${node}.`
 const describeLwwRule = (config: RaceConfig) =>
   `A replica stamps each write with its clock${config.skewMs === 0 ? '' : `; ${fastClockNode(config)}'s is ${formatDuration(config.skewMs)} ahead`}. The later timestamp wins.`
 const describeStart = ({ outcomes: { lww } }: LwwDemo) =>
-  `${formatFullList([...new Set(lww.writes.map(({ client }) => client))].sort())} will write "${raceKey}"`
+  `${formatFullList([...new Set(lww.writes.map(({ client }) => client))].sort())} will fill a cart`
 const vectorRule =
   'Each write carries a vector that counts the writes it includes, per client. A version is dropped only if another vector dominates it by being at least as large for every client.'
 const describePartition = ({ after }: RaceStep) =>

@@ -2,12 +2,11 @@ import { sum } from '../../../../common/collections.ts'
 import { fastClockNode } from '../../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../../demos/lww/demo.ts'
 import { raceTimeline } from '../../../../demos/lww/race.ts'
-import type { RaceStep } from '../../../../demos/lww/steps.ts'
+import { findDroppedItems, type RaceStep } from '../../../../demos/lww/steps.ts'
 import type { Tone } from '../../../format/paint.ts'
 import type { RenderOptions } from '../../../format/render-options.ts'
 import type { Symbols } from '../../../format/symbols.ts'
 import { makeNonBreaking, truncate, wrap } from '../../../format/text.ts'
-import { findDroppedWrites } from './replicas.ts'
 
 type Cell = { text: string; tone?: Tone; fill?: string }
 
@@ -25,7 +24,7 @@ export function renderRaceTimeline(
   const widths = fitColumns(events, position, width - labelWidth)
   const visible = events.filter((step) => widths.has(step))
   const getWidth = (step: RaceStep) => widths.get(step) ?? 0
-  const lost = events.slice(0, position + 1).flatMap((step) => findDroppedWrites(demo, step, 'lww'))
+  const lost = events.slice(0, position + 1).flatMap((step) => findDroppedItems(demo, step, 'lww'))
 
   const renderRow = (label: string, getCell: (step: RaceStep) => Cell) => {
     const cells = visible.map((step) => {
@@ -98,9 +97,9 @@ function fitColumns(events: RaceStep[], position: number, width: number): Map<Ra
   return new Map(visible.map((step) => [step, measureColumn(step) + padding]))
 }
 
-/** Leaves room for a glyph and a space beside the event's values. */
+/** Leaves room for a glyph and a space beside the item. */
 function measureColumn(step: RaceStep): number {
-  const label = step.kind === 'gossip' ? step.newValues.join(',') : (getWrite(step)?.name ?? '')
+  const label = getWrite(step)?.name ?? ''
   return Math.max(minColumnWidth, label.length + 2)
 }
 
@@ -111,7 +110,7 @@ function getLaneCell(step: RaceStep, node: string, lost: string[], symbols: Symb
       ? { text: `${symbols.failed} ${write.name}`, tone: 'bad' }
       : { text: symbols.network.origin + write.name, tone: 'title' }
   }
-  if (step.kind === 'gossip' && step.node === node) return { text: step.newValues.join(',') }
+  if (step.kind === 'gossip' && step.node === node) return { text: 'merge' }
   return { text: step.kind === 'read' ? 'read' : '' }
 }
 
