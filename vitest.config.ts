@@ -8,7 +8,7 @@ import { v8Flags } from './test/support/v8-flags.ts'
 /** `npm run test:slow` runs the files whose paths match, and `npm test` runs all others. Add a file that takes over 5 s. */
 const slowTests = [
   // Sweeps over many programs, screens or sessions.
-  /\/(regressions|lessons|mutated-programs|explain\/explain|saved-sessions|any-screen|keymap|correct-programs|shipped-programs)\.test/,
+  /\/(regressions|lessons|debrief-metrics|mutated-programs|explain\/explain|saved-sessions|any-screen|keymap|correct-programs|shipped-programs)\.test/,
   /\/(original\/|challenges\/|repair\/|journeys\/|run\/(layout|why))/,
   // Programs that attack the sandbox or run into its limits.
   /attacks|isolation\.test|realm-boundary|live-run|message-storm|untrusted-output|test-limits|\/heavy\/|large-cluster/,

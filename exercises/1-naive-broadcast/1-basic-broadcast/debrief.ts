@@ -42,7 +42,7 @@ export const debrief: DebriefSpec = {
         columns: [
           { heading: '25 nodes, one value' },
           { heading: 'edges' },
-          { heading: 'nodes reached' },
+          { heading: 'other nodes reached' },
           { heading: 'forwards' },
           { heading: 'redundant', unit: 'fraction' },
         ],

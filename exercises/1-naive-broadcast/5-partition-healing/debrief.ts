@@ -8,6 +8,8 @@ import { planPartition } from './scenarios.ts'
 const seeds = 3
 const writes = 30
 const partitionMs = 10_000
+/** A multiple of the usual timer periods, so that it holds whole rounds even of a slow timer. */
+const idleMs = 12_000
 
 /** Each of these tries a blocked link again once a second. */
 const references = {
@@ -22,7 +24,7 @@ const plans = times(seeds, (index) => (rng: Rng) => {
   const from = 1000 + Math.round((1000 * (index + 0.5)) / seeds)
   const sides = [nodeIds(5).slice(0, 2), nodeIds(5).slice(2)] as const
   const setup = { topology: fullMeshTopology(5), from, to: from + partitionMs, sides, writes }
-  return { ...planPartition(createRng(seed, 'load'), setup), seed }
+  return { ...planPartition(createRng(seed, 'load'), setup), seed, until: setup.to + healWithinMs + idleMs }
 })
 
 /** The same runs with another fault: n5 restarts empty when the partition would have healed, well after the last write. */
@@ -61,7 +63,7 @@ export const debrief: DebriefSpec = {
           { heading: 'converges after heal', unit: 'ms' },
           { heading: 'messages dropped' },
           { heading: 'bytes dropped', unit: 'bytes' },
-          { heading: 'idle messages/s' },
+          { heading: 'total idle messages/s' },
           { heading: 'converges after restart', unit: 'ms' },
         ],
         rows: rows.map((row) => [
@@ -94,8 +96,9 @@ function summarize(runs: Run[]) {
   }
 }
 
-/** For the whole cluster, in the 2 s after the convergence deadline. */
+/** For the whole cluster, after the convergence deadline. */
 function measureIdleRate(run: Run): number {
   const from = (run.healedAt ?? 0) + healWithinMs
-  return run.messages().filter(({ event }) => event.at >= from && event.at < from + 2000).length / 2
+  const sent = run.messages().filter(({ event }) => event.at >= from && event.at < from + idleMs)
+  return sent.length / (idleMs / 1000)
 }

@@ -26,7 +26,7 @@ export const deadlineMs = 5000
 export const idle = { bytesPerSecond: 2000, afterMs: 1000, forMs: 10_000 }
 
 /** The budget for a repair, as a fraction of the full state's size. It includes `drainMs` after convergence. */
-const repairBudget = { fraction: 0.2, drainMs: 500 }
+export const repairBudget = { fraction: 0.2, drainMs: 500 }
 
 /** With this many exchanges that transfer values, a push-pull protocol will have used both directions. */
 const minExchanges = 12

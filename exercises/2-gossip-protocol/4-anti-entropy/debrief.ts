@@ -1,7 +1,7 @@
 import { type DebriefSpec, format, type Run } from '#checks'
 import type { Rng } from '#scenarios'
 import { buildIdlePlan, idleSetSizes, measureIdleExchanges } from '../idle-cost.ts'
-import { measureRepair } from './checks.ts'
+import { measureRepair, repairBudget } from './checks.ts'
 
 export const debrief: DebriefSpec = {
   scenarios: ['small-difference'],
@@ -49,6 +49,6 @@ function describeRepair(run: Run): string {
   const repair = measureRepair(run)
   if (repair === undefined) return staleness
   const { bytes, maxBytes, fullStateBytes, description } = repair
-  const cost = `In one run, repairing ${description} took ${format.bytes(bytes)}, counting every message in both directions. That set of long strings is ${format.bytes(fullStateBytes)}.`
+  const cost = `In one run, repairing ${description} took ${format.bytes(bytes)}, counting all traffic from the heal until ${format.time(repairBudget.drainMs)} after the repair. That set of long strings is ${format.bytes(fullStateBytes)}.`
   return `${bytes > maxBytes ? 'a small difference is expensive to repair.' : staleness} ${cost}`
 }

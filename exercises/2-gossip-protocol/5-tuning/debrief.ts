@@ -1,5 +1,5 @@
 import { type DebriefSpec, format, groupBy, maxBy, type Run, sum } from '#checks'
-import { envelopeBytes } from '#trace'
+import { envelopeBytes, isToOtherNode } from '#trace'
 import { limits, measureCost, measureLatency } from './checks.ts'
 import { planSweep, type Settings, sweepLoadMs, sweepTailMs } from './scenarios.ts'
 
@@ -46,7 +46,8 @@ export const debrief: DebriefSpec = {
 }
 
 function describeBusiestNode(run: Run): string {
-  const busiest = maxBy(run.nodes, (from) => run.messages({ from }).length) as string
-  const peers = groupBy(run.messages({ from: busiest }), ({ event }) => event.dest).size
+  const listSent = (from: string) => run.messages({ from }).filter(isToOtherNode)
+  const busiest = maxBy(run.nodes, (from) => listSent(from).length) as string
+  const peers = groupBy(listSent(busiest), ({ event }) => event.dest).size
   return `the budget ignores bytes, crashes and how many peers a node must track. In grading, your busiest node sent to ${peers} of the ${run.nodes.length - 1} others.`
 }

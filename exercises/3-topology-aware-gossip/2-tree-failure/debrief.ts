@@ -47,7 +47,7 @@ function measureSpreads(run: Run) {
   return values.flatMap((value, index) => {
     const times = [...run.replicas.learned(value).values()].map(({ at }) => at)
     if (index > 0 && Math.min(...times) < crash.at) return []
-    const counts = ({ event }: SentMessage) => index > 0 || event.at < crash.at
+    const counts = ({ event }: SentMessage) => (index === 0 ? event.at < crash.at : event.at >= crash.at)
     const countNeedless = (other: Value) => listReceivers(findNeedlessSends(run, other).filter(counts)).length
     return {
       crashed: index === 0 ? 'none' : position,

@@ -1,11 +1,11 @@
 import { type DebriefSpec, format } from '#checks'
-import { partition, partitionInHalf } from '#scenarios'
+import { convergeWithinMs, partition, partitionInHalf } from '#scenarios'
 import { addRequest, findLargestMessage, removeRequest } from '../../shared/sets.ts'
 import { plan } from './scenarios.ts'
 
 const nodes = ['n1', 'n2']
 const healAt = 700
-const addAgainAt = 3000
+const addAgainAt = healAt + convergeWithinMs
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {

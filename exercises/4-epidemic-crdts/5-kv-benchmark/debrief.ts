@@ -33,7 +33,7 @@ export const debrief: DebriefSpec = {
     const [baseline, , , , partitioned] = rows
     const { writes, readDelayMs } = fixedLoad
     return {
-      summary: `Convergence time, below, runs from a write until all replicas have it or a newer value. Each row pools ${seeds} seeds of the same load: ${writes} writes in ${format.duration(load.to - load.from)}, then ${format.duration(convergeWithinMs)} idle. Only the size or the fault differs from the first row. Costs include replies and idle gossip. A read is stale if it misses a write made ${readDelayMs} ms earlier on another node.`,
+      summary: `Convergence time, below, runs from a write until all replicas have it or a newer value. Each row pools ${seeds} seeds of the same load: ${writes} writes in ${format.duration(load.to - load.from)}, then ${format.duration(convergeWithinMs)} idle. Only the size or the fault differs from the first row. Costs include replies and idle gossip. Other nodes are read ${readDelayMs} ms after each write; a stale read misses an acknowledged one.`,
       table: {
         columns: [
           { heading: 'nodes' },

@@ -13,9 +13,10 @@ export const debrief: DebriefSpec = {
   scenarios: ['stall'],
   async measure({ getGradedRuns, run }) {
     const measure = async (size: number) => summarize(await run(() => planCrashes(size)))
-    const [small, medium, large] = await Promise.all([measure(5), measure(15), measure(30)])
+    const rows = await Promise.all([measure(5), measure(15), measure(30)])
+    const [small, , large] = rows
     return {
-      summary: `Only the cluster size changes between rows. From ${small.nodes} to ${large.nodes} nodes, your load ${describeTrend(format.metric(small.load), format.metric(large.load))} messages/s per node, where a heartbeat per second to every peer would go from ${small.nodes - 1} to ${large.nodes - 1}. Your time to notice a crash ${describeTrend(formatDetection(small.detectionMs), formatDetection(large.detectionMs))}, but single crashes took ${describeRange([...small.delays, ...large.delays])}. ${describeStall(getGradedRuns('stall')[0])}`,
+      summary: `Only the cluster size changes between rows. With ${format.list(rows.map(({ nodes }) => String(nodes)))} nodes, your load ${describeTrend(rows.map(({ load }) => format.metric(load)))} messages/s per node, where a heartbeat per second to every peer would go from ${small.nodes - 1} to ${large.nodes - 1}. Your median time to notice a crash ${describeTrend(rows.map(({ detectionMs }) => formatDetection(detectionMs)))}, but single crashes took ${describeRange(rows.flatMap(({ delays }) => delays))}. ${describeStall(getGradedRuns('stall')[0])}`,
       table: {
         columns: [
           { heading: 'nodes' },
@@ -23,7 +24,7 @@ export const debrief: DebriefSpec = {
           { heading: 'all-to-all' },
           { heading: `first suspicion, median of ${crashCount} crashes`, unit: 'ms' },
         ],
-        rows: [small, medium, large].map(({ nodes, load, detectionMs }) => [
+        rows: rows.map(({ nodes, load, detectionMs }) => [
           nodes,
           load,
           nodes - 1,
@@ -36,8 +37,8 @@ export const debrief: DebriefSpec = {
   },
 }
 
-const describeTrend = (from: string, to: string) =>
-  from === to ? `stayed at ${to}` : `went from ${from} to ${to}`
+const describeTrend = (values: string[]) =>
+  new Set(values).size === 1 ? `stayed at ${values[0]}` : `was ${format.list(values)}`
 const formatDetection = (ms: number) => (ms < downMs ? format.duration(ms) : `over ${format.time(downMs)}`)
 const describeRange = (delays: number[]) =>
   [...new Set([Math.min(...delays), Math.max(...delays)].map(formatDetection))].join(' to ')

@@ -20,7 +20,7 @@ export const debrief: DebriefSpec = {
     }
     const [reliable, lossy] = await Promise.all([measure(0), measure(0.5)])
     return {
-      summary: `Each row compares your φ with the fixed timeout that detects a crash equally fast, on the same heartbeats (${nodeCount} nodes, mean of ${runCount} runs). Detection counts from the crash, and a timeout from the last heartbeat's arrival. False alarms are the share of time that a healthy peer is suspected. ${describeRetuning(reliable[0], lossy[0])}`,
+      summary: `Each row compares your φ with the fixed timeout that detects a crash equally fast, on the same heartbeats (${nodeCount} nodes, mean of ${runCount} runs). Detection counts from the crash, and a timeout from the last heartbeat's arrival. False alarms are the share of polls that suspect a given healthy peer. ${describeRetuning(reliable[0], lossy[0])}`,
       table: {
         columns: [
           { heading: 'loss', unit: 'fraction' },
