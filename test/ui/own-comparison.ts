@@ -2,12 +2,7 @@ import type { BroadcastCosts, BroadcastFigures } from '../../lib/demos/compare/o
 import type { OwnComparison } from '../../lib/demos/compare/own-programs.ts'
 
 export function createCosts(messagesPerValue: number, medianMs: number | null): BroadcastCosts {
-  return {
-    messagesPerValue,
-    bytesPerValue: 32_200,
-    medianMs,
-    seedMediansMs: medianMs === null ? [] : [medianMs],
-  }
+  return { messagesPerValue, bytesPerValue: 32_200, medianMs }
 }
 
 export function createBroadcastRow(
@@ -23,11 +18,11 @@ export function createBroadcastRow(
   return { task, slug, result: { ...result, delivered: { ...everything, ...delivered } } }
 }
 
-export function createCrdtRow(task: string, bytesPerUpdate: number, kept: number, reAdded?: number) {
+function createCrdtRow(task: string, bytesPerUpdate: number, kept: number, reAdded?: number) {
   const result = {
     messagesPerUpdate: 50,
-    bytesPerUpdate: 1000,
-    partition: { kept, bytesPerUpdate, agreeMs: 200 },
+    bytesPerUpdate,
+    partition: { kept, agreeMs: 200 },
   }
   return { task, slug: 'crdt', result: { ...result, ...(reAdded !== undefined && { reAdded }) } }
 }

@@ -34,8 +34,6 @@ export type BroadcastCosts = {
   bytesPerValue: number
   /** The median time for a value to reach every node. Null if, in some run, most values never did. */
   medianMs: number | null
-  /** The medians that `medianMs` averages. */
-  seedMediansMs: number[]
 }
 
 export type BroadcastFigures = {
@@ -156,7 +154,6 @@ function averageCosts(samples: ReturnType<typeof measureRun>[]): BroadcastCosts 
     messagesPerValue: averageBy(samples, ({ messages }) => messages) / nodes.length,
     bytesPerValue: averageBy(samples, ({ bytes }) => bytes) / nodes.length,
     medianMs: averageSamples(samples.map(({ medianMs }) => medianMs)),
-    seedMediansMs: samples.flatMap(({ medianMs }) => medianMs ?? []),
   }
 }
 

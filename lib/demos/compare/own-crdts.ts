@@ -36,7 +36,6 @@ export type CrdtFigures = {
   partition: {
     /** How many of the concurrent updates every node shows in the end. */
     kept: number
-    bytesPerUpdate: number
     /** From the heal to the last change of any replica. Null if the replicas still disagreed in the end. */
     agreeMs: number | null
   } | null
@@ -71,7 +70,6 @@ export async function measureCrdtProgram(
     partition: conflicts
       ? {
           kept: averageBy(conflicts, ({ kept }) => kept),
-          bytesPerUpdate: averageBy(conflicts, ({ bytes }) => bytes) / crdtLoad.updates,
           agreeMs: averageSamples(conflicts.map(({ agreeMs }) => agreeMs)),
         }
       : null,
@@ -121,7 +119,6 @@ async function measureConflicts(program: CrdtProgram, seed: number) {
   const lastChangeAt = result.run.events('learn', 'forget').at(-1)?.at ?? healAt
   return {
     kept: Math.min(...result.countVisible(values)),
-    bytes: sumBytesBetween(result.run, 0, crdtLoad.costMs),
     agreeMs: agrees ? Math.max(0, lastChangeAt - healAt) : null,
   }
 }

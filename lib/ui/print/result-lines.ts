@@ -36,7 +36,7 @@ function renderNextCommand(unfinished: Report[], style: RenderOptions): string[]
   const next = unfinished.find(({ isStub }) => !isStub) ?? unfinished[0]
   if (next === undefined)
     return renderSuggestedCommand(
-      'That completes the track. See which design to use:',
+      'That completes the track. Compare your designs:',
       'npx workbench status',
       style,
     )

@@ -7,7 +7,7 @@ export const compareCommand = {
   summary: 'compare designs side by side',
   examples: {
     compare: 'list the comparisons',
-    'compare --mine': 'which of your own designs to use',
+    'compare --mine': 'measure your own designs',
     'compare push-pull': 'push, pull and push-pull',
     'compare spreading --seed 7': 'with a different seed',
     'compare --all': 'run every comparison',

@@ -1,14 +1,12 @@
-import { formatBytes, formatPercent } from '../../../common/format.ts'
+import { formatBytes, formatFullList, formatPercent } from '../../../common/format.ts'
 import type { ComparisonProgress } from '../../../demos/compare/comparison.ts'
 import { type BroadcastCosts, broadcastFaults, broadcastLoad } from '../../../demos/compare/own-broadcasts.ts'
 import { crdtLoad } from '../../../demos/compare/own-crdts.ts'
 import type { OwnComparison, OwnProgramRow } from '../../../demos/compare/own-programs.ts'
-import { ownSeedCount } from '../../../demos/compare/own-runs.ts'
+import { type OwnProgramProblem, ownSeedCount } from '../../../demos/compare/own-runs.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { formatDuration, formatMetric, padEnd, padStart, wrap } from '../../format/text.ts'
 import { type BarCell, renderBarTable } from './bar-table.ts'
-import { crdtDesigns } from './design-advice.ts'
-import { designQuestion, renderDesignGuide, renderProblems } from './design-guide.ts'
 
 const plotRows = 13
 const axisWidth = 9
@@ -19,19 +17,24 @@ const nodeCount = broadcastLoad.side ** 2
 const unfinished: BarCell = { text: 'stopped' }
 const unfinishedLegend = `"${unfinished.text}" means that the program crashed or hit a limit.`
 
-/** The guide comes last, so that it stays on the screen. */
+const crdtNames: Record<string, string> = {
+  '4.1': 'G-Set',
+  '4.2': '2P-Set',
+  '4.3': 'LWW store',
+  '4.4': 'version vectors',
+  '4.5': 'LWW with metrics',
+  '5.3': 'OR-Set',
+  '5.4': 'escrow',
+  '5.5': 'PN-Counter',
+}
+
 export function renderOwnComparison(comparison: OwnComparison, style: RenderOptions): string[] {
   const { broadcasts, crdts, escrow } = comparison
   const sections = [
     ...(broadcasts.length > 0 ? [renderBroadcastCosts, renderBroadcastFaults] : []),
     ...(crdts.length + escrow.length > 0 ? [renderCrdtFigures] : []),
   ]
-  return [
-    ...sections.flatMap((render) => [...render(comparison, style), '']),
-    style.paint('strong', designQuestion),
-    '',
-    ...renderDesignGuide(comparison, style),
-  ]
+  return sections.flatMap((render) => ['', ...render(comparison, style)]).slice(1)
 }
 
 export function formatOwnProgress(progress: ComparisonProgress | undefined): string {
@@ -126,7 +129,7 @@ export function renderBroadcastFaults({ broadcasts }: OwnComparison, style: Rend
 
 export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: RenderOptions): string[] {
   const { nodes, updates, everyMs, costMs, reAdds, seats } = crdtLoad
-  const getName = ({ task, slug }: OwnProgramRow<unknown>) => `${task} ${crdtDesigns[task]?.name ?? slug}`
+  const getName = ({ task, slug }: OwnProgramRow<unknown>) => `${task} ${crdtNames[task] ?? slug}`
   const shared = renderSection(
     {
       title: 'What your CRDTs cost, and which updates they keep',
@@ -191,6 +194,23 @@ function renderSection<Figures>(
     '',
     ...wrap(paint('quiet', legend), width),
   ]
+}
+
+const problemTexts: Record<OwnProgramProblem, string> = {
+  missing: 'the file is missing',
+  'build-error': 'the program no longer builds',
+  unfinished: 'the program crashed or hit a limit in a run without faults',
+  'wrong-reads': "the program didn't return the expected results in a run without faults",
+}
+
+/** Names the programs that have no figures, and says why. */
+function renderProblems(rows: OwnProgramRow<unknown>[], { width, paint }: RenderOptions): string[] {
+  return Object.entries(problemTexts).flatMap(([problem, text]) => {
+    const tasks = rows.filter((row) => 'problem' in row && row.problem === problem).map(({ task }) => task)
+    return tasks.length === 0
+      ? []
+      : wrap(`${paint('warn', `Not measured: ${formatFullList(tasks)}`)}, because ${text}.`, width)
+  })
 }
 
 const toCountCell = (value: number): BarCell => ({ text: formatMetric(value), value })

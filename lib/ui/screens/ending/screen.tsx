@@ -1,7 +1,6 @@
 import { useCallback } from 'react'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { sanitize, wrap } from '../../format/text.ts'
-import { designQuestion, renderDesignGuide } from '../../pictures/comparison/design-guide.ts'
 import {
   formatOwnProgress,
   renderBroadcastCosts,
@@ -18,7 +17,6 @@ import { type EndingState, type EndingTab, endingTabs } from './state/ending.ts'
 import { type Ending, renderTrackProgress } from './text/ending-text.ts'
 
 const renderers: Record<EndingTab, (ending: Ending, style: RenderOptions) => string[]> = {
-  Guide: ({ comparison }, style) => renderDesignGuide(comparison, style),
   'Broadcast cost': ({ comparison }, style) => renderBroadcastCosts(comparison, style),
   'Broadcast faults': ({ comparison }, style) => renderBroadcastFaults(comparison, style),
   CRDTs: ({ comparison }, style) => renderCrdtFigures(comparison, style),
@@ -38,7 +36,7 @@ export function EndingScreen({ screen: ending }: ScreenProps<'ending'>) {
       ? paint('good', `${symbols.passed} all ${passed} tasks passed`)
       : `${passed} of ${required.length} passed`
   return (
-    <Screen title={designQuestion} status={status}>
+    <Screen title="Which design should I use?" status={status}>
       <Tabs names={endingTabs} selected={ending.tab} />
       <Pane isFocused>
         <ScrollText render={render} resetKey={ending.tab} />

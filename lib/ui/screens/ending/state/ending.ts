@@ -3,7 +3,7 @@ import { cycle } from '../../../viewer/viewer-actions.ts'
 import type { TrackEntry } from '../../track/text/track-text.ts'
 import type { Ending } from '../text/ending-text.ts'
 
-export const endingTabs = ['Guide', 'Broadcast cost', 'Broadcast faults', 'CRDTs', 'Progress'] as const
+export const endingTabs = ['Broadcast cost', 'Broadcast faults', 'CRDTs', 'Progress'] as const
 
 export type EndingTab = (typeof endingTabs)[number]
 
@@ -22,7 +22,7 @@ export type EndingAction =
 
 export const openEnding = (entries: TrackEntry[]): EndingState => ({
   entries,
-  tab: 'Guide',
+  tab: 'Broadcast cost',
   content: { kind: 'measuring' },
 })
 

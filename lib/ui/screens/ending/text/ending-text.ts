@@ -3,9 +3,8 @@ import { formatFullList } from '../../../../common/format.ts'
 import { isOptional, type Task } from '../../../../course/track/task.ts'
 import type { OwnComparison } from '../../../../demos/compare/own-programs.ts'
 import type { RenderOptions } from '../../../format/render-options.ts'
-import { renderSuggestedCommand } from '../../../format/suggested-command.ts'
 import { formatInlineCommand, wrap, wrapIndented } from '../../../format/text.ts'
-import { designQuestion, renderDesignGuide } from '../../../pictures/comparison/design-guide.ts'
+import { renderOwnComparison } from '../../../pictures/comparison/own-comparison.ts'
 import type { TrackEntry } from '../../track/text/track-text.ts'
 
 /** `entries` covers every task. `maxStars` and `allChallenges` are what a task offers. */
@@ -24,14 +23,7 @@ const achievements: Record<number, string> = {
 
 /** Printed once every required task is passed. The verdict comes last, so that it stays on the screen. */
 export function renderEnding({ entries, comparison }: Ending, style: RenderOptions): string[] {
-  return [
-    style.paint('strong', designQuestion),
-    '',
-    ...renderDesignGuide(comparison, style),
-    ...renderSuggestedCommand('All the measurements:', 'npx workbench compare --mine', style),
-    '',
-    ...renderTrackProgress(entries, style),
-  ]
+  return [...renderOwnComparison(comparison, style), '', ...renderTrackProgress(entries, style)]
 }
 
 /** The parts that the learner has finished, and what's left. */

@@ -108,7 +108,7 @@ describe('the ending', () => {
   it('follows the ending after the last pass', async () => {
     const { press } = await renderPass({ isComparable: false, completesTrack: true }, { compare })
     expect(await press()).toContain('completes the track')
-    expect(await press('d')).toContain('[Guide]')
+    expect(await press('d')).toContain('[Broadcast cost]')
     const progress = await press('shift-tab')
     expect(progress).toContain('You passed all 19 tasks, with 0 of 19 stars.')
     expect(progress).not.toContain('npx')
@@ -120,7 +120,8 @@ describe('the ending', () => {
       getProgress: () => ({ status: 'passed', stars: 0, attempts: 1, hints: [] }),
     })
     expect(await press('d')).toContain('all 19 tasks passed')
-    for (const heading of ['idle messages', 'worst', 're-adds']) expect(await press('tab')).toContain(heading)
+    expect(await press()).toContain('idle messages')
+    for (const heading of ['worst', 're-adds']) expect(await press('tab')).toContain(heading)
     expect(await press('esc')).toContain('19 of 19 passed')
   })
 
