@@ -32,6 +32,16 @@ export function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0)
 }
 
+/**
+ * The sample at `fraction` (0 to 1) of the sorted samples, or undefined if there are none. As in Jepsen, it doesn't
+ * interpolate, so the median of an even count is the higher of the middle two.
+ */
+export function quantile(samples: readonly number[], fraction: number): number | undefined {
+  return samples.toSorted((a, b) => a - b)[
+    Math.min(samples.length - 1, Math.floor(fraction * samples.length))
+  ]
+}
+
 /** The length of the prefix of `items` that satisfies `isInPrefix`, by binary search. */
 export function countPrefix<Item>(items: readonly Item[], isInPrefix: (item: Item) => boolean): number {
   let [low, high] = [0, items.length]

@@ -23,7 +23,7 @@ export function formatDuration(ms: number): string {
 }
 
 /** The spread of some samples: "40 ms to 1.2 s", or "40 ms" if they round to the same value. */
-export function formatDurationRange(samples: readonly number[]): string {
+function formatDurationRange(samples: readonly number[]): string {
   return [...new Set([Math.min(...samples), Math.max(...samples)].map(formatDuration))].join(' to ')
 }
 

@@ -1,8 +1,13 @@
 import { sum } from '../../common/collections.ts'
 import type { Run } from '../../grading/checks/run.ts'
-import { broadcastWorkload, findWrites } from '../../grading/checks/values/set-workload.ts'
+import {
+  countIncompleteValues,
+  findMissingCopies,
+  listAckedValues,
+  measureTimeToCoverage,
+} from '../../grading/checks/values/coverage.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
-import { envelopeBytes } from '../../simulator/trace/metrics.ts'
+import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
 /** Only acknowledged values and traffic between nodes count, including replies. */
@@ -13,14 +18,14 @@ export const broadcastMetrics = {
     legend: 'Costs per value include idle rounds, so periodic gossip costs more per value at a lower load.',
     unit: 'count',
     winnerLabel: 'fewest messages',
-    measure: (run) => run.index.serverMessages.length / findAckedWrites(run).length,
+    measure: (run) => run.index.serverMessages.length / listAckedValues(run).length,
   },
   bytesPerValue: {
     id: 'bytesPerValue',
     heading: 'bytes/value',
     unit: 'bytes',
     winnerLabel: 'fewest bytes',
-    measure: (run) => sumBytesBetween(run, 0, Number.POSITIVE_INFINITY) / findAckedWrites(run).length,
+    measure: (run) => measureTraffic(run.index).bytes / listAckedValues(run).length,
   },
   halfCoverageTime: {
     id: 'halfMs',
@@ -50,7 +55,7 @@ export const broadcastMetrics = {
     legend: 'Incomplete values: missing from at least one live node at the end.',
     unit: 'count',
     winnerLabel: 'fewest incomplete values',
-    measure: (run) => findMissingCopies(run).filter((nodes) => nodes.length > 0).length,
+    measure: (run) => countIncompleteValues(run),
   },
   missingCopies: {
     id: 'copiesMissing',
@@ -83,53 +88,25 @@ export function createBytesToConvergeMetric(from: number): ComparisonMetric {
   return {
     id: 'bytesUntilEqual',
     heading: 'bytes to converge',
+    legend: 'Bytes to converge: all traffic during the time to converge.',
     unit: 'bytes',
     winnerLabel: 'fewest bytes to converge',
     measure(run) {
       const convergedAt = findConvergenceTime(run)
-      return convergedAt === undefined ? undefined : sumBytesBetween(run, from, convergedAt)
+      return convergedAt === undefined ? undefined : measureTraffic(run.index, from, convergedAt).bytes
     },
   }
 }
 
 export function measureBytesPerNodeSecond(run: Run, from: number, to: number): number {
-  return sumBytesBetween(run, from, to) / run.trace.plan.nodes.length / ((to - from) / 1000)
-}
-
-/**
- * Milliseconds for a value to spread from its first node to `fraction` of the live nodes, as the median or maximum
- * over all acknowledged values. Undefined if that value never spread that far.
- */
-export function measureTimeToCoverage(
-  run: Run,
-  fraction: number,
-  statistic: 'median' | 'worst',
-): number | undefined {
-  const { liveNodes } = run.index
-  const targetCount = Math.ceil(fraction * liveNodes.size)
-  const times = findAckedWrites(run)
-    .map(({ value }) => {
-      const arrivals = [...run.replicas.learned(value)]
-        .map(([node, { at }]) => ({ node, at }))
-        .sort((a, b) => a.at - b.at)
-      const last = arrivals.filter(({ node }) => liveNodes.has(node))[targetCount - 1]
-      return (last?.at ?? Number.POSITIVE_INFINITY) - (arrivals[0]?.at ?? 0)
-    })
-    .sort((a, b) => a - b)
-  const time = statistic === 'median' ? times[Math.floor(times.length / 2)] : times.at(-1)
-  return time === undefined || !Number.isFinite(time) ? undefined : time
-}
-
-/** For each acknowledged value, lists the live nodes that lack it at the end. */
-function findMissingCopies(run: Run): string[][] {
-  return findAckedWrites(run).map(({ value }) => run.replicas.nodesMissing(value))
+  return measureTraffic(run.index, from, to).bytes / run.trace.plan.nodes.length / ((to - from) / 1000)
 }
 
 /** Milliseconds from the last write, heal or restart to convergence. Undefined if the nodes never converge. */
 function measureTimeToConverge(run: Run): number | undefined {
   const convergedAt = findConvergenceTime(run)
   if (convergedAt === undefined) return undefined
-  const lastWrite = Math.max(...findAckedWrites(run).map(({ at }) => at))
+  const lastWrite = Math.max(...listAckedValues(run).map(({ at }) => at))
   const recoveryTimes = run.trace.events.flatMap((event) =>
     event.kind === 'heal' || (event.kind === 'start' && event.isRestart) ? [event.at] : [],
   )
@@ -138,7 +115,7 @@ function measureTimeToConverge(run: Run): number | undefined {
 
 /** The mean over all restarts. Each node may restart only once, after the last write. */
 function measureTimeToCatchUp(run: Run): number | undefined {
-  const writes = findAckedWrites(run)
+  const writes = listAckedValues(run)
   const delays = run
     .events('start')
     .filter(({ isRestart }) => isRestart)
@@ -155,25 +132,11 @@ function findLastArrival(run: Run, node: string, value: Value): number {
 
 /** The time after which every live node always holds every acknowledged value. */
 function findConvergenceTime(run: Run): number | undefined {
-  const arrivalTimes = findAckedWrites(run).flatMap(({ value }) =>
+  const arrivalTimes = listAckedValues(run).flatMap(({ value }) =>
     run.liveNodes.map((node) => findLastArrival(run, node, value)),
   )
   const latest = Math.max(...arrivalTimes)
   return Number.isFinite(latest) ? latest : undefined
-}
-
-function findAckedWrites(run: Run): { value: Value; at: number }[] {
-  return [...findWrites(run, broadcastWorkload)].flatMap(([value, operations]) => {
-    const ack = operations.find((operation) => operation.reply?.body.type === 'broadcast_ok')?.reply
-    return ack === undefined ? [] : [{ value, at: ack.at }]
-  })
-}
-
-export function sumBytesBetween({ index }: Run, from: number, to: number): number {
-  let bytes = 0
-  for (const { event } of index.serverMessages)
-    if (from <= event.at && event.at <= to) bytes += envelopeBytes(event.src, event.dest, event.body)
-  return bytes
 }
 
 /** A broadcast run's usual figures, for a debrief. A time is null if the values never reached every live node. */

@@ -1,4 +1,5 @@
 import type { Run } from '../../grading/checks/run.ts'
+import { measureTimeToCoverage } from '../../grading/checks/values/coverage.ts'
 import { broadcastObserver } from '../../grading/scenarios/broadcast.ts'
 import { definePlans } from '../../grading/scenarios/define-plans.ts'
 import { broadcastRequest } from '../../grading/scenarios/periodic.ts'
@@ -6,8 +7,9 @@ import { pickRandom, randomDistinctValues, toShuffled } from '../../grading/scen
 import { gridTopology } from '../../grading/scenarios/topologies.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import { createRng } from '../../simulator/random.ts'
+import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import type { Fault, PlanDraft } from '../../simulator/trace/plan.ts'
-import { measureDelivery, measureTimeToCoverage, sumBytesBetween } from './broadcast-metrics.ts'
+import { measureDelivery } from './broadcast-metrics.ts'
 import { createHalvesFault } from './halves.ts'
 import { averageBy, listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
 import { averageSamples } from './winners.ts'
@@ -136,14 +138,11 @@ function buildPlan(contract: Contract, seed: number, faults: Fault[], until: num
 }
 
 function measureRun(run: Run) {
-  const countSent = (from: number, to: number) =>
-    run.messages().filter(({ event }) => from < event.at && event.at <= to).length
   // A fixed interval would leave out part of a slow program's cost.
   const costsTo = Math.max(idleFrom, run.events('learn').at(-1)?.at ?? 0)
   return {
-    messages: countSent(faultsFrom, costsTo),
-    bytes: sumBytesBetween(run, faultsFrom, costsTo),
-    idleMessages: countSent(idleFrom, idleFrom + broadcastLoad.idleMs),
+    ...measureTraffic(run.index, faultsFrom, costsTo),
+    idleMessages: measureTraffic(run.index, idleFrom, idleFrom + broadcastLoad.idleMs).messages,
     medianMs: measureTimeToCoverage(run, 1, 'median') ?? null,
     delivered: measureDelivery(run),
   }

@@ -9,14 +9,14 @@ import { pickRandom, randInt, randomDistinctValues, times } from '../../grading/
 import { nodeIds } from '../../grading/scenarios/topologies.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import { createRng } from '../../simulator/random.ts'
+import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import { listReadRequests } from '../../simulator/trace/plan.ts'
-import { sumBytesBetween } from './broadcast-metrics.ts'
 import type { CrdtClient } from './crdt-clients.ts'
 import { createHalvesFault } from './halves.ts'
 import { averageBy, listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
 import { averageSamples } from './winners.ts'
 
-/** Costs cover the first `costMs`. Clients read `settleMs` after the last update or the heal. */
+/** Costs cover `costMs` from the first update. Clients read `settleMs` after the last update or the heal. */
 export const crdtLoad = {
   nodes: 5,
   updates: 10,
@@ -34,8 +34,8 @@ export type CrdtFigures = {
   bytesPerUpdate: number
   /** Null if a run didn't finish. */
   partition: {
-    /** How many of the concurrent updates every node shows in the end. */
-    kept: number
+    /** How many of the concurrent updates every node shows in the end. Null if the replicas still disagreed. */
+    kept: number | null
     /** From the heal to the last change of any replica. Null if the replicas still disagreed in the end. */
     agreeMs: number | null
   } | null
@@ -69,7 +69,7 @@ export async function measureCrdtProgram(
     bytesPerUpdate: averageBy(costs, ({ bytes }) => bytes) / crdtLoad.updates,
     partition: conflicts
       ? {
-          kept: averageBy(conflicts, ({ kept }) => kept),
+          kept: averageSamples(conflicts.map(({ kept }) => kept)),
           agreeMs: averageSamples(conflicts.map(({ agreeMs }) => agreeMs)),
         }
       : null,
@@ -90,8 +90,7 @@ async function measureCosts(program: CrdtProgram, seed: number) {
   const result = await runAndRead(program, seed, keys, { requests, readAt: updatesEndAt + crdtLoad.settleMs })
   return (
     result && {
-      messages: result.run.messages().filter(({ event }) => event.at <= crdtLoad.costMs).length,
-      bytes: sumBytesBetween(result.run, 0, crdtLoad.costMs),
+      ...measureTraffic(result.run.index, getUpdateTime(0), getUpdateTime(0) + crdtLoad.costMs),
       isComplete: result.countVisible(values).every((count) => count === values.length),
     }
   )
@@ -118,7 +117,7 @@ async function measureConflicts(program: CrdtProgram, seed: number) {
   const agrees = values.every((value) => new Set(result.countVisible([value])).size === 1)
   const lastChangeAt = result.run.events('learn', 'forget').at(-1)?.at ?? healAt
   return {
-    kept: Math.min(...result.countVisible(values)),
+    kept: agrees ? Math.min(...result.countVisible(values)) : null,
     agreeMs: agrees ? Math.max(0, lastChangeAt - healAt) : null,
   }
 }

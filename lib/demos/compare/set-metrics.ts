@@ -1,6 +1,6 @@
 import type { Run } from '../../grading/checks/run.ts'
 import { type Value, valueKey } from '../../simulator/protocol/message.ts'
-import { envelopeBytes } from '../../simulator/trace/metrics.ts'
+import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
 /** Counts the given elements that some live node still holds at the end. */
@@ -27,17 +27,16 @@ export function missingElementsMetric(heading: string, elements: (run: Run) => V
   }
 }
 
-/** The mean size of messages sent between nodes at or after time `from`. */
+/** The mean size of messages sent between nodes from time `from`, when the replicas have their final state. */
 export function messageSizeMetric(from: number): ComparisonMetric {
   return {
     id: 'bytesPerMessage',
-    heading: 'bytes/message',
+    heading: 'final bytes/message',
     unit: 'bytes',
     winnerLabel: 'smallest messages',
     measure({ index }) {
-      const sent = index.serverMessages.filter(({ event }) => event.at >= from)
-      const bytes = sent.reduce((sum, { event }) => sum + envelopeBytes(event.src, event.dest, event.body), 0)
-      return sent.length === 0 ? undefined : bytes / sent.length
+      const { messages, bytes } = measureTraffic(index, from)
+      return messages === 0 ? undefined : bytes / messages
     },
   }
 }

@@ -1,10 +1,11 @@
+import { quantile } from '../../common/collections.ts'
 import { solveInfectAndDie } from '../../theory/exact/infect-and-die.ts'
 import { solveInfectForever } from '../../theory/exact/infect-forever.ts'
 import { type IndexedTrace, memoizePerRun } from '../checks/memoize-per-run.ts'
 import { findGossipRounds } from '../checks/rounds/rounds.ts'
 import { hasPropagation, type NetworkView } from './network-view.ts'
-import type { PropagatedValue } from './propagation.ts'
-import { getOriginTime } from './propagation.ts'
+import type { PresenceInterval, PropagatedValue } from './propagation.ts'
+import { getOriginTime, presenceAt } from './propagation.ts'
 import { carriesValue } from './traffic.ts'
 
 /** The times of one value's events in one round, and the number of nodes expected to have it afterward. */
@@ -73,16 +74,19 @@ export function listRounds(network: NetworkView, value: PropagatedValue): RoundA
   )
 
   for (const { from, hops } of arrivals) rounds[getRound(from, hops)]?.arrivals.push(from)
+  // Two copies can arrive at the same instant, and only one of them is new.
+  const credited = new Set<PresenceInterval>()
   for (const message of network.index.serverMessages) {
     const { src, dest, at } = message.event
     const round = rounds[getRound(at, 1 + (value.presence.get(src)?.[0]?.hops ?? 0))]
     if (round === undefined || !carriesValue(message, value)) continue
     round.sends.push(at)
     round.drops.push(...message.drops.map((drop) => drop.at))
-    const first = value.presence.get(dest)?.[0]
     for (const delivery of message.deliveries) {
-      const isFirst = delivery.at === first?.from && src === first.source
-      if (first && first.from <= delivery.at && !isFirst) round.duplicates.push(delivery.at)
+      const held = presenceAt(value, dest, delivery.at)
+      if (held === undefined) continue
+      if (delivery.at === held.from && src === held.source && !credited.has(held)) credited.add(held)
+      else round.duplicates.push(delivery.at)
     }
   }
   roundsByValue.set(value, rounds)
@@ -108,6 +112,6 @@ function predictReach(network: NetworkView, rounds: number): number[] | undefine
 
 /** The number that at least three quarters of the samples equal, if there is one. */
 function findTypical(samples: number[]): number | undefined {
-  const median = samples.toSorted((a, b) => a - b)[Math.floor(samples.length / 2)]
+  const median = quantile(samples, 0.5)
   return samples.filter((sample) => sample === median).length >= 0.75 * samples.length ? median : undefined
 }

@@ -26,9 +26,7 @@ function summarizeParts({ tally, failure }: Selection, task: string): Part[] {
   const parts = grader.checks.map((check): Part => {
     const counts = getCheckTally(tally, check)
     const failingRuns = check === failure?.check ? [failure.failingRun] : counts.failingRuns
-    // If nothing failed, a check that had nothing to test counts as passed.
-    const skipReasons = failure ? counts.skipReasons : []
-    const result = summarizeCheck(check, task, { ...counts, failingRuns, skipReasons })
+    const result = summarizeCheck(check, task, { ...counts, failingRuns }, failure !== undefined)
     return { check, result, isPlanned: counts.planned > 0 }
   })
   // Stars require a pass, or a program that does nothing would win most of them.

@@ -99,10 +99,12 @@ export type FailingRun = { run: Run; finding: Violation; passesWith?: number }
 
 export type FailedCheck = { check: Check; failingRun: FailingRun }
 
+/** Unless the program `hasFailed` some check, a check that had nothing to test counts as passed. */
 export function summarizeCheck(
   check: Check,
   task: string,
   { evaluated, skipReasons, planned, tooHeavy, failingRuns }: CheckTally,
+  hasFailed: boolean,
 ): CheckResult {
   const [smallest] = sortBySize(failingRuns)
   if (smallest !== undefined) return buildFailedResult(check, task, smallest)
@@ -113,8 +115,9 @@ export function summarizeCheck(
     if (planned === 0) return skip('Not checked: it applies to other scenarios.')
     return skip('Not checked: grading stopped before all runs finished.')
   }
-  if (skipReasons.length === evaluated) return skip(skipReasons[0] as string)
-  return buildResult(check, 'passed', evaluated === 1 ? 'Held in 1 run.' : `Held in all ${evaluated} runs.`)
+  const held = evaluated - skipReasons.length
+  if (held === 0) return buildResult(check, hasFailed ? 'skipped' : 'passed', skipReasons[0] as string)
+  return buildResult(check, 'passed', held === 1 ? 'Held in 1 run.' : `Held in ${held} runs.`)
 }
 
 /** Keeps the first part of each check, in order. */

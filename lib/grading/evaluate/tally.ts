@@ -1,5 +1,4 @@
 import type { RunEnd } from '../../simulator/trace/event.ts'
-import { computeMetrics, type Metrics } from '../../simulator/trace/metrics.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { describeEndlessRetries } from '../checks/network/endless-retries.ts'
@@ -7,7 +6,7 @@ import { describeReplyLoop } from '../checks/network/reply-loops.ts'
 import type { Run } from '../checks/run.ts'
 import type { Check, Grader } from '../grader/grader.ts'
 import type { PlannedRun } from '../grader/planned-runs.ts'
-import type { RunOutcome } from '../report/report.ts'
+import type { Report, RunOutcome } from '../report/report.ts'
 import {
   type CheckTally,
   type FailedCheck,
@@ -16,6 +15,7 @@ import {
   type RunEvaluation,
   tryOr,
 } from './evaluate.ts'
+import { computeMetrics } from './run-metrics.ts'
 import { classifyRun } from './run-outcome.ts'
 
 /** What the runs so far have shown. */
@@ -41,7 +41,7 @@ export type Tally = Readonly<{
   missedGoal?: FailedCheck | undefined
   endlessRetries?: string | undefined
   /** The first run of the featured scenario. */
-  featured?: { trace: Trace; metrics: Metrics } | undefined
+  featured?: { trace: Trace; metrics: Report['metrics'] } | undefined
   /** Displayed if the featured scenario didn't run. */
   lastTrace?: Trace
   /** The generated plans that weren't counted, because our solution fails them too. */
@@ -104,7 +104,7 @@ export function addRun(tally: Tally, evaluation: RunEvaluation): Tally {
       stoppedRun: tally.stoppedRun ?? run,
       unfinished: [...tally.unfinished, { plan: trace.plan, end: trace.end }],
     }),
-    ...(isFeatured && { featured: { trace, metrics: computeMetrics(run.index, grader.writeType) } }),
+    ...(isFeatured && { featured: { trace, metrics: computeMetrics(run, grader) } }),
     ...(standing !== 'incorrect' &&
       isFinished && {
         missedGoal: tally.missedGoal ?? findMissedGoal(grader, run),

@@ -1,3 +1,4 @@
+import { quantile } from '../../common/collections.ts'
 import { formatShortTime } from '../../common/format.ts'
 import { memoizePerRun } from '../checks/memoize-per-run.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
@@ -49,15 +50,9 @@ export function describeMedian(comparison: ReplicaComparison): string {
   const spreads = comparison.items
     .filter((item) => isComplete(item) && (item.entries[0]?.written?.at ?? 0) >= from)
     .map((item) => measureSpread(comparison, item))
-  if (spreads.length === 0) return ''
-  return `, median ${formatShortTime(getMedian(spreads))} (limit ${formatShortTime(medianMs)})`
-}
-
-function getMedian(numbers: number[]): number {
-  const sorted = numbers.toSorted((a, b) => a - b)
-  return (
-    ((sorted[Math.floor((sorted.length - 1) / 2)] ?? 0) + (sorted[Math.floor(sorted.length / 2)] ?? 0)) / 2
-  )
+  const median = quantile(spreads, 0.5)
+  if (median === undefined) return ''
+  return `, median ${formatShortTime(median)} (limit ${formatShortTime(medianMs)})`
 }
 
 /** How many values usually spread at once. It holds for the whole run, so that the table's rows keep their pace. */
@@ -65,5 +60,5 @@ export const measureConcurrency = memoizePerRun(({ propagation: { values } }: Ne
   const spreads = values.map((value) => measureValueSpread(value, [...value.presence.keys()], Infinity))
   const duration =
     (values.findLast(({ written }) => written)?.written?.at ?? 0) - (values[0]?.written?.at ?? 0)
-  return values.length * Math.min(1, getMedian(spreads) / Math.max(1, duration))
+  return values.length * Math.min(1, (quantile(spreads, 0.5) ?? 0) / Math.max(1, duration))
 })

@@ -1,8 +1,8 @@
-import { sum } from '../../common/collections.ts'
 import { formatDuration, formatPercent, formatPortion } from '../../common/format.ts'
 import { detectSchedule, listRounds } from '../cluster/gossip-rounds.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { formatValueLabel, type PropagatedValue } from '../cluster/propagation.ts'
+import { carriesValue, deliveryStatusAt } from '../cluster/traffic.ts'
 import type { FrameColumn, FrameRow, TableFrame } from './frame.ts'
 import { sliceAround } from './window.ts'
 
@@ -42,14 +42,10 @@ export function buildRoundsFrame(
     }
   })
   const { before, visible, after } = sliceAround(rows, current, Math.max(1, maxRows))
-  const inFlight = sum(
-    rounds
-      .slice(1)
-      .map(
-        ({ sends, arrivals, duplicates, drops }) =>
-          count(sends) - count([...arrivals, ...duplicates, ...drops]),
-      ),
-  )
+  const inFlight = network.index.serverMessages.filter(
+    (message) =>
+      message.event.at <= at && deliveryStatusAt(message, at) === 'in flight' && carriesValue(message, value),
+  ).length
   return {
     headline: `Value ${formatValueLabel(value)} reached ${reached} of ${size} nodes${inFlight > 0 ? `, with ${inFlight} in flight` : ''}`,
     marks: [],

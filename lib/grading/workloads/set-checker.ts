@@ -1,3 +1,4 @@
+import { quantile } from '../../common/collections.ts'
 import { type Json, valueKey } from '../../simulator/protocol/message.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import type { WorkloadResult } from './workload-result.ts'
@@ -61,16 +62,14 @@ export function checkSetWorkload(
     if (lastAbsent !== undefined && lastAbsent.invokedAt >= (lastPresent?.invokedAt ?? 0)) lost.push(value)
     else if (lastPresent === undefined) neverRead.push(value)
     else {
-      const latency = lastAbsent === undefined ? 0 : lastAbsent.invokedAt - knownAt
+      // Jepsen truncates to whole milliseconds before it decides whether a value was stale.
+      const latency = lastAbsent === undefined ? 0 : Math.floor(lastAbsent.invokedAt - knownAt)
       latencies.push(latency)
       if (latency > 0) staleCount++
     }
   }
-  latencies.sort((a, b) => a - b)
   const phantoms = [...unwritten.values()]
   const isInvalid = lost.length + duplicates.size + phantoms.length > 0
-  const quantile = (fraction: number) =>
-    Math.round(latencies[Math.min(latencies.length - 1, Math.floor(fraction * latencies.length))] ?? 0)
   return {
     valid: isInvalid ? false : latencies.length > 0 || 'unknown',
     attemptCount: writes.length,
@@ -82,12 +81,10 @@ export function checkSetWorkload(
     neverRead,
     duplicates: [...duplicates],
     phantoms,
-    stableLatencies: {
-      0: quantile(0),
-      0.5: quantile(0.5),
-      0.95: quantile(0.95),
-      0.99: quantile(0.99),
-      1: quantile(1),
-    },
+    ...(latencies.length > 0 && {
+      stableLatencies: Object.fromEntries(
+        [0, 0.5, 0.95, 0.99, 1].map((fraction) => [fraction, quantile(latencies, fraction) as number]),
+      ),
+    }),
   }
 }

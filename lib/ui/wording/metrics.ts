@@ -6,13 +6,8 @@ import { formatDuration, formatMetric, sanitize } from '../format/text.ts'
 export function listMetrics({ metrics }: Report): { name: string; text: string }[] {
   // Single-node tasks have no network metrics to show.
   if (Object.entries(metrics).every(([name, value]) => name === 'operations' || value === 0)) return []
-  return Object.entries(metrics)
-    .filter(([name]) => metrics.writes !== 0 || !writeMetrics.includes(name))
-    .map(([name, value]) => formatMetricRow(name, value))
+  return Object.entries(metrics).map(([name, value]) => formatMetricRow(name, value))
 }
-
-/** Hidden for runs without writes. */
-const writeMetrics = ['writes', 'msgsPerWrite', 'medianPropagationMs', 'maxPropagationMs']
 
 /** Turns a key such as "medianPropagationMs" into the label "median propagation" and a formatted duration. */
 function formatMetricRow(name: string, value: number): { name: string; text: string } {

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import {
   createBytesToConvergeMetric,
   measureBytesPerNodeSecond,
-  measureTimeToCoverage,
   broadcastMetrics as metrics,
 } from '../../../lib/demos/compare/broadcast-metrics.ts'
+import { measureTimeToCoverage } from '../../../lib/grading/checks/values/coverage.ts'
 import { isolateNode } from '../../../lib/grading/scenarios/partitions.ts'
 import { envelopeBytes } from '../../../lib/simulator/trace/metrics.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
@@ -30,6 +30,7 @@ const simulate = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
 
 /** Messages per value for `sendOnceProgram`: the origin sends 3, and each receiver forwards 2. */
 const copies = 9
+const emptyGossip = '{"src":"n1","dest":"n2","body":{"type":"gossip","messages":[]}}'
 
 describe('traffic', () => {
   it('counts messages per value', () => {
@@ -48,12 +49,9 @@ describe('traffic', () => {
   })
 
   it('computes bytes per node per second over an interval', () => {
-    const run = simulate(gossiper)
-    const [first] = run.index.serverMessages
-    if (first === undefined) throw new Error('nothing was sent')
-    // The interval contains one round, in which each node sends three empty arrays.
-    const messageBytes = envelopeBytes(first.event.src, first.event.dest, first.event.body)
-    expect(measureBytesPerNodeSecond(run, 1, 999)).toBeCloseTo((3 * messageBytes) / 0.998)
+    // Each node sends three empty arrays twice a second. A round falls on each end of the interval.
+    const run = simulate(gossiper, { operations: [] })
+    expect(measureBytesPerNodeSecond(run, 1000, 3000)).toBe(6 * emptyGossip.length)
   })
 })
 
@@ -69,6 +67,19 @@ describe('measureTimeToCoverage', () => {
     // Rounds run every 500 ms. Two values just miss a round, and the third waits 400 ms.
     expect(measureTimeToCoverage(run, 1, 'worst')).toBe(510)
     expect(measureTimeToCoverage(run, 1, 'median')).toBe(510)
+  })
+
+  it('tells half the nodes from all of them, and the median from the slowest', () => {
+    const topology = { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2', 'n4'], n4: ['n3'] }
+    // The values reach n2 at 510 ms, and n4 two rounds later.
+    const run = simulate(gossiper, {
+      topology,
+      operations: [100, 200, 400].map((at) => broadcast(at, 'n1', at)),
+    })
+    const { halfCoverageTime, medianLatency, maxLatency } = metrics
+    expect([halfCoverageTime, medianLatency, maxLatency].map(({ measure }) => measure(run))).toEqual([
+      310, 1310, 1410,
+    ])
   })
 
   it("doesn't count a crashed node in place of a live one", () => {
@@ -107,10 +118,19 @@ describe('under faults', () => {
     expect(metrics.convergenceTime.measure(simulate(main, { faults: [fault] }))).toBe(ms)
   })
 
+  it('averages the time from each restart to the round that refills the node', () => {
+    const faults: Fault[] = [
+      { kind: 'crash', node: 'n3', at: 3100, restartAt: 3200 },
+      { kind: 'crash', node: 'n4', at: 4300, restartAt: 4400 },
+    ]
+    expect(metrics.catchUpTime.measure(simulate(gossiper, { faults }))).toBe((310 + 110) / 2)
+    expect(metrics.catchUpTime.measure(simulate(sendOnceProgram, { faults }))).toBeUndefined()
+  })
+
   it('counts the bytes sent until convergence', () => {
     const healed = simulate(gossiper, { faults: [partition] })
-    const sent = healed.index.serverMessages.filter(({ event }) => event.at >= 4000 && event.at <= 4010)
-    const bytes = sent.reduce((sum, { event }) => sum + envelopeBytes(event.src, event.dest, event.body), 0)
+    // One round of 12 messages. n4 has neither value, because it was cut off before the round at 1.5 s.
+    const bytes = 12 * emptyGossip.length + 9 * '1001,1002'.length
     expect(createBytesToConvergeMetric(4000).measure(healed)).toBe(bytes)
     expect(createBytesToConvergeMetric(0).measure(simulate(storeOnlyProgram))).toBeUndefined()
   })

@@ -83,7 +83,7 @@ it('skips the later checks after a malformed reply', () => {
 })
 
 describe('summarizeCheck', () => {
-  function summarize(runs: Run[], planned = runs.length) {
+  function summarize(runs: Run[], planned = runs.length, hasFailed = true) {
     const tally: CheckTally = {
       evaluated: runs.length,
       skipReasons: [],
@@ -96,7 +96,7 @@ describe('summarizeCheck', () => {
       if (finding.kind === 'skipped') tally.skipReasons.push(finding.skipReason)
       if (finding.kind === 'fails') tally.failingRuns.push({ run, finding })
     }
-    return summarizeCheck(lostValuesCheck, '1.1', tally)
+    return summarizeCheck(lostValuesCheck, '1.1', tally, hasFailed)
   }
   const passing = [runSmallScenario(solution), runLargeScenario(solution)]
   const small = runSmallScenario(storeOnlyProgram, 5)
@@ -106,7 +106,7 @@ describe('summarizeCheck', () => {
     expect(summarize(passing)).toMatchObject({ status: 'passed' })
   })
 
-  it('skips a check that no run exercised', () => {
+  it('skips a check that no run exercised, and counts only the runs that did', () => {
     const run = runSmallScenario((node) =>
       node.on('broadcast', () => {
         throw node.error(11)
@@ -115,6 +115,8 @@ describe('summarizeCheck', () => {
     const { status, message } = summarize([run])
     expect({ kind: status, skipReason: message }).toEqual(lostValuesCheck.evaluate(run))
     expect(status).toBe('skipped')
+    expect(summarize([run], 1, false)).toMatchObject({ status: 'passed', message })
+    expect(summarize([run, ...passing]).message).toMatch(/\b2\b/)
   })
 
   it('reports the smallest failing run, in any order', () => {

@@ -173,3 +173,45 @@ it('takes no side while either of two writes may win', async () => {
     { mark: 'diverged', nodes: ['n1', 'n2'] },
   ])
 })
+
+describe('the totals of three nodes that lose every message', () => {
+  it("sums a counter's adds, by node and overall", async () => {
+    const requests = [5, -2].map((delta): Request => [100, 'n1', { type: 'add', delta }])
+    const frame = frameAt(
+      await play('5-beyond-the-track/5-pn-counter', 'solution', requests, { loss: 1 }),
+      200,
+    )
+    expect(frame.headline).toMatch(/^1 of 3 /)
+    expect(findCell(frame, 'expected', 'sum').text).toBe('3')
+    expect(['n1', 'n2'].map((node) => findCell(frame, node, 'added here').text)).toEqual(['3', '0'])
+  })
+
+  it('counts an overwritten key once', async () => {
+    const requests = ['x', 'x', 'y'].map(
+      (key, value): Request => [100 + value, 'n1', { type: 'write', key, value }],
+    )
+    const frame = frameAt(await play('4-epidemic-crdts/3-lww-kv', 'solution', requests, { loss: 1 }), 200)
+    expect(frame.headline).toMatch(/^0 of 2 /)
+    expect(findCell(frame, 'correct', '"x"').text).toBe('1/3')
+  })
+
+  it('counts a removed value as expected where it is absent', async () => {
+    const requests: Request[] = [
+      [100, 'n1', { type: 'add', element: 1 }],
+      [110, 'n1', { type: 'add', element: 2 }],
+      [120, 'n1', { type: 'remove', element: 1 }],
+    ]
+    expect(
+      frameAt(await play('4-epidemic-crdts/2-twopset', 'solution', requests, { loss: 1 }), 200).headline,
+    ).toMatch(/^1 of 2 /)
+  })
+
+  it('counts no membership list as accurate just after a crash', async () => {
+    const trace = await play('5-beyond-the-track/1-swim', 'solution', [], {
+      loss: 1,
+      faults: [{ kind: 'crash', node: 'n3', at: 100 }],
+    })
+    expect(frameAt(trace, 99).headline).toMatch(/^3 of 3 /)
+    expect(frameAt(trace, 101).headline).toMatch(/^0 of 2 /)
+  })
+})

@@ -139,7 +139,7 @@ export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: Rende
       getCells: ({ messagesPerUpdate, bytesPerUpdate, partition, reAdded }) => [
         toCountCell(messagesPerUpdate),
         toBytesCell(bytesPerUpdate),
-        partition ? toShareCell(partition.kept, updates) : unfinished,
+        partition?.kept === null ? { text: '-' } : toShareCell(partition?.kept ?? null, updates),
         partition ? toTimeCell(partition.agreeMs) : unfinished,
         reAdded === undefined ? { text: '-' } : toShareCell(reAdded, reAdds),
       ],

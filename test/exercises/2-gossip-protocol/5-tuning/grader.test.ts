@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
 import { planLoad } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
+import { computeMetrics } from '../../../../lib/grading/evaluate/run-metrics.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
-import { computeMetrics } from '../../../../lib/simulator/trace/metrics.ts'
 import flood from '../../../../solutions/2-gossip-protocol/5-tuning/references/flood.ts'
 import tree from '../../../../solutions/2-gossip-protocol/5-tuning/references/tree.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
@@ -12,8 +12,8 @@ import { buildScenarioPlan } from '../../../support/task-grading.ts'
 describe('the reference programs', () => {
   const measure = (main: ProgramMain) =>
     computeMetrics(
-      simulateProgram(main, planLoad(createRng(1, 'comparison'), { from: 1000, to: 4000 })).index,
-      'broadcast',
+      simulateProgram(main, planLoad(createRng(1, 'comparison'), { from: 1000, to: 4000 })),
+      grader,
     )
 
   // 2E − (n − 1) for a flood without echo over a 5×5 grid, and n − 1 for a tree.
