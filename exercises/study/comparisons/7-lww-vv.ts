@@ -31,7 +31,7 @@ const metrics: ComparisonMetric[] = [
     unit: 'count',
     measure: countFinalCarts,
   },
-  messageSizeMetric(0),
+  messageSizeMetric(lossWorkload.writesTo + 500),
 ]
 
 function createTrial(name: string, title: string, params: LostWriteParams): ComparisonTrial {

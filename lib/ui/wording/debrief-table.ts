@@ -35,7 +35,7 @@ function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderO
       row < y.limitCells && column < x.limitCells ? shade : ' ',
     ),
   )
-  const notes = new Set([`${shade} in budget`])
+  const notes = new Set([`${shade} in both limits`])
   let offScale = 0
   for (const row of table.rows) {
     const [column, line] = [x.locate(row), cells[y.locate(row) ?? -1]]
