@@ -41,6 +41,7 @@ export async function buildCommandLine() {
     entryPoints: [
       { in: 'bin/workbench.ts', out: 'workbench' },
       { in: 'lib/cli/commands/class/worker.ts', out: 'class-worker' },
+      { in: 'lib/demos/fanout/worker.ts', out: 'fanout-worker' },
       { in: 'lib/testing/main.ts', out: 'testing' },
       ...(await findExerciseEntryPoints()),
     ],

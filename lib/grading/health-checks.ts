@@ -31,6 +31,7 @@ export function checkInstallation(): HealthStatus {
     'runner.cjs',
     'sandbox-packages.json',
     'class-worker.js',
+    'fanout-worker.js',
     join('types', 'gossip-workbench.d.ts'),
   ]
   const missing = required.find((file) => !existsSync(join(dist, file)))

@@ -1,5 +1,6 @@
 import type { RoundLimit, SolverMethod } from './delivery.ts'
 import type { GossipParams } from './exact/gossip-params.ts'
+import type { SendLimit } from './exact/send-limit.ts'
 
 /** The absolute error of pAll and the relative error of pMiss. Undefined outside the tested range. */
 export type ErrorBounds = { pAll: number; pMiss: number } | undefined
@@ -14,12 +15,12 @@ const maxTestedRounds = 200
  * 1e-11 and report ten times that. The hybrid solver ignores third moments, which are O(1/N).
  */
 export function getErrorBounds(
-  { nodes, fanout }: GossipParams,
+  { nodes, fanout, maxSends: sends = fanout }: GossipParams & SendLimit,
   method: SolverMethod,
   rounds: RoundLimit,
 ): ErrorBounds {
   if (method === 'exact') return { pAll: 1e-10, pMiss: 1e-10 }
-  if (fanout > maxTestedFanout || (rounds !== 'inf' && rounds > maxTestedRounds)) return undefined
+  if (sends > maxTestedFanout || (rounds !== 'inf' && rounds > maxTestedRounds)) return undefined
   const size = Math.min(nodes, maxTestedNodes)
-  return { pAll: 5 / size, pMiss: (fanout + 4) / size }
+  return { pAll: 5 / size, pMiss: (sends + 4) / size }
 }

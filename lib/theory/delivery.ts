@@ -2,13 +2,14 @@ import { solveToExtinction } from './exact/extinction.ts'
 import { countLiveNodes, type GossipParams, type ReachStats } from './exact/gossip-params.ts'
 import { solveInfectAndDie } from './exact/infect-and-die.ts'
 import { createConstantReach, solveInfectForever } from './exact/infect-forever.ts'
+import type { SendLimit } from './exact/send-limit.ts'
 import { solveHybridExtinction } from './hybrid/extinction.ts'
 import { estimateRounds, solveHybridRounds } from './hybrid/rounds.ts'
 
 /** forever: an informed node sends in every round. once: it sends only in the round after it's informed. */
 export type InfectionModel = 'forever' | 'once'
 
-/** "inf" runs until no senders remain, so it requires the "once" model. */
+/** "inf" runs until no senders remain, so it requires the "once" model or a send limit. */
 export type RoundLimit = number | 'inf'
 
 /** "estimate" is fast but rough, and only provides starting points for searches. */
@@ -25,36 +26,69 @@ const maxMultiplications = 2.5e8
 /** Larger clusters always exceed the budget. */
 const maxExactNodes = 20_000
 
-/** Computes how far a message spreads. The exact method returns undefined if it exceeds its budget. */
+/** One way to configure gossip. Only the "forever" model takes `maxSends`. */
+export type GossipSetting = GossipParams & SendLimit & { model: InfectionModel; rounds: RoundLimit }
+
+/** Uses the exact solver if it fits its budget. */
+export function solveDelivery(setting: GossipSetting): {
+  method: 'exact' | 'hybrid'
+  delivery: DeliveryStats
+} {
+  const { model, rounds } = setting
+  const delivery = computeDelivery(setting, model, rounds, 'exact')
+  if (delivery !== undefined) return { method: 'exact', delivery }
+  return { method: 'hybrid', delivery: computeDelivery(setting, model, rounds, 'hybrid') }
+}
+
+/**
+ * Computes how far a message spreads. The exact method returns undefined if it exceeds its budget. Throws a RangeError
+ * if both sends and rounds are limited, which has no solver, or if the nodes would never stop.
+ */
 export function computeDelivery(
-  params: GossipParams,
+  params: GossipParams & SendLimit,
   model: InfectionModel,
   rounds: RoundLimit,
   method: 'hybrid' | 'estimate',
 ): DeliveryStats
 export function computeDelivery(
-  params: GossipParams,
+  params: GossipParams & SendLimit,
   model: InfectionModel,
   rounds: RoundLimit,
   method: SolverMethod,
 ): DeliveryStats | undefined
 export function computeDelivery(
-  params: GossipParams,
+  params: GossipParams & SendLimit,
   model: InfectionModel,
   rounds: RoundLimit,
   method: SolverMethod,
 ): DeliveryStats | undefined {
-  const byRound = solveByRound(params, model, rounds, method)
-  if (byRound === undefined) return undefined
+  const solved = solveByRound(params, model, rounds, method)
+  if (solved === undefined) return undefined
+  const byRound = isDeliveryCertain(params) ? solved : solved.map(keepMissPossible)
+  const sends = params.fanout === 0 ? 0 : (params.maxSends ?? params.fanout)
   return {
     reach: byRound.at(-1) as ReachStats,
     byRound,
-    messages: params.fanout * countSenders(byRound, countLiveNodes(params), model, rounds),
+    messages: sends * countSenders(byRound, countLiveNodes(params), model, rounds),
+  }
+}
+
+/** Unless the source sends to every peer at once, all senders might skip the same node in every round. */
+export function isDeliveryCertain(params: GossipParams & SendLimit): boolean {
+  return countLiveNodes(params) === 1 || reachesAllInOneRound(params)
+}
+
+/** A tiny probability underflows to 0, which would claim certainty. */
+function keepMissPossible({ pAll, pMiss, missed }: ReachStats): ReachStats {
+  return {
+    pAll: Math.min(1, pAll),
+    pMiss: Math.max(pMiss, Number.MIN_VALUE),
+    missed: Math.max(missed, Number.MIN_VALUE),
   }
 }
 
 function solveByRound(
-  params: GossipParams,
+  params: GossipParams & SendLimit,
   model: InfectionModel,
   rounds: RoundLimit,
   method: SolverMethod,
@@ -62,13 +96,15 @@ function solveByRound(
   const alive = countLiveNodes(params)
   if (method === 'exact' && alive > maxExactNodes && !reachesAllInOneRound(params)) return undefined
   if (rounds === 'inf') {
-    if (model === 'forever') throw new RangeError('The "forever" model requires a round limit.')
+    if (model === 'forever' && params.maxSends === undefined)
+      throw new RangeError('The "forever" model requires a round limit or a send limit.')
     const initial = createConstantReach(alive, 0)
     if (reachesAllInOneRound(params)) return [...initial, { pAll: 1, pMiss: 0, missed: 0 }]
     const end =
       method === 'exact' ? solveToExtinction(params, maxMultiplications) : solveHybridExtinction(params)
     return end && [...initial, end]
   }
+  if (params.maxSends !== undefined) throw new RangeError('A send limit requires unlimited rounds.')
   if (reachesAllInOneRound(params)) {
     return createConstantReach(alive, rounds).map((reach, round) =>
       round === 0 ? reach : { pAll: 1, pMiss: 0, missed: 0 },
@@ -80,8 +116,8 @@ function solveByRound(
   return (model === 'forever' ? solveInfectForever : solveInfectAndDie)(params, rounds, maxMultiplications)
 }
 
-function reachesAllInOneRound({ nodes, fanout, loss }: GossipParams): boolean {
-  return fanout === nodes - 1 && loss === 0
+function reachesAllInOneRound({ nodes, fanout, loss, maxSends = fanout }: GossipParams & SendLimit): boolean {
+  return Math.min(fanout, maxSends) === nodes - 1 && loss === 0
 }
 
 /** The expected number of senders, summed over all rounds. */

@@ -1,96 +1,102 @@
+// Simulates the spread of one message. The last `crashed` nodes never learn it.
+
 import type { Rng } from '../simulator/random.ts'
+import type { GossipSetting } from './delivery.ts'
+import { PeerSampler } from './peer-sampler.ts'
+
+/** Runs synchronous rounds. Returns the number of informed nodes after 0, 1, … rounds, until it can't change. */
+export function runEpidemic(setting: GossipSetting, rng: Rng): number[] {
+  const epidemic = new Epidemic(setting, 0, rng)
+  const rounds = setting.rounds === 'inf' ? Number.POSITIVE_INFINITY : setting.rounds
+  const { informed } = epidemic
+  const counts = [1]
+  while (counts.length <= rounds && epidemic.isSpreading) {
+    for (const sender of informed.slice()) epidemic.tick(sender)
+    counts.push(informed.length)
+  }
+  return counts
+}
 
 /**
- * The spread of one message from node 0, for at most `rounds` rounds. In each round, every informed node sends it to
- * `fanout` distinct random peers, or only in its first round if `mode` is "once". Each message is lost with probability
- * `loss`. The last `crashed` nodes never learn it.
+ * Gives each node a periodic timer with an independent, uniform phase. Messages arrive at once, and wait for the
+ * receiver's next tick. Returns the time to inform every live node, in intervals, or undefined if the epidemic dies out.
  */
-export type EpidemicConfig = {
-  nodes: number
-  fanout: number
-  loss: number
-  crashed: number
-  mode: 'push' | 'once'
-  rounds: number
-}
-
-/** Returns the number of informed nodes, including the source. */
-export function runEpidemic(
-  { nodes, fanout, loss, crashed, mode, rounds }: EpidemicConfig,
-  rng: Rng,
-): number {
-  const sampler = new PeerSampler(nodes, fanout, rng)
-  const alive = nodes - crashed
-  // One byte per node, because memory access dominates at a million nodes.
-  const isInformed = new Uint8Array(nodes)
-  const informed = [0]
-  isInformed[0] = 1
-  let firstSender = 0
-  for (let round = 0; round < rounds && firstSender < informed.length; round++) {
-    if (mode === 'push' && informed.length === alive) break
-    const senders = informed.slice(firstSender)
-    if (mode === 'once') firstSender = informed.length
-    for (const sender of senders) {
-      sampler.pick(sender)
-      for (const target of sampler.picked) {
-        const isLost = loss > 0 && rng() < loss
-        if (isLost || target >= alive || isInformed[target] === 1) continue
-        isInformed[target] = 1
-        informed.push(target)
-      }
+export function timeEpidemic(setting: Omit<GossipSetting, 'rounds'>, rng: Rng): number | undefined {
+  const alive = setting.nodes - setting.crashed
+  if (alive === 1) return 0
+  // Nodes are interchangeable, so numbering them by phase and picking a random source replaces an event queue.
+  const epidemic = new Epidemic(setting, Math.floor(rng() * alive), rng)
+  for (let period = 0; epidemic.isSpreading; period++) {
+    for (let node = 0; node < alive; node++) {
+      epidemic.tick(node)
+      if (epidemic.informed.length === alive) return period + drawSortedUniform(node, alive, rng)
     }
   }
-  return informed.length
+  return undefined
 }
 
-/** `delivered` counts the trials that informed every live node. */
-export type TrialCounts = { trials: number; delivered: number }
-
-export function addTrials(tally: TrialCounts, trials: number, config: EpidemicConfig, rng: Rng): TrialCounts {
-  let delivered = tally.delivered
-  for (let trial = 0; trial < trials; trial++)
-    if (runEpidemic(config, rng) === config.nodes - config.crashed) delivered++
-  return { trials: tally.trials + trials, delivered }
+/** The entry at `index` of `count` sorted uniform numbers. The largest of n is U^(1/n), and the rest lie below it. */
+function drawSortedUniform(index: number, count: number, rng: Rng): number {
+  let logarithm = 0
+  for (let rank = count; rank > index; rank--) logarithm += Math.log(rng()) / rank
+  return Math.exp(logarithm)
 }
 
-/** Above this fanout, a lookup table detects duplicates faster than a linear scan. */
-const maxScanFanout = 24
+/** Roughly how many messages one run sends: until the nodes stop, or a coupon collector would have every node. */
+export function estimateRunCost(setting: Omit<GossipSetting, 'rounds'>): number {
+  const { nodes, loss, fanout } = setting
+  return nodes * (1 + Math.min(countUsefulSends(setting), fanout + Math.log(nodes + 1) / (1 - loss)))
+}
 
-/** Samples distinct peers uniformly at random. */
-class PeerSampler {
-  /** The latest sample. Each call to `pick` overwrites it. */
-  readonly picked: Int32Array
-  readonly #nodes: number
+/** The sends per node. It's 0 if none can arrive, so that such a run ends. */
+function countUsefulSends({ model, fanout, loss, maxSends }: Omit<GossipSetting, 'rounds'>): number {
+  if (fanout === 0 || loss === 1) return 0
+  return model === 'once' ? fanout : (maxSends ?? Number.POSITIVE_INFINITY)
+}
+
+class Epidemic {
+  readonly informed: number[] = []
+  /** For each live node, the messages that it may still send, or −1 until it's informed. */
+  readonly #sendsLeft: Float32Array
+  readonly #sends: number
+  readonly #loss: number
+  readonly #sampler: PeerSampler
   readonly #rng: Rng
-  /** For each node, the ID of the last sample that included it. */
-  readonly #lastSampleIds: Int32Array | undefined
-  #sampleId = 0
+  #senders = 0
 
-  constructor(nodes: number, fanout: number, rng: Rng) {
-    this.#nodes = nodes
+  constructor(setting: Omit<GossipSetting, 'rounds'>, source: number, rng: Rng) {
+    this.#sendsLeft = new Float32Array(setting.nodes - setting.crashed).fill(-1)
+    this.#sends = countUsefulSends(setting)
+    this.#loss = setting.loss
+    this.#sampler = new PeerSampler(setting.nodes, setting.fanout, rng)
     this.#rng = rng
-    this.picked = new Int32Array(fanout)
-    this.#lastSampleIds = fanout > maxScanFanout ? new Int32Array(nodes) : undefined
+    this.#inform(source)
   }
 
-  /** Uses rejection sampling, so every set of peers is equally likely. */
-  pick(self: number): void {
-    const { picked } = this
-    this.#sampleId++
-    for (let count = 0; count < picked.length; ) {
-      const drawn = Math.floor(this.#rng() * (this.#nodes - 1))
-      const target = drawn < self ? drawn : drawn + 1
-      if (this.#isNew(target, count)) picked[count++] = target
+  get isSpreading(): boolean {
+    return this.#senders > 0 && this.informed.length < this.#sendsLeft.length
+  }
+
+  /** Sends one round of the node's messages, if it has any. */
+  tick(node: number): void {
+    const sendsLeft = this.#sendsLeft
+    const left = sendsLeft[node] as number
+    if (left <= 0) return
+    const { picked } = this.#sampler
+    const size = Math.min(picked.length, left)
+    sendsLeft[node] = left - size
+    if (left === size) this.#senders--
+    this.#sampler.pick(node, size)
+    for (let index = 0; index < size; index++) {
+      const target = picked[index] as number
+      const isLost = this.#loss > 0 && this.#rng() < this.#loss
+      if (!isLost && sendsLeft[target] === -1) this.#inform(target)
     }
   }
 
-  #isNew(target: number, count: number): boolean {
-    if (this.#lastSampleIds !== undefined) {
-      if (this.#lastSampleIds[target] === this.#sampleId) return false
-      this.#lastSampleIds[target] = this.#sampleId
-      return true
-    }
-    for (let index = 0; index < count; index++) if (this.picked[index] === target) return false
-    return true
+  #inform(node: number): void {
+    this.informed.push(node)
+    this.#sendsLeft[node] = this.#sends
+    if (this.#sends > 0) this.#senders++
   }
 }

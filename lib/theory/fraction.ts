@@ -15,6 +15,8 @@ const maxLength = 40
 export function computeExactFraction(params: GossipParams, rounds: number): string | undefined {
   const alive = countLiveNodes(params)
   if (params.nodes > maxNodes || rounds > maxRounds) return undefined
+  // mathjs rounds a long decimal to a nearby fraction, such as 0.123456789 to 10/81.
+  if (fraction(params.loss).valueOf() !== params.loss) return undefined
   const matrix = Array.from({ length: alive }, (_, w) => computeTransitions(w, params))
   let current = Array.from({ length: alive }, (_, w) => fraction(w === alive - 1 ? 1 : 0))
   for (let round = 0; round < rounds; round++) {

@@ -1,29 +1,28 @@
 import {
   computeDelivery,
   type DeliveryStats,
-  type InfectionModel,
-  type RoundLimit,
+  type GossipSetting,
+  isDeliveryCertain,
   type SolverMethod,
 } from './delivery.ts'
-import { countLiveNodes, type GossipParams } from './exact/gossip-params.ts'
+import { countLiveNodes } from './exact/gossip-params.ts'
+import { getMaxFanout } from './exact/send-limit.ts'
 
 /** The goal is met when pAll ≥ `target`. */
-export type ReachGoal = Omit<GossipParams, 'fanout'> & {
-  model: InfectionModel
-  rounds: RoundLimit
-  target: number
-}
+export type ReachGoal = Omit<GossipSetting, 'fanout'> & { target: number }
 
-/** `minFanout` is null if even sending to every peer misses the target. */
+/** `minFanout` is null if even the largest fanout misses the target. */
 export type MinFanoutResult = {
   minFanout: number | null
   method: 'exact' | 'hybrid'
   deliveryAt(fanout: number): DeliveryStats
+  /** A larger fanout than the answer may exceed the exact solver's budget. */
+  methodAt(fanout: number): 'exact' | 'hybrid'
 }
 
 /** pAll is monotonic in the fanout, so binary search a cheap estimate, then refine it with an accurate solver. */
 export function findMinFanout(goal: ReachGoal): MinFanoutResult {
-  const max = goal.nodes - 1
+  const max = getMaxFanout(goal)
   const min = Math.min(1, max)
   const meetsGoal = ({ reach }: DeliveryStats) => meetsTarget(reach, goal.target)
   const estimate = memoizeSolver(goal, 'estimate')
@@ -42,8 +41,13 @@ export function findMinFanout(goal: ReachGoal): MinFanoutResult {
   // Reports show the answer and the fanout below it, so both must be exact.
   const reportedFanout = minFanout ?? max
   if (minFanout !== undefined && exact(reportedFanout) && exact(Math.max(min, reportedFanout - 1)))
-    return { minFanout, method: 'exact', deliveryAt: (fanout) => exact(fanout) ?? hybrid(fanout) }
-  return { minFanout: search(hybrid) ?? null, method: 'hybrid', deliveryAt: hybrid }
+    return {
+      minFanout,
+      method: 'exact',
+      deliveryAt: (fanout) => exact(fanout) ?? hybrid(fanout),
+      methodAt: (fanout) => (exact(fanout) ? 'exact' : 'hybrid'),
+    }
+  return { minFanout: search(hybrid) ?? null, method: 'hybrid', deliveryAt: hybrid, methodAt: () => 'hybrid' }
 }
 
 /** Allows for rounding error, so that an exact tie meets the target. */
@@ -51,12 +55,10 @@ export function meetsTarget({ pMiss }: { pMiss: number }, target: number): boole
   return target === 1 ? pMiss === 0 : pMiss <= (1 - target) * (1 + 1e-12)
 }
 
-/** Guaranteed delivery requires sending to every peer. With any smaller fanout, all senders might skip the same node. */
 function findGuaranteedFanout(goal: ReachGoal): number | null {
-  const { nodes, loss, rounds } = goal
-  const max = nodes - 1
+  const max = getMaxFanout(goal)
   if (countLiveNodes({ ...goal, fanout: 0 }) === 1) return Math.min(1, max)
-  return loss === 0 && rounds !== 0 ? max : null
+  return isDeliveryCertain({ ...goal, fanout: max }) && goal.rounds !== 0 ? max : null
 }
 
 function memoizeSolver(goal: ReachGoal, method: 'hybrid' | 'estimate'): (fanout: number) => DeliveryStats
@@ -71,14 +73,14 @@ function memoizeSolver(goal: ReachGoal, method: SolverMethod): (fanout: number) 
 }
 
 /** Returns `fanout` and up to two valid fanouts on each side of it. */
-export function listNearbyFanouts(fanout: number, nodes: number): number[] {
-  const first = Math.max(Math.min(1, nodes - 1), fanout - 2)
-  const last = Math.min(nodes - 1, fanout + 2)
+export function listNearbyFanouts(fanout: number, maxFanout: number): number[] {
+  const first = Math.max(Math.min(1, maxFanout), fanout - 2)
+  const last = Math.min(maxFanout, fanout + 2)
   return Array.from({ length: last - first + 1 }, (_, index) => first + index)
 }
 
 /** Exponential search for the smallest integer in [min, max] that passes a monotonic test. Returns null if none does. */
-function findSmallest(test: (value: number) => boolean, min: number, max: number): number | null {
+export function findSmallest(test: (value: number) => boolean, min: number, max: number): number | null {
   let [low, high] = [min - 1, min]
   while (!test(high)) {
     if (high === max) return null

@@ -1,7 +1,7 @@
-import { computeDelivery, type DeliveryStats } from './delivery.ts'
+import { computeDelivery, type DeliveryStats, isDeliveryCertain, solveDelivery } from './delivery.ts'
 import { meetsTarget, type ReachGoal } from './minimum-fanout.ts'
 
-/** `minRounds` is null if the target is unreachable. `delivery` covers at least `minRounds` rounds. */
+/** `minRounds` is null if the target isn't met within `maxRounds`. `delivery` covers at least `minRounds` rounds. */
 export type MinRoundsResult = {
   minRounds: number | null
   method: 'exact' | 'hybrid'
@@ -16,13 +16,8 @@ export function findMinRounds(
   maxRounds = 4096,
 ): MinRoundsResult {
   const { model, target } = goal
-  const solve = (rounds: number): Omit<MinRoundsResult, 'minRounds'> => {
-    const delivery = computeDelivery(goal, model, rounds, 'exact')
-    if (delivery !== undefined) return { delivery, method: 'exact' }
-    return { delivery: computeDelivery(goal, model, rounds, 'hybrid'), method: 'hybrid' }
-  }
-  const nothingArrives = goal.fanout === 0 || goal.loss === 1
-  if (nothingArrives || (model === 'once' && !meetsTargetEventually(goal))) {
+  const solve = (rounds: number) => solveDelivery({ ...goal, rounds })
+  if (goal.fanout === 0 || goal.loss === 1 || !meetsTargetEventually(goal)) {
     const solution = solve(fallbackRounds)
     return { minRounds: meetsTarget(solution.delivery.reach, target) ? 0 : null, ...solution }
   }
@@ -36,8 +31,11 @@ export function findMinRounds(
   }
 }
 
-/** Whether forward-once gossip meets the target given unlimited rounds. */
-function meetsTargetEventually(goal: Omit<ReachGoal, 'rounds'> & { fanout: number }): boolean {
-  const end = computeDelivery(goal, 'once', 'inf', 'exact') ?? computeDelivery(goal, 'once', 'inf', 'hybrid')
-  return meetsTarget(end.reach, goal.target)
+/** Whether some number of rounds meets the target. */
+export function meetsTargetEventually(goal: Omit<ReachGoal, 'rounds'> & { fanout: number }): boolean {
+  const { model, maxSends, fanout, loss, target } = goal
+  if (target === 0 || isDeliveryCertain(goal)) return true
+  if (target === 1 || fanout === 0 || loss === 1) return false
+  if (model === 'forever' && maxSends === undefined) return true
+  return meetsTarget(solveDelivery({ ...goal, rounds: 'inf' }).delivery.reach, target)
 }

@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { benchFanout } from './fanout.ts'
 import { benchGrade } from './grade.ts'
 import { benchHeavy, benchMessages } from './heavy.ts'
 import { benchMerge } from './merge.ts'
@@ -11,6 +12,7 @@ const root = findPackageRoot()
 const [name, argument] = process.argv.slice(2)
 if (name === 'verdict') await benchVerdict(root)
 else if (name === 'grade' && argument !== undefined) await benchGrade(root, path.resolve(argument))
+else if (name === 'fanout') await benchFanout(root)
 else if (name === 'nodes') await benchNodes(root)
 else if (name === 'messages') await benchMessages(root)
 else if (name === 'heavy') await benchHeavy(root)
@@ -19,7 +21,7 @@ else if (name === 'screens') await benchScreens(root)
 else if (name === 'merge') await benchMerge(root, Number(argument ?? 10_000))
 else {
   console.error(
-    'Usage: npm run bench -- verdict | grade <path of another built checkout> | heavy | nodes | messages | memory | screens | merge [learners]',
+    'Usage: npm run bench -- verdict | grade <path of another built checkout> | fanout | heavy | nodes | messages | memory | screens | merge [learners]',
   )
   process.exitCode = 2
 }

@@ -119,6 +119,52 @@ describe('workbench fanout', () => {
     expect(text).toMatch(/\b7\srounds/)
   })
 
+  // The source informs two of its three peers. Then three senders each skip the last node with probability 1/3.
+  it('evaluates a setting that is small enough to count by hand', async () => {
+    const line = '--nodes 4 --fanout 2 --rounds 2'
+    expect(await solve(line)).toMatchObject({
+      pAll: expect.closeTo(26 / 27, 12),
+      pMiss: expect.closeTo(1 / 27, 12),
+      coverage: expect.closeTo(107 / 108, 12),
+      messages: expect.closeTo(8, 12),
+      meetsTarget: false,
+    })
+    const text = await fanout(`${line} --formulas`)
+    expect(text).toMatch(/96\.30% of the time.*▸ 2 +8 +96\.30% +0\.0370 +99\.07% +88\.89%.*Not modeled/s)
+    // The bound is 8/9, which is 2/27 too low.
+    expect(text).toMatch(/suggests\sK\s=\s3\..*88\.89% +7\.41\n/s)
+  })
+
+  // The source picks its one live peer with probability 1/2 in each round.
+  it('counts only live nodes in the coverage and the curve', async () => {
+    const line = '--nodes 3 --crashed 1 --fanout 1 --solve rounds --target 0.75'
+    expect((await solve(line)).table[2]).toMatchObject({ pAll: 0.75, coverage: 0.875, independent: 0.25 })
+    expect(await fanout(line)).toMatch(
+      /▸ 2 +75\.00% +0\.250 +87\.50%.*\n2 │.*\n {2}│ +\S+\n( {2}│█+\n){3}0 └/s,
+    )
+  })
+
+  it('never rounds a possible miss to certainty', async () => {
+    const text = await fanout('--nodes 5 --fanout 3 --rounds 1000 --formulas')
+    expect(text).toContain('<1e-300')
+    expect(text).not.toContain('100.00%')
+  })
+
+  it('cites a preset, and recommends anti-entropy if no setting is enough', async () => {
+    expect(await fanout('--nodes 99 --preset memberlist --rounds inf --trials 200')).toMatch(
+      /97\.11%.*No fanout or number of rounds.*Anti-entropy.*median.*p99.*DefaultLANConfig/s,
+    )
+  })
+
+  it('lets options override a preset, which fits its fanout to a small cluster', async () => {
+    expect(await solve('--nodes 2 --preset memberlist --rounds inf --interval 1')).toMatchObject({
+      fanout: 1,
+      maxSends: 4,
+      pAll: 1,
+      timeMs: { median: expect.closeTo(0.5, 1), p99: expect.closeTo(0.99, 1) },
+    })
+  })
+
   it('reports an unreachable target', async () => {
     const line = '--nodes 100 --target 0.99 --rounds 1 --loss 0.5'
     expect((await solve(line)).minFanout).toBeNull()
@@ -154,7 +200,12 @@ describe('workbench fanout', () => {
     ['--nodes 100000 --rounds 300 --loss 0.9', 'too-long'],
     ['--nodes 10 --rounds inf', 'never-ends'],
     ['--nodes 10 --model sometimes', 'no-such-model'],
-    ['--nodes 10 --fanout 2', 'fanout-given'],
+    ['--nodes 10 --fanout 2 --solve fanout', 'fanout-given'],
+    ['--nodes 10 --fanout 10', 'fanout-too-large'],
+    ['--nodes 10 --max-sends 4 --model once', 'two-send-limits'],
+    ['--nodes 10 --preset memberlist --model once', 'two-send-limits'],
+    ['--nodes 10 --max-sends 4 --formulas', 'no-formulas'],
+    ['--nodes 1000000 --preset memberlist --rounds 10', 'too-large-to-simulate'],
     ['--nodes 10 --solve rounds', 'no-fanout'],
     ['--nodes 10 --solve rounds --fanout 10', 'fanout-too-large'],
     ['--nodes 10 --solve rounds --fanout 2 --rounds 3', 'rounds-given'],

@@ -32,6 +32,44 @@ export function enumerate(params: GossipParams, rounds: number, model: 'forever'
   return reach
 }
 
+/** The same oracle under a send limit. A state lists each node's remaining sends, or −1 if it's uninformed. */
+export function enumerateLimited(params: GossipParams, maxSends: number, rounds: number) {
+  const alive = params.nodes - params.crashed
+  let states = new Map([[[maxSends, ...Array(alive - 1).fill(-1)].join(), 1]])
+  let messages = 0
+  for (let round = 0; round < rounds; round++) {
+    const next = new Map<string, number>()
+    for (const [key, probability] of states) {
+      const sendsLeft = key.split(',').map(Number)
+      let outcomes: [number, number][] = [[0, probability]]
+      for (const [sender, left] of sendsLeft.entries()) {
+        const fanout = Math.max(0, Math.min(left, params.fanout))
+        const recipients = [...enumerateRecipients(sender, { ...params, fanout })]
+        outcomes = outcomes.flatMap(([hit, p]) =>
+          recipients.map(([set, q]): [number, number] => [hit | set, p * q]),
+        )
+        messages += probability * fanout
+      }
+      for (const [hit, weight] of outcomes) {
+        const after = sendsLeft
+          .map((left, node) =>
+            left >= 0 ? Math.max(0, left - params.fanout) : (hit >> node) & 1 ? maxSends : -1,
+          )
+          .join()
+        next.set(after, (next.get(after) ?? 0) + weight)
+      }
+    }
+    states = next
+  }
+  const result = { pAll: 0, missed: 0, messages }
+  for (const [key, probability] of states) {
+    const missed = key.split(',').filter((left) => left === '-1').length
+    if (missed === 0) result.pAll += probability
+    result.missed += missed * probability
+  }
+  return result
+}
+
 function enumerateRound(
   informed: number,
   senders: number,

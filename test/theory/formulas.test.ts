@@ -19,6 +19,10 @@ describe('computeExactFraction', () => {
     expect(computeExactFraction(params, rounds)).toBe(fraction)
   })
 
+  it('never substitutes a nearby fraction for the loss', () => {
+    expect(computeExactFraction({ nodes: 2, fanout: 1, crashed: 0, loss: 0.123456789 }, 1)).toBeUndefined()
+  })
+
   it('returns undefined for unreadably long fractions', () => {
     expect(computeExactFraction({ ...noFaults, nodes: 10, fanout: 3 }, 5)).toBeUndefined()
     expect(computeExactFraction({ ...noFaults, nodes: 100, fanout: 3 }, 2)).toBeUndefined()
@@ -58,6 +62,15 @@ describe('textbook estimates', () => {
     const [, , logistic] = computeTextbookEstimates(params, 'forever', 2)
     expect(binomialChain?.pAll).toBeCloseTo(0.8906, 4)
     expect(logistic?.pAll).toBeCloseTo(0.801, 3)
+  })
+
+  it('match hand calculations for 3 nodes and fanout 1', () => {
+    const params = { ...noFaults, nodes: 3, fanout: 1 }
+    const [graph, isolated] = computeTextbookEstimates(params, 'once', 'inf')
+    expect(graph?.pAll).toBeCloseTo(Math.exp(-3 / Math.E), 12)
+    expect(isolated?.pAll).toBeCloseTo(Math.exp(-3 / 4), 12)
+    // In the mean field, each sender halves the uninformed nodes: 2, then 1, then 1/4.
+    expect(computeTextbookEstimates(params, 'forever', 2).at(-1)?.pAll).toBeCloseTo(Math.exp(-1 / 4), 12)
   })
 
   it('approximate forward-once gossip well at a high fanout', () => {

@@ -38,6 +38,12 @@ describe('the hybrid solver', () => {
     expect(reach.pMiss / reach.missed).toBeCloseTo(1, 6)
   })
 
+  it('misses one node if the only sender skips one peer', () => {
+    const params = { nodes: 1e9, fanout: 1e9 - 2, loss: 0, crashed: 0 }
+    const { reach } = computeDelivery(params, 'forever', 1, 'hybrid')
+    expect([reach.pMiss, reach.missed]).toEqual([expect.closeTo(1, 5), expect.closeTo(1, 5)])
+  })
+
   it('has tighter bounds for larger clusters, and none outside the tested range', () => {
     const params = { nodes: 100_000, fanout: 6, loss: 0, crashed: 0 }
     expect(getErrorBounds(params, 'hybrid', 12)).toEqual({ pAll: 5 / 100_000, pMiss: 10 / 100_000 })

@@ -19,6 +19,7 @@ import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { startWatching } from '../../course/workspace/watch.ts'
 import { assertWorkspaceExists, taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { loadComparisons } from '../../demos/compare/load.ts'
+import { calculateInWorker } from '../../demos/fanout/calculate-in-worker.ts'
 import { runRace } from '../../demos/lww/demo.ts'
 import { getReferenceStore } from '../../demos/lww/stores.ts'
 import {
@@ -105,6 +106,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       return runRace(config, { lww: reference, vv: reference }, getSandbox())
     },
     getFile: (task) => taskFilePath(workspace, task),
+    calculateFanout: calculateInWorker,
     findStartingPoint: (task) => findStartingPoint(workspace, task, allTasks(track)),
     startFrom: (task, from) => void resetTask(workspace, task, from),
     base: cwd,

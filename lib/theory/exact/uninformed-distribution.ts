@@ -40,11 +40,13 @@ export class UninformedDistribution {
     return probability
   }
 
-  /** Applies the matrix once. Updating in place is safe because state u depends only on states ≥ u. */
-  applySender(): void {
+  /**
+   * Applies a matrix once. It can't be wider than the constructor's. Updating in place is safe because state u depends
+   * only on states ≥ u.
+   */
+  applySender({ width, probabilities: matrix } = this.#matrix): void {
     if (this.isEmpty) return
     const { probabilities, high } = this
-    const { width, probabilities: matrix } = this.#matrix
     const from = Math.max(0, this.low - width + 1)
     let u = from
     // Unrolled so that the CPU can pipeline four independent sums.

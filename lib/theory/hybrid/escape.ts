@@ -17,5 +17,7 @@ export function computeEscapeProbabilities({ nodes, fanout, loss }: GossipParams
   const peers = nodes - 1
   const pHit = (fanout * (1 - loss)) / peers
   const difference = (-((1 - loss) ** 2) * fanout * (peers - fanout)) / (peers ** 2 * (peers - 1))
-  return { logSingle: Math.log1p(-pHit), logPairRatio: Math.log1p(difference / (1 - pHit) ** 2) }
+  // If a sender skips only one peer, q2 is 0, and rounding can make it negative.
+  const pairExcess = Math.max(Number.EPSILON - 1, difference / (1 - pHit) ** 2)
+  return { logSingle: Math.log1p(-pHit), logPairRatio: Math.log1p(pairExcess) }
 }

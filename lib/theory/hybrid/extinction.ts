@@ -1,6 +1,7 @@
+import { sum } from '../../common/collections.ts'
 import { countLiveNodes, type GossipParams, type ReachStats } from '../exact/gossip-params.ts'
 import { createConstantReach } from '../exact/infect-forever.ts'
-import { buildTransitionMatrix } from '../exact/transition-matrix.ts'
+import { buildBatchMatrices, listBatches, type SendLimit } from '../exact/send-limit.ts'
 import { UninformedDistribution } from '../exact/uninformed-distribution.ts'
 import { computeEscapeProbabilities, type EscapeProbabilities } from './escape.ts'
 import { getExactPhaseLimit } from './exact-phase.ts'
@@ -17,12 +18,17 @@ const pruneThreshold = 1e-30
  * The moments in escape.ts then give the mean and variance of w, the number of uninformed nodes, after the
  * second-to-last sender, and pAll is P(w = 0). Ignoring extinction in between adds an error of O((fanout ÷ nodes)²).
  */
-export function solveHybridExtinction(params: GossipParams): ReachStats {
+export function solveHybridExtinction(params: GossipParams & SendLimit): ReachStats {
   const alive = countLiveNodes(params)
   if (alive === 1 || params.fanout === 0) return createConstantReach(alive, 0)[0] as ReachStats
-  const sent = Math.min(alive - 1, getExactPhaseLimit(params.fanout, params.loss))
+  const sent = Math.min(alive - 1, getExactPhaseLimit(params.maxSends ?? params.fanout, params.loss))
   const { ended, buckets } = runExactPhase(params, alive, sent)
-  const escapeProbabilities = computeEscapeProbabilities(params)
+  // A node's rounds are independent, so their escape probabilities multiply.
+  const batches = listBatches(params).map((fanout) => computeEscapeProbabilities({ ...params, fanout }))
+  const escapeProbabilities = {
+    logSingle: sum(batches.map(({ logSingle }) => logSingle)),
+    logPairRatio: sum(batches.map(({ logPairRatio }) => logPairRatio)),
+  }
   return buckets.reduce((total, bucket) => {
     const { pAll, pMiss } = estimateReach(applySenders(alive - 1 - sent, bucket, escapeProbabilities))
     return {
@@ -35,18 +41,18 @@ export function solveHybridExtinction(params: GossipParams): ReachStats {
 
 /** Applies the first `sent` senders. Returns the reach of the extinct states and the moments of the surviving ones. */
 function runExactPhase(
-  params: GossipParams,
+  params: GossipParams & SendLimit,
   alive: number,
   sent: number,
 ): { ended: ReachStats; buckets: StateMoments[] } {
   if (sent === 0) return { ended: { pAll: 0, pMiss: 0, missed: 0 }, buckets: [createInitialMoments(alive)] }
-  const from = Math.max(0, alive - 1 - sent * params.fanout - 1)
-  const matrix = buildTransitionMatrix(params, from, alive - 1)
-  const distribution = new UninformedDistribution(alive - 1 - from, matrix, pruneThreshold)
+  const from = Math.max(0, alive - 1 - sent * (params.maxSends ?? params.fanout) - 1)
+  const matrices = buildBatchMatrices(params, from, alive - 1)
+  const distribution = new UninformedDistribution(alive - 1 - from, matrices[0], pruneThreshold)
   distribution.add(alive - 1 - from, 1)
   const ended = { pAll: 0, pMiss: 0, missed: 0 }
   for (let senders = 1; senders <= sent; senders++) {
-    distribution.applySender()
+    for (const matrix of matrices) distribution.applySender(matrix)
     const missed = alive - senders
     if (missed - from > distribution.high) continue
     const probability = distribution.take(missed - from)

@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import { createEndingLoader } from '../screens/ending/effects.ts'
+import { createFanoutCalculator } from '../screens/fanout/effects.ts'
 import { createRaceLoader } from '../screens/lww/effects.ts'
 import {
   createPlayDriver,
@@ -94,6 +95,7 @@ export function createSession(
     createStepperLoader(services, store),
     createComparisonLoader(services, store),
     createEndingLoader(services, store),
+    createFanoutCalculator(services, store),
     createPlayDriver(services, store, () => events.emit('input')),
     ...createWinRecorders(services, store, refreshProgress),
     ...createRepairEffects(services, store, refreshProgress),

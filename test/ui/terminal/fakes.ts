@@ -1,3 +1,4 @@
+import { calculateFanout } from '../../../lib/demos/fanout/calculate.ts'
 import type { Debrief } from '../../../lib/grading/grader/lesson.ts'
 import type { ProblemRun } from '../../../lib/grading/lesson/run-problem.ts'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
@@ -39,6 +40,7 @@ export function fakeServices(
       task === basicBroadcast ? { ...progress } : { status: 'new', stars: 0, attempts: 0, hints: [] },
     readTask: () => text,
     runProblem: async () => problemRun(),
+    calculateFanout: async (query) => calculateFanout(query),
     readHints: () => hints,
     studyTexts: async () => studyTexts,
     race: async (config) => runRaceInProcess(config),

@@ -3,13 +3,15 @@ import { json, loss, maxNodes, nodes, seed, trials } from '../shared-options.ts'
 
 export const fanoutCommand = {
   name: 'fanout',
-  summary: 'calculate the fanout a cluster needs',
+  summary: 'calculate the fanout a cluster needs, or evaluate yours',
   examples: {
     'fanout --nodes 25 --target 0.99 --rounds 5': 'as a table',
     'fanout --nodes 25 --target 0.99 --rounds 5 --json': 'as JSON',
+    'fanout --nodes 25 --fanout 3 --rounds 5': 'your setting',
+    'fanout --nodes 99 --preset memberlist': 'real defaults',
   },
   description:
-    'Calculates the smallest fanout that reaches every live node with the target probability. The result is exact unless an error bound is shown. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
+    'Calculates the smallest fanout that reaches every live node with the target probability. With --fanout, it evaluates that setting instead. The result is exact unless an error bound is shown. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
   options: {
     nodes,
     target: {
@@ -34,6 +36,21 @@ export const fanoutCommand = {
       flags: '--fanout <k>',
       help: 'number of peers each node picks per round',
       integer: { min: 0, max: maxNodes },
+    },
+    maxSends: {
+      flags: '--max-sends <n>',
+      help: 'messages a node sends before it stops; simulated unless --rounds is inf',
+      integer: { min: 1, max: 1000 },
+    },
+    interval: {
+      flags: '--interval <ms>',
+      help: "time between a node's rounds; adds the time to reach every node",
+      integer: { min: 1, max: 3_600_000 },
+    },
+    preset: {
+      flags: '--preset <name>',
+      help: "a real system's defaults for --fanout, --max-sends and --interval",
+      choices: ['memberlist'],
     },
     formulas: { flags: '--formulas', help: 'compare the result with textbook formulas' },
     trials,

@@ -1,37 +1,36 @@
 import { UserError } from '../../../common/user-error.ts'
-import type { InfectionModel, RoundLimit } from '../../../theory/delivery.ts'
+import { type FanoutQuery, needsSimulation } from '../../../demos/fanout/calculate.ts'
+import { getMemberlistDefaults } from '../../../demos/fanout/memberlist.ts'
+import { countTrials } from '../../../demos/fanout/monte-carlo.ts'
+import { getMaxFanout } from '../../../theory/exact/send-limit.ts'
 import type { FanoutInvocation } from './command.ts'
 
-/** Asks for the minimum fanout given a round limit, or the minimum rounds given a fanout. */
-export type FanoutQuery = {
-  nodes: number
-  crashed: number
-  loss: number
-  target: number
-  model: InfectionModel
-} & (
-  | { solve: 'fanout'; rounds: RoundLimit }
-  | { solve: 'rounds'; fanout: number; maxRounds: number | undefined }
-)
+type Options = FanoutInvocation['options']
 
-export function describeAssumedDefaults({
-  target,
-  rounds,
-  solve = 'fanout',
-  model,
-}: FanoutInvocation['options']): string | undefined {
+/** Lists the defaults that the answer depends on. An evaluated probability doesn't depend on the target. */
+export function describeAssumedDefaults({ target, rounds }: Options, query: FanoutQuery): string | undefined {
   const options = [
-    ...(target === undefined ? [`--target ${defaultTarget}`] : []),
-    ...(rounds === undefined && solve === 'fanout' ? [`--rounds ${defaultRounds(model)}`] : []),
+    ...(target === undefined && query.solve !== 'probability' ? [`--target ${query.target}`] : []),
+    ...(rounds === undefined && query.solve !== 'rounds' ? [`--rounds ${query.rounds}`] : []),
   ]
   return options.length === 0 ? undefined : `Assumed: ${options.join(' ')}.`
 }
 
-const defaultTarget = 0.99
-const defaultRounds = (model: string | undefined): RoundLimit => (model === 'once' ? 'inf' : 5)
+/** Options override the preset. Throws a UserError if they contradict each other, or would take too long. */
+export function parseFanoutQuery(options: Options): FanoutQuery {
+  const query = buildQuery(options)
+  if (query.trials !== undefined && query.nodes > 1_000_000)
+    throw new UserError('too-many-nodes', '--trials supports up to 1,000,000 nodes.')
+  if (needsSimulation(query) && countTrials({ fanout: getMaxFanout(query), ...query }) === 0)
+    throw new UserError(
+      'too-large-to-simulate',
+      'This cluster is too large to count rounds under a send limit. Ask for the final result with --rounds inf.',
+    )
+  return query
+}
 
-export function parseFanoutQuery(options: FanoutInvocation['options']): FanoutQuery {
-  const { nodes, target = defaultTarget, fanout, crashed = 0, loss = 0, solve = 'fanout' } = options
+function buildQuery(options: Options): FanoutQuery {
+  const { nodes, target = 0.99, crashed = 0, loss = 0, solve, preset, trials, seed } = options
   const { model = 'forever' } = options
   if (model !== 'forever' && model !== 'once')
     throw new UserError('no-such-model', `Unknown model "${model}". Choose forever or once.`)
@@ -40,27 +39,67 @@ export function parseFanoutQuery(options: FanoutInvocation['options']): FanoutQu
   validateCrashed(crashed, nodes)
   if (target === 1 && loss > 0 && nodes - crashed > 1)
     throw new UserError('never-certain', 'With --loss, delivery is never certain. Use a --target below 1.')
-  const common = { nodes, crashed, loss, target, model } as const
+  validateSendLimit(options)
+  const defaults = preset && getMemberlistDefaults(nodes)
+  const {
+    fanout = defaults?.fanout,
+    maxSends = defaults?.maxSends,
+    interval: intervalMs = defaults?.intervalMs,
+  } = options
+  if (fanout !== undefined) validateFanout(fanout, nodes)
+  const showsFormulas = options.formulas === true
+  const common = {
+    nodes,
+    crashed,
+    loss,
+    target,
+    model,
+    maxSends,
+    intervalMs,
+    preset,
+    trials,
+    seed,
+    showsFormulas,
+  } as const
   // High loss prolongs the early phase of the epidemic, which is computed state by state and can take minutes.
   const maxRounds = loss > 0.4 && nodes - crashed > 20_000 ? 200 : undefined
   if (solve === 'rounds') {
     if (fanout === undefined) throw new UserError('no-fanout', '--solve rounds requires --fanout.')
     if (options.rounds !== undefined)
       throw new UserError('rounds-given', "--solve rounds can't be used with --rounds.")
-    validateFanout(fanout, nodes)
     return { ...common, solve: 'rounds', fanout, maxRounds }
   }
-  if (fanout !== undefined)
-    throw new UserError('fanout-given', 'To use --fanout, add --solve rounds and omit --rounds.')
-  const rounds = options.rounds ?? defaultRounds(model)
-  if (rounds === 'inf' && model === 'forever')
-    throw new UserError('never-ends', '--rounds inf requires --model once, or the nodes never stop sending.')
+  if (solve === 'fanout' && options.fanout !== undefined)
+    throw new UserError('fanout-given', "--solve fanout can't be used with --fanout. Omit one of them.")
+  const stopsSending = model === 'once' || maxSends !== undefined
+  const rounds = options.rounds ?? (stopsSending ? 'inf' : 5)
+  if (rounds === 'inf' && !stopsSending)
+    throw new UserError(
+      'never-ends',
+      '--rounds inf requires --max-sends or --model once, or the nodes never stop sending.',
+    )
   if (rounds !== 'inf' && maxRounds !== undefined && rounds > maxRounds)
     throw new UserError(
       'too-long',
       `--rounds must be at most ${maxRounds} at this cluster size and loss rate.`,
     )
-  return { ...common, solve: 'fanout', rounds }
+  if (solve === 'fanout' || fanout === undefined) return { ...common, solve: 'fanout', rounds }
+  return { ...common, solve: 'probability', fanout, rounds }
+}
+
+function validateSendLimit({ maxSends, preset, model, formulas }: Options): void {
+  if (maxSends === undefined && preset === undefined) return
+  const flag = maxSends === undefined ? '--preset' : '--max-sends'
+  if (model === 'once')
+    throw new UserError(
+      'two-send-limits',
+      `${flag} and --model once both limit a node's sends. Omit one of them.`,
+    )
+  if (formulas)
+    throw new UserError(
+      'no-formulas',
+      `--formulas can't be used with ${flag}: the formulas have no send limit.`,
+    )
 }
 
 function validateCrashed(crashed: number, nodes: number): void {

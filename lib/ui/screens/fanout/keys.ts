@@ -14,10 +14,10 @@ const calculator: KeyBinding[] = [
 const setDraft = (draft: string): Intent => ({ kind: 'fanout-draft', draft })
 
 export function getFanoutKeymap(fanout: FanoutState): Keymap {
-  if (fanout.tab !== 'Calculator') return { bindings: [...common, ...scrolling] }
+  if (fanout.tab === 'Formulas') return { bindings: [...common, ...scrolling] }
   const { field, draft } = fanout
   const bindings = [...calculator, ...common]
-  if (field === 'model')
+  if (field === 'model' || field === 'preset')
     return {
       bindings,
       typed: () => ({ kind: 'notice', text: 'Change this input with the left and right arrows.' }),
@@ -31,7 +31,7 @@ function getDraftKeymap(field: NumberField, draft: string): Keymap {
   const input = parseInput(field, draft)
   const apply: Intent =
     input.kind === 'valid'
-      ? { kind: 'fanout-apply', value: input.value }
+      ? { kind: 'fanout-apply', field, value: input.value }
       : { kind: 'notice', text: input.message }
   return {
     bindings: [

@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import { formatPortion } from '../../../common/format.ts'
+import type { FanoutResults } from '../../../demos/fanout/calculate.ts'
 import { renderTable } from '../../format/simple-table.ts'
 import { formatMetric, wrap } from '../../format/text.ts'
 import { Pane } from '../../terminal/components/pane.tsx'
@@ -10,41 +11,55 @@ import { Paragraph } from '../../terminal/components/text.tsx'
 import { useTheme } from '../../terminal/hooks/use-theme.ts'
 import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
 import type { ScreenProps } from '../../terminal/state/app.ts'
-import { type FanoutState, fanoutTabs } from './state/fanout.ts'
-import { fieldLabels, fields } from './state/fanout-inputs.ts'
-import type { FanoutResults } from './state/fanout-results.ts'
+import { type FanoutState, fanoutTabs, listFields } from './state/fanout.ts'
+import { type FanoutField, fieldLabels, formatSetting } from './state/fanout-inputs.ts'
 import { fanoutChartTitle, renderFanoutChart } from './text/fanout-chart.ts'
-import { describeAnswer, describeAssumptions, renderDetails } from './text/fanout-text.ts'
+import { renderDetails, renderFanoutReport, renderSettingDetails } from './text/fanout-text.ts'
 import { formatProbability, formatSmallProbability, keepUncertain } from './text/format.ts'
+import { describeAnswer, describeAssumptions, describeShortfall } from './text/sentences.ts'
+
+const methodLabels = { exact: 'exact result', hybrid: 'approximate result', simulated: 'simulated result' }
+const pageKeys = { up: 'PgUp', down: 'PgDn' }
+
+/** `placeholder` says why there are no results. */
+type TabProps = { fanout: FanoutState; results: FanoutResults | undefined; placeholder: string }
 
 export function FanoutScreen({ screen: fanout }: ScreenProps<'fanout'>) {
-  const { tab, results } = fanout
-  const status = results.answer.method === 'exact' ? 'exact result' : 'approximate result'
+  const { tab, outcome, pending } = fanout
+  const results = outcome?.kind === 'solved' ? outcome.results : undefined
+  const placeholder = outcome?.kind === 'error' && !pending ? outcome.message : 'Calculating...'
+  const props = { fanout, results, placeholder }
+  // A setting's times are simulated even if its probability is exact, so that tab labels each.
+  const method = results && tab !== 'My setting' ? methodLabels[results.method] : ''
   return (
-    <Screen title="Fanout calculator" status={status}>
+    <Screen title="Fanout calculator" status={pending ? 'calculating' : method}>
       <Tabs names={fanoutTabs} selected={tab} />
-      {tab === 'Calculator' && <Calculator {...fanout} />}
+      {tab === 'Calculator' && <Calculator {...props} />}
       {tab === 'Formulas' && (
         <Pane title="Formulas" isFocused>
           <ScrollText
-            render={(style) => renderDetails({ ...results, showsFormulas: true }, results.fanout, style)}
+            render={(style) =>
+              results && !pending ? renderDetails(results, style) : wrap(placeholder, style.width)
+            }
           />
         </Pane>
       )}
+      {tab === 'My setting' && <Evaluation {...props} />}
     </Screen>
   )
 }
 
-function Calculator(fanout: FanoutState) {
+function Calculator(props: TabProps) {
+  const { fanout, results, placeholder } = props
   const { paint } = useTheme()
   const { columns, rows } = useWindowSize()
-  const { results, settings } = fanout
-  const { minFanout } = results.answer
   const hasChart = columns >= 76
   const isLarge = columns >= 110 && rows >= 32
-  const chart = { rows: results.rows, minFanout, target: settings.target }
   if (rows < 20 || columns < 60) {
-    const answer = `Minimum K for P(all) ${results.question.target}: ${minFanout ?? 'none'}`
+    const answer =
+      results && !fanout.pending
+        ? `Minimum K for P(all) ${results.query.target}: ${results.isMet ? results.fanout : 'none'}`
+        : placeholder
     return (
       <>
         <Text> {paint('fresh', answer)}</Text>
@@ -52,27 +67,20 @@ function Calculator(fanout: FanoutState) {
       </>
     )
   }
+  const note =
+    isLarge && results ? describeAssumptions(results) : 'K is the number of peers a node sends to in a round.'
   return (
     <>
-      <Pane title="Answer" fitsContent>
-        <Paragraph>
-          {paint('strong', paint(minFanout === null ? 'bad' : 'good', describeAnswer(results)))}
-        </Paragraph>
-        <Text>
-          {isLarge
-            ? describeAssumptions(results.question)
-            : 'K is the number of peers a node sends to in a round.'}
-        </Text>
-      </Pane>
+      <AnswerPane {...props} note={note} />
       <Box flexGrow={1} flexBasis={0}>
         <Box flexDirection="column" width={hasChart ? 32 : '100%'}>
           <InputsPane {...fanout} />
-          <OutcomePane results={results} hasTable={isLarge} />
+          {results && <OutcomePane results={results} hasTable={isLarge} />}
         </Box>
-        {hasChart && (
+        {hasChart && results && (
           <Pane title={fanoutChartTitle} aria-hidden>
             <Box height={1} />
-            <Plot draw={(canvas) => renderFanoutChart(chart, canvas)} />
+            <Plot draw={(canvas) => renderFanoutChart(results, canvas)} />
           </Pane>
         )}
       </Box>
@@ -80,19 +88,65 @@ function Calculator(fanout: FanoutState) {
   )
 }
 
-function InputsPane({ settings, field: selected, draft }: FanoutState) {
+function Evaluation(props: TabProps) {
+  const { fanout, results, placeholder } = props
+  const { columns, rows } = useWindowSize()
+  if (rows < 20 || columns < 60)
+    return (
+      <>
+        <InputsPane {...fanout} fields={[fanout.field]} />
+        <ScrollText
+          scrollKeys={pageKeys}
+          render={(style) =>
+            results && !fanout.pending ? renderFanoutReport(results, style) : wrap(placeholder, style.width)
+          }
+        />
+      </>
+    )
+  return (
+    <>
+      <AnswerPane {...props} note="" />
+      <Box flexGrow={1} flexBasis={0}>
+        <Box flexDirection="column" width={32}>
+          <InputsPane {...fanout} />
+        </Box>
+        <Pane title="Details">
+          <ScrollText
+            scrollKeys={pageKeys}
+            render={(style) => (results ? renderSettingDetails(results, style) : [])}
+          />
+        </Pane>
+      </Box>
+    </>
+  )
+}
+
+/** The previous answer stays during a calculation, so that the layout doesn't jump on every key. */
+function AnswerPane({ fanout: { pending }, results, placeholder, note }: TabProps & { note: string }) {
+  const { paint } = useTheme()
+  const color = pending || results?.isTooClose ? 'strong' : results?.isMet ? 'good' : 'bad'
+  return (
+    <Pane title={pending && results ? 'Previous answer' : 'Answer'} fitsContent>
+      <Paragraph>{paint('strong', paint(color, results ? describeAnswer(results) : placeholder))}</Paragraph>
+      <Paragraph>{(results && describeShortfall(results)) || note}</Paragraph>
+    </Pane>
+  )
+}
+
+function InputsPane({
+  settings,
+  field: selected,
+  draft,
+  tab,
+  fields = listFields(tab),
+}: FanoutState & { fields?: FanoutField[] }) {
   const { paint, symbols } = useTheme()
-  const values = {
-    ...settings,
-    nodes: formatMetric(settings.nodes),
-    model: settings.model === 'forever' ? 'every round' : 'once',
-    ...(draft !== '' && { [selected]: `${draft}_` }),
-  }
   return (
     <Pane title="Inputs (type a number)" fitsContent isFocused>
       {fields.map((field) => {
-        const [label, value] = [fieldLabels[field], values[field]]
+        const label = fieldLabels[field]
         const isSelected = field === selected
+        const value = isSelected && draft !== '' ? `${draft}_` : formatSetting(settings, field)
         return (
           <Box key={field} justifyContent="space-between" aria-state={{ selected: isSelected }}>
             <Text>{isSelected ? paint('title', `${symbols.pointer} ${label}`) : `  ${label}`}</Text>
@@ -106,21 +160,21 @@ function InputsPane({ settings, field: selected, draft }: FanoutState) {
 
 /** What the answer delivers and costs, and how the value spreads. */
 function OutcomePane({ results, hasTable }: { results: FanoutResults; hasTable: boolean }) {
-  const { question, fanout, delivery } = results
+  const { query, fanout, delivery } = results
   const { paint } = useTheme()
   const { reach, messages, byRound } = delivery
   const metrics = {
-    'P(all)': formatProbability(keepUncertain(reach.pAll, reach.pMiss), question.target),
+    'P(all)': formatProbability(keepUncertain(reach.pAll, reach.pMiss), query.target),
     'P(some missed)': formatSmallProbability(reach.pMiss),
     'Mean messages': formatMetric(Math.round(messages)),
   }
   const head = ['round', 'mean reached']
-  const reached = byRound.map(({ missed }) => formatPortion(question.nodes - missed, question.nodes, 1))
+  const reached = byRound.map(({ missed }) => formatPortion(query.nodes - missed, query.nodes, 1))
   const rows = reached.map((count, round) => [`${round}`, count])
   return (
     <Pane title={`With K = ${fanout}`}>
       <ScrollText
-        scrollKeys={{ up: 'PgUp', down: 'PgDn' }}
+        scrollKeys={pageKeys}
         render={({ width }) => [
           ...Object.entries(metrics).map(
             ([label, value]) => label.padEnd(width - value.length) + paint('strong', value),

@@ -3,6 +3,7 @@ import type { Task } from '../../../course/track/task.ts'
 import type { TaskSections } from '../../../course/track/task-sections.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import type { Comparison, ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
+import type { FanoutQuery, FanoutResults } from '../../../demos/fanout/calculate.ts'
 import type { RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { ListedChallenge } from '../../../grading/challenges/list.ts'
@@ -31,6 +32,7 @@ export type TuiServices = {
   readTask(task: Task): TaskSections
   /** Runs the task's problem, on the learner's earlier program where possible. */
   runProblem(task: Task): Promise<ProblemRun>
+  calculateFanout(query: FanoutQuery, signal: AbortSignal): Promise<FanoutResults>
   readHints(task: Task): Hint[]
   studyTexts(): Promise<StudyTexts>
   /** Runs the lost write demo on the reference stores. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { calculateFanout } from '../../../../lib/demos/fanout/calculate.ts'
 import { openFanout, reduceFanout } from '../../../../lib/ui/screens/fanout/state/fanout.ts'
 import { parseInput } from '../../../../lib/ui/screens/fanout/state/fanout-inputs.ts'
 import { renderApp } from '../render.tsx'
@@ -26,6 +27,34 @@ describe('fanout screen', () => {
   it('solves for a typed target, with enough decimals to tell the fanouts apart', async () => {
     const { press } = await renderApp()
     expect(await press('f', ...'99.999%', 'enter')).toMatch(/K = 5 is.*0\.99999\..*99\.993% +99\.999%/s)
+  })
+
+  it('shows the mean nodes reached by round', async () => {
+    const { press } = await renderApp()
+    // Round 1 informs 4 nodes. Each of the other 21 then escapes with probability (7/8)^4.
+    expect(await press('f')).toMatch(/by round: 1\.0,.*4\.0, 12\.7,/s)
+  })
+
+  it('evaluates a preset, whose send limit follows the number of nodes until it is overridden', async () => {
+    const { press } = await renderApp({
+      calculateFanout: async (query) => calculateFanout({ ...query, trials: 200 }),
+    })
+    expect(await press('f', 'shift-tab', 'right', 'down', ...'99', 'enter')).toMatch(
+      /97\.11%.*Anti-entropy.*median/s,
+    )
+    expect(await press('right')).toMatch(/99\.95%.*memberlist.*Max sends +12/s)
+    expect(await press('down', 'down', 'down', '0', 'enter')).toMatch(/never stop sending.*Preset +none/s)
+  })
+
+  it('takes keys during a calculation, and discards an answer that comes too late', async () => {
+    const finishers: (() => void)[] = []
+    const { press } = await renderApp({
+      calculateFanout: (query) =>
+        new Promise((resolve) => finishers.push(() => resolve(calculateFanout(query)))),
+    })
+    expect(await press('f', 'right', 'right')).toContain('Previous answer')
+    for (const finish of finishers.reverse()) finish()
+    expect(await press('down')).toMatch(/ Answer .* 0\.9999\..*Inputs/s)
   })
 
   it('keeps the answer while the typed text is invalid', async () => {
@@ -67,7 +96,7 @@ describe('fanout screen', () => {
   })
 
   it.each([
-    ['nodes', -1, { settings: { nodes: 2 }, results: { fanout: 1 } }],
+    ['nodes', -1, { settings: { nodes: 2 }, pending: { nodes: 2 } }],
     ['rounds', -1, { settings: { rounds: 1 } }],
     ['target', 1, { settings: { target: 0.999999 } }],
   ] as const)('stops %s at its limit in direction %i', (field, by, expected) => {

@@ -1,46 +1,111 @@
+import { calculateFanout, type FanoutQuery, type FanoutResults } from '../../../../demos/fanout/calculate.ts'
 import { cycle } from '../../../viewer/viewer-actions.ts'
-import { type FanoutField, fields, stepSetting } from './fanout-inputs.ts'
-import { computeResults, type FanoutResults, type FanoutSettings } from './fanout-results.ts'
+import {
+  changeSetting,
+  type FanoutField,
+  type FanoutSettings,
+  type NumberField,
+  stepSetting,
+  unlimited,
+} from './fanout-inputs.ts'
 
-export const fanoutTabs = ['Calculator', 'Formulas'] as const
+export const fanoutTabs = ['Calculator', 'Formulas', 'My setting'] as const
+type FanoutTab = (typeof fanoutTabs)[number]
+
+export type FanoutOutcome = { kind: 'solved'; results: FanoutResults } | { kind: 'error'; message: string }
 
 export type FanoutState = {
-  tab: (typeof fanoutTabs)[number]
+  tab: FanoutTab
   settings: FanoutSettings
   field: FanoutField
   /** The text typed into the selected field, until it's applied. */
   draft: string
-  results: FanoutResults
+  /** The query being calculated. Until it's done, `outcome` is the tab's previous one, if any. */
+  pending: FanoutQuery | undefined
+  outcome: FanoutOutcome | undefined
 }
 
 export type FanoutAction =
   | { kind: 'fanout-tab' | 'fanout-field' | 'fanout-adjust'; by: 1 | -1 }
   | { kind: 'fanout-draft'; draft: string }
-  | { kind: 'fanout-apply'; value: number }
+  | { kind: 'fanout-apply'; field: NumberField; value: number }
+  | { kind: 'fanout-calculated'; outcome: FanoutOutcome }
 
-/** Starts with the cluster size that most tasks use. */
+export function listFields(tab: FanoutTab): [FanoutField, ...FanoutField[]] {
+  return tab === 'My setting'
+    ? ['preset', 'nodes', 'fanout', 'maxRounds', 'maxSends', 'intervalMs', 'loss', 'target']
+    : ['target', 'nodes', 'rounds', 'loss', 'model']
+}
+
+/** Starts with the cluster size that most tasks use, which is small enough to solve at once. */
 export function openFanout(): FanoutState {
-  const settings: FanoutSettings = { target: 0.99, nodes: 25, rounds: 5, loss: 0, model: 'forever' }
-  const results = computeResults(settings)
-  return { tab: 'Calculator', settings, field: 'target', draft: '', results }
+  const settings: FanoutSettings = {
+    target: 0.99,
+    nodes: 25,
+    rounds: 5,
+    loss: 0,
+    model: 'forever',
+    preset: undefined,
+    fanout: 3,
+    maxRounds: 5,
+    maxSends: unlimited,
+    intervalMs: 200,
+  }
+  const outcome = { kind: 'solved', results: calculateFanout(toQuery('Calculator', settings)) } as const
+  return { tab: 'Calculator', settings, field: 'target', draft: '', pending: undefined, outcome }
 }
 
 export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutState {
-  const { field } = state
+  const { field, settings } = state
   switch (action.kind) {
-    case 'fanout-tab':
-      return { ...state, tab: cycle(fanoutTabs, state.tab, action.by) ?? state.tab }
-    case 'fanout-field':
+    case 'fanout-tab': {
+      const tab = cycle(fanoutTabs, state.tab, action.by) ?? state.tab
+      if (tab !== 'My setting' && state.tab !== 'My setting') return { ...state, tab }
+      return applySettings({ ...state, tab, field: listFields(tab)[0], outcome: undefined }, settings)
+    }
+    case 'fanout-field': {
+      const fields = listFields(state.tab)
       return { ...state, field: fields[fields.indexOf(field) + action.by] ?? field }
+    }
     case 'fanout-adjust':
-      return applySettings(state, stepSetting(state.settings, field, action.by))
+      return applySettings(state, stepSetting(settings, field, action.by))
     case 'fanout-draft':
       return { ...state, draft: action.draft }
     case 'fanout-apply':
-      return applySettings(state, { ...state.settings, [field]: action.value })
+      return applySettings(state, changeSetting(settings, action.field, action.value))
+    case 'fanout-calculated':
+      return { ...state, pending: undefined, outcome: action.outcome }
   }
 }
 
 function applySettings(state: FanoutState, settings: FanoutSettings): FanoutState {
-  return { ...state, settings, draft: '', results: computeResults(settings) }
+  const applied = { ...state, settings, draft: '' }
+  const message = state.tab === 'My setting' ? findContradiction(settings) : undefined
+  return message === undefined
+    ? { ...applied, pending: toQuery(state.tab, settings) }
+    : { ...applied, pending: undefined, outcome: { kind: 'error', message } }
+}
+
+function findContradiction({ nodes, fanout, maxRounds, maxSends }: FanoutSettings): string | undefined {
+  if (fanout >= nodes) return `The fanout must be at most ${nodes - 1}, the number of peers.`
+  if (maxRounds === unlimited && maxSends === unlimited)
+    return 'Limit the rounds or the sends, or the nodes never stop sending.'
+  return undefined
+}
+
+function toQuery(tab: FanoutTab, settings: FanoutSettings): FanoutQuery {
+  const { target, nodes, loss, rounds, model, fanout, maxRounds, maxSends, intervalMs, preset } = settings
+  const common = { target, nodes, loss, crashed: 0 }
+  if (tab !== 'My setting') return { ...common, solve: 'fanout', model, rounds, showsFormulas: true }
+  return {
+    ...common,
+    solve: 'probability',
+    model: 'forever',
+    fanout,
+    rounds: maxRounds === unlimited ? 'inf' : maxRounds,
+    maxSends: maxSends === unlimited ? undefined : maxSends,
+    intervalMs,
+    preset,
+    showsFormulas: false,
+  }
 }

@@ -1,9 +1,7 @@
-import type { DeliveryStats } from '../../../../theory/delivery.ts'
+import type { FanoutResults, FanoutRow } from '../../../../demos/fanout/calculate.ts'
 import type { Canvas } from '../../../format/render-options.ts'
 import { pickLevelGlyph } from '../../../pictures/chart/level-glyph.ts'
 import { formatProbability, keepUncertain } from './format.ts'
-
-export type FanoutRow = { fanout: number; delivery: DeliveryStats }
 
 export const fanoutChartTitle = 'P(all nodes reached) by fanout'
 
@@ -11,9 +9,9 @@ const labelWidth = 7
 /** The axis, the fanouts, the probabilities and the verdicts. */
 const reservedRows = 4
 
-/** One bar per fanout. Bars that reach `minFanout` get a check mark, and the first of them is in brackets. */
+/** One bar per fanout. Bars that meet the target get a check mark, and the first of them is in brackets. */
 export function renderFanoutChart(
-  { rows: candidates, minFanout, target }: { rows: FanoutRow[]; minFanout: number | null; target: number },
+  { rows: candidates, fanout: answer, isMet, query: { target } }: FanoutResults,
   { width, height, paint, symbols }: Canvas,
 ): string[] {
   const { axis, levels } = symbols
@@ -22,14 +20,13 @@ export function renderFanoutChart(
     formatProbability(keepUncertain(reach.pAll, reach.pMiss), target).replace('>', '')
   const neededWidth = candidates.length * Math.max(...candidates.map((row) => formatReach(row).length + 1))
   // A precise target makes the labels long, so a narrow chart keeps only the answer and its neighbors.
-  const answer = minFanout ?? Math.max(...candidates.map(({ fanout }) => fanout))
   const rows = candidates.filter(
     ({ fanout }) => neededWidth < width - labelWidth || Math.abs(fanout - answer) <= 1,
   )
   const slotWidth = Math.max(2, Math.floor((width - labelWidth - 1) / rows.length))
   const plotRows = Math.max(1, height - reservedRows)
   const center = (text: string) => text.padStart((slotWidth + text.length) / 2).padEnd(slotWidth)
-  const isEnough = (fanout: number) => minFanout !== null && fanout >= minFanout
+  const isEnough = (fanout: number) => isMet && fanout >= answer
   const renderRow = (label: string, edge: string, renderSlot: (row: FanoutRow) => string) =>
     `${label.padStart(labelWidth - 1)} ${edge}${rows.map(renderSlot).join('')}`.trimEnd()
   const yLabels = { [Math.floor(plotRows / 2)]: '50%', 0: '100%' }
@@ -44,7 +41,7 @@ export function renderFanoutChart(
     ...bars,
     renderRow('0%', axis.corner, () => axis.horizontal.repeat(slotWidth)),
     renderRow('K', ' ', ({ fanout }) =>
-      fanout === minFanout ? paint('title', center(`[${fanout}]`)) : center(`${fanout}`),
+      isMet && fanout === answer ? paint('title', center(`[${fanout}]`)) : center(`${fanout}`),
     ),
     renderRow('P(all)', ' ', (row) => center(formatReach(row))),
     renderRow('enough', ' ', ({ fanout }) =>

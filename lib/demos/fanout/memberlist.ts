@@ -1,0 +1,7 @@
+/**
+ * The LAN defaults of github.com/hashicorp/memberlist: GossipNodes, GossipInterval and RetransmitMult from
+ * `DefaultLANConfig` in config.go, and `retransmitLimit` in util.go.
+ */
+export function getMemberlistDefaults(nodes: number) {
+  return { fanout: Math.min(3, nodes - 1), intervalMs: 200, maxSends: 4 * Math.ceil(Math.log10(nodes + 1)) }
+}

@@ -1,0 +1,18 @@
+import type { TuiServices } from '../../terminal/effects/services.ts'
+import { type AppStore, createEffect, formatError } from '../../terminal/effects/store.ts'
+import { findScreen } from '../../terminal/state/app.ts'
+import type { FanoutOutcome } from './state/fanout.ts'
+
+/** Changing an input or leaving the screen cancels the calculation. */
+export function createFanoutCalculator(services: TuiServices, { dispatch, getState }: AppStore) {
+  return createEffect(
+    () => findScreen(getState(), 'fanout')?.pending,
+    async (query, signal) => {
+      const outcome = await services.calculateFanout(query, signal).then(
+        (results): FanoutOutcome => ({ kind: 'solved', results }),
+        (error): FanoutOutcome => ({ kind: 'error', message: formatError(error) }),
+      )
+      if (!signal.aborted) dispatch({ kind: 'fanout-calculated', outcome })
+    },
+  )
+}
