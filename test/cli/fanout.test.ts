@@ -61,10 +61,10 @@ describe('workbench fanout', () => {
 
   it('reports the defaults it assumes', async () => {
     const [implicit, explicit] = await Promise.all([
-      runWorkbench('fanout --nodes 25'),
+      runWorkbench('fanout'),
       runWorkbench('fanout --nodes 25 --target 0.99 --rounds 5'),
     ])
-    expect(implicit).toEqual({ ...explicit, stderr: 'Assumed: --target 0.99 --rounds 5.\n' })
+    expect(implicit).toEqual({ ...explicit, stderr: 'Assumed: --nodes 25 --target 0.99 --rounds 5.\n' })
     const { stderr } = await runWorkbench('fanout --nodes 25 --model once --target 0.9')
     expect(stderr).toBe('Assumed: --rounds inf.\n')
   })
@@ -186,7 +186,6 @@ describe('workbench fanout', () => {
   })
 
   it.each([
-    ['', 'no-question'],
     ['--nodes 0 --target 0.9 --rounds 3', /'0' is invalid/],
     ['--nodes 99999999999 --target 0.9 --rounds 3', /1 to 1000000000/],
     ['--nodes ten --target 0.9 --rounds 3', /'ten' is invalid/],

@@ -8,8 +8,12 @@ import type { FanoutInvocation } from './command.ts'
 type Options = FanoutInvocation['options']
 
 /** Lists the defaults that the answer depends on. An evaluated probability doesn't depend on the target. */
-export function describeAssumedDefaults({ target, rounds }: Options, query: FanoutQuery): string | undefined {
+export function describeAssumedDefaults(
+  { nodes, target, rounds }: Options,
+  query: FanoutQuery,
+): string | undefined {
   const options = [
+    ...(nodes === undefined ? [`--nodes ${query.nodes}`] : []),
     ...(target === undefined && query.solve !== 'probability' ? [`--target ${query.target}`] : []),
     ...(rounds === undefined && query.solve !== 'rounds' ? [`--rounds ${query.rounds}`] : []),
   ]
@@ -30,12 +34,10 @@ export function parseFanoutQuery(options: Options): FanoutQuery {
 }
 
 function buildQuery(options: Options): FanoutQuery {
-  const { nodes, target = 0.99, crashed = 0, loss = 0, solve, preset, trials, seed } = options
+  const { nodes = 25, target = 0.99, crashed = 0, loss = 0, solve, preset, trials, seed } = options
   const { model = 'forever' } = options
   if (model !== 'forever' && model !== 'once')
     throw new UserError('no-such-model', `Unknown model "${model}". Choose forever or once.`)
-  if (nodes === undefined)
-    throw new UserError('no-question', 'Specify --nodes, as in --nodes 25 --target 0.99 --rounds 5.')
   validateCrashed(crashed, nodes)
   if (target === 1 && loss > 0 && nodes - crashed > 1)
     throw new UserError('never-certain', 'With --loss, delivery is never certain. Use a --target below 1.')
