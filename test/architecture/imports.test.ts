@@ -144,9 +144,10 @@ it("code that only one task uses is in that task's folder", () => {
   expect(singleUse.map(({ to }) => to)).toEqual([])
 })
 
-it('stubs and solutions import only types from gossip-workbench', () => {
+it('stubs and solutions import only node:crypto, and types from gossip-workbench', () => {
   const inPrograms = imports
     .filter(({ from }) => from.startsWith('solutions/') || from.endsWith('/stub.ts'))
+    .filter(({ to }) => to !== 'node:crypto')
     // A problem or reference program may re-export one of the task's other programs.
     .filter(({ from, to }) => !(/\/(problem\.ts|references\/)/.test(from) && to.startsWith('solutions/')))
   expect(inPrograms.filter(({ to, isTypeOnly }) => to !== 'gossip-workbench' || !isTypeOnly)).toEqual([])

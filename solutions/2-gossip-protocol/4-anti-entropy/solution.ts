@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -14,9 +15,8 @@ const bucketCount = 64
  * transfers only the buckets that differ, so replicas that are nearly in sync send little data.
  */
 export default function (node: Node<'2.4'>) {
-  const seen = new Set<Value>()
-  const rootDigest = new Digest()
-  const bucketDigests = Array.from({ length: bucketCount }, () => new Digest())
+  const root = new HashedSet()
+  const buckets = Array.from({ length: bucketCount }, () => new HashedSet())
 
   node.every(syncIntervalMs, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
@@ -25,19 +25,17 @@ export default function (node: Node<'2.4'>) {
   })
 
   async function exchange(peer: string) {
-    const { hashes: remoteDigests } = await node.rpc(peer, { type: 'compare', digest: rootDigest.text })
+    const { hashes: remoteDigests } = await node.rpc(peer, { type: 'compare', digest: root.digest })
     if (remoteDigests === undefined) return
-    const differing = bucketDigests.flatMap(({ text }, bucket) =>
-      text === remoteDigests[bucket] ? [] : [bucket],
-    )
+    const differing = buckets.flatMap(({ digest }, index) => (digest === remoteDigests[index] ? [] : [index]))
     const { messages } = await node.rpc(peer, { type: 'sync', differing, messages: valuesIn(differing) })
     learn(messages)
   }
 
   node.on('compare', ({ digest }) => {
-    return digest === rootDigest.text
+    return digest === root.digest
       ? { type: 'compare_ok' }
-      : { type: 'compare_ok', hashes: bucketDigests.map(({ text }) => text) }
+      : { type: 'compare_ok', hashes: buckets.map((bucket) => bucket.digest) }
   })
 
   node.on('sync', ({ differing, messages }) => {
@@ -52,49 +50,46 @@ export default function (node: Node<'2.4'>) {
     return { type: 'broadcast_ok' }
   })
 
-  node.on('digest', () => ({ type: 'digest_ok', digest: rootDigest.text }))
+  node.on('digest', () => ({ type: 'digest_ok', digest: root.digest }))
 
-  node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
+  node.on('read', () => ({ type: 'read_ok', messages: [...root.values] }))
 
   function learn(messages: Value[]) {
     for (const message of messages) {
-      if (seen.has(message)) continue
-      seen.add(message)
+      if (root.values.has(message)) continue
       const hash = hashOf(message)
-      rootDigest.add(hash)
-      bucketDigests[hash[0] % bucketCount]?.add(hash)
+      root.add(message, hash)
+      buckets[Number(hash % BigInt(bucketCount))]?.add(message, hash)
     }
   }
 
-  function valuesIn(buckets: number[]): Value[] {
-    const wanted = new Set(buckets)
-    return [...seen].filter((value) => wanted.has(hashOf(value)[0] % bucketCount))
+  function valuesIn(indexes: number[]): Value[] {
+    return indexes.flatMap((index) => [...(buckets[index]?.values ?? [])])
   }
 }
 
-class Digest {
-  #count = 0
-  #high = 0
-  #low = 0
+class HashedSet {
+  readonly values = new Set<Value>()
+  #xor = 0n
 
-  get text(): string {
-    return `${this.#count}-${(this.#high >>> 0).toString(36)}${(this.#low >>> 0).toString(36)}`
+  get digest(): string {
+    return `${this.values.size}-${this.#xor.toString(36)}`
   }
 
-  add([high, low]: [number, number]) {
-    this.#count++
-    this.#high ^= high
-    this.#low ^= low
+  /** The value must be new, because a second XOR would cancel the first. */
+  add(value: Value, hash: bigint) {
+    this.values.add(value)
+    this.#xor ^= hash
   }
 }
 
-/** Two 32-bit FNV-1a-style hashes. Hashing the JSON encoding keeps 1 and "1" distinct. */
-function hashOf(value: Value): [number, number] {
-  const text = JSON.stringify(value)
-  let [a, b] = [0x811c9dc5, 0x9747b28c]
-  for (let index = 0; index < text.length; index++) {
-    a = Math.imul(a ^ text.charCodeAt(index), 0x01000193)
-    b = Math.imul(b ^ text.charCodeAt(index), 0x5bd1e995)
-  }
-  return [(a ^ (a >>> 15)) >>> 0, (b ^ (b >>> 13)) >>> 0]
+/**
+ * The first 64 bits of SHA-256. Hashing the JSON encoding keeps 1 and "1" distinct.
+ *
+ * XOR needs a hash whose bits look independent. With a simple one such as FNV-1a, similar values cancel out:
+ * {3, 4} and {23, 24} get the same digest, so those replicas never sync. Even with SHA-256, an attacker can choose
+ * values that cancel out. For untrusted input, hash each bucket's sorted values instead.
+ */
+function hashOf(value: Value): bigint {
+  return createHash('sha256').update(JSON.stringify(value)).digest().readBigUInt64BE()
 }

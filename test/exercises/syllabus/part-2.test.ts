@@ -19,6 +19,6 @@ await testOmissions('2', [
   ['2.5', 'stay within the budget during a partition', 'shortcuts/direct-retries.js', 'message-cost', 'load-partitioned'],
   ['2.3', 'send at an interval', 'mistakes/no-timer.ts', 'interval', 'lossy-2'],
   ['2.4', 'compare digests instead of tracking acks', 'shortcuts/unacked-values.ts', 'convergence', 'restart'],
-  ['2.4', 'compare digests instead of counts', 'solution.ts', 'convergence', 'same-size', ['digest === rootDigest.text', 'Number.parseInt(digest) === seen.size']],
+  ['2.4', 'compare digests instead of counts', 'solution.ts', 'convergence', 'same-size', ['digest === root.digest', 'Number.parseInt(digest) === root.values.size']],
   ['2.4', 'send state only when the digests differ', 'mistakes/always-full-state.ts', 'idle-traffic', 'small-set'],
 ])

@@ -2,6 +2,7 @@
  * Flooding plus anti-entropy in plain JavaScript. Every 500 ms, a node sends its neighbors a digest (a count
  * and a checksum). A neighbor with a different digest sends back all its values.
  */
+import { createHash } from 'node:crypto'
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {
@@ -9,13 +10,11 @@ export default function (node) {
   const values = new Map()
   /** @type {string[]} */
   let neighbors = []
-  let checksum = 0
+  let checksum = 0n
 
   /** @param {string} text */
   function hash(text) {
-    let h = 2166136261
-    for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 16777619)
-    return h >>> 0
+    return createHash('sha256').update(text).digest().readBigUInt64BE()
   }
 
   /** @param {(string | number)[]} list @param {string} from */
@@ -25,7 +24,7 @@ export default function (node) {
       const key = JSON.stringify(value)
       if (values.has(key)) continue
       values.set(key, value)
-      checksum = (checksum ^ hash(key)) >>> 0
+      checksum ^= hash(key)
       newValues.push(value)
     }
     if (newValues.length === 0) return

@@ -2,6 +2,7 @@
  * Three designs for anti-entropy, for comparison. A `configure` request selects one. They share their interval, their
  * choice of peers and their encoding, so they differ only in how an exchange finds the values to send.
  */
+import { createHash } from 'node:crypto'
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -10,21 +11,22 @@ const syncIntervalMs = 500
 const bucketCount = 16
 
 export default function (node: Node) {
-  const seen = new Set<Value>()
+  const bucketByValue = new Map<Value, number>()
   /** The XOR of the hashes in each bucket. */
   const bucketDigests = new Array<number>(bucketCount).fill(0)
   let design = 'full state'
 
   const getRootDigest = () => bucketDigests.reduce((root, digest) => root ^ digest)
   const listValues = (buckets?: number[]) =>
-    [...seen].filter((value) => buckets?.includes(hash(value) % bucketCount) ?? true)
+    [...bucketByValue].filter(([, bucket]) => buckets?.includes(bucket) ?? true).map(([value]) => value)
 
   function learn(values: Value[]) {
     for (const value of values) {
-      if (seen.has(value)) continue
-      seen.add(value)
-      const bucket = hash(value) % bucketCount
-      bucketDigests[bucket] = (bucketDigests[bucket] ?? 0) ^ hash(value)
+      if (bucketByValue.has(value)) continue
+      const hash = hashOf(value)
+      const bucket = hash % bucketCount
+      bucketByValue.set(value, bucket)
+      bucketDigests[bucket] = (bucketDigests[bucket] ?? 0) ^ hash
     }
   }
 
@@ -65,13 +67,10 @@ export default function (node: Node) {
     return { type: 'broadcast_ok' }
   })
 
-  node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
+  node.on('read', () => ({ type: 'read_ok', messages: listValues() }))
 }
 
-/** 32-bit FNV-1a, with its high bits folded into the low ones, which select the bucket. */
-function hash(value: Value): number {
-  let state = 0x811c9dc5
-  for (const character of JSON.stringify(value))
-    state = Math.imul(state ^ character.charCodeAt(0), 0x01000193)
-  return (state ^ (state >>> 15)) >>> 0
+/** The first 32 bits of SHA-256, which is enough for the few hundred values of a comparison. */
+function hashOf(value: Value): number {
+  return createHash('sha256').update(JSON.stringify(value)).digest().readUInt32BE()
 }

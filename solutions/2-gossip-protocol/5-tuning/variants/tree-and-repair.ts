@@ -5,6 +5,7 @@
  * On 25 nodes, a value takes at most three hops and 24 messages. That's 12 messages per operation, too many
  * for the star.
  */
+import { createHash } from 'node:crypto'
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -110,10 +111,5 @@ export default function (node: Node) {
 
 /** A 32-bit hash. Summing these gives an order-independent digest of a set. */
 function hash(value: Value): number {
-  let bits = 7
-  for (const char of JSON.stringify(value)) {
-    bits = Math.imul(bits ^ (char.codePointAt(0) ?? 0), 0x5bd1e995)
-    bits ^= bits >>> 13
-  }
-  return bits
+  return createHash('sha256').update(JSON.stringify(value)).digest().readInt32BE()
 }

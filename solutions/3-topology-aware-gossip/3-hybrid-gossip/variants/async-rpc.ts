@@ -2,6 +2,7 @@
  * Tree forwards are RPCs, retried on timeout. Every 300 ms, a node also runs push-pull anti-entropy with a
  * random peer: it sends hashes of its older values, and the two exchange only the missing ones.
  */
+import { createHash } from 'node:crypto'
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
@@ -101,12 +102,11 @@ export default function (node: Node) {
   void gossipLoop()
 }
 
-/** Concatenates two 32-bit hashes, which makes a collision among a few hundred values very unlikely. */
+const hashCache = new Map<string, string>()
+
+/** The first 64 bits of SHA-256. Every round needs every value's hash, so they're cached. */
 function hash(text: string): string {
-  let [a, b] = [5381, 52711]
-  for (let index = 0; index < text.length; index++) {
-    a = (Math.imul(a, 33) ^ text.charCodeAt(index)) >>> 0
-    b = (Math.imul(b, 31) + text.charCodeAt(index)) >>> 0
-  }
-  return `${a.toString(36)}-${b.toString(36)}`
+  const hex = hashCache.get(text) ?? createHash('sha256').update(text).digest('hex').slice(0, 16)
+  hashCache.set(text, hex)
+  return hex
 }

@@ -3,6 +3,7 @@
  * of its values to two random peers. If the digests differ, they exchange their full state. It also counts drops for
  * `partition_status`, which the task no longer sends.
  */
+import { createHash } from 'node:crypto'
 
 /** @typedef {import('gossip-workbench').Node} Node */
 
@@ -40,13 +41,11 @@ export default function (node) {
   const firewall = new Firewall(node)
   /** @type {Map<string, string | number>} */
   const values = new Map()
-  let checksum = 0
+  let checksum = 0n
 
   /** @param {string} text */
   function hash(text) {
-    let h = 2166136261
-    for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 16777619)
-    return Math.imul(h ^ (h >>> 15), 2246822519) >>> 0
+    return createHash('sha256').update(text).digest().readBigUInt64BE()
   }
 
   /** @param {(string | number)[]} incoming */
@@ -55,7 +54,7 @@ export default function (node) {
       const key = JSON.stringify(value)
       if (values.has(key)) continue
       values.set(key, value)
-      checksum = (checksum ^ hash(key)) >>> 0
+      checksum ^= hash(key)
     }
   }
 
