@@ -60,7 +60,7 @@ export function* spreadsAtTreeSpeed(run: Run) {
       steps: learn
         ? [
             step.requested(write, value),
-            findTreeEnd(run, value, first),
+            findTreeEnd(run, value, first, deadline),
             { ...describeArrival(run, learn), node: arrival?.from ?? first, text },
           ]
         : explainMissingValue(run, value, [first], write),
@@ -69,11 +69,19 @@ export function* spreadsAtTreeSpeed(run: Run) {
 }
 
 /** If the tree never reached a node, the bug is where forwarding stopped, not in the gossip that repaired it. */
-function findTreeEnd(run: Run, value: Value, missed: string) {
-  const copies = run.messages({ type: treeMessageType, carrying: value })
+function findTreeEnd(run: Run, value: Value, missed: string, deadline: number) {
+  // A node may forward a repaired value along the tree. Those copies aren't part of the original broadcast.
+  const repaired = new Set<string>()
+  for (const { node, from, via, delivery } of findPeerArrivals(run).filter(
+    (arrival) => arrival.value === value,
+  ))
+    if (repaired.has(from) || (via === 'gossip' && delivery.at > deadline)) repaired.add(node)
+  const allCopies = run.messages({ type: treeMessageType, carrying: value })
+  const copies = allCopies.filter(({ event }) => !repaired.has(event.src))
   const delivery = copies.at(-1)?.deliveries[0]
   if (delivery === undefined || copies.some(({ event }) => event.dest === missed)) return undefined
-  const text = `The last tree message with it went to ${delivery.dest}. None went to ${missed}.`
+  const subject = copies.length < allCopies.length ? 'Apart from repairs, the last' : 'The last'
+  const text = `${subject} tree message with it went to ${delivery.dest}. None went to ${missed}.`
   return step.cause(step.event(delivery, text, value))
 }
 

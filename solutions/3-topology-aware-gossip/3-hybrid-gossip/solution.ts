@@ -11,6 +11,11 @@ const gossipIntervalMs = 200
  * Eager push over a tree for low latency, plus lazy push for reliability. Each round, a node announces the
  * IDs of its older values to a random peer, which requests any that it's missing. In a fault-free run, gossip
  * carries only IDs and every value arrives through the tree.
+ *
+ * The price is latency under loss. A tree has one path to each node, so with 16 nodes and 20% loss, only
+ * 0.8¹⁵ ≈ 4% of the values cross all 15 links. The others wait 500 ms, and then for a round that picks a node
+ * beyond the gap and loses none of its three messages. The flood in 1.5 barely slows down, because its redundant
+ * copies are already in flight.
  */
 export default function (node: Node<'3.3'>) {
   /** When each value arrived. */
@@ -62,8 +67,9 @@ export default function (node: Node<'3.3'>) {
     node.send(src, { type: 'repair', items: ids.map((id) => ({ id, value: byId.get(id) })) })
   })
 
-  node.on('repair', ({ items }: { items: { id: string; value: Value }[] }) => {
-    for (const { id, value } of items) learn(id, value)
+  // The nodes beyond this one in the tree probably missed the value too. Forward it, or each needs its own repair.
+  node.on('repair', ({ items }: { items: { id: string; value: Value }[] }, { src }) => {
+    for (const { id, value } of items) spread(id, value, src)
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...known.keys()] }))
