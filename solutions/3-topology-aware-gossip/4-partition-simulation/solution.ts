@@ -2,8 +2,9 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-/** With a 20 ms round trip, the nodes converge well within a second of healing. */
-const syncIntervalMs = 500
+/** Gossip ignores the blocklist, so a partition wastes some exchanges. The 3 s deadline leaves 12 rounds. */
+const syncIntervalMs = 250
+const fanout = 2
 
 /**
  * Simulates a partition inside the node. The blocklist is enforced in just two places, `node.filter` for
@@ -29,10 +30,7 @@ export default function (node: Node<'3.4'>) {
   node.on('topology', () => ({ type: 'topology_ok' }))
 
   node.on('broadcast', ({ message }) => {
-    if (!seen.has(message)) {
-      seen.add(message)
-      for (const peer of node.peers) syncWith(peer)
-    }
+    seen.add(message)
     return { type: 'broadcast_ok' }
   })
 
@@ -47,7 +45,7 @@ export default function (node: Node<'3.4'>) {
   })
 
   node.every(syncIntervalMs, () => {
-    for (const peer of node.peers) syncWith(peer)
+    for (const peer of samplePeers(node)) syncWith(peer)
   })
 
   function syncWith(peer: string) {
@@ -69,4 +67,14 @@ export default function (node: Node<'3.4'>) {
   function learn(messages: Value[]) {
     for (const message of messages) seen.add(message)
   }
+}
+
+/** Picks up to `fanout` random peers, so a node sends no more messages per round as the cluster grows. */
+function samplePeers(node: Pick<Node, 'peers' | 'random'>): string[] {
+  const pool = [...node.peers]
+  const picked: string[] = []
+  while (picked.length < fanout && pool.length > 0) {
+    picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+  }
+  return picked
 }

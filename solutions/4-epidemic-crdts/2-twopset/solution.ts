@@ -2,6 +2,7 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
+const fanout = 3
 const gossipIntervalMs = 200
 
 /**
@@ -34,10 +35,20 @@ export default function (node: Node<'4.2'>) {
   })
 
   node.every(gossipIntervalMs, () => {
-    for (const peer of node.peers) {
+    for (const peer of samplePeers(node)) {
       node.send(peer, { type: 'merge', add_set: [...added], remove_set: [...removed] })
     }
   })
 
   node.on('read', () => ({ type: 'read_ok', elements: [...added].filter(isPresent) }))
+}
+
+/** Picks up to `fanout` random peers, so a node sends no more messages per round as the cluster grows. */
+function samplePeers(node: Pick<Node, 'peers' | 'random'>): string[] {
+  const pool = [...node.peers]
+  const picked: string[] = []
+  while (picked.length < fanout && pool.length > 0) {
+    picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+  }
+  return picked
 }

@@ -4,6 +4,7 @@ type Element = number | string
 /** Maps a node ID to a counter. Each pair is a dot: the unique ID of one add. */
 type Dots = { [node: string]: number }
 
+const fanout = 3
 const gossipIntervalMs = 200
 
 /**
@@ -52,8 +53,18 @@ export default function (node: Node<'5.3'>) {
   })
 
   node.every(gossipIntervalMs, () => {
-    for (const peer of node.peers) node.send(peer, { type: 'state', elements: [...elements], seen })
+    for (const peer of samplePeers(node)) node.send(peer, { type: 'state', elements: [...elements], seen })
   })
 
   node.on('read', () => ({ type: 'read_ok', elements: [...elements.keys()] }))
+}
+
+/** Picks up to `fanout` random peers, so a node sends no more messages per round as the cluster grows. */
+function samplePeers(node: Pick<Node, 'peers' | 'random'>): string[] {
+  const pool = [...node.peers]
+  const picked: string[] = []
+  while (picked.length < fanout && pool.length > 0) {
+    picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+  }
+  return picked
 }

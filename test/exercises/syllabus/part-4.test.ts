@@ -5,7 +5,7 @@ const stayAhead = 'Math.max(node.now(), ...(store.get(key) ?? []).map(({ timesta
 // biome-ignore format: one row per line
 await testOmissions('4', [
   ['4.1', 'merge by union', 'mistakes/merge-overwrites-set.ts', 'grow-only', 'script'],
-  ['4.1', 'replicate the set', 'solution.ts', 'convergence', 'fault-free', ['of node.peers', 'of []']],
+  ['4.1', 'replicate the set', 'solution.ts', 'convergence', 'fault-free', ['of samplePeers(node)', 'of []']],
   ['4.1', 'repair lost messages', 'variants/news-and-digests.ts', 'convergence', 'partition', ['body.digest !== digest()', 'false']],
   ['4.2', 'keep tombstones', 'mistakes/no-tombstones.ts', 'stays-removed', 'script'],
   ['4.2', 'make removal permanent', 'mistakes/add-clears-tombstone.ts', 'stays-removed', 'script'],

@@ -4,6 +4,7 @@ import type { Node } from 'gossip-workbench'
 /** A grow-only counter, with one entry per incarnation. Only its owner adds to its entry. */
 type GCounter = Record<string, number>
 
+const fanout = 3
 const gossipIntervalMs = 500
 
 const sum = (counter: GCounter) => Object.values(counter).reduce((total, count) => total + count, 0)
@@ -34,6 +35,16 @@ export default function (node: Node<'5.5'>) {
 
   // Each round carries the whole state, so it replaces any message that was lost.
   node.every(gossipIntervalMs, () => {
-    for (const peer of node.peers) node.send(peer, { type: 'gossip', increments, decrements })
+    for (const peer of samplePeers(node)) node.send(peer, { type: 'gossip', increments, decrements })
   })
+}
+
+/** Picks up to `fanout` random peers, so a node sends no more messages per round as the cluster grows. */
+function samplePeers(node: Pick<Node, 'peers' | 'random'>): string[] {
+  const pool = [...node.peers]
+  const picked: string[] = []
+  while (picked.length < fanout && pool.length > 0) {
+    picked.push(...pool.splice(Math.floor(node.random() * pool.length), 1))
+  }
+  return picked
 }
