@@ -80,7 +80,7 @@ describe('the search during grading', () => {
   it('fails the check that its counterexample breaks, and replays with the same steps', async () => {
     // The limit run with many values would lose the greeting too, so a large set doesn't need it.
     const greetsOnce = patchSolution(
-      /node\.every\(gossipIntervalMs, \(\) => \{\s+for \(const peer of node\.peers\)/,
+      /node\.every\(gossipIntervalMs, \(\) => \{\s+for \(const peer of samplePeers\(node\)\)/,
       `const greeted = new Set()
        node.on('hello', (_, { src }) => void greeted.add(src))
        node.after(200, () => { for (const peer of node.peers) node.send(peer, { type: 'hello' }) })
