@@ -16,7 +16,7 @@ export function renderReplicas(
   { width, paint, symbols }: RenderOptions,
 ): string[] {
   const replicas = Object.entries(step.after[mode]).flatMap(([node, carts]) => {
-    const tone = isDeepStrictEqual(carts, step.before[mode][node]) ? 'strong' : 'fresh'
+    const tone = isDeepStrictEqual(carts, step.before[mode][node]) ? 'strong' : 'title'
     const versions = carts.map((cart) => formatVersion(cart, mode, demo.outcomes[mode]))
     return (versions.length === 0 ? ['nothing'] : versions).flatMap((version, index) =>
       wrapIndented(index === 0 ? `${node} has ` : '   and ', paint(tone, version), width),
