@@ -11,7 +11,7 @@ import { applyPoints, type TaskPoints } from './gradebook.ts'
 import { type LearnerFiles, LearnerOpener } from './learner-files.ts'
 import type { MappingRow } from './mapping.ts'
 import { type ClassManifest, sectionFormat } from './records.ts'
-import type { ReportFolder } from './report-folder.ts'
+import { type ReportFolder, transientPrefix } from './report-folder.ts'
 import { type FolderLayout, type Roster, readRoster } from './roster.ts'
 import { isInShard, type Shard } from './shard.ts'
 import { type ClassSubmission, findSubmittedTasks, selectSubmissions } from './submissions.ts'
@@ -207,7 +207,10 @@ function checkFolders(folder: string, report: ReportFolder): void {
   if (!isWithin(folder, report.path)) return
   // The roster leaves out the report folder, so it mustn't be a learner's.
   const isEmpty =
-    !existsSync(report.path) || withDiskErrors(report.path, () => readdirSync(report.path)).length === 0
+    !existsSync(report.path) ||
+    withDiskErrors(report.path, () => readdirSync(report.path)).every((name) =>
+      name.startsWith(transientPrefix),
+    )
   if (dirname(report.path) !== folder || !(isEmpty || report.listOwnedFiles().size > 0))
     throw new UserError(
       'report-in-class',

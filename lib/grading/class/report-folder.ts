@@ -1,13 +1,5 @@
 import { createHash } from 'node:crypto'
-import {
-  appendFileSync,
-  existsSync,
-  lstatSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { appendFileSync, existsSync, lstatSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
@@ -24,6 +16,8 @@ import {
 } from './records.ts'
 
 export const manifestFile = 'class.json'
+/** Starts the names of the lock and of unfinished files. */
+export const transientPrefix = '.workbench-'
 const summaryFiles = ['index.html', 'gradebook.csv', 'grades.csv', 'attempts.csv', 'skipped.csv', 'junit.xml']
 const maxJsonBytes = 256 * 2 ** 20
 
@@ -41,8 +35,11 @@ type PendingFile = {
 /** The folder that `--report` names. Each file is written atomically, so an interrupted run can resume. */
 export class ReportFolder {
   readonly path: string
+  readonly #staging: string
 
-  constructor(path: string) {
+  /** Every change is a rename from or to `staging`. To write a folder that other runs can reach, use `lockReport`. */
+  constructor(path: string, staging = path) {
+    this.#staging = staging
     this.path = path
   }
 
@@ -58,7 +55,7 @@ export class ReportFolder {
         `Can't add to ${this.path}: its ${manifestFile} is damaged, or from another version of the workbench. Its grades are unchanged. Choose another folder with --report, and grade each export into it.`,
       )
     const needed = listOutputs(manifest)
-    withDiskErrors(this.path, () => {
+    this.#change(this.path, () => {
       for (const name of needed) {
         const file = join(this.path, name)
         if (owned.has(name) || lstatSync(file, { throwIfNoEntry: false }) === undefined) continue
@@ -68,7 +65,9 @@ export class ReportFolder {
         )
       }
       ensureFolder(this.path)
-      for (const name of owned) if (!needed.has(name)) rmSync(join(this.path, name), { force: true })
+      for (const name of owned)
+        if (!needed.has(name) && existsSync(join(this.path, name)))
+          renameSync(join(this.path, name), this.#getStagingPath(name))
     })
     this.write(manifestFile, JSON.stringify(manifest))
   }
@@ -138,8 +137,9 @@ export class ReportFolder {
     const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
     const json = JSON.stringify({ ...kept, revision: Math.max(0, ...revisions) })
     if (json === JSON.stringify(saved)) return
+    const file = this.startFile(join(getAttemptsFolder(learner), name), addChecksum(json))
     withDiskErrors(this.path, () => ensureFolder(join(this.path, getAttemptsFolder(learner))))
-    this.write(join(getAttemptsFolder(learner), name), addChecksum(json))
+    file.commit()
   }
 
   #readText(name: string): string {
@@ -152,12 +152,29 @@ export class ReportFolder {
 
   startFile(name: string, start: string): PendingFile {
     const file = join(this.path, name)
-    const temporary = join(this.path, `.workbench-${sha256(name).slice(0, 16)}.tmp`)
-    withDiskErrors(file, () => writeFileSync(temporary, start))
+    const temporary = this.#getStagingPath(name)
+    this.#change(file, () => writeFileSync(temporary, start))
     return {
-      append: (text) => withDiskErrors(file, () => appendFileSync(temporary, text)),
-      overwriteStart: (text) => withDiskErrors(file, () => writeFileSync(temporary, text, { flag: 'r+' })),
-      commit: () => withDiskErrors(file, () => renameSync(temporary, file)),
+      append: (text) => this.#change(file, () => appendFileSync(temporary, text)),
+      overwriteStart: (text) => this.#change(file, () => writeFileSync(temporary, text, { flag: 'r+' })),
+      commit: () => this.#change(file, () => renameSync(temporary, file)),
+    }
+  }
+
+  #getStagingPath(name: string): string {
+    return join(this.#staging, `${transientPrefix}${sha256(name).slice(0, 16)}.tmp`)
+  }
+
+  #change(file: string, action: () => void): void {
+    try {
+      withDiskErrors(file, action)
+    } catch (error) {
+      if (existsSync(this.#staging)) throw error
+      throw new UserError(
+        'lock-lost',
+        `Can't write to ${this.path}: this run lost its lock, which happens if another run starts while it's suspended. Run the command again to resume.`,
+        3,
+      )
     }
   }
 }

@@ -7,6 +7,7 @@ import { parsePoints } from '../../../grading/class/gradebook.ts'
 import { mergeShards } from '../../../grading/class/merge.ts'
 import type { ClassManifest } from '../../../grading/class/records.ts'
 import { ReportFolder } from '../../../grading/class/report-folder.ts'
+import { lockReport } from '../../../grading/class/report-lock.ts'
 import { readWorksheets } from '../../../grading/class/worksheet.ts'
 import { formatPath, pluralize } from '../../../ui/format/text.ts'
 import { renderClassOverview } from '../../../ui/print/class-text.ts'
@@ -31,17 +32,17 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
       'merge-options',
       '`class merge` takes only --report, --points and --worksheet. Use the other options when you grade the shards.',
     )
-  const report = openReport(cwd, reportName)
   const track = loadTrack()
   const points = parsePoints(pointValues, (name) => requireTask(track, name, cwd))
-  const shards = args.map((name) => openReport(cwd, name))
+  const shards = args.map((name) => new ReportFolder(resolveSymlinks(resolve(cwd, name))))
   const emails = readWorksheets(worksheets.map((file) => resolve(cwd, file)))
+  const report = await openReport(context, reportName)
   return publish(report, await mergeShards(shards, report, { points, emails, signal }), context)
 }
 
 async function gradeFolder(invocation: ClassInvocation): Promise<number> {
   const { options, context } = invocation
-  const report = openReport(context.cwd, options.report)
+  const report = await openReport(context, options.report)
   const { manifest, hasBroken } = await gradeIntoReport(invocation, report, 'class')
   const exitCode = await publish(report, manifest, context)
   if (options.seed === undefined)
@@ -50,8 +51,14 @@ async function gradeFolder(invocation: ClassInvocation): Promise<number> {
   return manifest.shard && !hasBroken ? 0 : exitCode
 }
 
-function openReport(cwd: string, name = 'class-report'): ReportFolder {
-  return new ReportFolder(resolveSymlinks(resolve(cwd, name)))
+function openReport(
+  { cwd, signal, notify, onExit }: CliContext,
+  name = 'class-report',
+): Promise<ReportFolder> {
+  const path = resolveSymlinks(resolve(cwd, name))
+  const onWait = () =>
+    notify(`Waiting for another run's lock on ${formatPath(path, cwd)}. Press Ctrl-C to cancel.`)
+  return lockReport(path, { signal, onWait, onExit })
 }
 
 /** Writes and prints the report, and returns the exit code. */
