@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -31,17 +30,17 @@ export async function lockReport(
   path: string,
   { signal, onWait, onExit }: LockOptions,
 ): Promise<ReportFolder> {
-  const staging = join(path, stagingPrefix + randomUUID())
-  for (let polls = 0; !withDiskErrors(path, () => tryLock(path, staging, onExit)); polls++) {
+  for (let polls = 0; ; polls++) {
+    const staging = withDiskErrors(path, () => tryLock(path, onExit))
+    if (staging !== undefined) return new ReportFolder(path, staging)
     if (polls === 0) onWait()
     await setTimeout(pollMs)
     signal.throwIfAborted()
   }
-  withDiskErrors(path, () => fenceOtherRuns(path, staging))
-  return new ReportFolder(path, staging)
 }
 
-function tryLock(path: string, staging: string, onExit: LockOptions['onExit']): boolean {
+/** Returns this run's staging folder, or undefined if another run has the lock. */
+function tryLock(path: string, onExit: LockOptions['onExit']): string | undefined {
   const isNew = !fs.existsSync(path)
   let isLost = false
   let unlock: () => void
@@ -49,6 +48,7 @@ function tryLock(path: string, staging: string, onExit: LockOptions['onExit']): 
   try {
     unlock = lockfile.lockSync(path, {
       lockfilePath: join(path, `${transientPrefix}lock`),
+      realpath: false,
       stale: leaseMs,
       update: renewalMs,
       // The fence stops this run at its next write.
@@ -57,10 +57,11 @@ function tryLock(path: string, staging: string, onExit: LockOptions['onExit']): 
       fs: { ...fs, rmdirSync: (lock: string) => isLost || fs.rmdirSync(lock) },
     })
   } catch (error) {
-    if (getErrorCode(error) === 'ELOCKED') return false
+    // The folder or the lock can disappear while another run exits.
+    if (getErrorCode(error) === 'ELOCKED' || getErrorCode(error) === 'ENOENT') return undefined
     throw error
   }
-  fs.mkdirSync(staging)
+  const staging = fs.mkdtempSync(join(path, stagingPrefix))
   onExit(() => {
     isLost = !fs.existsSync(staging)
     try {
@@ -72,7 +73,8 @@ function tryLock(path: string, staging: string, onExit: LockOptions['onExit']): 
       // The lease expires anyway, and the next run cleans up.
     }
   })
-  return true
+  fenceOtherRuns(path, staging)
+  return staging
 }
 
 function fenceOtherRuns(path: string, staging: string): void {
