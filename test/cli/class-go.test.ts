@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { ReportFolder } from '../../lib/grading/class/report-folder.ts'
 import { buildGo, hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import { isWindows } from '../support/platform.ts'
 import { gradeClass, gradeEcho, isolations, readTree } from './class-fixtures.ts'
@@ -70,6 +71,12 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
       remote: 'refused',
       typo: 'build-error',
     })
+    const report = new ReportFolder(join(cwd, 'out'))
+    const listLoaded = (name: string) =>
+      report.readAttempts({ learner: `name:${name}`, task: '0.1', source: 'in' })[0]?.loadedFiles
+    expect(listLoaded('module')).toEqual(['main.go', 'x.txt', 'lib/x.go'])
+    expect(listLoaded('flat')).toEqual(['0.1.go', 'help.go'])
+    expect(listLoaded('clutter')).toEqual(['0.1.go'])
     expect(notes).toMatchObject({
       flat: expect.stringContaining('help.go:2'),
       module: expect.stringContaining('embedded'),

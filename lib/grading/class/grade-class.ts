@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { availableParallelism, totalmem } from 'node:os'
@@ -8,10 +7,11 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import { readBounded, submissionLimits } from '../../runtime/isolation/files.ts'
 import { copySubmission } from '../../runtime/isolation/private-copy.ts'
+import { type AttemptFiles, identifyFiles, isGradeOf } from './attempt-files.ts'
 import type { SubmittedFile } from './inventory.ts'
 import type { PlannedLearner } from './plan-class.ts'
 import type { ClassAttempt, ClassManifest } from './records.ts'
-import { getAttemptName, type ReportFolder } from './report-folder.ts'
+import type { ReportFolder } from './report-folder.ts'
 import { type SkippedFile, shortenPath } from './skipped.ts'
 import { type ClassSubmission, listUnusedFiles } from './submissions.ts'
 import {
@@ -82,18 +82,14 @@ async function gradeAndSave(
 ): Promise<Result> {
   const { seed, version, isolation, sectionFormat } = job.manifest
   const { number: task, title } = submission.task
-  const findSaved = (filesHash: string) => {
-    const saved = job.report.readAttempt(id, getAttemptName({ task, source, filesHash, seed }))
-    const isCurrent =
-      saved?.version === version && saved.isolation === isolation && saved.sectionFormat === sectionFormat
-    return isCurrent && saved.outcome.kind === 'graded' ? saved : undefined
-  }
-  const result = await gradeSubmission(submission, findSaved, job).catch(describeFailure)
+  const earlier = job.report.readAttempts({ learner: id, task, source })
+  const result = await gradeSubmission(submission, earlier, job).catch(describeFailure)
   // Ctrl-C kills the workers, which must not count against the learner.
   job.signal.throwIfAborted()
-  const { inputs, outcome, filesHash = outcome.kind } = result
+  const { inputs, outcome, filesHash = outcome.kind, submissionHash, loadedFiles } = result
+  const files = { filesHash, submissionHash, loadedFiles }
   const run = { source, seed, version, isolation, sectionFormat }
-  job.report.addAttempt({ learner: id, task, title, ...run, isLate, filesHash, inputs, outcome })
+  job.report.addAttempt({ learner: id, task, title, ...run, isLate, ...files, inputs, outcome })
   job.onProgress()
   return result
 }
@@ -104,11 +100,14 @@ function countWorkers(): number {
   return Math.max(2, Math.min(availableParallelism(), Math.floor(memoryMb / submissionBudget.memoryMb)))
 }
 
-type Result = Pick<ClassAttempt, 'outcome' | 'inputs'> & { filesHash?: string }
+type Result = Pick<ClassAttempt, 'outcome' | 'inputs'> & Partial<AttemptFiles>
+
+/** A saved grade is reused only if these are the same in this run. */
+const runSettings = ['seed', 'version', 'isolation', 'sectionFormat'] as const
 
 async function gradeSubmission(
   submission: ClassSubmission,
-  findSaved: (filesHash: string) => Result | undefined,
+  earlier: ClassAttempt[],
   job: ClassJob,
 ): Promise<Result> {
   if (submission.kind !== 'program') return { outcome: { kind: submission.kind, why: submission.why } }
@@ -131,10 +130,9 @@ async function gradeSubmission(
   const copy = await mkdtemp(join(job.tempFolder, 'copy-'))
   try {
     const file = relative(root, program.file)
-    const filesHash = createHash('sha256')
-      .update(JSON.stringify([await copySubmission(root, copy), program.path]))
-      .digest('hex')
-    const saved = findSaved(filesHash)
+    const digest = await copySubmission(root, copy)
+    const grades = earlier.filter((attempt) => isGradeOf(attempt, digest, program.path))
+    const saved = grades.find((attempt) => runSettings.every((key) => attempt[key] === job.manifest[key]))
     if (saved !== undefined) return saved
     if (!existsSync(join(copy, file))) {
       const { files, totalBytes } = submissionLimits
@@ -145,16 +143,22 @@ async function gradeSubmission(
     if (result.kind !== 'graded')
       return {
         ...skip(result.kind === 'needs-go' ? result.kind : 'refused', describeRefusal(result, path)),
-        filesHash,
+        // The worker didn't say what the program loads, but an earlier one may have.
+        ...identifyFiles(digest, program.path, grades.find(({ loadedFiles }) => loadedFiles)?.loadedFiles),
       }
-    const loaded = new Set(result.inputs)
+    const loaded = new Set([file, ...result.inputs])
     const isInput = (other: SubmittedFile) =>
       file.endsWith('.go')
         ? other.root === root && goInput.test(other.name)
         : loaded.has(relative(root, other.file))
     const inputs = new Set([program.path, ...learner.files.filter(isInput).map((input) => input.path)])
     return {
-      filesHash,
+      // A failed build may have stopped before it loaded every file.
+      ...identifyFiles(
+        digest,
+        program.path,
+        result.report.verdict === 'build-error' ? undefined : [...loaded],
+      ),
       inputs: [...inputs].slice(0, maxRecordedInputs).map(shortenPath),
       outcome: {
         kind: 'graded',

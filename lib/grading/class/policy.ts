@@ -1,4 +1,5 @@
 import { compareNaturally } from '../../common/collections.ts'
+import { isSameProgram } from './attempt-files.ts'
 import type { ClassLearner } from './learners.ts'
 import { toStanding } from './overview.ts'
 import type { ClassAttempt, ClassRecord, ClassTask } from './records.ts'
@@ -34,14 +35,15 @@ export function selectResult(
   return candidates.sort(compareResults)[0] ?? describeGap('missing', 'Not submitted.')
 }
 
-/** Grading a folder again corrects a result that had no grade, and regrades the same files with another seed. */
+/** Grading a folder again corrects a result that had no grade, and regrades the same program with another seed. */
 function supersedes(later: ClassAttempt, earlier: ClassAttempt): boolean {
+  const isRegrade = later.seed !== earlier.seed || later.outcome.kind === 'graded'
   return (
     later.learner === earlier.learner &&
     later.source === earlier.source &&
     later.revision > earlier.revision &&
     later.outcome.kind !== 'missing' &&
-    (earlier.outcome.kind !== 'graded' || earlier.filesHash === later.filesHash)
+    (earlier.outcome.kind !== 'graded' || (isRegrade && isSameProgram(earlier, later)))
   )
 }
 

@@ -26,8 +26,12 @@ export const attemptSchema = z.object({
   title: z.string(),
   /** The name of the class folder. */
   source: z.string(),
-  /** A hash of the submitted files. If there was no program to run, it's the kind of the outcome. */
+  /** A hash of the program's files; see `identifyFiles`. If there was no program to run, it's the kind of the outcome. */
   filesHash: z.string(),
+  /** A hash of all submitted files. Version 1.0.0 saved it as `filesHash`. */
+  submissionHash: z.string().optional(),
+  /** The files that a successful build loaded, relative to the submission. */
+  loadedFiles: z.array(z.string()).optional(),
   seed: z.int(),
   /** Orders the attempts that have the same learner, task and source. */
   revision: z.int(),

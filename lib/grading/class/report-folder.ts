@@ -125,17 +125,31 @@ export class ReportFolder {
     return history
   }
 
+  /** A learner's intact attempts at one task from one class folder. */
+  readAttempts({ learner, task, source }: Pick<ClassAttempt, 'learner' | 'task' | 'source'>): ClassAttempt[] {
+    return this.listAttempts(learner)
+      .filter((name) => name.startsWith(`${task}_`))
+      .flatMap((name) => this.readAttempt(learner, name) ?? [])
+      .filter((attempt) => attempt.source === source)
+  }
+
   /** Saves an attempt as the latest from its folder. A grade is never replaced by a failure to grade the same files. */
   addAttempt(attempt: Omit<ClassAttempt, 'revision'>): void {
-    const { learner, task, source } = attempt
+    const { learner, filesHash } = attempt
     const name = getAttemptName(attempt)
-    const saved = this.readAttempt(learner, name)
-    const revisions = this.listAttempts(learner)
-      .filter((other) => other !== name && other.startsWith(`${task}_`))
-      .flatMap((other) => this.readAttempt(learner, other) ?? [])
-      .flatMap((other) => (other.source === source ? other.revision + 1 : []))
+    const earlier = this.readAttempts(attempt)
+    const saved = earlier.find((other) => getAttemptName(other) === name)
+    const revisions = earlier.filter((other) => other !== saved).map(({ revision }) => revision + 1)
+    // A late upload of another file doesn't make the program late.
+    const wasOnTime = earlier.some(
+      (other) => other.loadedFiles && other.filesHash === filesHash && !other.isLate,
+    )
     const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
-    const json = JSON.stringify({ ...kept, revision: Math.max(0, ...revisions) })
+    const json = JSON.stringify({
+      ...kept,
+      isLate: kept.isLate && !wasOnTime,
+      revision: Math.max(0, ...revisions),
+    })
     if (json === JSON.stringify(saved)) return
     const file = this.startFile(join(getAttemptsFolder(learner), name), addChecksum(json))
     withDiskErrors(this.path, () => ensureFolder(join(this.path, getAttemptsFolder(learner))))

@@ -17,7 +17,7 @@ const replySchema = z.discriminatedUnion('kind', [
     match: shippedMatchSchema.optional().catch(undefined),
     /** HTML for the learner's page. */
     section: z.string().refine(isInertMarkup),
-    /** The files that a JavaScript or TypeScript build loaded, relative to `root`. */
+    /** The files that the build loaded, relative to `root`. */
     inputs: z.array(z.string()),
   }),
   z.object({

@@ -39,11 +39,16 @@ class SubmissionError extends Error {}
 /**
  * Builds `file` in `root`, a private copy of a submission, in the environment from `prepareGoToolchain`. Without
  * bubblewrap, the checks here are all that keeps the compiler from reading other files. Throws if the toolchain fails.
+ * If the build succeeds, calls `onRead` for each source or embedded file in `root` that it used.
  */
-export async function buildSubmittedGo(file: string, root: string): Promise<GoBuildResult> {
+export async function buildSubmittedGo(
+  file: string,
+  root: string,
+  onRead: (file: string) => void,
+): Promise<GoBuildResult> {
   const scratch = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'workbench-go-')))
   try {
-    return await buildIn(scratch, file, root)
+    return await buildIn(scratch, file, root, onRead)
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error
     return {
@@ -55,7 +60,12 @@ export async function buildSubmittedGo(file: string, root: string): Promise<GoBu
   }
 }
 
-async function buildIn(scratch: string, file: string, root: string): Promise<GoBuildResult> {
+async function buildIn(
+  scratch: string,
+  file: string,
+  root: string,
+  onRead: (file: string) => void,
+): Promise<GoBuildResult> {
   const settings = await readGoSettings(scratch, {})
   const output = path.join(scratch, 'program.wasm')
   const defaultModule = `module submission\ngo ${/\d+\.\d+/.exec(settings.GOVERSION)?.[0]}\n`
@@ -77,12 +87,14 @@ async function buildIn(scratch: string, file: string, root: string): Promise<GoB
   for (const target of targets) {
     try {
       await checkReplacements(findModuleRoot(folder), copy)
-      await checkPackages(target, folder)
-      return toBundleResult(
-        file,
-        await compileWasm(target, folder, output, settings, {}),
-        path.normalize(virtualRoot),
-      )
+      const packages = await listPackages(target, folder)
+      checkPackages(packages)
+      const code = await compileWasm(target, folder, output, settings, {})
+      for (const { Dir, GoFiles = [], EmbedFiles = [] } of packages)
+        if (isWithin(copy, Dir))
+          for (const source of [...GoFiles, ...EmbedFiles])
+            onRead(path.join(root, path.relative(copy, Dir), source))
+      return toBundleResult(file, code, path.normalize(virtualRoot))
     } catch (error) {
       const { code, stderr = '' } = error as { code?: unknown; stderr?: string }
       const modules = [...stderr.matchAll(/^go: downloading (\S+) (\S+)$/gm)].map(
@@ -143,12 +155,27 @@ async function checkReplacements(module: string, copy: string): Promise<void> {
       throw new SubmissionError(`go.mod must replace ${Old.Path} with a relative path inside the submission`)
 }
 
+type GoPackage = {
+  Name: string
+  Dir: string
+  Standard?: true
+  GoFiles?: string[]
+  EmbedFiles?: string[]
+  SFiles?: string[]
+}
+
+/** Lists `target` last, after its dependencies. */
+async function listPackages(target: string, folder: string): Promise<GoPackage[]> {
+  const listing = await go(
+    ['list', '-deps', '-json=Name,Dir,Standard,GoFiles,EmbedFiles,SFiles', target],
+    folder,
+    {},
+  )
+  return listing.split(/^(?=\{)/m).map((json) => JSON.parse(json))
+}
+
 /** The assembler can #include any file. Dependencies are checked too, because a learner can publish a module. */
-async function checkPackages(target: string, folder: string): Promise<void> {
-  const listing = await go(['list', '-deps', '-json=Name,Dir,Standard,SFiles', target], folder, {})
-  const packages: { Name: string; Dir: string; Standard?: true; SFiles?: string[] }[] = listing
-    .split(/^(?=\{)/m)
-    .map((json) => JSON.parse(json))
+function checkPackages(packages: GoPackage[]): void {
   if (packages.at(-1)?.Name !== 'main') throw new SubmissionError('expected package main')
   for (const { Name, Dir, Standard, SFiles = [] } of packages)
     if (!Standard && SFiles.some((name) => statSync(path.join(Dir, name)).size > 0))

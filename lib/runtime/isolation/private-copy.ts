@@ -3,11 +3,15 @@ import { lstat, mkdir, readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { isPathTooLong, listBounded, maxListedNames, submissionLimits } from './files.ts'
 
+/** `hash` covers all names and contents. `files` has the hash of each file, by its relative path. */
+export type SubmissionDigest = { hash: string; files: Map<string, string> }
+
 /**
- * Copies the regular files under `root` into the empty folder `copy`, and returns a hash of their names and contents.
+ * Copies the regular files under `root` into the empty folder `copy`, and hashes them.
  * Leaves out symlinks, unreadable files, and whatever exceeds `submissionLimits`. Rejects if `copy` can't be written.
  */
-export async function copySubmission(root: string, copy: string): Promise<string> {
+export async function copySubmission(root: string, copy: string): Promise<SubmissionDigest> {
+  const files = new Map<string, string>()
   const hash = createHash('sha256')
   let { files: entriesLeft, totalBytes: bytesLeft } = submissionLimits
   let namesLeft = maxListedNames
@@ -35,10 +39,11 @@ export async function copySubmission(root: string, copy: string): Promise<string
         if (content === undefined) continue
         bytesLeft -= content.length
         hash.update(JSON.stringify([name.split(path.sep), content.length])).update(content)
+        files.set(name, createHash('sha256').update(content).digest('hex'))
         await mkdir(path.join(copy, folder), { recursive: true })
         await writeFile(path.join(copy, name), content)
       }
-  return hash.digest('hex')
+  return { hash: hash.digest('hex'), files }
 }
 
 /** Our package ships the reference solutions, and learners sometimes submit their node_modules. */

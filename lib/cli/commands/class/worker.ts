@@ -17,12 +17,10 @@ async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> 
   const { root, seed } = job
   const file = path.join(root, job.file)
   const inputs = new Set<string>()
+  const onRead = (input: string) => inputs.add(path.relative(root, input))
   const bundled = file.endsWith('.go')
-    ? await (await import('../../../runtime/isolation/go-build.ts')).buildSubmittedGo(file, root)
-    : await bundleProgram(
-        file,
-        confineImports(root, (input) => inputs.add(path.relative(root, input))),
-      )
+    ? await (await import('../../../runtime/isolation/go-build.ts')).buildSubmittedGo(file, root, onRead)
+    : await bundleProgram(file, confineImports(root, onRead))
   if (bundled.kind === 'missing-modules' || bundled.kind === 'disk-full') return bundled
   const task = allTasks(loadTrack()).find(({ number }) => number === job.task)
   if (task === undefined) throw new Error(`there is no task ${job.task}`)
