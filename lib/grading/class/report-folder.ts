@@ -66,7 +66,7 @@ export class ReportFolder {
       }
       ensureFolder(this.path)
       for (const name of owned)
-        if (!needed.has(name) && existsSync(join(this.path, name)))
+        if (!needed.has(name) && lstatSync(join(this.path, name), { throwIfNoEntry: false })?.isFile())
           renameSync(join(this.path, name), this.#getStagingPath(name))
     })
     this.write(manifestFile, JSON.stringify(manifest))

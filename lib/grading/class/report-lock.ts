@@ -73,6 +73,9 @@ function tryLock(path: string, onExit: LockOptions['onExit']): string | undefine
       // The lease expires anyway, and the next run cleans up.
     }
   })
+  // A colleague who shares the report must be able to fence this run.
+  const { mode } = fs.statSync(path)
+  if (fs.statSync(staging).mode !== mode) fs.chmodSync(staging, mode)
   fenceOtherRuns(path, staging)
   return staging
 }
