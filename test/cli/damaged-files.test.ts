@@ -11,6 +11,7 @@ import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { createTempDir, track } from './workbench.ts'
 
 const entry = `${JSON.stringify({ kind: 'attempt', task: '1.1', at: '', verdict: 'passed', stars: 0, seed: 1 })}\n`
+const second = entry.replace('1.1', '1.2')
 
 function createJournal(content: string | Buffer) {
   const workspace = { folder: createTempDir({ '.workbench/attempts.jsonl': '' }) }
@@ -19,11 +20,11 @@ function createJournal(content: string | Buffer) {
 }
 
 it.each([
-  ['byte order marks', `\uFEFF${entry}\uFEFF${entry}`, 2, undefined],
+  ['byte order marks', `\uFEFF${entry}\uFEFF${second}`, 2, undefined],
   ['an entry from a newer version', `${entry}{"kind":"badge"}\n`, 1, undefined],
   ['no bytes', '', 0, { kind: 'erased' }],
   ['only zeros', '\0'.repeat(99), 0, { kind: 'erased' }],
-  ['zeros before an entry', `${entry}\0\0\0${entry}`, 2, { kind: 'invalid-lines', lines: [2] }],
+  ['zeros before an entry', `${entry}\0\0\0${second}`, 2, { kind: 'invalid-lines', lines: [2] }],
   ['a torn line', `{"kind":"att\n${entry}`, 1, { kind: 'invalid-lines', lines: [1] }],
 ])('reads and diagnoses a journal with %s', (_, content, entries, damage) => {
   const workspace = createJournal(content)
@@ -42,7 +43,7 @@ describe.each([
   })
 
   it('is read in a journal that continues in UTF-8', () => {
-    const workspace = createJournal(Buffer.concat([encode(entry), Buffer.from(`\n${entry}`)]))
+    const workspace = createJournal(Buffer.concat([encode(entry), Buffer.from(`\n${second}`)]))
     expect(readJournal(workspace)).toHaveLength(2)
     expect(findJournalDamage(workspace)).toBeUndefined()
   })

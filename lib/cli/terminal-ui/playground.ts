@@ -86,9 +86,10 @@ export function createPlaygroundServices(
     simulate: (bundle, plan) => createSimulator(getSandbox(), bundle)(plan),
     recordWin(task, slug, plan) {
       const id = { task: task.number, slug }
-      saveAttack(workspace, id, 'yours', plan)
+      const at = new Date().toISOString()
+      saveAttack(workspace, id, plan, at)
       if (!getTaskProgress(readProgress(workspace), task).challenges?.includes(slug))
-        recordChallenge(workspace, { ...id, at: new Date().toISOString() })
+        recordChallenge(workspace, { ...id, at, isWin: true })
     },
     async save({ task, plan, file, isReference }) {
       const path = findUnusedPath(cwd, `play-${task.number}`)

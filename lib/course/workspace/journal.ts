@@ -21,7 +21,8 @@ export type GradingAttempt = { task: string; at: string; verdict: string; stars:
 
 export type HintSeen = { task: string; at: string; level: number }
 
-export type ChallengeSolved = { task: string; at: string; slug: string }
+/** A `challenge` entry without `isWin` may be a failed repair, so it cancels an earlier `repair` entry. */
+export type ChallengeSolved = { task: string; at: string; slug: string; isWin?: boolean }
 
 export type SolutionSeen = { task: string; at: string }
 
@@ -45,13 +46,14 @@ export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
 /** The terminal UI asks for each task's progress in turn, so an unchanged journal isn't parsed again. */
 let lastRead: { bytes: Buffer; entries: JournalEntry[] } | undefined
 
-/** Skips torn and invalid lines. */
+/** Returns each entry once, oldest first: a Git merge can reorder and repeat lines. Skips torn and invalid lines. */
 export function readJournal(workspace: Workspace): readonly JournalEntry[] {
   const bytes = readIfExists(journalPath(workspace)) ?? Buffer.alloc(0)
   if (!lastRead?.bytes.equals(bytes)) {
     // A crash can leave a block of zeros in place of a line break, with an intact entry on either side.
     const records = decodeLines(bytes).flatMap((line) => line.split(/\0+/))
-    lastRead = { bytes, entries: records.flatMap((record) => parseEntry(record) ?? []) }
+    const entries = [...new Set(records)].flatMap((record) => parseEntry(record) ?? [])
+    lastRead = { bytes, entries: entries.sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at)) }
   }
   return lastRead.entries
 }
@@ -102,7 +104,7 @@ function endsMidLine(file: number): boolean {
 
 /** Returns undefined for a malformed line or an unknown kind of entry. */
 function parseEntry(line: string): JournalEntry | undefined {
-  const { kind, task, at, verdict, stars, seed, level, slug } = parseFields(line)
+  const { kind, task, at, verdict, stars, seed, level, slug, isWin } = parseFields(line)
   if (typeof task !== 'string' || !/^\d+\.\d+$/.test(task) || typeof at !== 'string') return undefined
   switch (kind) {
     case 'attempt':
@@ -112,7 +114,7 @@ function parseEntry(line: string): JournalEntry | undefined {
       return isNonNegativeInteger(level) ? { kind, task, at, level } : undefined
     case 'challenge':
     case 'repair':
-      return typeof slug === 'string' ? { kind, task, at, slug } : undefined
+      return typeof slug === 'string' ? { kind, task, at, slug, isWin: isWin === true } : undefined
     case 'solution':
       return { kind, task, at }
     default:

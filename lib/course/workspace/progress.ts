@@ -70,7 +70,7 @@ function applyEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
       return {
         ...before,
         challenges: [...new Set([...(before.challenges ?? []), entry.slug])],
-        repairs: before.repairs?.filter((slug) => slug !== entry.slug),
+        repairs: before.repairs?.filter((slug) => entry.isWin || slug !== entry.slug),
       }
     case 'repair':
       return { ...before, repairs: [...(before.repairs ?? []), entry.slug] }

@@ -5,7 +5,7 @@ import { loadTrack } from '../../../course/track/load.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { watchChanges } from '../../../course/workspace/watch.ts'
 import { listChallenges } from '../../../grading/challenges/list.ts'
-import { saveAttack } from '../../../grading/challenges/saved-attacks.ts'
+import { saveBreakingAttack } from '../../../grading/challenges/saved-attacks.ts'
 import { checkRepair, findBreakingAttack, isRepaired } from '../../../grading/repair/check-repair.ts'
 import { openRepair, recordRepair } from '../../../grading/repair/open-repair.ts'
 import { renderSuggestedCommand } from '../../../ui/format/suggested-command.ts'
@@ -40,7 +40,8 @@ export async function run({ args: [slug = ''], options, context }: RepairInvocat
     recordRepair(workspace, repair, isRepaired(result), context.date())
     if (isRepaired(result)) return 0
     const attack = findBreakingAttack(result)
-    const saved = attack && saveAttack(workspace, { task: task.number, slug }, attack.author, attack.plan)
+    const saved =
+      attack && saveBreakingAttack(workspace, { task: task.number, slug }, attack.author, attack.plan)
     const gradingCode = getExitCode(result.grading ? [result.grading.report] : [])
     const links = [
       ...(saved ? suggest('See the attack:', `replay ${toArgument(saved)}`) : []),
