@@ -1,5 +1,8 @@
 import { version } from '../../package.json'
 import { setLauncher } from '../course/launcher.ts'
+import { findPackageRoot } from '../course/track/root.ts'
+import { locateWorkspace } from '../course/workspace/find.ts'
+import { tryUpgradeWorkspace } from '../course/workspace/upgrade.ts'
 import { runCommandLine } from './command-line.ts'
 import { createContext } from './process/context.ts'
 import { detectLauncher } from './process/detect-launcher.ts'
@@ -7,6 +10,9 @@ import { InterruptedError, listenForInterrupts } from './process/interruption.ts
 import { OutputStream } from './process/output.ts'
 
 // Keep static imports to a minimum: they add to the startup time of every command.
+
+/** These never upgrade the workspace: they diagnose it, grade someone else's, or are run by the shell. */
+const nonUpgradingCommands = ['doctor', 'class', 'autograde', 'complete', 'completion']
 
 /** Runs the CLI. Resolves to the exit code after cleaning up and flushing the output. */
 export async function main(argv: string[], entry: string): Promise<number> {
@@ -19,9 +25,12 @@ export async function main(argv: string[], entry: string): Promise<number> {
     // Work that outlives the command, such as a build, may open a sandbox that would keep the process alive.
     const onExit = (cleanUp: () => void) => (isFinished ? cleanUp() : cleanUps.unshift(cleanUp))
     const context = createContext(process, { out: stdout, err: stderr, interruption, onExit })
+    const command = argv.find((arg) => arg !== '--no-color')
+    const workspace = locateWorkspace(context.cwd)
+    if (workspace && !nonUpgradingCommands.includes(command ?? ''))
+      tryUpgradeWorkspace(workspace, findPackageRoot())
     setLauncher(detectLauncher(entry, context.cwd, context.env))
-    const hasArgs = argv.some((arg) => arg !== '--no-color')
-    const args = hasArgs ? argv : [context.interactive ? 'start' : '--help']
+    const args = command !== undefined ? argv : [context.interactive ? 'start' : '--help']
     try {
       return await Promise.race([runCommandLine(args, version, context), interruption.interrupted])
     } finally {

@@ -5,8 +5,10 @@ import { loadTrack } from '../course/track/load.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { solutionFile } from '../course/track/solutions.ts'
 import { findEditor, noEditorMessage } from '../course/workspace/editor.ts'
+import { locateWorkspace } from '../course/workspace/find.ts'
 import { findJournalDamage, type JournalDamage, journalPath } from '../course/workspace/journal.ts'
-import { locateStatelessWorkspace, locateWorkspace, noWorkspaceMessage } from '../course/workspace/learner.ts'
+import { locateStatelessWorkspace, noWorkspaceMessage } from '../course/workspace/learner.ts'
+import { inspectLink } from '../course/workspace/link.ts'
 import { statePath } from '../course/workspace/workspace.ts'
 import { writeFileAtomic } from '../course/workspace/write-file-atomic.ts'
 import { detectIsolation } from '../runtime/isolation/bubblewrap.ts'
@@ -90,6 +92,31 @@ export function checkWorkspace(cwd: string): HealthStatus {
     const damage = findJournalDamage(workspace)
     if (damage !== undefined) return { kind: 'error', text: describeDamage(damage, journalPath(workspace)) }
     return { kind: 'ok', text: `The workspace ${workspace.folder} is writable.` }
+  } catch (error) {
+    if (error instanceof UserError) return { kind: 'error', text: error.message }
+    throw error
+  }
+}
+
+/** Returns undefined outside a workspace. */
+export function checkLink(cwd: string): HealthStatus | undefined {
+  const workspace = locateWorkspace(cwd)
+  if (workspace === undefined) return undefined
+  try {
+    switch (inspectLink(workspace, findPackageRoot())) {
+      case 'linked':
+        return { kind: 'ok', text: 'npx runs this installation in the workspace.' }
+      case 'own-copy':
+        return {
+          kind: 'error',
+          text: "The workspace depends on another copy of the workbench, so npx and your unit tests don't use this one. To switch, run `npm uninstall gossip-workbench` there, then `npx workbench start`.",
+        }
+      case 'broken':
+        return {
+          kind: 'error',
+          text: "The workspace isn't linked to this installation, so npx and your unit tests may not find it. Run `npx workbench start` to link it.",
+        }
+    }
   } catch (error) {
     if (error instanceof UserError) return { kind: 'error', text: error.message }
     throw error

@@ -15,6 +15,11 @@ const exceptions = [
     effect: 'randomness',
     reason: 'temporary file names must be unpredictable',
   },
+  ...['console', 'exit'].map((effect) => ({
+    path: 'lib/course/workspace/link-package.ts',
+    effect,
+    reason: 'it holds the source text of a process entry point',
+  })),
   { path: 'lib/runtime/runner/main.ts', effect: 'exit', reason: 'it is a process entry point' },
   { path: 'lib/runtime/runner/main.ts', effect: 'clock', reason: 'heartbeats use real time' },
   { path: 'lib/runtime/inspector/main.ts', effect: 'exit', reason: 'it is a process entry point' },

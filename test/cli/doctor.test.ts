@@ -4,6 +4,7 @@ import { createDirWithWorkspace, createTempDir, spawnWorkbench } from './workben
 describe.concurrent('doctor', () => {
   it('passes on a healthy installation', async () => {
     const cwd = await createDirWithWorkspace()
+    await spawnWorkbench(['list'], { cwd })
     const { code, stdout, stderr } = await spawnWorkbench(['doctor'], {
       cwd,
       env: { EDITOR: 'my-editor -w' },
@@ -20,7 +21,13 @@ describe.concurrent('doctor', () => {
     const cwd = createTempDir({ 'gossip-workspace/.workbench/tmp': 'a file in the way' })
     const { code, stdout } = await spawnWorkbench(['doctor'], { cwd })
     expect(code).toBe(3)
-    expect(stdout.match(/^not ok/gm)).toHaveLength(1)
+    expect(stdout.match(/^not ok/gm)).toHaveLength(2)
+  })
+
+  it('exits with 3 for a broken link, instead of repairing it', async () => {
+    const { code, stdout } = await spawnWorkbench(['doctor'], { cwd: await createDirWithWorkspace() })
+    expect(code).toBe(3)
+    expect(stdout.match(/^not ok.*/gm)).toEqual([expect.stringContaining('linked')])
   })
 
   it('reports a missing workspace as a note', async () => {

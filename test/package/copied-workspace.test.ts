@@ -1,5 +1,6 @@
 import { exec } from 'node:child_process'
 import { once } from 'node:events'
+import { cpSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
@@ -10,9 +11,14 @@ import { createTempDir, spawnWorkbench } from '../cli/workbench.ts'
 import { createCleanEnv, repository } from './npm.ts'
 
 const folder = createTempDir()
-const workspace = join(folder, 'gossip-workspace')
+const workspace = join(folder, 'copy')
 
-beforeAll(() => spawnWorkbench(['start'], { cwd: folder, env: { WORKBENCH_COMMAND: 'my-launcher' } }))
+beforeAll(async () => {
+  await spawnWorkbench(['start'], { cwd: folder, env: { WORKBENCH_COMMAND: 'my-launcher' } })
+  const cwd = join(folder, 'gossip-workspace')
+  const { stdout } = await promisify(exec)('git init -q && git ls-files --others --exclude-standard', { cwd })
+  for (const file of stdout.trim().split('\n')) cpSync(join(cwd, file), join(workspace, file))
+})
 
 it('says how to install the workbench, and names neither this machine nor a command that downloads', () => {
   const text = readTree(workspace).join('\n')
@@ -41,7 +47,9 @@ it("stops `npx workbench` from downloading someone else's package", async () => 
     npm_config_userconfig: join(createTempDir(), 'npmrc'),
     npm_config_prefix: createTempDir(),
   }
-  await expect(promisify(exec)('npx workbench start', { cwd: workspace, env })).rejects.toThrow()
+  await expect(
+    promisify(exec)('npx workbench start', { cwd: join(workspace, '1-naive-broadcast'), env }),
+  ).rejects.toThrow()
   expect(requests).toContain('/workbench')
   expect(requests).not.toContain('/workbench.tgz')
 })

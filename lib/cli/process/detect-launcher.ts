@@ -1,7 +1,10 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
+import { UserError } from '../../common/user-error.ts'
 import { defaultLauncher } from '../../course/launcher.ts'
+import { inspectLink } from '../../course/workspace/link.ts'
+import { listAncestors } from '../../course/workspace/paths.ts'
 
 const isWindows = process.platform === 'win32'
 
@@ -30,12 +33,17 @@ export function detectLauncher(entry: string, cwd: string, env: NodeJS.ProcessEn
   const findOnPath = (name: string) => userPath.find((folder) => existsSync(join(folder, name)))
   const bin = findOnPath('gossip-workbench')
   if (bin && (isOurs(join(bin, 'gossip-workbench')) || hasPackage(bin))) return 'gossip-workbench'
+  if (install && isLinked(install, dirname(dirname(script)))) return defaultLauncher
 
   if (isWindows) return `node "${script}"`
   return [findOnPath('node') ? 'node' : process.execPath, script].map((word) => quoteForShell(word)).join(' ')
 }
 
-function listAncestors(folder: string): string[] {
-  const parent = dirname(folder)
-  return parent === folder ? [folder] : [folder, ...listAncestors(parent)]
+function isLinked(folder: string, installation: string): boolean {
+  try {
+    return inspectLink({ folder }, installation) === 'linked'
+  } catch (error) {
+    if (error instanceof UserError) return false
+    throw error
+  }
 }

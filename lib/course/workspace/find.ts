@@ -16,3 +16,10 @@ export function findWorkspace(from: string, shellFolder = process.env.PWD): Work
   const folder = paths.flatMap(listAncestors).find((path) => isFolder(join(path, stateFolderName)))
   return folder === undefined ? undefined : { folder }
 }
+
+export const defaultWorkspaceName = 'gossip-workspace'
+
+/** Finds the workspace that encloses `folder`, or the default workspace directly inside it. */
+export function locateWorkspace(folder: string): Workspace | undefined {
+  return findWorkspace(folder) ?? findWorkspace(join(folder, defaultWorkspaceName))
+}

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
-import { findWorkspace } from './find.ts'
+import { defaultWorkspaceName, locateWorkspace } from './find.ts'
 import { listAncestors } from './paths.ts'
 import { countEarnedStars, getTaskProgress, type Progress, readProgress } from './progress.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
@@ -22,13 +22,6 @@ export type UserSession = {
 }
 
 export type Learner = { workspace: Workspace; progress: Progress }
-
-export const defaultWorkspaceName = 'gossip-workspace'
-
-/** Finds the workspace that encloses `folder`, or the default workspace directly inside it. */
-export function locateWorkspace(folder: string): Workspace | undefined {
-  return findWorkspace(folder) ?? findWorkspace(join(folder, defaultWorkspaceName))
-}
 
 /** Recognizes a workspace whose `.workbench/` was deleted, by its task files. Use it if `locateWorkspace` finds nothing. */
 export function locateStatelessWorkspace(cwd: string, track: Track): Workspace | undefined {

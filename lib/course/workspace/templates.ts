@@ -16,7 +16,10 @@ You need Node.js 20.19 or later, and the workbench's tarball. To make one, run
     npm install --global path/to/gossip-workbench-<version>.tgz
 
 Inside that clone, or a project that has the tarball installed, skip that and
-replace \`gossip-workbench\` below with \`npx --no-install workbench\`.
+replace \`gossip-workbench\` below with \`npx --no-install workbench\`. If you
+cloned or moved this folder, first link it to your installation:
+
+    node path/to/gossip-workbench/dist/workbench.js start
 
 ## Commands
 
@@ -26,7 +29,7 @@ replace \`gossip-workbench\` below with \`npx --no-install workbench\`.
     gossip-workbench reset 1.1    back up your file and restart task 1.1
 
 \`.workbench/\` holds your progress, recent runs, and type declarations for your
-editor. Deleting it erases your progress.
+editor. Deleting it erases your progress. If you use Git, commit it too.
 
 ## Unit tests
 
@@ -35,17 +38,12 @@ so it fails until you solve that task. Run it from this folder:
 
     npx vitest run
 
-That works as is inside a clone of the workbench. Elsewhere, first install vitest
-and the workbench in this folder, because tests can't import a global package:
+That works as is inside a clone of the workbench. Elsewhere, first install vitest:
 
-    npm init --yes
-    npm install --save-dev vitest@4 path/to/gossip-workbench-<version>.tgz
+    npm install --save-dev vitest@4
 `
 
-/**
- * Guards against a command that was copied from the guides. A package.json would extend this to subfolders, but in a
- * clone it would hide the workbench from npx and from the example test.
- */
+/** Guards against a command that was copied from the guides while the workspace has no node_modules. */
 const npmrc = `# The workbench isn't on npm. This stops npx from downloading an unrelated package.
 yes=false
 `
@@ -115,7 +113,7 @@ const vitestConfig = `export default {
     testTimeout: 60_000,
     // Tests don't import your programs, so watch mode can't tell which tests a change affects.
     forceRerunTriggers: ['**/*.{ts,js,go}'],
-    // In a clone, the workbench isn't in node_modules, so vitest would otherwise recompile it.
+    // A linked workbench may be outside node_modules, so vitest would otherwise recompile it.
     server: { deps: { external: [/\\/dist\\//] } },
   },
 }

@@ -2,8 +2,8 @@
 
 import { createHash } from 'node:crypto'
 import { UserError } from '../../common/user-error.ts'
+import { locateWorkspace } from '../../course/workspace/find.ts'
 import type { UserSession } from '../../course/workspace/learner.ts'
-import { locateWorkspace } from '../../course/workspace/learner.ts'
 import { saveRun } from '../../course/workspace/runs.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'

@@ -3,6 +3,7 @@ import {
   checkEditor,
   checkInstallation,
   checkIsolation,
+  checkLink,
   checkNodeVersion,
   checkSandbox,
   checkWorkspace,
@@ -28,6 +29,8 @@ export async function run({ context }: Invocation): Promise<number> {
   report(await checkSandbox(() => openSandbox(context), context.now))
   report(await checkIsolation(context.env))
   report(checkWorkspace(context.cwd))
+  const link = checkLink(context.cwd)
+  if (link) report(link)
   report(checkEditor(context.env))
   report(checkTerminal(context))
   report(checkColor(context))

@@ -1,6 +1,6 @@
 import { UserError } from '../../../common/user-error.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
-import { locateWorkspace } from '../../../course/workspace/learner.ts'
+import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { Run } from '../../../grading/checks/run.ts'
 import { buildNetworkView } from '../../../grading/cluster/network-view.ts'
 import { explainFailure } from '../../../grading/explain/explain.ts'

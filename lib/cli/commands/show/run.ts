@@ -1,7 +1,7 @@
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
 import { readTaskSections } from '../../../course/track/task-sections.ts'
-import { locateWorkspace } from '../../../course/workspace/learner.ts'
+import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { findStartingPoint } from '../../../course/workspace/reset.ts'
 import { loadMarkdownRenderer } from '../../../ui/format/markdown.ts'
 import { renderSuggestedCommand } from '../../../ui/format/suggested-command.ts'

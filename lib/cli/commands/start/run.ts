@@ -1,14 +1,17 @@
 import { join } from 'node:path'
+import { UserError } from '../../../common/user-error.ts'
 import { allTasks, loadTrack, type Track } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { createWorkspace, ensureWorkspace } from '../../../course/workspace/create.ts'
+import { defaultWorkspaceName, locateWorkspace } from '../../../course/workspace/find.ts'
 import {
   buildTrackEntries,
-  defaultWorkspaceName,
   findLearner,
   locateStatelessWorkspace,
-  locateWorkspace,
 } from '../../../course/workspace/learner.ts'
+import { inspectLink } from '../../../course/workspace/link.ts'
+import { declareLink, manifestPath } from '../../../course/workspace/npm-manifest.ts'
+import { upgradeWorkspace } from '../../../course/workspace/upgrade.ts'
 import type { Workspace } from '../../../course/workspace/workspace.ts'
 import { formatPath } from '../../../ui/format/text.ts'
 import type { CliContext } from '../../process/context.ts'
@@ -18,6 +21,7 @@ export async function run({ options, context }: StartInvocation): Promise<number
   const root = findPackageRoot()
   const track = loadTrack(root)
   const workspace = openWorkspace(root, track, context)
+  await setUpProject(workspace, root, context)
   const learner = findLearner(context)
   if (!context.interactive) {
     const { renderTrack } = await import('../../../ui/screens/track/text/track-text.ts')
@@ -61,4 +65,18 @@ function openWorkspace(root: string, track: Track, { cwd, notify }: CliContext):
   for (const file of ensureWorkspace(workspace, track, source))
     notify(`Added missing file ${formatPath(file, cwd)}.`)
   return workspace
+}
+
+/** The course works without the link, so a failure is only a notice. */
+async function setUpProject(workspace: Workspace, root: string, { cwd, notify }: CliContext): Promise<void> {
+  try {
+    upgradeWorkspace(workspace, root)
+    if (inspectLink(workspace, root) === 'broken' && (await declareLink(workspace)))
+      notify(
+        `Added the workbench to the dependencies in ${formatPath(manifestPath(workspace), cwd)}. If you have a lockfile, run \`npm install\` there to update it.`,
+      )
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+    notify(`Can't link the workspace to this installation. ${error.message}`)
+  }
 }

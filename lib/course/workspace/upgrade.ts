@@ -1,0 +1,35 @@
+import { existsSync } from 'node:fs'
+import { UserError } from '../../common/user-error.ts'
+import { linkWorkspace } from './link.ts'
+import { statePath, type Workspace } from './workspace.ts'
+import { writeFileAtomic } from './write-file-atomic.ts'
+
+/** These go in `.workbench/`, where they override the learner's own rules without changing those files. */
+const gitRules = {
+  '.gitattributes': `# A merge keeps the lines of both branches. The workbench sorts the journal, and rewrites the types.
+/attempts.jsonl merge=union
+/types/* merge=union
+/link/* text eol=lf
+`,
+  '.gitignore': '/runs/\n/tmp/\n/attacks/local/\n/link/local/\n',
+}
+
+/** Sets up a new, older, cloned or moved workspace for Git and npm. Throws a UserError on failure. */
+export function upgradeWorkspace(workspace: Workspace, installation: string): void {
+  for (const [name, text] of Object.entries(gitRules)) {
+    const path = statePath(workspace, name)
+    if (!existsSync(path)) writeFileAtomic(workspace, path, text, { durable: false })
+  }
+  linkWorkspace(workspace, installation)
+}
+
+/** For commands that also work in a read-only workspace. `doctor` reports a link that stays broken. */
+export function tryUpgradeWorkspace(workspace: Workspace, installation: string): void {
+  // Another tool may own a folder named `.workbench`, for example in the home folder.
+  if (!existsSync(statePath(workspace, 'types', 'gossip-workbench.d.ts'))) return
+  try {
+    upgradeWorkspace(workspace, installation)
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+  }
+}
