@@ -59,6 +59,11 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
       'in/remote/main.go': usesLib,
       'in/remote/go.mod': goMod('require x.test/lib v1.0.0'),
       'in/remote/go.sum': `x.test/lib v1.0.0 ${hash}\nx.test/lib v1.0.0/go.mod ${hash}\n`,
+      // Before Go 1.17, go.mod didn't list every dependency, so the build starts by loading the module graph.
+      'in/graph/main.go': usesLib,
+      'in/graph/go.mod': 'module app\ngo 1.16\nrequire x.test/lib v1.0.0\n',
+      'in/graph/go.sum': `x.test/lib v1.0.0 ${hash}\nx.test/lib v1.0.0/go.mod ${hash}\n`,
+      'in/unlisted/main.go': usesLib,
       'in/typo/main.go': main('', 'x()'),
     })
     execFileSync('mkfifo', [join(cwd, 'in/clutter/pipe.go')])
@@ -67,7 +72,9 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
       clutter: 'threw',
       flat: 'threw',
       module: 'threw',
-      remote: 'refused',
+      remote: 'needs-go',
+      graph: 'needs-go',
+      unlisted: 'build-error',
       typo: 'build-error',
     })
     expect(notes).toMatchObject({

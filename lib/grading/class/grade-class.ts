@@ -144,7 +144,10 @@ async function gradeSubmission(
     const result = await runWithRetry({ task, root: copy, file, displayPath: path }, job.workers)
     if (result.kind !== 'graded')
       return {
-        ...skip(result.kind === 'needs-go' ? result.kind : 'refused', describeRefusal(result, path)),
+        ...skip(
+          ['needs-go', 'missing-modules'].includes(result.kind) ? 'needs-go' : 'refused',
+          describeRefusal(result, path),
+        ),
         filesHash,
       }
     const loaded = new Set(result.inputs)

@@ -11,7 +11,7 @@ const outcomeSchema = z.discriminatedUnion('kind', [
     /** HTML for the learner's page, in the attempt's `sectionFormat`. */
     section: z.string(),
   }),
-  /** missing: not submitted. refused: not gradable. needs-go: the machine has no working Go. broke: it failed. */
+  /** missing: not submitted. refused: not gradable. needs-go: the machine lacks Go or a module. broke: it failed. */
   z.object({ kind: z.enum(['missing', 'refused', 'needs-go', 'broke']), why: z.string() }),
 ])
 

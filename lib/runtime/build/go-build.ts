@@ -21,7 +21,10 @@ import { findEncodingError } from './encoding-error.ts'
 
 const minGoMinorVersion = 21
 
-/** Compiles the file's package to WebAssembly with the local Go toolchain, which caches its builds. */
+/**
+ * Compiles the file's package to WebAssembly with the local Go toolchain, which caches its builds. Throws a UserError if
+ * a download fails, because that says nothing about the program.
+ */
 export async function buildGo(file: string): Promise<BundleResult> {
   const folder = path.dirname(file)
   try {
@@ -95,8 +98,21 @@ async function toBuildError(error: unknown, file: string): Promise<BuildError> {
       message: `Can't build ${path.basename(file)}: \`go\` isn't on your PATH. Install it from https://go.dev/dl.`,
     }
   if (stderr === undefined) throw error
-  return parseGoErrors(stderr, file)
+  const [failure] = downloadFailure.exec(stderr) ?? []
+  if (failure === undefined) return parseGoErrors(stderr, file)
+  throw new UserError(
+    'go-download',
+    `Go couldn't download a module, so ${path.basename(file)} wasn't run.\n  ${failure.trim()}\nCheck your network connection and GOPROXY, and try again.`,
+    3,
+  )
 }
+
+/**
+ * A line about a server that Go or Git couldn't reach, or that wouldn't answer. An import that go.mod doesn't provide
+ * needs no download, and a proxy answers 404 or 410 for a module that doesn't exist, so those remain build errors.
+ */
+const downloadFailure =
+  /^.*(: (Get|read) "https?:\S+": |reading https?:\S+ (?!404|410)[45]\d\d\b|lookup disabled by GOPROXY=off|fatal: unable to access |ssh: (connect to|Could not resolve) host).*/m
 
 export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
 

@@ -85,10 +85,8 @@ async function buildIn(scratch: string, file: string, root: string): Promise<GoB
       )
     } catch (error) {
       const { code, stderr = '' } = error as { code?: unknown; stderr?: string }
-      const modules = [...stderr.matchAll(/^go: downloading (\S+) (\S+)$/gm)].map(
-        ([, module, version]) => `${module}@${version}`,
-      )
-      if (modules.length > 0) return { kind: 'missing-modules', modules: modules.sort() }
+      const modules = listMissingModules(stderr)
+      if (modules.length > 0) return { kind: 'missing-modules', modules }
       if (/: no space left on device$/m.test(stderr)) return { kind: 'disk-full' }
       if (code !== 1 || stderr === '' || machineFailure.test(stderr)) throw error
       errors ||= stderr
@@ -101,6 +99,15 @@ async function buildIn(scratch: string, file: string, root: string): Promise<GoB
     isWithin(root, source),
   )
   return { kind: 'build-error', error }
+}
+
+/** Go announces the download of a module's source, but not of a go.mod that it needs for the module graph. */
+function listMissingModules(stderr: string): string[] {
+  const matches = [
+    ...stderr.matchAll(/^go: downloading (\S+) (\S+)$/gm),
+    ...stderr.matchAll(/(\S+)@(\S+): module lookup disabled by GOPROXY=off$/gm),
+  ]
+  return [...new Set(matches.map(([, module, version]) => `${module}@${version}`))].sort()
 }
 
 /** Makes paths relative to `folder`, and sorts the output of parallel compiles. */

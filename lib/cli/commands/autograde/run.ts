@@ -39,7 +39,7 @@ export async function run(invocation: AutogradeInvocation): Promise<number> {
   return 0
 }
 
-/** Throws a UserError if the machine failed or lacks Go, so that the platform reports an error instead of recording a 0. */
+/** Throws a UserError if the machine failed or lacks Go or a module, so that the platform reports an error instead of recording a 0. */
 async function scoreSubmission(invocation: AutogradeInvocation): Promise<TaskScore[]> {
   const report = new ReportFolder(createTempFolder(invocation.context))
   const { manifest } = await gradeIntoReport(invocation, report, 'submission')

@@ -66,7 +66,7 @@ async function publish(report: ReportFolder, manifest: ClassManifest, context: C
   const goCount = kinds.filter((kind) => kind === 'needs-go').length
   if (goCount > 0)
     context.notify(
-      `Warning: the gradebook is blank for ${pluralize(goCount, 'Go submission')}, because Go is missing or broken on the grading machine. Install it from https://go.dev/dl and grade again.`,
+      `Warning: the gradebook is blank for ${pluralize(goCount, 'Go submission')}, because the grading machine lacks a working Go (https://go.dev/dl) or a module. The report says which. Install it and grade again.`,
     )
   return kinds.includes('broke') ? 3 : 0
 }
