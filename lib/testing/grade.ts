@@ -16,7 +16,7 @@ export const grade: typeof api.grade = async (options) => {
   const seed = resolveSeed(options.seed)
   // A stopped clock omits the duration, so the report is safe to snapshot.
   const { report } = await withSandbox((sandbox) =>
-    gradeSubmission(sandbox, { task, file }, { now: () => 0 }, { seed }),
+    gradeSubmission(sandbox, { task, file }, { cwd, now: () => 0 }, { seed }),
   )
   const { renderBriefReport } = await import('../ui/print/brief-report.ts')
   const style = {

@@ -44,7 +44,12 @@ async function timeSaves(task: Task, file: string, sandbox: Sandbox): Promise<nu
   }
   writeFileSync(file, source)
   for await (const _ of watchChanges(file, new AbortController().signal)) {
-    await gradeSubmission(sandbox, { task, file }, { now }, { seed: defaultSeed, onEvent })
+    await gradeSubmission(
+      sandbox,
+      { task, file },
+      { cwd: process.cwd(), now },
+      { seed: defaultSeed, onEvent },
+    )
     if (times.length === savesPerTask) break
     savedAt = now()
     writeFileSync(file, `${source}\nexport const save = ${times.length}\n`)

@@ -14,6 +14,7 @@ const listSchema = z.array(
     level: z.enum(['beginner', 'intermediate', 'advanced']),
     status: z.enum(['new', 'started', 'passed']),
     setback: z.enum(['failed', 'inconclusive']).nullable(),
+    partlyChecked: z.boolean(),
     solvedChallenges: z.array(z.string()),
     stars: z.int().min(0),
     file: z.string().nullable(),

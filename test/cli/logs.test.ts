@@ -14,7 +14,8 @@ function writeLoggingProgram(source: string): string {
 
 it('prints the logs of a passing run, on grade and on replay', async () => {
   const cwd = writeLoggingProgram(readFileSync(solutionPath('solution.ts'), 'utf8'))
-  const graded = await expectSuccess('grade 1.1 --file a.ts --logs', { cwd })
+  const { code, stdout: graded } = await runWorkbench('grade 1.1 --file a.ts --logs', { cwd })
+  expect(code).toBe(0)
   expect(graded).toMatch(logLine)
   const id = /^Logs of the run (\S+)/.exec(graded)?.[1]
   expect(await expectSuccess(`replay ${id} --file a.ts --logs`, { cwd })).toMatch(logLine)

@@ -15,7 +15,7 @@ it.each([
   await gradeSubmission(
     sandbox,
     { task, file },
-    { now },
+    { cwd: process.cwd(), now },
     {
       seed: 1,
       onEvent: ({ kind }) => kind === abortOn && controller.abort(),

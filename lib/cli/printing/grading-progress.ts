@@ -1,4 +1,4 @@
-import { pluralize } from '../../common/format.ts'
+import { formatTime, pluralize } from '../../common/format.ts'
 import type { GradeEvent } from '../../grading/report/grade-event.ts'
 import type { CheckResult } from '../../grading/report/report.ts'
 import type { GradingSnapshot } from '../../ui/terminal/live-grading.tsx'
@@ -54,6 +54,11 @@ function applyEvent(
   switch (event.kind) {
     case 'planned':
       return { status: `${pluralize(event.runs, 'run')} queued` }
+    case 'traffic': {
+      const { scenario, messages, at, until } = event
+      const status = `Running ${scenario}: ${pluralize(messages, 'message')} by ${formatTime(at)} of ${formatTime(until)}`
+      return { ...snapshot, status }
+    }
     case 'run': {
       const status = `${event.done} of ${pluralize(event.runs, 'run')} done`
       if (snapshot?.failure) return { ...snapshot, status }

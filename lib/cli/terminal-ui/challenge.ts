@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
+import { readAttempts } from '../../course/workspace/record.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { prepareChallenge, requireChallenge } from '../../grading/challenges/prepare.ts'
 import { createChallengePlan } from '../../grading/challenges/rules.ts'
@@ -51,7 +52,7 @@ export async function loadChallenge(
 
 /** A program that doesn't pass would break without any help. */
 function findPassedProgram(task: Task, workspace: Workspace): string | undefined {
-  const { status, setback } = getTaskProgress(readProgress(workspace), task)
+  const latest = readAttempts(workspace, task.number).findLast(({ program }) => program === undefined)
   const file = taskFilePath(workspace, task)
-  return status === 'passed' && setback === undefined && existsSync(file) ? file : undefined
+  return latest?.verdict === 'passed' && existsSync(file) ? file : undefined
 }

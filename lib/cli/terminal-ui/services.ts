@@ -72,10 +72,14 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     track,
     getProgress(task) {
       const progress = readProgress(workspace)
-      const { status, setback, challenges, repairs, attempts, hintsSeen } = getTaskProgress(progress, task)
+      const { status, setback, isPartial, challenges, repairs, attempts, hintsSeen } = getTaskProgress(
+        progress,
+        task,
+      )
       return {
         status,
         setback,
+        isPartial,
         challenges,
         repairs,
         stars: countEarnedStars(progress, task),

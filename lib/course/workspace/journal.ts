@@ -17,7 +17,17 @@ export type JournalEntry =
   | ({ kind: 'solution' } & SolutionSeen)
   | ({ kind: 'challenge' | 'repair' } & ChallengeSolved)
 
-export type GradingAttempt = { task: string; at: string; verdict: string; stars: number; seed: number }
+export type GradingAttempt = {
+  task: string
+  at: string
+  verdict: string
+  stars: number
+  seed: number
+  /** The Go file or the `--bin` command, for display. Absent for the task's workspace file. */
+  program?: string
+  /** Whether grading left out some runs or checks for that program. */
+  isPartial?: boolean
+}
 
 export type HintSeen = { task: string; at: string; level: number }
 
@@ -79,7 +89,7 @@ function isDamaged(line: string): boolean {
 
 /**
  * An editor may have added a byte order mark, or saved the journal as UTF-16, while later entries are still appended as
- * UTF-8. Entries are ASCII, so dropping UTF-16's lone zero bytes decodes both parts.
+ * UTF-8. Entries are ASCII, apart from a program's name, so dropping UTF-16's lone zero bytes decodes both parts.
  */
 function decodeLines(bytes: Buffer): string[] {
   if (detectEncoding(bytes) === 'utf-8') return bytes.toString().replaceAll('\uFEFF', '').split('\n')
@@ -102,12 +112,13 @@ function endsMidLine(file: number): boolean {
 
 /** Returns undefined for a malformed line or an unknown kind of entry. */
 function parseEntry(line: string): JournalEntry | undefined {
-  const { kind, task, at, verdict, stars, seed, level, slug } = parseFields(line)
+  const { kind, task, at, verdict, stars, seed, level, slug, program, isPartial } = parseFields(line)
   if (typeof task !== 'string' || !/^\d+\.\d+$/.test(task) || typeof at !== 'string') return undefined
   switch (kind) {
     case 'attempt':
       if (typeof verdict !== 'string' || !isStarCount(stars) || typeof seed !== 'number') return undefined
-      return { kind, task, at, verdict, stars, seed }
+      if (typeof program !== 'string') return { kind, task, at, verdict, stars, seed }
+      return { kind, task, at, verdict, stars, seed, program, isPartial: isPartial === true }
     case 'hint':
       return isNonNegativeInteger(level) ? { kind, task, at, level } : undefined
     case 'challenge':

@@ -60,11 +60,12 @@ function loadLearner(workspace: Workspace): Learner {
 /** Pairs each task with the learner's progress. Without a learner, every task is new. */
 export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
   return tasks.map((task) => {
-    const { status, setback, challenges, repairs } = getTaskProgress(learner?.progress, task)
+    const { status, setback, isPartial, challenges, repairs } = getTaskProgress(learner?.progress, task)
     return {
       task,
       status,
       setback,
+      isPartial,
       challenges,
       repairs,
       stars: countEarnedStars(learner?.progress, task),

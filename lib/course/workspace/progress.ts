@@ -13,6 +13,12 @@ export type TaskProgress = {
   status: 'new' | 'started' | 'passed'
   /** Set if the latest attempt didn't pass. An earlier pass still counts. */
   setback?: Setback | undefined
+  /** Set once the task's workspace file has passed. */
+  hasFilePassed?: true
+  /** A Go file or `--bin` command that has passed. */
+  passedWith?: string
+  /** Whether the task is passed, but every pass was only partly checked. */
+  isPartial?: boolean
   /** Stars earned by the best passing attempt, or 0. */
   stars: number
   attempts: number
@@ -60,6 +66,8 @@ function applyEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
         ...before,
         status: 'passed',
         setback: undefined,
+        ...(entry.program === undefined ? { hasFilePassed: true } : { passedWith: entry.program }),
+        isPartial: entry.isPartial === true && before.isPartial !== false,
         attempts,
         stars: Math.max(before.stars, entry.stars),
       }

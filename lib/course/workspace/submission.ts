@@ -8,7 +8,7 @@ import { locateWorkspace, noWorkspaceMessage } from './learner.ts'
 import { checkProgramFile, resolveGoMainFile } from './program-file.ts'
 import { assertWorkspaceExists, taskFilePath, type Workspace } from './workspace.ts'
 
-/** `workspace` is set only for the task's own workspace file, whose results count toward progress. */
+/** `workspace` is set only for the task's own workspace file. */
 export type TaskSubmission = { task: Task; file: string; workspace?: Workspace }
 
 /** Resolves --file, defaulting to the task's workspace file. Throws a UserError if the file can't be graded. */

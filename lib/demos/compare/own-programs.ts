@@ -54,7 +54,10 @@ export async function compareOwnPrograms(
     const { contract } = await loadGrader(findPackageRoot(), task)
     const addJob = <Figures>(rows: OwnProgramRow<Figures>[], measure: Measure<Figures>) =>
       jobs.push(async () => {
-        const outcome = await measureFile(file, `${task.number} ${seed}`, sandbox, measure)
+        const outcome =
+          typeof file === 'string'
+            ? await measureFile(file, `${task.number} ${seed}`, sandbox, measure)
+            : fail('other-language')
         return () => rows.push({ task: task.number, slug: task.slug, ...outcome })
       })
     const client = crdtClients[task.number]
@@ -80,6 +83,8 @@ type Measure<Figures> = (run: OwnRunner) => Promise<Figures | OwnProgramProblem>
 /** Runs are deterministic, so the terminal UI measures a program again only after it has changed. */
 const knownFigures = new Map<string, unknown>()
 
+const fail = (problem: OwnProgramProblem) => ({ result: null, problem })
+
 /** `planId` identifies the plans that `measure` runs. */
 async function measureFile<Figures>(
   file: string,
@@ -87,7 +92,6 @@ async function measureFile<Figures>(
   sandbox: ProgramRunner,
   measure: Measure<Figures>,
 ) {
-  const fail = (problem: OwnProgramProblem) => ({ result: null, problem })
   if (!existsSync(file)) return fail('missing')
   const bundled = await bundleProgram(file)
   if (bundled.kind !== 'built') return fail('build-error')

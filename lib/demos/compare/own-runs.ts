@@ -6,7 +6,7 @@ import type { PlanDraft } from '../../simulator/trace/plan.ts'
 export type OwnRunner = (seed: number, plan: PlanDraft) => Promise<Run | undefined>
 
 /** Why a program that once passed has no figures. `wrong-reads` means that it doesn't return what clients wrote. */
-export type OwnProgramProblem = 'missing' | 'build-error' | 'unfinished' | 'wrong-reads'
+export type OwnProgramProblem = 'other-language' | 'missing' | 'build-error' | 'unfinished' | 'wrong-reads'
 
 export const ownSeedCount = 3
 

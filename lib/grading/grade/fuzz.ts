@@ -1,6 +1,7 @@
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
+import { stopRunawaysEarly } from '../evaluate/early-stop.ts'
 import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { keepIfFair } from '../evaluate/fairness.ts'
 import { limitCaps, maxCaps, superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
@@ -47,7 +48,8 @@ export async function fuzz(
   let unfairRuns = 0
   const getProgress = () => ({ coverage, unfairRuns, durationMs: Math.round(now() - startedAt) })
   const bundled = await bundleProgram(file)
-  const grader = selectExecution(bundled).adaptGrader(options.grader)
+  const execution = selectExecution(bundled)
+  const grader = execution.adaptGrader(options.grader)
   const explain = async (failed?: FailedRun) => {
     const job = await buildJob({ ...options, bundled }, failed ? [failed.planned] : [])
     const tally = createTally(grader, job.runs)
@@ -75,7 +77,7 @@ export async function fuzz(
       bundled.bundle,
       runs.map(({ plan }) => limitCaps(plan, maxCaps)),
       onTrace,
-      { ...superviseHeavyRuns(grader), getRunLimit },
+      { ...superviseHeavyRuns(grader), ...stopRunawaysEarly(grader, { execution }), getRunLimit },
     )
     const [doubted] = failed
     if (doubted === undefined) continue

@@ -21,6 +21,8 @@ export type GradeOptions = {
   file: string
   /** Whether `file` is the unedited stub. */
   isStub?: boolean
+  /** See `Report.passedWith`. */
+  passedWith?: string | undefined
   /** A prebuilt bundle to use instead of building `file`. */
   bundled?: BundleResult
   /** The program and its arguments as the user typed them, if it runs as real processes. */

@@ -63,6 +63,7 @@ export async function judgeTally(job: GradingJob, tally: Tally): Promise<Judgmen
       : explainBuildError(bundled.error, job.file)
   const verdict: EarlyVerdict = {
     ...(job.isStub && { isStub: true }),
+    ...(job.passedWith !== undefined && { passedWith: job.passedWith }),
     verdict: fatalError?.verdict ?? (isViolated ? 'violated' : 'passed'),
     ...(tally.standing === 'over-budget' && {
       overBudget: { isCorrect: isFullyChecked(job, tally, checks) },

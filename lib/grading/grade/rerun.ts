@@ -1,6 +1,7 @@
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
+import { stopRunawaysEarly } from '../evaluate/early-stop.ts'
 import {
   evaluateRun,
   hasFailed,
@@ -26,7 +27,8 @@ export async function rerunLastFailure(job: GradingJob, program: Bundle): Promis
   if (rerunPlan === undefined) return undefined
   const plan = execution.adaptPlan(rerunPlan)
   const grader = await restrictGraderToPlan(job, plan)
-  const [trace] = (await runBundle(sandbox, program, [plan], superviseHeavyRuns(grader))) as [Trace]
+  const supervision = { ...superviseHeavyRuns(grader), ...stopRunawaysEarly(grader, job) }
+  const [trace] = (await runBundle(sandbox, program, [plan], supervision)) as [Trace]
   const unchecked = evaluateRun(grader, new Run(trace))
   const isDoubtful = isGeneratedPlan(grader, plan) && hasFailed(unchecked)
   const evaluation = isDoubtful ? await keepIfFair({ ...job, grader }, unchecked) : unchecked

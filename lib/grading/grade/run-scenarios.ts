@@ -2,6 +2,7 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import { heavyWork } from '../../runtime/sandbox/run-batch.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
+import { stopRunawaysEarly } from '../evaluate/early-stop.ts'
 import { evaluateChecks, evaluateRun, listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { keepIfFair } from '../evaluate/fairness.ts'
 import { limitCaps, maxCaps, superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
@@ -52,6 +53,7 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
     const plans = runs.slice(first).map(({ plan }) => limitCaps(plan, caps))
     await sandbox.run(bundle, plans, onTrace, {
       ...superviseHeavyRuns(grader, caps),
+      ...stopRunawaysEarly(grader, job),
       getRunLimit: () => (doubted ? 0 : getRunLimit() - first),
       // Once the program can't pass, a prompt answer matters more than what a heavy run might add.
       abandonment: {

@@ -13,6 +13,8 @@ export type Execution = Readonly<{
   kind: 'simulated' | 'stdio' | 'real-time'
   /** Roughly how many times longer than usual the simulator takes for each event. */
   slowdown: number
+  /** Set if a storm would take minutes to reach a plan's caps. */
+  stopsRunawaysEarly?: true
   /** For each generated scenario. */
   maxGeneratedRuns: number
   /** Limit runs take too long in real time and in Go, and long values aren't integers. */
@@ -37,7 +39,14 @@ export function selectExecution(bundled: BundleResult, commandLine?: string[]): 
     }
   const code = bundled.kind === 'built' ? bundled.bundle.code : ''
   if (isGoProgram(code))
-    return { kind: 'stdio', slowdown: 50, maxGeneratedRuns: 10, canReach: () => false, ...integersOnly }
+    return {
+      kind: 'stdio',
+      slowdown: 50,
+      stopsRunawaysEarly: true,
+      maxGeneratedRuns: 10,
+      canReach: () => false,
+      ...integersOnly,
+    }
   if (isStdioProgram(code))
     return {
       kind: 'stdio',

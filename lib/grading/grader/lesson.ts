@@ -86,5 +86,5 @@ export type Debrief = {
 /** What the learner's winning attack on the earlier `task` does to this program. `outcome` is a sentence. */
 export type Rematch = { task: string; isBroken: boolean; outcome: string }
 
-/** The learner's file for each task that they've passed, by task number. */
-export type PassedPrograms = ReadonlyMap<string, string>
+/** The tasks that the learner has passed, by number: with the workspace file, or only in another language. */
+export type PassedPrograms = ReadonlyMap<string, string | { passedWith: string }>

@@ -20,7 +20,12 @@ export function listPassedPrograms(workspace: Workspace | undefined): PassedProg
   try {
     const progress = readProgress(workspace)
     const passed = allTasks(loadTrack()).filter((task) => getTaskProgress(progress, task).status === 'passed')
-    return new Map(passed.map((task) => [task.number, taskFilePath(workspace, task)]))
+    return new Map(
+      passed.map((task) => {
+        const { hasFilePassed, passedWith = '' } = getTaskProgress(progress, task)
+        return [task.number, hasFilePassed ? taskFilePath(workspace, task) : { passedWith }]
+      }),
+    )
   } catch (error) {
     if (error instanceof UserError) return new Map()
     throw error
@@ -47,7 +52,7 @@ export async function runOurProgram(file: string, plan: Plan, sandbox: ProgramRu
 }
 
 /**
- * Runs the learner's program for an earlier task. Runs our solution instead if they haven't passed that task, if their
+ * Runs the learner's program for an earlier task. Runs our solution instead if their task file hasn't passed, if their
  * program no longer finishes, or if `isUsable` rejects its run.
  */
 export async function runEarlierProgram(
@@ -57,7 +62,7 @@ export async function runEarlierProgram(
   isUsable: (run: Run) => boolean = () => true,
 ): Promise<{ run: Run; file: string; isOwn: boolean }> {
   const own = passed.get(number)
-  if (own !== undefined && existsSync(own)) {
+  if (typeof own === 'string' && existsSync(own)) {
     const run = await runProgram(await bundleProgram(own), plan, sandbox)
     if (run?.trace.end.kind === 'finished' && isUsable(run)) return { run, file: own, isOwn: true }
   }

@@ -230,6 +230,7 @@ export const reportSchema = z.object({
   stars: count.max(maxStars),
   isReplay: z.literal(true).optional(),
   isStub: z.literal(true).optional(),
+  passedWith: z.string().optional(),
   durationMs: time,
   realTime: z.object({ scenarios: count, of: count, uninjectedFaults }).optional(),
   checks: z.array(check),

@@ -32,6 +32,8 @@ export type Report = {
   isReplay?: true
   /** Set if the file is the unedited stub, so that its failures mean only that the task isn't started. */
   isStub?: true
+  /** Set for a stub if the learner has passed the task in another language, with this Go file or `--bin` command. */
+  passedWith?: string
   /** 0 if timing was omitted to keep the report reproducible. */
   durationMs: number
   /** Set for real-time grading: how many of the task's scenarios ran. These runs can't be replayed. */

@@ -12,6 +12,7 @@ import type { GradeOptions } from '../grade/job.ts'
 import type { GradeResult } from '../grade/result.ts'
 import type { Grader } from '../grader/grader.ts'
 import type { Report } from '../report/report.ts'
+import { findProgressWorkspace, recordOtherLanguage } from './other-languages.ts'
 import { saveRuns } from './saved-runs.ts'
 
 /** Fixed, so that the same program always gets the same verdict. */
@@ -20,8 +21,8 @@ export const defaultSeed = 1
 /** Grades a submission without recording the attempt. */
 export async function gradeSubmission(
   sandbox: ProgramRunner,
-  { task, file, workspace }: TaskSubmission,
-  { now }: Pick<UserSession, 'now'>,
+  submission: TaskSubmission,
+  { now, cwd }: Pick<UserSession, 'now' | 'cwd'>,
   options: Omit<GradeOptions, 'task' | 'grader' | 'file' | 'sandbox' | 'now' | 'passed'> & {
     skipDebrief?: boolean
     /** If `signal` aborts during the debrief, `save` gets the pass at once, so that it isn't lost. It must not throw. */
@@ -33,17 +34,24 @@ export async function gradeSubmission(
     import('../grader/load-grader.ts'),
     import('../lesson/programs.ts'),
   ])
+  const { task, file, workspace } = submission
   const grader = await loadGrader(findPackageRoot(), task)
   const playRematch =
     workspace && grader.answers && ((bundle: Bundle) => tryRematch(workspace, grader, bundle, sandbox))
-  const debrief = options.skipDebrief ? {} : { passed: listPassedPrograms(workspace), playRematch }
+  const passed = listPassedPrograms(findProgressWorkspace(submission, cwd))
+  const debrief = options.skipDebrief ? {} : { passed, playRematch }
   const isStub = isUntouchedStub(readFileSync(file, 'utf8'), task)
+  const earlier = passed.get(task.number)
+  const passedWith = isStub && typeof earlier === 'object' ? earlier.passedWith : undefined
   const { keepPass } = options
   const finished = new AbortController()
   const beforeDebrief = (result: GradeResult) =>
     keepPass?.signal.addEventListener('abort', () => keepPass.save(result), { signal: finished.signal })
   try {
-    return await grade({ task, grader, file, isStub, sandbox, now, ...options, ...debrief }, beforeDebrief)
+    return await grade(
+      { task, grader, file, isStub, passedWith, sandbox, now, ...options, ...debrief },
+      beforeDebrief,
+    )
   } finally {
     finished.abort()
   }
@@ -61,7 +69,7 @@ async function tryRematch(workspace: Workspace, grader: Grader, bundle: Bundle, 
   )
 }
 
-/** Saves the failing runs and, for an edited workspace file, records the attempt. Throws a UserError if recording fails. */
+/** Saves the failing runs and, for an edited workspace file or Go program, records the attempt. Throws a UserError if recording fails. */
 export function recordGrading(
   submission: TaskSubmission,
   result: GradeResult,
@@ -69,6 +77,7 @@ export function recordGrading(
   session: UserSession,
 ): void {
   saveRuns(submission, result, session)
+  recordOtherLanguage(submission, result.report, seed, session)
   const { workspace } = submission
   if (workspace === undefined) return
   const { report } = result

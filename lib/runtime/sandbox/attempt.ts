@@ -81,7 +81,7 @@ export type AttemptOptions = {
   onProgress?: ((ms: number) => void) | undefined
   /** Called for each batch of events, which starts at `from`. A result ends the run after `length` events. */
   findCutoff?:
-    | ((events: TraceEvent[], from: number) => { length: number; end: RunEnd } | undefined)
+    | ((events: TraceEvent[], from: number, plan: Plan) => { length: number; end: RunEnd } | undefined)
     | undefined
 }
 
@@ -161,7 +161,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
           work = message.work
           traceBytes += (events.length - from) * bytesPerEvent
           options.onProgress?.(events.at(-1)?.at ?? 0)
-          const cutoff = options.findCutoff?.(events, from)
+          const cutoff = options.findCutoff?.(events, from, plan)
           if (cutoff === undefined) break
           events.length = cutoff.length
           settle({ kind: 'ended', end: cutoff.end, isOverBufferLimit: false, isReusable: false })

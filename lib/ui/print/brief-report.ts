@@ -35,7 +35,12 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
   return join(renderFailure(report, style))
 }
 
-export function renderNextStep({ task, verdict, isStub }: Report, style: RenderOptions): string[] {
+export function renderNextStep(
+  { task, verdict, isStub, passedWith }: Report,
+  style: RenderOptions,
+): string[] {
+  if (passedWith)
+    return wrapIndented('', 'To regrade that program, use grade with --file or --bin.', style.width)
   if (isStub) return renderSuggestedCommand('Read the task:', `npx workbench show ${task}`, style)
   return verdict === 'passed'
     ? renderSuggestedCommand('See the reference solution:', `npx workbench solution ${task}`, style)

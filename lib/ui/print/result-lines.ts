@@ -7,7 +7,12 @@ import { renderSuggestedCommand } from '../format/suggested-command.ts'
 import { noVerdictGlyph } from '../format/symbols.ts'
 import { justify, sanitize, wrap, wrapIndented } from '../format/text.ts'
 import { formatFailureCount } from '../wording/check-wording.ts'
-import { formatBudgetLabel, formatVerdictLabel, getVerdictBadge } from '../wording/verdict-wording.ts'
+import {
+  formatBudgetLabel,
+  formatStubLabel,
+  formatVerdictLabel,
+  getVerdictBadge,
+} from '../wording/verdict-wording.ts'
 
 /** One task's line in `grade --all`. */
 export function renderResultLine(
@@ -15,7 +20,8 @@ export function renderResultLine(
   report: Report,
   { width, paint, symbols }: RenderOptions,
 ): string {
-  if (report.isStub) return justify(`  ${number} ${title}`, 'not started', width, symbols.ellipsis)
+  if (report.isStub)
+    return justify(`  ${number} ${title}`, formatStubLabel(report.passedWith), width, symbols.ellipsis)
   const { verdict, stars, overBudget } = report
   const { glyph, tone } = getVerdictBadge(verdict, symbols)
   const failure = overBudget ? formatBudgetLabel(overBudget) : formatFailureCount(report, { isShort: true })
@@ -29,7 +35,11 @@ export function renderResultLine(
 export function renderResultTotals(reports: Report[], style: RenderOptions): string[] {
   const failed = reports.filter(({ verdict }) => verdict !== 'passed')
   const totals = `${reports.length - failed.length} of ${reports.length} tasks passed, with ${sum(reports.map(({ stars }) => stars))} of ${sum(reports.map(countStars))} stars.`
-  return [...wrap(style.paint('strong', totals), style.width), ...renderNextCommand(failed, style)]
+  const unfinished = failed.filter(({ passedWith }) => !passedWith)
+  const earlier = failed.length - unfinished.length
+  const note =
+    earlier === 0 ? '' : ` You passed ${earlier} more in another language, which --all doesn't regrade.`
+  return [...wrap(style.paint('strong', totals) + note, style.width), ...renderNextCommand(unfinished, style)]
 }
 
 function renderNextCommand(unfinished: Report[], style: RenderOptions): string[] {

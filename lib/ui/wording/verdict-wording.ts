@@ -1,4 +1,5 @@
 import { formatDuration, formatList, formatMetric, pluralize } from '../../common/format.ts'
+import { sanitize } from '../../common/sanitize.ts'
 import { type ExerciseDifferences, meetsBudget } from '../../grading/original/exercise.ts'
 import type { EarlyVerdict, GradingStage } from '../../grading/report/grade-event.ts'
 import type { Report, Verdict } from '../../grading/report/report.ts'
@@ -30,11 +31,11 @@ export function getVerdictBadge(
 export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget']>) =>
   isCorrect ? 'correct, but over budget' : 'over budget'
 
-export function describeEarlyVerdict({ verdict, isStub, overBudget }: EarlyVerdict): {
+export function describeEarlyVerdict({ verdict, isStub, passedWith, overBudget }: EarlyVerdict): {
   label: string
   tone: Tone
 } {
-  if (isStub) return { label: 'not started', tone: 'strong' }
+  if (isStub) return { label: formatStubLabel(passedWith), tone: 'strong' }
   if (overBudget) return { label: formatBudgetLabel(overBudget), tone: 'warn' }
   return {
     label: verdict === 'violated' ? 'failed' : labels[verdict],
@@ -72,6 +73,10 @@ export function describeExerciseCost({ budgets = [], cost, failedNemesis }: Exer
   ]
 }
 
+export function formatStubLabel(passedWith: Report['passedWith']): string {
+  return passedWith ? 'passed earlier, not regraded' : 'not started'
+}
+
 /** A report's headline. */
 export function describeVerdict({
   verdict,
@@ -80,11 +85,13 @@ export function describeVerdict({
   realTime,
   isReplay,
   isStub,
+  passedWith,
   isUnsupported,
   overBudget,
   differences,
   notes,
 }: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
+  if (passedWith) return `The file is still the stub. Your pass with ${sanitize(passedWith)} still counts.`
   if (isStub) return 'Not started: the file is still the stub.'
   if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`

@@ -34,6 +34,14 @@ describe('task progress', () => {
     expect([progress.status, progress.setback]).toEqual([status, setback])
   })
 
+  it('is partly checked only without a full pass, in either order', () => {
+    const full = attempt('1', 'passed')
+    const partial = { ...full, program: 'main.go', isPartial: true }
+    expect(progressAfter(partial, attempt('2', 'violated')).isPartial).toBe(true)
+    expect(progressAfter(full, partial)).toMatchObject({ isPartial: false, hasFilePassed: true })
+    expect(progressAfter(partial, full)).toEqual(progressAfter(full, partial))
+  })
+
   it('counts no more stars than the task has now', () => {
     expect(countEarnedStars(computeProgress([attempt('1', 'passed', 2)]), firstTask)).toBe(1)
   })

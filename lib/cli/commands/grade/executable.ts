@@ -8,6 +8,7 @@ import { loadGrader } from '../../../grading/grader/load-grader.ts'
 import { gradeInRealTime } from '../../../grading/real-time/grade-in-real-time.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
+import { recordOtherLanguage } from '../../../grading/submission/other-languages.ts'
 import type { SpawnCommand } from '../../../runtime/process/subprocess.ts'
 import { emptySourceMap } from '../../../runtime/program/source-location.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
@@ -18,8 +19,9 @@ import { describeProgramWarning, resolveExecutable } from '../../programs/resolv
 import type { GradeInvocation } from './command.ts'
 import { reportOnInterrupt } from './interruption.ts'
 import { createReporter } from './reporter.ts'
+import { noteUnrecordedPass } from './unrecorded-pass.ts'
 
-/** Grades a `--bin` program in real time. The attempt isn't recorded, because it isn't a workspace file. */
+/** Grades a `--bin` program in real time. */
 export async function gradeExecutable(invocation: GradeInvocation, commandLine: string[]): Promise<number> {
   const { args, options, context } = invocation
   // Arguments after "--" belong to the program.
@@ -54,6 +56,9 @@ export async function gradeExecutable(invocation: GradeInvocation, commandLine: 
   await reporter?.add(result)
   if (reporter === undefined) await printReport(report, featuredRun, options, context)
   else await reporter.print()
+  // Recorded last, so that the learner sees the verdict even if the disk is full.
+  recordOtherLanguage(job, report, seed, context)
+  noteUnrecordedPass(job, report, context)
   return getExitCode([report])
 }
 

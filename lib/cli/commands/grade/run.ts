@@ -17,6 +17,7 @@ import {
   isPassed,
   tryToRecord,
 } from '../../../grading/submission/grade-submission.ts'
+import { findProgressWorkspace } from '../../../grading/submission/other-languages.ts'
 import { jitFlags } from '../../../runtime/sandbox/jit-flags.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
@@ -28,6 +29,7 @@ import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { GradeInvocation } from './command.ts'
 import { reportOnInterrupt } from './interruption.ts'
 import { createReporter } from './reporter.ts'
+import { noteUnrecordedPass } from './unrecorded-pass.ts'
 
 export async function run(invocation: GradeInvocation): Promise<number> {
   const { options, context } = invocation
@@ -74,6 +76,7 @@ export async function run(invocation: GradeInvocation): Promise<number> {
       await printReport(report, result.featuredRun, options, context)
       if (completesTrack) await announceEnding(submission, sandbox, context)
     }
+    noteUnrecordedPass(submission, report, context)
     reports.push(report)
     await reporter?.add(result)
   }
@@ -104,7 +107,7 @@ function selectTasks(track: Track, names: string[], all: boolean, { cwd }: CliCo
 /** Asks the journal whether the track is complete, because tasks that are graded together don't see each other's passes. */
 function recordResult(submission: TaskSubmission, result: GradeResult, seed: number, context: CliContext) {
   const isComplete = () => {
-    const passed = listPassedPrograms(submission.workspace)
+    const passed = listPassedPrograms(findProgressWorkspace(submission, context.cwd))
     return loadTrack().tasks.every(({ number }) => passed.has(number))
   }
   const wasComplete = isComplete()
@@ -112,7 +115,8 @@ function recordResult(submission: TaskSubmission, result: GradeResult, seed: num
   return { recordError, completesTrack: !wasComplete && isComplete() }
 }
 
-async function announceEnding({ workspace }: TaskSubmission, sandbox: ProgramRunner, context: CliContext) {
+async function announceEnding(submission: TaskSubmission, sandbox: ProgramRunner, context: CliContext) {
+  const workspace = findProgressWorkspace(submission, context.cwd)
   if (workspace === undefined) return
   context.print('', context.style.paint('strong', 'That completes the track.'))
   await (await import('../../printing/print-ending.ts')).printEnding(workspace, context, sandbox)
@@ -129,6 +133,7 @@ function createPassKeeper(
     save(result: GradeResult) {
       const note = tryToRecord(submission, result, seed, context) ? ", and the pass couldn't be recorded" : ''
       context.notify(`${submission.task.number} passed. The debrief was skipped${note}.`)
+      noteUnrecordedPass(submission, result.report, context)
     },
   }
 }
@@ -178,6 +183,7 @@ async function watchAndGrade(
     if (completesTrack) await announceEnding(submission, sandbox, context)
     // A long report scrolls its first line off the screen.
     if (context.interactive) context.print('', ...renderVerdict(report, context.style))
+    noteUnrecordedPass(submission, report, context)
     exitCode = getExitCode([report])
     failingPlan =
       isPassed(report) || report.verdict === 'inconclusive' ? undefined : (featuredRun?.plan ?? failingPlan)

@@ -53,16 +53,19 @@ async function printChallenges(
 
 /** `file` is null outside of a workspace. `setback` is null unless the latest attempt failed or was inconclusive. */
 function toJson(track: Track, learner: Learner | undefined) {
-  return buildTrackEntries(track.tasks, learner).map(({ task, status, setback, stars, challenges = [] }) => ({
-    task: task.number,
-    slug: task.slug,
-    title: task.title,
-    subtrack: task.subtrack.slug,
-    level: task.level,
-    status,
-    setback: setback ?? null,
-    stars,
-    solvedChallenges: challenges,
-    file: learner === undefined ? null : taskFilePath(learner.workspace, task),
-  }))
+  return buildTrackEntries(track.tasks, learner).map(
+    ({ task, status, setback, isPartial = false, stars, challenges = [] }) => ({
+      task: task.number,
+      slug: task.slug,
+      title: task.title,
+      subtrack: task.subtrack.slug,
+      level: task.level,
+      status,
+      setback: setback ?? null,
+      partlyChecked: isPartial,
+      stars,
+      solvedChallenges: challenges,
+      file: learner === undefined ? null : taskFilePath(learner.workspace, task),
+    }),
+  )
 }

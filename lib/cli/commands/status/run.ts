@@ -5,7 +5,13 @@ import { buildTrackEntries, type Learner, requireLearner } from '../../../course
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { readAttempts } from '../../../course/workspace/record.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
-import { formatInlineCommand, formatPath, pluralize, wrapIndented } from '../../../ui/format/text.ts'
+import {
+  formatInlineCommand,
+  formatPath,
+  pluralize,
+  sanitize,
+  wrapIndented,
+} from '../../../ui/format/text.ts'
 import {
   formatTrackSummary,
   renderTaskLine,
@@ -30,7 +36,7 @@ export async function run({ context }: Invocation): Promise<number> {
   const next = entries.find(({ status }) => status !== 'passed')
   if (next === undefined)
     await (await import('../../printing/print-ending.ts')).printEnding(learner.workspace, context)
-  else print('', ...wrapIndented('Next: ', suggestCommand(next), style.width))
+  else print('', ...wrapIndented('Next: ', suggestNextStep(next, learner), style.width))
   return 0
 }
 
@@ -39,11 +45,13 @@ function describeProgress(task: Task, { workspace, progress }: Learner, { cwd }:
   const last = readAttempts(workspace, task.number).at(-1)
   const outcome = last === undefined ? '' : ` (latest: ${formatVerdictLabel(last.verdict)})`
   return [
-    formatPath(taskFilePath(workspace, task), cwd),
+    last?.program ? sanitize(last.program) : formatPath(taskFilePath(workspace, task), cwd),
     `${pluralize(attempts, 'attempt')}${outcome}; ${hintsSeen.length} of ${pluralize(readTaskHints(task).length, 'hint')} seen`,
   ]
 }
 
-function suggestCommand({ task: { number }, status }: TrackEntry): string {
+function suggestNextStep({ task: { number }, status }: TrackEntry, { workspace }: Learner): string {
+  const program = readAttempts(workspace, number).at(-1)?.program
+  if (program !== undefined) return `grade ${number} again, with ${sanitize(program)}.`
   return formatInlineCommand(`npx workbench ${status === 'new' ? 'show' : 'grade'} ${number}`)
 }

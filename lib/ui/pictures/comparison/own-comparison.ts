@@ -197,6 +197,7 @@ function renderSection<Figures>(
 }
 
 const problemTexts: Record<OwnProgramProblem, string> = {
+  'other-language': "this comparison doesn't run Go or --bin programs",
   missing: 'the file is missing',
   'build-error': 'the program no longer builds',
   unfinished: 'the program crashed or hit a limit in a run without faults',

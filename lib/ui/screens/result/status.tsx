@@ -5,6 +5,7 @@ import { formatFailureCount, formatShrinkage } from '../../wording/check-wording
 import {
   describeEarlyVerdict,
   formatBudgetLabel,
+  formatStubLabel,
   formatVerdictLabel,
   getVerdictBadge,
   stageLabels,
@@ -29,8 +30,8 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
     const { label, tone } = describeEarlyVerdict(run.earlyVerdict)
     return `${paint(tone, label)}${symbols.separator}${progress}`
   }
-  const { verdict, stars, checks, isStub, overBudget } = outcome.report
-  if (isStub) return paint('strong', 'not started')
+  const { verdict, stars, checks, isStub, passedWith, overBudget } = outcome.report
+  if (isStub) return paint('strong', formatStubLabel(passedWith))
   if (verdict === 'passed')
     return `${paint('fresh', `${symbols.passed} passed`)} ${paint('star', symbols.star.repeat(stars))}`.trim()
   if (overBudget) return paint('strong', paint('warn', `${symbols.failed} ${formatBudgetLabel(overBudget)}`))

@@ -81,10 +81,10 @@ function TaskList({ track, width, isSpaced }: { track: TrackState; width: number
 
 /** Shortens the title rather than the status, because "passed, then failed" must not end at "passed". */
 function formatEntry(entry: TrackEntry, width: number, { paint, symbols }: Theme): string {
-  const { task, status, setback, stars, challenges = [] } = entry
+  const { task, status, setback, isPartial, stars, challenges = [] } = entry
   const { glyph, label, tone } = getStatusBadge(entry, symbols)
   const starBadge = stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : ''
-  const statusBadge = status === 'started' || setback ? ` ${paint(tone, label)}` : ''
+  const statusBadge = status === 'started' || setback || isPartial ? ` ${paint(tone, label)}` : ''
   const challengeBadge =
     challenges.length > 0 ? ` ${paint('accent', symbols.challenge.repeat(challenges.length))}` : ''
   const badges = starBadge + challengeBadge + statusBadge

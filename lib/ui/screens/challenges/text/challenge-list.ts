@@ -19,7 +19,7 @@ export function addStatuses(challenges: ListedChallenge[], entries: TrackEntry[]
 const headings: Record<ListedChallenge['group'], string> = {
   outage: 'Real outages: break, then repair',
   mistake: 'The top five mistakes: break, then repair',
-  own: 'Your own programs, or ours until you pass the task',
+  own: 'Your own programs, or ours until your task file passes',
 }
 
 /** A row for each challenge, below its group's heading. Commands need the slugs. */

@@ -137,6 +137,8 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
       const shown = showLiveRun(recordRun(run, event), event, autoplay)
       return autoplay ? previewRun(shown, event.trace) : shown
     }
+    case 'traffic':
+      return run
     case 'verdict':
       return { ...run, earlyVerdict: event, stage: undefined }
     case 'stage':

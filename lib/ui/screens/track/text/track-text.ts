@@ -12,6 +12,7 @@ export type TrackEntry = {
   task: Task
   status: TaskStatus
   setback?: Setback | undefined
+  isPartial?: boolean | undefined
   stars: number
   /** The slugs of the solved challenges. */
   challenges?: string[] | undefined
@@ -61,11 +62,11 @@ function renderWrappedTask(entry: TrackEntry, style: RenderOptions): string[] {
 }
 
 function formatTaskParts(
-  { task, status, setback, stars, challenges = [] }: TrackEntry,
+  { task, status, setback, isPartial, stars, challenges = [] }: TrackEntry,
   { paint, symbols }: RenderOptions,
   isNarrow = false,
 ) {
-  const { label, glyph, tone } = getStatusBadge({ status, setback }, symbols)
+  const { label, glyph, tone } = getStatusBadge({ status, setback, isPartial }, symbols)
   const start = `  ${glyph} ${task.number} `
   const solved =
     challenges.length > 0 ? ` ${paint('accent', symbols.challenge.repeat(challenges.length))}` : ''
@@ -80,7 +81,7 @@ function formatTaskParts(
 
 /** The glyph and the tone follow the latest attempt. The label also mentions an earlier pass. */
 export function getStatusBadge(
-  { status, setback }: Pick<TrackEntry, 'status' | 'setback'>,
+  { status, setback, isPartial }: Pick<TrackEntry, 'status' | 'setback' | 'isPartial'>,
   symbols: Symbols,
 ): { label: string; glyph: string; tone: Tone } {
   const history = status === 'passed' ? 'passed, then ' : ''
@@ -93,7 +94,7 @@ export function getStatusBadge(
     case 'started':
       return { label: 'started', glyph: symbols.empty, tone: 'warn' }
     case 'passed':
-      return { label: 'passed', glyph: symbols.passed, tone: 'good' }
+      return { label: isPartial ? 'passed, partly checked' : 'passed', glyph: symbols.passed, tone: 'good' }
   }
 }
 
