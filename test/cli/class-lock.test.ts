@@ -11,7 +11,15 @@ const gradeArgs = (folder: string) => `class ${folder} --task 0.1 --report out`.
 const getLock = (cwd: string) => join(cwd, 'out/.workbench-lock')
 const expireLock = (cwd: string) => utimesSync(getLock(cwd), 0, 0)
 const waitUntil = <Value>(read: () => Value) => vi.waitUntil(read, { timeout: 100_000, interval: 5 })
-const readProcess = (pid: unknown, file: string) => readFileSync(`/proc/${pid}/task/${pid}/${file}`, 'utf8')
+
+/** A short-lived child can exit between being listed and being read. */
+function readProcess(pid: unknown, file: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/task/${pid}/${file}`, 'utf8')
+  } catch {
+    return ''
+  }
+}
 
 function start(args: string[], cwd: string) {
   const child = startWorkbench(args, { cwd })
