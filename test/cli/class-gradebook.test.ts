@@ -15,9 +15,10 @@ it('gives points for a pass, 0 for a failure or no program, and a blank for no g
     'in/ada_LATE_1_9_a.ts': passing,
     'in/bob_2_9_a.ts': failing,
     'in/cy_3_9_a.ts': '',
-    'in/Di_4_assignsubmission_file_/notes.txt': '',
+    'moodle/Di_4_assignsubmission_file_/notes.txt': '',
   })
   await runClass(cwd, 'in --task 0.1 --points 0.1=2.5')
+  await runClass(cwd, 'moodle --task 0.1')
   expect(readGradebook(cwd)).toEqual([
     'Di,4,,0,0,,',
     'ada,1,,2.5,2.5,yes,0.1',
@@ -33,21 +34,29 @@ it("doesn't take an ID from a file name that imitates a classmate's", async () =
 })
 
 it.each([
-  ['directly', ['week2 --task 1.1 --worksheet 1.csv 2.csv']],
-  ['by merging', ['week2 --task 1.1 --shard 1/1 --report s1', 'merge s1 --worksheet 1.csv 2.csv']],
+  ['directly', ['week2 --task 1.1', 'moodle2 --task 1.1 --worksheet 1.csv 2.csv']],
+  [
+    'by merging',
+    [
+      'week2 --task 1.1 --shard 1/1 --report s1',
+      'moodle2 --task 1.1 --shard 1/1 --report s1',
+      'merge s1 --worksheet 1.csv 2.csv',
+    ],
+  ],
 ])("adds next week's task %s, and keeps namesakes apart", async (_, commands) => {
   const cwd = createTempDir({
     'week1/kim_LATE_1_9_a.ts': passing,
     'week1/lee_3_9_a.ts': '',
-    'week1/Mo_5_assignsubmission_file_a.ts': '',
+    'moodle1/Mo_5_assignsubmission_file_a.ts': '',
     'week2/kim_1_9_a.txt': '',
     'week2/kim_2_9_a.ts': '',
     'week2/lee_4_9_a.ts': '',
-    'week2/Mo_6_assignsubmission_file_a.ts': '',
+    'moodle2/Mo_6_assignsubmission_file_a.ts': '',
     '1.csv': 'Identifier,Full name,Email address\nParticipant 5,Mo,mo@example.edu',
     '2.csv': 'Identifier,Full name,Email address\nParticipant 6,Mo,Mo@example.edu',
   })
   await runClass(cwd, 'week1 --task 0.1 --points 0.1=10')
+  await runClass(cwd, 'moodle1 --task 0.1')
   for (const command of [...commands, ...commands]) expect((await runClass(cwd, command)).code).toBe(0)
   expect(readGradebook(cwd)).toEqual([
     'Mo,6,,,,,,',

@@ -1,25 +1,18 @@
 // Runs random sequences of `class` commands, and compares the gradebook with a model that is only a set of submissions.
 // Set CLASS_RUNS=1000 to try more sequences, and CLASS_SEED to try others.
-import { readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import fc from 'fast-check'
+import { zipSync } from 'fflate'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { WorkerLauncher, type WorkerResult } from '../../lib/grading/class/worker-launcher.ts'
 import { addFiles } from '../course/track/exercises.ts'
-import { failing, passing, readCsv } from './class-fixtures.ts'
+import { readCsv } from './class-fixtures.ts'
+import { anyLayout, type Layout, layOut, type Program } from './class-layouts.ts'
 import { run } from './harness/main.ts'
 import { createTempDir } from './workbench.ts'
 
 const numRuns = Number(process.env.CLASS_RUNS ?? 40)
-
-const programs = {
-  pass: { file: '0.1.ts', text: passing },
-  fail: { file: '0.1.ts', text: failing },
-  empty: { file: '0.1.ts', text: '' },
-  go: { file: '0.1.go', text: 'junk' },
-  notes: { file: 'notes.txt', text: '' },
-}
-type Program = keyof typeof programs
 
 /** Two of the learners share a name. */
 const names = { 101: 'twin', 202: 'twin', 303: 'ada' }
@@ -28,8 +21,8 @@ type Id = keyof typeof names
 /** `isUnordered` marks a shard's earlier run, which a merge adds without making it the folder's latest. */
 type Submission = { id: Id; program: Program; folder: Folder; isUnordered?: boolean }
 type Folder = 'on-time' | 'late'
-type Platform = 'moodle' | 'canvas'
-type Export = { folder: Folder; work: [Id, Program][] }
+type Platform = 'moodle' | 'canvas' | 'classroom' | 'numbered'
+type Export = { folder: Folder; work: [Id, Program, Layout][] }
 
 type Model = {
   /** Submissions that a finished command has put in the report. */
@@ -46,19 +39,38 @@ type Model = {
   /** The latest export of each folder, which is still on disk. */
   exports: Partial<Record<Folder, Export>>
 }
-type Real = { cwd: string; platform: Platform }
+type Real = { cwd: string; platform: Platform; tasks: string }
 type Options = { points: number | undefined; stopAt: number | undefined }
 
 const listSubmissions = ({ folder, work }: Export) => work.map(([id, program]) => ({ id, program, folder }))
 
+const folderNames = { 'on-time': 'hw-submissions', late: 'late' }
+/** One numbered file alone can't be told from a Canvas export. */
+const classmate = 'lab_1_999_work.zip'
+
 function writeExport(model: Model, { cwd, platform }: Real, next: Export): void {
-  rmSync(join(cwd, next.folder), { recursive: true, force: true })
-  for (const [id, program] of next.work) {
+  const folder = join(cwd, folderNames[next.folder])
+  rmSync(folder, { recursive: true, force: true })
+  if (platform === 'numbered') addFiles(folder, { [classmate]: '' })
+  for (const [id, program, layout] of next.work) {
     const prefix = {
       moodle: `${names[id]}_${id}_assignsubmission_file/`,
       canvas: `${names[id]}${next.folder === 'late' ? '_LATE' : ''}_${id}_9_`,
+      classroom: `hw-user${id}/`,
+      numbered: `lab_1_${id}_`,
     }[platform]
-    addFiles(cwd, { [`${next.folder}/${prefix}${programs[program].file}`]: programs[program].text })
+    const files = Object.entries(layOut(program, layout)).map(
+      ([path, text]) => [path, Buffer.from(text)] as const,
+    )
+    const needsZip =
+      platform === 'numbered' || (platform === 'canvas' && files.some(([path]) => path.includes('/')))
+    const uploads =
+      layout.isZipped || needsZip ? [['work.zip', zipSync(Object.fromEntries(files))] as const] : files
+    for (const [path, bytes] of uploads) {
+      const file = join(folder, prefix + path)
+      mkdirSync(dirname(file), { recursive: true })
+      writeFileSync(file, bytes)
+    }
   }
   model.exports[next.folder] = next
 }
@@ -83,45 +95,53 @@ async function runClass({ cwd }: Real, args: string, { points, stopAt }: Options
   return true
 }
 
-const gradeArgs = (folder: Folder) => `${folder} --task 0.1 --seed 7 --jobs 1`
+const gradeArgs = (folder: Folder, { tasks }: Real) =>
+  `${folderNames[folder]} --task ${tasks} --seed 7 --jobs 1`
 
 async function grade(model: Model, real: Real, graded: Export, options: Options): Promise<void> {
-  const isFinished = await runClass(real, `${gradeArgs(graded.folder)} --report out`, options)
+  const isFinished = await runClass(real, `${gradeArgs(graded.folder, real)} --report out`, options)
   model.points = options.points ?? model.points
   model[isFinished ? 'reported' : 'uncertain'].push(...listSubmissions(graded))
   if (isFinished) checkGradebook(model, real)
 }
 
-/** A pass always counts. Otherwise, the cell is blank if the latest program in either folder has no grade. */
+/**
+ * A pass always counts, and a misplaced correct program has its points or a blank. Otherwise, the cell is blank if the
+ * latest program in either folder has no grade.
+ */
 function listAllowedCells({ reported, uncertain, points = 1 }: Model, id: Id): string[] {
   const own = reported.filter((submission) => submission.id === id)
   if (own.some(({ program }) => program === 'pass')) return [String(points)]
   const maybe = uncertain.filter((submission) => submission.id === id)
-  if (maybe.length > 0)
-    return ['', '0', ...(maybe.some(({ program }) => program === 'pass') ? [String(points)] : [])]
+  const earned = [...own, ...maybe].some(({ program }) => ['pass', 'misplaced'].includes(program))
+    ? [String(points)]
+    : []
+  if (maybe.length > 0) return ['', '0', ...earned]
   const work = own.filter(({ program }) => program !== 'notes')
   const toCell = ({ program }: Submission) => (program === 'fail' ? '0' : '')
-  if (work.some(({ isUnordered }) => isUnordered)) return work.map(toCell)
+  if (work.some(({ isUnordered }) => isUnordered)) return [...work.map(toCell), ...earned]
   const latest = new Map(work.map((submission) => [submission.folder, toCell(submission)]))
-  return [...latest.values()].includes('') ? [''] : ['0']
+  return [[...latest.values()].includes('') ? '' : '0', ...earned]
 }
 
 function checkGradebook(model: Model, { cwd, platform }: Real): void {
-  const rows = readCsv(cwd, 'out/gradebook.csv')
-  const ids = rows.map(({ ID }) => Number(ID) as Id)
+  const rows = readCsv(cwd, 'out/gradebook.csv').filter(({ Student }) => `${Student}.zip` !== classmate)
+  const ids = rows.map(({ ID, Student }) => Number(ID || Student?.match(/\d{3}/)?.[0]) as Id)
   expect(ids).toEqual(expect.arrayContaining(model.reported.map(({ id }) => id)))
   expect(new Set(ids).size).toBe(ids.length)
   if (model.uncertain.length === 0) expect(hasBrokenRow(cwd)).toBe(false)
   const all = [...model.reported, ...model.uncertain]
   for (const [index, id] of ids.entries()) {
     expect(all.map((submission) => submission.id)).toContain(id)
-    expect(listAllowedCells(model, id), `learner ${id}`).toContain(rows[index]?.['Final Points'])
+    const [, cell] = Object.entries(rows[index] ?? {}).find(([column]) => column.startsWith('0.1')) ?? []
+    expect(listAllowedCells(model, id), `learner ${id}`).toContain(cell)
     const hasPass = (list: Submission[], folder: Folder) =>
       list.some((other) => other.id === id && other.program === 'pass' && other.folder === folder)
-    if (platform !== 'canvas') continue
-    if (hasPass(model.reported, 'on-time')) expect(rows[index]?.Late).toBe('no')
+    if (platform !== 'canvas' || all.some((other) => other.id === id && other.program === 'misplaced'))
+      continue
+    if (hasPass(model.reported, 'on-time')) expect(rows[index]?.['Late Tasks']).not.toContain('0.1')
     else if (hasPass(model.reported, 'late') && !hasPass(all, 'on-time'))
-      expect(rows[index]?.Late).toBe('yes')
+      expect(rows[index]?.['Late Tasks']).toContain('0.1')
   }
 }
 
@@ -138,7 +158,7 @@ function defineCommand(
 }
 
 const formatExport = ({ folder, work }: Export) =>
-  `${folder} {${work.map((pair) => pair.join(' ')).join(', ')}}`
+  `${folder} {${work.map((one) => JSON.stringify(one)).join(', ')}}`
 
 const anyFolder = fc.constantFrom<Folder>('on-time', 'late')
 const anyExport = fc.record({
@@ -146,7 +166,19 @@ const anyExport = fc.record({
   work: fc.uniqueArray(
     fc.tuple(
       fc.constantFrom<Id>(101, 202, 303),
-      fc.constantFrom<Program>('pass', 'pass', 'fail', 'fail', 'empty', 'go', 'notes'),
+      fc.constantFrom<Program>(
+        'pass',
+        'pass',
+        'fail',
+        'fail',
+        'empty',
+        'go',
+        'notes',
+        'misplaced',
+        'misplaced',
+        'misplaced',
+      ),
+      anyLayout,
     ),
     { minLength: 1, maxLength: 3, selector: ([id]) => id },
   ),
@@ -173,12 +205,29 @@ const gradeAgain = fc.tuple(anyFolder, anyOptions).map(([folder, options]) =>
   ),
 )
 
+/** Starts both folders' runs at once. One waits for the other. */
+const gradeBoth = fc.tuple(anyExport, anyExport).map(([first, second]) => {
+  const options = { points: undefined, stopAt: undefined }
+  const both: Export[] = [
+    { ...first, folder: 'on-time' },
+    { ...second, folder: 'late' },
+  ]
+  return defineCommand(`overlap ${both.map(formatExport).join(' ')}`, options, async (model, real) => {
+    for (const next of both) writeExport(model, real, next)
+    await Promise.all(
+      both.map(({ folder }) => runClass(real, `${gradeArgs(folder, real)} --report out`, options)),
+    )
+    model.reported.push(...both.flatMap(listSubmissions))
+    checkGradebook(model, real)
+  })
+})
+
 /** Like a scheduler, it runs an interrupted shard again. */
 const gradeShards = fc.tuple(anyExport, anyOptions).map(([next, options]) =>
   defineCommand(`shard ${formatExport(next)}`, options, async (model, real) => {
     writeExport(model, real, next)
     for (const part of [1, 2]) {
-      const args = `${gradeArgs(next.folder)} --shard ${part}/2 --report s${part}`
+      const args = `${gradeArgs(next.folder, real)} --shard ${part}/2 --report s${part}`
       if (!(await runClass(real, args, options)))
         await runClass(real, args, { ...options, stopAt: undefined })
     }
@@ -195,7 +244,9 @@ const merge = anyOptions.map((options) =>
     async (model, real) => {
       const isFinished = await runClass(real, 'merge s1 s2 --report out', options)
       // A merge verifies each learner's attempts before it writes anything.
-      if (!isFinished && (options.stopAt as number) <= new Set(model.sharded.map(({ id }) => id)).size) return
+      const learnerCount =
+        new Set(model.sharded.map(({ id }) => id)).size + Number(real.platform === 'numbered')
+      if (!isFinished && (options.stopAt as number) <= learnerCount) return
       model.points = options.points ?? model.shardRun?.points ?? model.points ?? model.shardPoints
       const merged = model.sharded.map((one) => ({
         ...one,
@@ -230,17 +281,19 @@ afterAll(() => {
 it("counts each learner's best attempt after any sequence of runs", {
   timeout: numRuns * 10_000,
 }, async () => {
-  const commands = fc.commands([gradeExport, gradeAgain, gradeShards, merge], {
+  const commands = fc.commands([gradeExport, gradeAgain, gradeBoth, gradeShards, merge], {
     maxCommands: 14,
     size: 'max',
   })
   const property = fc.asyncProperty(
-    fc.constantFrom<Platform>('moodle', 'canvas'),
+    fc.constantFrom<Platform>('moodle', 'canvas', 'classroom', 'numbered'),
+    // With two tasks, a program must be named after its task.
+    fc.constantFrom('0.1', '0.1 1.1'),
     commands,
-    async (platform, sequence) => {
+    async (platform, tasks, sequence) => {
       const model: Model = { reported: [], uncertain: [], sharded: [], exports: {} }
       const cwd = createTempDir()
-      await fc.asyncModelRun(() => ({ model, real: { cwd, platform } }), sequence)
+      await fc.asyncModelRun(() => ({ model, real: { cwd, platform, tasks } }), sequence)
       rmSync(cwd, { recursive: true })
     },
   )

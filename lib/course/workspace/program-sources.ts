@@ -31,7 +31,11 @@ function listCandidates(specifier: string, folder: string): string[] {
     const [name = ''] = /^(@[^/]+\/)?[^/]+/.exec(specifier) ?? []
     return listAncestors(folder).map((parent) => join(parent, 'node_modules', name, 'package.json'))
   }
-  const path = resolve(folder, specifier)
+  return listImportTargets(resolve(folder, specifier))
+}
+
+/** The files that an import of `path` can resolve to. */
+export function listImportTargets(path: string): string[] {
   return [
     path,
     path.replace(/\.([cm]?)js$/, '.$1ts'),

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer'
-import { sum } from '../../common/collections.ts'
+import { groupBy } from '../../common/collections.ts'
+import { UserError } from '../../common/user-error.ts'
 import type { ClassEntry } from './records.ts'
 
 /** The parsed name of a top-level file or folder in a class export. */
@@ -16,9 +17,50 @@ export type ExportName = {
   isLate?: true
 }
 
-/** Whether most of the names that fit only one platform are Canvas's. */
-export function isCanvasExport(names: string[]): boolean {
-  return sum(names.map((name) => Number(canvas.test(name)) - Number(moodle.test(name)))) > 0
+/** How an export's entries are named. `mixed` is for an export whose learners the report already has. */
+export type NamingScheme = 'moodle' | 'canvas' | 'classroom' | 'plain' | 'mixed'
+
+/**
+ * A platform's scheme applies only if every name fits it. Throws a UserError if most names fit but some don't, because
+ * plain names would then turn each of a learner's files into a learner.
+ */
+export function detectScheme(names: string[], known: ClassEntry[]): NamingScheme {
+  const knownIds = new Set(known.map(({ id }) => id))
+  const isInReport = (name: string) => {
+    const parsed = parseExportName(name)
+    return (
+      parsed ? [identifyLearner(parsed).id] : [`name:${name}`, `name:${name.replace(/(\.tar)?\.\w+$/, '')}`]
+    ).some((id) => knownIds.has(id))
+  }
+  const inMoodle = names.filter((name) => moodle.test(name))
+  if (inMoodle.length === names.length) return 'moodle'
+  const inCanvas = imitatesCanvas(names, known) ? [] : names.filter((name) => canvas.test(name))
+  const fitting = new Set(inCanvas.length > inMoodle.length ? inCanvas : inMoodle)
+  const misfit = names.find((name) => !fitting.has(name))
+  if (misfit === undefined) return 'canvas'
+  if (fitting.size > 0 && names.every(isInReport)) return 'mixed'
+  if (fitting.size <= names.length / 2 && ![...fitting].some(isInReport)) return 'plain'
+  throw new UserError(
+    'mixed-export',
+    `Can't tell who submitted what, so nothing was graded. ${[...fitting][0]} is named like a ${inCanvas.length > inMoodle.length ? 'Canvas' : 'Moodle'} download, but ${misfit} isn't. Move the entries that don't fit to another folder, and grade both folders into the same report.`,
+  )
+}
+
+/** Canvas renames a user's second upload of a file, so repeats like `lab_1_<student number>_echo.ts` aren't from Canvas. */
+function imitatesCanvas(names: string[], known: ClassEntry[]): boolean {
+  const uploads = names.flatMap((name) => canvas.exec(name)?.groups ?? []).filter(({ upload }) => upload)
+  const byName = [...groupBy(uploads, ({ learner }) => learner).values()]
+  const repeating = byName.filter(
+    (own) => new Set(own.map(({ userId, upload }) => `${userId} ${upload}`)).size < own.length,
+  )
+  // One late file has no repeats, but the report may have its classmates.
+  const plain = new Set(
+    known.filter(({ id }) => id.startsWith('name:')).map(({ name }) => canvas.exec(name)?.groups?.learner),
+  )
+  return (
+    (uploads.length > 0 && uploads.every(({ learner }) => plain.has(learner))) ||
+    repeating.length > byName.length / 2
+  )
 }
 
 /** Recognizes Moodle and Canvas names. A learner can make a name fit both, and `prefersCanvas` then decides. */
@@ -59,7 +101,7 @@ export function stripResubmissionSuffix(name: string): string {
  * Classroom 50 clones into `<assignment>_submissions_<time>/<assignment>-<learner>`, and its predecessor's folders are
  * named `<assignment>-submissions`. Returns `<assignment>-`, or ''.
  */
-export function findClassroomPrefix(classFolderName: string, folders: string[]): string {
+export function findClassroomPrefix(classFolderName: string, folders: string[] = []): string {
   const [, assignment] = /^(.+)(?:-submissions|_submissions_[\dT_]+)$/.exec(classFolderName) ?? []
   const prefix = assignment === undefined ? '' : `${assignment}-`
   return folders.every((name) => name.startsWith(prefix) && name !== prefix) ? prefix : ''

@@ -24,6 +24,7 @@ export function extendManifest(previous: ClassManifest | undefined, run: ClassMa
       tasks: [...new Set(same.flatMap(({ tasks }) => tasks))],
     })),
     emails: { ...previous?.emails, ...run.emails },
+    assignments: [...new Set([...(previous?.assignments ?? []), ...(run.assignments ?? [])])],
     attempts: previous?.attempts ?? {},
   }
   // A shard sees only some of the learners, so the merge checks them.

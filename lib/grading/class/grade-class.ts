@@ -49,8 +49,8 @@ export async function gradeClass(learners: PlannedLearner[], job: ClassJob): Pro
       const inputLists: string[][] = []
       for (let index = 0; index < taskCount; index++)
         yield async () => {
-          const { files, submissions } = await opening
-          const submission = submissions[index] as ClassSubmission
+          const intake = await opening
+          const submission = intake.submissions[index] as ClassSubmission
           const { inputs = [], outcome } = await gradeAndSave(learner, submission, job)
           hasBroken ||= outcome.kind === 'broke'
           inputLists.push(inputs)
@@ -60,9 +60,9 @@ export async function gradeClass(learners: PlannedLearner[], job: ClassJob): Pro
           const used = new Set(inputLists.flat())
           skipped.set(
             id,
-            listUnusedFiles(files, (path) => isIncomplete || used.has(shortenPath(path))),
+            listUnusedFiles(intake, (path) => isIncomplete || used.has(shortenPath(path))),
           )
-          await files.close()
+          await intake.files.close()
         }
     }
   }
@@ -93,7 +93,17 @@ async function gradeAndSave(
   job.signal.throwIfAborted()
   const { inputs, outcome, filesHash = outcome.kind } = result
   const run = { source, seed, version, isolation, sectionFormat }
-  job.report.addAttempt({ learner: id, task, title, ...run, isLate, filesHash, inputs, outcome })
+  job.report.addAttempt({
+    learner: id,
+    task,
+    title,
+    ...run,
+    isLate,
+    filesHash,
+    inputs,
+    outcome,
+    doubt: submission.doubt,
+  })
   job.onProgress()
   return result
 }

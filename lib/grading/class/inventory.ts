@@ -28,6 +28,8 @@ export type SubmittedFile = {
   isAlias?: true
 }
 
+export type NamedFile = Pick<SubmittedFile, 'path' | 'name' | 'file'>
+
 /** A file or folder on disk. `location` is a Buffer because file names needn't be UTF-8. */
 export type DiskEntry = Pick<SubmittedFile, 'path' | 'name' | 'isAlias'> & { location: Buffer }
 
@@ -38,6 +40,8 @@ export type DiskEntry = Pick<SubmittedFile, 'path' | 'name' | 'isAlias'> & { loc
 export class Inventory {
   readonly files: SubmittedFile[] = []
   readonly skipped: SkippedFile[] = []
+  /** Hidden and superseded files. They're never graded, but may be the learner's real work. */
+  readonly setAside: NamedFile[] = []
   readonly #budget = {
     ...submissionLimits,
     archiveBytes: 4 * submissionLimits.totalBytes,
@@ -45,6 +49,7 @@ export class Inventory {
     headerBytes: 16 * 2 ** 20,
   }
   #namesLeft = maxListedNames
+  #hiddenNamesLeft = 2000
   #archivesLeft = 100
   readonly #tempFolder: string
 
@@ -80,7 +85,9 @@ export class Inventory {
         this.files.push({ ...entry, file, root })
       } catch (error) {
         if (getErrorCode(error) === 'ENOSPC') throw createDiskFullError(root)
-        this.#skip(entry.path, getErrorCode(error) === 'EEXIST' ? 'superseded' : 'unreadable')
+        const isSuperseded = getErrorCode(error) === 'EEXIST'
+        if (isSuperseded) this.setAside.push({ ...entry, file: location.toString() })
+        this.#skip(entry.path, isSuperseded ? 'superseded' : 'unreadable')
       }
     }
   }
@@ -141,8 +148,30 @@ export class Inventory {
     return locateNames(folder.location, names).flatMap(({ name, location }) => {
       const path = `${folder.path}/${name}`
       const reason = findIgnoreReason(name)
-      return reason ? this.#skip(path, reason) : [{ path, name: `${folder.name}/${name}`, location }]
+      const child = { path, name: `${folder.name}/${name}`, location }
+      if (reason === undefined) return [child]
+      this.#searchIgnored(child)
+      return this.#skip(path, reason)
     })
+  }
+
+  /** Has its own limit, so that a tool's cache can't crowd out the learner's files. */
+  #searchIgnored(start: DiskEntry): void {
+    const queue = [start]
+    for (const { path, name, location } of queue) {
+      try {
+        const stats = lstatSync(location)
+        if (stats.isFile() && !name.includes('/._'))
+          this.setAside.push({ path, name, file: location.toString() })
+        if (!stats.isDirectory() || toolFolder.test(name) || isPathTooLong(name)) continue
+        const names = listBounded(location, this.#hiddenNamesLeft)
+        this.#hiddenNamesLeft -= names?.length ?? this.#hiddenNamesLeft
+        for (const child of locateNames(location, names ?? []))
+          queue.push({ ...child, path: `${path}/${child.name}`, name: `${name}/${child.name}` })
+      } catch {
+        this.#skip(path, 'unreadable')
+      }
+    }
   }
 
   #skip(path: string, reason: SkipReason): [] {
@@ -154,6 +183,9 @@ export class Inventory {
     return withDiskErrors(this.#tempFolder, () => mkdtempSync(join(this.#tempFolder, 'submission-')))
   }
 }
+
+/** Only tools write to these folders, and many hold other people's programs. */
+const toolFolder = /\/(\.git|\.venv|\.yarn|\.workbench\/(runs|tmp|types)|node_modules\/[^/]+)$/
 
 /** Lists a folder in byte order, so that every machine sees the same class. */
 export function listFolder(folder: Buffer): { name: string; location: Buffer }[] {

@@ -5,7 +5,7 @@ import { groupBy } from '../../common/collections.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { isWithin } from '../../runtime/isolation/files.ts'
-import { Inventory, type SubmittedFile } from './inventory.ts'
+import { Inventory, type NamedFile, type SubmittedFile } from './inventory.ts'
 import type { MappingRow } from './mapping.ts'
 import { type Roster, type RosterEntry, unpackUploads } from './roster.ts'
 import type { SkippedFile } from './skipped.ts'
@@ -13,6 +13,7 @@ import type { SkippedFile } from './skipped.ts'
 export type LearnerFiles = {
   files: SubmittedFile[]
   skipped: SkippedFile[]
+  setAside: NamedFile[]
   /** The files that `--map` assigns to tasks. */
   mapped?: Map<Task, SubmittedFile[]>
   /** Deletes everything that was unpacked. */
@@ -51,6 +52,7 @@ export class LearnerOpener {
     const opened: LearnerFiles = {
       files: own.files,
       skipped: own.skipped,
+      setAside: own.setAside,
       close: () => rm(temp, { recursive: true, force: true, maxRetries: 3 }),
     }
     for (const row of this.#rowsByLearner.get(learner.name) ?? []) {

@@ -1,5 +1,6 @@
 import { compareNaturally, groupBy } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
+import { findClassroomPrefix } from './export-names.ts'
 import type { ClassEntry, ClassManifest } from './records.ts'
 
 /** A row of the gradebook. `name` is unique in the report, but is only a label: it changes when a namesake arrives. */
@@ -11,11 +12,31 @@ export function listLearners(manifest: ClassManifest): ClassLearner[] {
 }
 
 /** A learner who has several Moodle IDs gets the highest, which is the newest. */
-function groupEntries({ entries, emails }: ClassManifest): ClassLearner[] {
-  const sorted = entries.toSorted((a, b) => compareNaturally(`${b.id} ${b.name}`, `${a.id} ${a.name}`))
-  return [...groupBy(sorted, ({ id }) => emails[id] ?? id).values()]
+function groupEntries({ entries, emails, assignments = [] }: ClassManifest): ClassLearner[] {
+  // An assignment's prefix applies to the whole report, whichever folder a repository arrives in.
+  const prefixes = [
+    ...new Set([...assignments.map((name) => `${name}-`), ...entries.map(getRemovedPrefix)]),
+  ].sort((a, b) => b.length - a.length)
+  const sorted = entries
+    .map((entry) => {
+      if (!hasPlainName(entry) || getRemovedPrefix(entry) !== '') return entry
+      const prefix = prefixes.find((start) => entry.name.startsWith(start) && entry.name !== start)
+      return { ...entry, name: entry.name.slice(prefix?.length) }
+    })
+    .sort((a, b) => compareNaturally(`${b.id} ${b.name}`, `${a.id} ${a.name}`))
+  const identify = (entry: ClassEntry) =>
+    hasPlainName(entry) ? `name:${entry.name}` : (emails[entry.id] ?? entry.id)
+  return [...groupBy(sorted, identify).values()]
     .map((entries) => ({ name: entries[0].name, account: entries[0].account, entries }))
     .reverse()
+}
+
+const hasPlainName = ({ id }: ClassEntry) => id.startsWith('name:')
+
+function getRemovedPrefix({ prefix, name, source }: ClassEntry): string {
+  if (prefix !== undefined) return prefix
+  const inferred = findClassroomPrefix(source)
+  return name.startsWith(inferred) ? '' : inferred
 }
 
 /** Appends the ID to each name that is shared. */
@@ -37,6 +58,7 @@ export function assignUniqueNames<Named extends Pick<ClassEntry, 'name' | 'accou
 export function checkIdentities(manifest: ClassManifest): void {
   // A learner can make their own ID unclear, and that must not stop the class's run.
   const learners = groupEntries(manifest).filter(({ entries }) => !entries[0].id.startsWith('unclear:'))
+  checkAssignments(learners.filter(({ entries }) => hasPlainName(entries[0])))
   const isPermanent = ({ id, account }: ClassEntry) => account?.platform === 'canvas' || id in manifest.emails
   const areDistinct = (a: ClassEntry, b: ClassEntry) =>
     (isPermanent(a) && isPermanent(b)) ||
@@ -59,6 +81,27 @@ export function checkIdentities(manifest: ClassManifest): void {
           a,
           b,
           'If they are, give the new submission the earlier name. Otherwise, choose another folder with --report.',
+        )
+}
+
+/** If hw1-ada and hw2-ada stayed two learners, each would get a zero for the other's tasks. */
+function checkAssignments(learners: ClassLearner[]): void {
+  const prefixes = new Map<string, string>()
+  const getExport = ({ source, tasks }: ClassEntry) => `${source}/${tasks}`
+  for (const entry of learners.flatMap(({ entries }) => entries)) {
+    let prefix = prefixes.get(getExport(entry)) ?? entry.name.replace(/[^-]*$/, '')
+    while (!entry.name.startsWith(prefix)) prefix = prefix.replace(/[^-]*-$/, '')
+    prefixes.set(getExport(entry), prefix)
+  }
+  const getUsername = ({ name, entries }: ClassLearner) =>
+    name.slice(Math.min(...entries.map((entry) => prefixes.get(getExport(entry))?.length ?? 0)))
+  for (const similar of groupBy(learners, getUsername).values())
+    for (const [{ entries: a }, { entries: b }] of listPairs(similar))
+      if (!a.some((one) => b.some((other) => shareTask(one, other))))
+        throw describeAmbiguity(
+          a[0],
+          b[0],
+          'If they are, list the assignments that their names start with, as in --assignment hw1 hw2. Otherwise, give the new submission another name.',
         )
 }
 

@@ -8,15 +8,18 @@ import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { isWithin } from '../../runtime/isolation/files.ts'
 import { extendManifest } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook.ts'
-import { type LearnerFiles, LearnerOpener } from './learner-files.ts'
+import { LearnerOpener } from './learner-files.ts'
 import type { MappingRow } from './mapping.ts'
 import { type ClassManifest, sectionFormat } from './records.ts'
 import { type ReportFolder, transientPrefix } from './report-folder.ts'
 import { type FolderLayout, type Roster, readRoster } from './roster.ts'
 import { isInShard, type Shard } from './shard.ts'
-import { type ClassSubmission, findSubmittedTasks, selectSubmissions } from './submissions.ts'
+import { findSubmittedTasks, type Intake, selectSubmissions } from './submissions.ts'
 
-export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation' | 'emails'> & {
+export type ClassOptions = Pick<
+  ClassManifest,
+  'version' | 'seed' | 'isolation' | 'emails' | 'assignments'
+> & {
   /** The real path of the class folder. */
   folder: string
   layout?: FolderLayout
@@ -40,17 +43,18 @@ export type PlannedLearner = {
   source: string
   isLate: boolean
   taskCount: number
-  open(): Promise<{ files: LearnerFiles; submissions: ClassSubmission[] }>
+  open(): Promise<Intake>
 }
 
 /** Decides what to grade. Throws a UserError if the folders or options are unusable. */
 export async function planClass(
   options: ClassOptions,
-): Promise<{ manifest: ClassManifest; learners: PlannedLearner[] }> {
+): Promise<{ manifest: ClassManifest; learners: PlannedLearner[]; roster: Roster }> {
   const { folder, report, tempFolder, track, shard } = options
   checkFolders(folder, report)
   if (shard !== undefined) checkShardOptions(options)
-  const roster = readRoster(folder, report.path, options.layout)
+  const previous = report.readManifest()
+  const roster = readRoster(folder, report.path, options.layout, previous?.entries)
   addMappedLearners(roster, options.mapping)
   const opener = new LearnerOpener(roster, options.mapping, folder, tempFolder)
   if (roster.learners.length === 0)
@@ -62,7 +66,6 @@ export async function planClass(
   const tasks = allTasks(track).filter((task) => requested.includes(task))
   if (tasks.length === 0)
     throw new UserError('no-task', "Can't infer the task from the file names. Specify it, as in --task 1.1.")
-  const previous = report.readManifest()
   if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
   const learners = roster.learners.filter(({ id }) => shard === undefined || isInShard(shard, id))
   const manifest = extendManifest(previous, describeRun(roster, learners, tasks, options))
@@ -70,16 +73,14 @@ export async function planClass(
   // Inferred tasks depend on classmates' files, so they must not decide which program is graded.
   const acceptsAnyName = options.tasks !== undefined && tasks.length === 1
   return {
+    roster,
     manifest: applyPoints(manifest, options.points),
     learners: learners.map((learner) => ({
       id: learner.id,
       source: basename(folder),
       isLate: learner.uploads.some(({ isLate }) => isLate),
       taskCount: tasks.length,
-      async open() {
-        const files = await opener.open(learner)
-        return { files, submissions: selectSubmissions(files, tasks, track, { acceptsAnyName }) }
-      },
+      open: async () => selectSubmissions(await opener.open(learner), tasks, track, { acceptsAnyName }),
     })),
   }
 }
@@ -142,14 +143,16 @@ function describeRun(
       tasks: settings,
     },
     tasks: settings,
-    entries: learners.map(({ id, displayName, account }) => ({
+    entries: learners.map(({ id, displayName, account, prefix = '' }) => ({
       id,
       name: displayName,
       account,
+      prefix,
       source,
       tasks: numbers,
     })),
     emails,
+    assignments: options.assignments,
     attempts: {},
     isFinished: false,
     files: unowned,

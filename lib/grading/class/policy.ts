@@ -34,6 +34,15 @@ export function selectResult(
   return candidates.sort(compareResults)[0] ?? describeGap('missing', 'Not submitted.')
 }
 
+/** When unsure, never score: an attempt that would earn 0 has no grade while another file might answer its task. */
+export function withholdZero(attempt: ClassAttempt): ClassAttempt {
+  const { doubt, outcome } = attempt
+  if (doubt === undefined || !['failed', 'missing'].includes(classifyStanding(toStanding(attempt))))
+    return attempt
+  const why = outcome.kind === 'graded' ? `${outcome.report.file} didn't pass, but ${doubt}` : doubt
+  return { ...attempt, outcome: { kind: 'refused', why } }
+}
+
 /** Grading a folder again corrects a result that had no grade, and regrades the same files with another seed. */
 function supersedes(later: ClassAttempt, earlier: ClassAttempt): boolean {
   return (

@@ -37,6 +37,8 @@ export const attemptSchema = z.object({
   isolation: isolationSchema,
   /** The submitted files that were used, relative to the class folder. */
   inputs: z.array(z.string()).optional(),
+  /** Says which ungraded file might answer the task. See `withholdZero`. */
+  doubt: z.string().optional(),
   outcome: outcomeSchema,
 })
 
@@ -50,6 +52,8 @@ const entrySchema = z.object({
   account: z.object({ platform: z.enum(['moodle', 'canvas']), id: z.string() }).optional(),
   /** The name of the class folder. */
   source: z.string(),
+  /** The Classroom assignment that was removed from the start of `name`, or ''. Version 1.0.0 didn't record it. */
+  prefix: z.string().optional(),
   /** The tasks that runs on that folder set out to grade. */
   tasks: z.array(taskNumberSchema),
 })
@@ -88,6 +92,8 @@ export const manifestSchema = z.object({
   entries: z.array(entrySchema),
   /** The email address for each Moodle `id`, from `--worksheet`. */
   emails: z.record(z.string(), z.string()),
+  /** The Classroom assignments that any run named with `--assignment`. */
+  assignments: z.array(z.string()).optional(),
   /** The files to report as skipped, unless a record lists them as an input. `learner` is an `id`. */
   files: z.array(z.object({ path: z.string(), reason: z.enum(skipReasons), learner: z.string().optional() })),
   /** The names of each `id`'s attempt files when a run last finished, so that a lost file is noticed. */

@@ -6,7 +6,7 @@ import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { ensureFolder } from '../../course/workspace/paths.ts'
 import { readBounded } from '../../runtime/isolation/files.ts'
 import { type ClassLearner, listLearners } from './learners.ts'
-import type { AttemptHistory } from './policy.ts'
+import { type AttemptHistory, withholdZero } from './policy.ts'
 import {
   attemptFileName,
   attemptSchema,
@@ -119,7 +119,7 @@ export class ReportFolder {
     for (const id of new Set(entries.map((entry) => entry.id)))
       for (const name of this.listAttempts(id, manifest)) {
         const attempt = this.readAttempt(id, name)
-        if (attempt) history.attempts.push(attempt)
+        if (attempt) history.attempts.push(withholdZero(attempt))
         else history.damagedTasks.push(name.slice(0, name.indexOf('_')))
       }
     return history
@@ -135,7 +135,7 @@ export class ReportFolder {
       .flatMap((other) => this.readAttempt(learner, other) ?? [])
       .flatMap((other) => (other.source === source ? other.revision + 1 : []))
     const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
-    const json = JSON.stringify({ ...kept, revision: Math.max(0, ...revisions) })
+    const json = JSON.stringify({ ...kept, doubt: attempt.doubt, revision: Math.max(0, ...revisions) })
     if (json === JSON.stringify(saved)) return
     const file = this.startFile(join(getAttemptsFolder(learner), name), addChecksum(json))
     withDiskErrors(this.path, () => ensureFolder(join(this.path, getAttemptsFolder(learner))))

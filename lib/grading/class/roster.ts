@@ -3,10 +3,11 @@ import { lstatSync } from 'node:fs'
 import { basename } from 'node:path'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import {
+  detectScheme,
   type ExportName,
   findClassroomPrefix,
   identifyLearner,
-  isCanvasExport,
+  type NamingScheme,
   parseExportName,
   stripResubmissionSuffix,
 } from './export-names.ts'
@@ -25,14 +26,14 @@ import type { SkippedFile } from './skipped.ts'
 import { describeUnsupported } from './unsupported.ts'
 
 /** `name` is unique in the class folder, for `--map`: learners who share a `displayName` get their user ID appended. */
-export type RosterEntry = Pick<ClassEntry, 'id' | 'name' | 'account'> & {
+export type RosterEntry = Pick<ClassEntry, 'id' | 'name' | 'account' | 'prefix'> & {
   displayName: string
   /** The learner's entries in the class folder. Empty for a learner that only `--map` names. */
   uploads: Upload[]
 }
 
 /** `skipped` holds the files that belong to no learner. */
-export type Roster = { learners: RosterEntry[]; skipped: SkippedFile[] }
+export type Roster = { scheme: NamingScheme; learners: RosterEntry[]; skipped: SkippedFile[] }
 
 /** Whether a folder has an entry for each learner, or is itself one learner's submission. */
 export type FolderLayout = 'class' | 'submission'
@@ -41,9 +42,14 @@ type Upload = ExportName & { path: string; location: Buffer; isFolder: boolean }
 
 /**
  * Reads a class export from Classroom 50, Moodle or Canvas, or a hand-made folder with one entry per learner.
- * It reads only the top-level names. Both paths must be real paths.
+ * It reads only the top-level names. Both paths must be real paths. `known` are the report's entries so far.
  */
-export function readRoster(folder: string, reportFolder: string, layout: FolderLayout = 'class'): Roster {
+export function readRoster(
+  folder: string,
+  reportFolder: string,
+  layout: FolderLayout = 'class',
+  known: ClassEntry[] = [],
+): Roster {
   const skipped: SkippedFile[] = []
   const entries = withDiskErrors(folder, () =>
     listTopLevel(folder, layout).flatMap(({ name, location }) => {
@@ -51,27 +57,24 @@ export function readRoster(folder: string, reportFolder: string, layout: FolderL
       const reason = parseExportName(name) && !name.startsWith('._') ? undefined : findIgnoreReason(name)
       if (reason !== undefined) skipped.push({ path: name, reason })
       if (reason !== undefined || location.toString() === reportFolder) return []
-      return [{ path: name, location, stats: lstatSync(location) }]
+      const stats = lstatSync(location)
+      if (!stats.isFile() || parseExportName(name) || isProgram(name) || describeUnsupported(name))
+        return [{ path: name, location, stats }]
+      skipped.push({ path: name, reason: 'no-learner' })
+      return []
     }),
   )
   const folderNames = entries.filter(({ stats }) => stats.isDirectory()).map(({ path }) => path)
   const prefix = findClassroomPrefix(basename(folder), folderNames)
-  const prefersCanvas = isCanvasExport(entries.map(({ path }) => path))
+  const scheme = detectScheme(
+    entries.map(({ path }) => path),
+    known,
+  )
 
   const learners = new Map<string, RosterEntry>()
   for (const { path, location, stats } of entries) {
     const isFolder = stats.isDirectory()
-    const exported = parseExportName(path, prefersCanvas)
-    if (
-      exported === undefined &&
-      stats.isFile() &&
-      !isProgram(path) &&
-      !isZip(path) &&
-      !describeUnsupported(path)
-    ) {
-      skipped.push({ path, reason: 'no-learner' })
-      continue
-    }
+    const exported = scheme === 'plain' ? undefined : parseExportName(path, scheme === 'canvas')
     const learner = isFolder ? path.slice(prefix.length) : stripExtension(path)
     const upload = { learner, uploadName: path, ...exported, path, location, isFolder }
     const identity = identifyLearner(upload)
@@ -79,7 +82,12 @@ export function readRoster(folder: string, reportFolder: string, layout: FolderL
     const isEncoded = !isUtf8(location) || basename(location.toString()) !== path
     const id = !exported && isEncoded ? `percent-encoded:${learner}` : identity.id
     const author = { ...identity, id, name: upload.learner, source: basename(folder) }
-    const entry = learners.get(id) ?? { ...author, displayName: author.name, uploads: [] }
+    const entry = learners.get(id) ?? {
+      ...author,
+      displayName: author.name,
+      prefix: isFolder ? prefix : '',
+      uploads: [],
+    }
     if (entry.account && entry.name !== author.name)
       throw describeAmbiguity(
         { ...author, name: entry.name },
@@ -89,7 +97,12 @@ export function readRoster(folder: string, reportFolder: string, layout: FolderL
     entry.uploads.push(upload)
     learners.set(id, entry)
   }
-  return { learners: assignUniqueNames([...learners.values()]), skipped }
+  const isClassroom = scheme === 'plain' && prefix !== '' && folderNames.length > 0
+  return {
+    scheme: isClassroom ? 'classroom' : scheme,
+    learners: assignUniqueNames([...learners.values()]),
+    skipped,
+  }
 }
 
 function listTopLevel(folder: string, layout: FolderLayout): { name: string; location: Buffer }[] {

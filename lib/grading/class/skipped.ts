@@ -1,6 +1,9 @@
+import { isDocument } from './unsupported.ts'
+
 /** Why a file wasn't graded, ordered from most to least likely to need the teacher's attention. */
 export const skipReasons = [
   'not-found',
+  'unplaced',
   'unreadable',
   'too-large',
   'bad-archive',
@@ -10,6 +13,7 @@ export const skipReasons = [
   'superseded',
   'unused',
   'unsupported',
+  'stub',
   'hidden',
   'packages',
   'unlisted',
@@ -20,9 +24,16 @@ export type SkipReason = (typeof skipReasons)[number]
 /** `path` is relative to the class folder. A skipped folder is listed once, without its contents. */
 export type SkippedFile = { path: string; reason: SkipReason; learner?: string | undefined }
 
-/** Whether the skipped file may contain work that we couldn't read, so that "not submitted" would be wrong. */
-export function mayHideProgram({ reason }: SkippedFile): boolean {
-  return ['not-found', 'unreadable', 'too-large', 'bad-archive', 'symlink', 'special-file'].includes(reason)
+/** Whether the skipped file may contain work that we couldn't read, so that a zero could be wrong. */
+export function mayHideProgram(
+  { path, reason }: SkippedFile,
+  { hasProgram }: { hasProgram: boolean },
+): boolean {
+  if (reason === 'not-found') return true
+  if (isDocument(path) || /\/(node_modules$|\.workbench\/)/.test(path)) return false
+  // These have no contents, but may stand in for a missing program.
+  if (reason === 'symlink' || reason === 'special-file') return !hasProgram
+  return ['unreadable', 'too-large', 'bad-archive'].includes(reason)
 }
 
 const maxListedFiles = 30

@@ -1,116 +1,146 @@
 import { posix } from 'node:path'
-import { findTaskByName } from '../../course/track/find.ts'
-import type { Track } from '../../course/track/load.ts'
-import { isUntouchedStub } from '../../course/track/stubs.ts'
+import { groupBy } from '../../common/collections.ts'
+import { allTasks, type Track } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
-import { readBounded } from '../../runtime/isolation/files.ts'
-import { isProgram, type SubmittedFile, stripExtension } from './inventory.ts'
+import {
+  assignRoles,
+  type FileRole,
+  findModules,
+  findRepairedTask,
+  hasToolingName,
+  isTooling,
+  listNamedTasks,
+  matchTask,
+  restoreName,
+} from './file-roles.ts'
+import { isProgram, type NamedFile, type SubmittedFile } from './inventory.ts'
 import type { LearnerFiles } from './learner-files.ts'
 import { limitSkipped, mayHideProgram, type SkippedFile, shortenPath } from './skipped.ts'
+import { SourceReader } from './source-reader.ts'
 import { describeUnsupported } from './unsupported.ts'
 
-/** A learner's program for a task, or the reason there is none to grade. */
-export type ClassSubmission = { learner: LearnerFiles; task: Task } & Selection
+/** A learner's program for a task, or the reason there is none to grade. `doubt` names other work that might answer it. */
+export type ClassSubmission = { learner: LearnerFiles; task: Task; doubt?: string | undefined } & Selection
+
+/** One submission for each task, and the role of each file. */
+export type Intake = { files: LearnerFiles; submissions: ClassSubmission[]; roles: Map<NamedFile, FileRole> }
 
 type Selection = { kind: 'program'; program: SubmittedFile } | { kind: 'missing' | 'refused'; why: string }
 
 /** The tasks that a learner's files are named after or mapped to. */
 export function findSubmittedTasks(learner: LearnerFiles, track: Track): Set<Task> {
-  const work = [...listPrograms(learner), ...listUnsupported(learner)]
+  const work = learner.files.filter(
+    ({ name, isAlias }) => !isAlias && (isProgram(name) || describeUnsupported(name)),
+  )
   const named = work.flatMap(({ name }) => matchFileOrFolder(name, track) ?? [])
   return new Set([...named, ...(learner.mapped?.keys() ?? [])])
 }
 
 /**
- * Picks one learner's program for each task. Never guesses between two plausible programs. With `acceptsAnyName`, a
- * program needn't be named after its task.
+ * Picks one learner's program for each task, and accounts for the other files. With `acceptsAnyName`, a program needn't
+ * be named after its task.
  */
 export function selectSubmissions(
   learner: LearnerFiles,
   tasks: Task[],
   track: Track,
   { acceptsAnyName }: { acceptsAnyName: boolean },
-): ClassSubmission[] {
+): Intake {
   const reader = new SourceReader()
-  const unsupported = listUnsupported(learner).map((file) => ({
-    ...file,
-    task: matchFileOrFolder(file.name, track),
-  }))
-  const programs = listPrograms(learner).map((file) => ({
-    ...file,
-    byName: matchTask(file.name, track),
-    byFolder: matchTask(posix.dirname(file.name), track),
-  }))
-  const unnamed = programs.filter(({ byName }) => byName === undefined)
-  const unassigned =
-    !learner.mapped && programs.every(({ byName, byFolder }) => !byName && !byFolder) && programs[0]
-  return tasks.map((task): ClassSubmission => {
-    const candidates =
-      learner.mapped?.get(task) ??
-      [
-        programs.filter(({ byName }) => byName === task),
-        unnamed.filter(({ byFolder }) => byFolder === task),
-        unnamed.filter(({ byFolder }) => byFolder === undefined && acceptsAnyName),
-      ].find((files) => files.length > 0)
-    const selection = select(candidates ?? [], learner, reader)
-    const otherWork =
-      unsupported.find((file) => file.task === task) ??
-      unsupported.find((file) => file.task === undefined && (acceptsAnyName || programs.length === 0))
-    const isStub = () => selection.kind === 'program' && isUntouchedStub(reader.read(selection.program))
-    if (otherWork && (!candidates || isStub())) return { learner, task, ...refuseUnsupported(otherWork) }
-    if (!candidates && unassigned) {
-      const why = `${shortenPath(unassigned.path)} isn't named after a task. Name it like ${task.number}.ts. In a class, the teacher can also grade a single task with --task, or use --map.`
-      return { learner, task, kind: 'refused', why }
-    }
-    return { learner, task, ...selection }
+  const selections = placePrograms(learner, acceptsAnyName ? tasks : [], track, reader)
+  const roles = assignRoles(learner, listPlaced(selections), track, reader)
+  const listFiles = (role: FileRole) =>
+    [...roles.keys()]
+      .filter((file) => roles.get(file) === role)
+      .map((file) => ({ ...file, named: listNamedTasks(file, track) }))
+  const [unplaced, stubs] = [listFiles('unplaced'), listFiles('stub')]
+  const submissions = tasks.map((task): ClassSubmission => {
+    const selection = selections.get(task)
+    if (selection && learner.mapped?.has(task)) return { learner, task, ...selection }
+    const named = unplaced.find((file) => file.named.includes(task))
+    const rival = named ?? unplaced.find((file) => file.named.length === 0)
+    const unread = learner.skipped.find((file) =>
+      mayHideProgram(file, { hasProgram: selection !== undefined }),
+    )
+    const doubt = unread
+      ? `${shortenPath(unread.path)} was skipped (${unread.reason}), and may hold the program for this task.`
+      : rival && describeUnplaced(rival, task, learner)
+    if (selection) return { learner, task, ...selection, doubt }
+    // Only a program lifts a refusal, but a doubt also ends when the teacher assigns the file to another task.
+    if (doubt && (unread || named || acceptsAnyName)) return { learner, task, kind: 'refused', why: doubt }
+    const stub = stubs.find(
+      (file) => file.named.includes(task) || (acceptsAnyName && file.named.length === 0),
+    )
+    const reason = stub
+      ? `${shortenPath(stub.path)} is the unchanged stub`
+      : 'no file is a program for this task'
+    const why = learner.files.length === 0 ? 'Not submitted.' : `Not submitted: ${reason}.`
+    return { learner, task, kind: 'missing', why, doubt }
   })
+  return { files: learner, submissions, roles }
 }
 
 /** A bounded list of the files that grading didn't use. */
-export function listUnusedFiles(learner: LearnerFiles, isUsed: (path: string) => boolean): SkippedFile[] {
-  const skippedPaths = new Set(learner.skipped.map(({ path }) => path))
-  const others = learner.files.filter(
-    ({ path, isAlias }) => !isAlias && !skippedPaths.has(path) && !isUsed(path),
-  )
-  return limitSkipped([
-    ...learner.skipped,
-    ...others.map(
-      ({ path, name }): SkippedFile => ({ path, reason: isProgram(name) ? 'unused' : 'unsupported' }),
-    ),
-  ])
+export function listUnusedFiles({ files, roles }: Intake, isUsed: (path: string) => boolean): SkippedFile[] {
+  const listed = new Map(files.skipped.map((file) => [file.path, file]))
+  const setAside = new Set(files.setAside)
+  for (const [file, role] of roles) {
+    const { path, name } = file
+    if (listed.has(path)) continue
+    if (role === 'unplaced' || role === 'stub') listed.set(path, { path, reason: role })
+    else if (!setAside.has(file) && !isUsed(path))
+      listed.set(path, { path, reason: isProgram(name) ? 'unused' : 'unsupported' })
+  }
+  return limitSkipped([...listed.values()])
 }
 
-function refuseUnsupported({ path, name }: SubmittedFile): Selection {
-  return { kind: 'refused', why: `${shortenPath(path)} ${describeUnsupported(name)}` }
-}
-
-function select(
-  candidates: SubmittedFile[],
-  { skipped, files }: LearnerFiles,
+/** Covers the whole track, so that last week's program isn't mistaken for this week's. `openTasks` accept any name. */
+function placePrograms(
+  learner: LearnerFiles,
+  openTasks: Task[],
+  track: Track,
   reader: SourceReader,
-): Selection {
+): Map<Task, Selection> {
+  const programs = learner.files
+    .filter(({ name, isAlias }) => isProgram(name) && !isAlias && !findRepairedTask(name))
+    .filter((file) => !reader.inspect(file).isStub && !isTooling(file, reader))
+  const byTask = groupBy(programs, ({ name }) => matchFileOrFolder(name, track))
+  const selections = new Map<Task, Selection>()
+  const place = (task: Task, candidates: SubmittedFile[] = []) => {
+    const fitting = candidates.filter((file) => (matchTask(restoreName(file.name), track) ?? task) === task)
+    const selection = select(learner.mapped?.get(task) ?? fitting, track, reader)
+    if (selection) selections.set(task, selection)
+  }
+  for (const task of allTasks(track)) place(task, byTask.get(task))
+  const modules = findModules(listPlaced(selections), learner.files, reader)
+  const unnamed = byTask
+    .get(undefined)
+    ?.filter((file) => !modules.has(file.path) || reader.inspect(file).isEntryPoint)
+  for (const task of openTasks) if (!selections.has(task)) place(task, unnamed)
+  return selections
+}
+
+function listPlaced(selections: Map<Task, Selection>): SubmittedFile[] {
+  return [...selections.values()].flatMap((selection) =>
+    selection.kind === 'program' ? selection.program : [],
+  )
+}
+
+function select(candidates: SubmittedFile[], track: Track, reader: SourceReader): Selection | undefined {
+  // A file that loses a tie-break is unplaced, so a wrong choice can't cause a zero.
+  const preferences: ((file: SubmittedFile) => boolean)[] = [
+    ({ name }) => matchTask(name, track) !== undefined,
+    ({ name }) => !hasToolingName(name),
+    (file) => reader.inspect(file).isEntryPoint,
+    ({ isArchived }) => !isArchived,
+  ]
   const [program, ...otherMatches] = preferences.reduce((files, isPreferred) => {
-    const preferred = files.length > 1 ? files.filter((file) => isPreferred(file, reader)) : files
+    const preferred = files.filter(isPreferred)
     return preferred.length > 0 ? preferred : files
   }, candidates)
-  if (program === undefined) {
-    const hiding = skipped.find(mayHideProgram)
-    return hiding === undefined
-      ? {
-          kind: 'missing',
-          why: files.length === 0 ? 'Not submitted.' : 'Not submitted: no file is a program for this task.',
-        }
-      : {
-          kind: 'refused',
-          why: `No program found, but ${shortenPath(hiding.path)} was skipped (${hiding.reason}).`,
-        }
-  }
-  if (candidates.length > 1 && reader.isExhausted)
-    return {
-      kind: 'refused',
-      why: `${candidates.length} files match, and the submission is too large to compare them. Choose one with --map.`,
-    }
-  if (describeUnsupported(program.name)) return refuseUnsupported(program)
+  if (program === undefined) return undefined
+  const problem = describeUnsupported(program.name)
+  if (problem) return { kind: 'refused', why: `${shortenPath(program.path)} ${problem}` }
   if (otherMatches.length === 0) return { kind: 'program', program }
   const paths = [program, ...otherMatches].slice(0, 3).map(({ path }) => shortenPath(path))
   return {
@@ -119,48 +149,14 @@ function select(
   }
 }
 
-/** Tie-breakers between files that match the same task, in order. */
-const preferences: ((file: SubmittedFile, reader: SourceReader) => boolean)[] = [
-  (file, reader) => !isUntouchedStub(reader.read(file)),
-  ({ name }) => !/\/vendor\/|\.(config|test|spec)\.\w+$/.test(name),
-  (file, reader) => /\bexport\s+default\b|\bstdin\b|^func main\(/m.test(reader.read(file)),
-  ({ isArchived }) => !isArchived,
-]
-
-/** Reads a limited amount of one learner's source code. After that, every file reads as empty. */
-class SourceReader {
-  #bytesLeft = 32 * 2 ** 20
-
-  get isExhausted(): boolean {
-    return this.#bytesLeft < 0
-  }
-
-  read({ file }: SubmittedFile): string {
-    if (this.isExhausted) return ''
-    try {
-      const bytes = readBounded(file)
-      this.#bytesLeft -= bytes.length
-      return bytes.toString()
-    } catch {
-      // Grading reports the error if this file is selected.
-      return ''
-    }
-  }
-}
-
-function listUnsupported({ files }: LearnerFiles): SubmittedFile[] {
-  return files.filter(({ name, isAlias }) => describeUnsupported(name) && !isAlias)
+function describeUnplaced({ path, name }: NamedFile, { number }: Task, { files }: LearnerFiles): string {
+  const isMappable = isProgram(name) && files.some((file) => file.path === path)
+  const problem =
+    describeUnsupported(name) ??
+    `wasn't graded, and may be the program for this task. Submit one program, named like ${number}.ts.${isMappable ? ' In a class, the teacher can also choose one with --map.' : ''}`
+  return `${shortenPath(path)} ${problem}`
 }
 
 function matchFileOrFolder(path: string, track: Track): Task | undefined {
   return matchTask(path, track) ?? matchTask(posix.dirname(path), track)
-}
-
-function listPrograms({ files }: LearnerFiles): SubmittedFile[] {
-  return files.filter(({ name, isAlias }) => isProgram(name) && !isAlias)
-}
-
-function matchTask(path: string, track: Track): Task | undefined {
-  const name = stripExtension(posix.basename(path)).replaceAll(/[_ ]/g, '-')
-  return findTaskByName(track, name)
 }

@@ -34,6 +34,11 @@ const languages = new Map(
 )
 const archiveExtensions = ['zip', 'tar', 'gz', 'tgz', 'bz2', 'xz', 'zst', 'rar', '7z']
 
+/** Prose, data and media. They can quote a program, but aren't one. */
+export const isDocument = (name: string) =>
+  /\.(md|html|pdf|docx?|pptx?|jsonl?|edn|ya?ml|xml|csv|map|log|png|jpe?g|gif|svg|mp4|mov)$/i.test(name) &&
+  !describeUnsupported(name)
+
 /** If a file looks like work that can't be graded as it is, returns the rest of a sentence that starts with its name. */
 export function describeUnsupported(name: string): string | undefined {
   const extension = posix.extname(name).slice(1).toLowerCase()

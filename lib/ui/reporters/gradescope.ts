@@ -8,7 +8,7 @@ export function renderGradescopeResults(scores: TaskScore[]): string {
   const tests = scores.map((score) => ({
     number: score.record.task,
     name: score.record.title,
-    score: score.points,
+    score: score.category === 'ungraded' ? undefined : score.points,
     max_score: score.maxPoints,
     status: score.category === 'passed' ? 'passed' : 'failed',
     output: renderTaskFeedback(score),

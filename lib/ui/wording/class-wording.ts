@@ -1,3 +1,4 @@
+import type { NamingScheme } from '../../grading/class/export-names.ts'
 import type { ClassOverview, Standing } from '../../grading/class/overview.ts'
 import type { SkipReason } from '../../grading/class/skipped.ts'
 import type { ShippedMatch } from '../../grading/copies/shipped-match.ts'
@@ -37,8 +38,17 @@ export const isolationText: Record<ClassOverview['isolation'], string> = {
     'Isolation: separate processes only. A hostile submission could have used the network, read your files, or interfered with other grades.',
 }
 
+export const schemeText: Record<NamingScheme, string> = {
+  moodle: 'Moodle',
+  canvas: 'Canvas',
+  classroom: 'Classroom',
+  plain: 'one file or folder per learner',
+  mixed: 'mixed, as already in the report',
+}
+
 export const skipReasonText: Record<SkipReason, string> = {
   'not-found': 'named by --map, but not a regular file in the class folder',
+  unplaced: "needs attention: may be a task's program, but wasn't graded",
   unreadable: "can't be read",
   'too-large': 'over the limit on file size, total size or number of files',
   'bad-archive': 'the zip is corrupt, encrypted or too large, or has unsafe paths or too many entries',
@@ -48,6 +58,7 @@ export const skipReasonText: Record<SkipReason, string> = {
   superseded: 'replaced by a later upload',
   unused: 'not chosen for a graded task, and not imported',
   unsupported: 'not a TypeScript, JavaScript or Go program',
+  stub: 'an unchanged stub',
   hidden: 'hidden or operating system metadata',
   packages: 'installed packages, read only if imported',
   unlisted: 'too many skipped files to list for one learner',

@@ -28,6 +28,10 @@ export const classCommand = {
       flags: '--worksheet <csv...>',
       help: "Moodle's grading worksheets, to match learners across assignments",
     },
+    assignments: {
+      flags: '--assignment <name...>',
+      help: 'Classroom assignments, to match hw1-ada with hw2-ada',
+    },
     points: { flags: '--points <task=n...>', help: 'gradebook points for a pass, as in 1.1=10 (default: 1)' },
     seed: { ...seed, help: 'random seed; choose your own, because learners practice with the default' },
     shard: {

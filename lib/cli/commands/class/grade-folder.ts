@@ -17,6 +17,8 @@ import { WorkerLauncher } from '../../../grading/class/worker-launcher.ts'
 import { readWorksheets } from '../../../grading/class/worksheet.ts'
 import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
 import { detectIsolation, type Isolation } from '../../../runtime/isolation/bubblewrap.ts'
+import { pluralize } from '../../../ui/format/text.ts'
+import { schemeText } from '../../../ui/wording/class-wording.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import type { CliContext } from '../../process/context.ts'
 import type { ClassInvocation } from './command.ts'
@@ -33,11 +35,12 @@ export async function gradeIntoReport(
   const findTask = (name: string) => requireTask(track, name, cwd)
   const tempFolder = createTempFolder(context)
   const isolation = await detectIsolation(context.env)
-  const { manifest, learners } = await planClass({
+  const { manifest, learners, roster } = await planClass({
     folder: resolveSymlinks(resolve(cwd, folder)),
     tasks: tasks?.map(findTask),
     mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
     emails: readWorksheets(worksheets.map((file) => resolve(cwd, file))),
+    assignments: options.assignments,
     points: parsePoints(points, findTask),
     shard: shard === undefined ? undefined : parseShard(shard),
     cpuSeconds: cpuLimit,
@@ -52,6 +55,11 @@ export async function gradeIntoReport(
   })
   checkIsolation(isolation, requireIsolation === true, context)
   report.begin(manifest)
+  if (layout === 'class')
+    context.print(
+      `Found ${pluralize(roster.learners.length, 'learner')}. Naming scheme: ${schemeText[roster.scheme]}.`,
+      '',
+    )
   const workers = new WorkerLauncher({ isolation, tempFolder, seed: manifest.seed, cpuSeconds: cpuLimit })
   context.onExit(() => workers.close())
   const onProgress = showProgress(sum(learners.map(({ taskCount }) => taskCount)), context)
