@@ -102,8 +102,8 @@ it("allows imports of a learner's helpers and packages, but not of other submiss
     'in/ada/node_modules/echo/package.json': '{ "exports": { "import": "./main.ts" } }',
     'in/ada/node_modules/echo/main.ts': passing,
     'in/ad/0.1.ts': reexport('../ada/src/0.1.ts'),
-    'in/flat_1_1_0.1.ts': reexport('./grace_2_2_0.1.ts'),
-    'in/grace_2_2_0.1.ts': passing,
+    'in/flat.ts': reexport('./grace.ts'),
+    'in/grace.ts': passing,
     'in/ours/0.1.ts': reexport(
       hasBubblewrap ? '/workbench/solutions/0-warm-up/1-echo/solution.ts' : echoFile,
     ),

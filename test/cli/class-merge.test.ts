@@ -7,13 +7,13 @@ import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
 
 const graded = createTempDir({
-  'in/ada.ts': passing,
-  'in/bob/0.1.ts': '',
-  'in/bob/notes.txt': '',
-  'in/bob/partner/work.ts': failing,
+  'in/ada_5_9_0.1.ts': passing,
+  'in/bob_6_9_work/0.1.ts': '',
+  'in/bob_6_9_work/notes.txt': '',
+  'in/bob_6_9_work/partner/work.ts': failing,
   'in/readme.txt': '',
   ...Object.fromEntries([1, 2, 3, 4].map((id) => [`in/smith_${id}_9_0.1.ts`, ''])),
-  'map.csv': 'alan,0.1,bob/partner/work.ts',
+  'map.csv': 'alan,0.1,bob_6_9_work/partner/work.ts',
 })
 const shards = ['s1', 's2', 's3']
 const shardArgs = (part: number) =>
