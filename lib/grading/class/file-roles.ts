@@ -21,9 +21,9 @@ export function assignRoles(
   const modules = findModules(placed, files, reader)
   const isWork = (file: NamedFile, isSetAside: boolean) => {
     const { name } = file
-    if (isZip(name)) return true
+    if (isZip(name) || (!isSetAside && describeUnsupported(name))) return true
     if (isDocument(name) || reader.inspect(file).isEmpty || isTooling(file, reader)) return false
-    if (!isSetAside && (isProgram(name) || describeUnsupported(name))) return true
+    if (!isSetAside && isProgram(name)) return true
     return matchTask(restoreName(name), track) !== undefined || reader.inspect(file).handlesMessages
   }
   const findRole = (file: NamedFile, isSetAside: boolean): FileRole => {

@@ -102,7 +102,7 @@ async function gradeAndSave(
     filesHash,
     inputs,
     outcome,
-    doubt: submission.doubt,
+    intake: submission.intake,
   })
   job.onProgress()
   return result

@@ -34,12 +34,12 @@ export function selectResult(
   return candidates.sort(compareResults)[0] ?? describeGap('missing', 'Not submitted.')
 }
 
-/** When unsure, never score: an attempt that would earn 0 has no grade while another file might answer its task. */
+/** When unsure, never score: a failed attempt has no grade while another file might answer its task. */
 export function withholdZero(attempt: ClassAttempt): ClassAttempt {
-  const { doubt, outcome } = attempt
-  if (doubt === undefined || !['failed', 'missing'].includes(classifyStanding(toStanding(attempt))))
+  const { intake, outcome } = attempt
+  if (!intake?.doubt || outcome.kind !== 'graded' || classifyStanding(toStanding(attempt)) !== 'failed')
     return attempt
-  const why = outcome.kind === 'graded' ? `${outcome.report.file} didn't pass, but ${doubt}` : doubt
+  const why = `${outcome.report.file} didn't pass, but ${intake.doubt}`
   return { ...attempt, outcome: { kind: 'refused', why } }
 }
 
@@ -49,9 +49,14 @@ function supersedes(later: ClassAttempt, earlier: ClassAttempt): boolean {
     later.learner === earlier.learner &&
     later.source === earlier.source &&
     later.revision > earlier.revision &&
-    later.outcome.kind !== 'missing' &&
+    (later.outcome.kind !== 'missing' || placesFile(later, earlier)) &&
     (earlier.outcome.kind !== 'graded' || earlier.filesHash === later.filesHash)
   )
+}
+
+/** Whether an unplaced file has turned out to belong to another task. One that merely disappeared may still be correct. */
+function placesFile(later: ClassAttempt, earlier: ClassAttempt): boolean {
+  return later.intake?.placed?.some((hash) => hash === earlier.intake?.unplaced) ?? false
 }
 
 /** A submission without a grade beats a failure, because it may be correct. */

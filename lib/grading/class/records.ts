@@ -37,8 +37,16 @@ export const attemptSchema = z.object({
   isolation: isolationSchema,
   /** The submitted files that were used, relative to the class folder. */
   inputs: z.array(z.string()).optional(),
-  /** Says which ungraded file might answer the task. See `withholdZero`. */
-  doubt: z.string().optional(),
+  intake: z
+    .object({
+      /** Says which other file might answer the task. See `withholdZero`. */
+      doubt: z.string().optional(),
+      /** The hash of the unplaced file that caused a refusal. */
+      unplaced: z.string().optional(),
+      /** If the task has no program, the hashes of the other tasks' programs and modules. */
+      placed: z.array(z.string()).optional(),
+    })
+    .optional(),
   outcome: outcomeSchema,
 })
 

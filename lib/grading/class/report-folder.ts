@@ -135,7 +135,7 @@ export class ReportFolder {
       .flatMap((other) => this.readAttempt(learner, other) ?? [])
       .flatMap((other) => (other.source === source ? other.revision + 1 : []))
     const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
-    const json = JSON.stringify({ ...kept, doubt: attempt.doubt, revision: Math.max(0, ...revisions) })
+    const json = JSON.stringify({ ...kept, intake: attempt.intake, revision: Math.max(0, ...revisions) })
     if (json === JSON.stringify(saved)) return
     const file = this.startFile(join(getAttemptsFolder(learner), name), addChecksum(json))
     withDiskErrors(this.path, () => ensureFolder(join(this.path, getAttemptsFolder(learner))))

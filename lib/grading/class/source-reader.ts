@@ -1,9 +1,11 @@
+import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import { listImportTargets } from '../../course/workspace/program-sources.ts'
 import { readBounded } from '../../runtime/isolation/files.ts'
 
 type SourceFacts = {
+  hash?: string
   isEmpty: boolean
   isStub: boolean
   isEntryPoint: boolean
@@ -39,6 +41,7 @@ export class SourceReader {
       if (specifier && this.#importsLeft-- > 0)
         imports.push(...listImportTargets(join(dirname(file), specifier)))
     return {
+      hash: createHash('sha256').update(bytes).digest('hex').slice(0, 16),
       isEmpty: source.trim() === '',
       isStub: isUntouchedStub(source),
       isEntryPoint: /\bexport\s+default\b|\bstdin\b|\bfunc main\(/.test(source),

@@ -15,17 +15,20 @@ import {
 } from './file-roles.ts'
 import { isProgram, type NamedFile, type SubmittedFile } from './inventory.ts'
 import type { LearnerFiles } from './learner-files.ts'
+import type { ClassAttempt } from './records.ts'
 import { limitSkipped, mayHideProgram, type SkippedFile, shortenPath } from './skipped.ts'
 import { SourceReader } from './source-reader.ts'
 import { describeUnsupported } from './unsupported.ts'
 
-/** A learner's program for a task, or the reason there is none to grade. `doubt` names other work that might answer it. */
-export type ClassSubmission = { learner: LearnerFiles; task: Task; doubt?: string | undefined } & Selection
+/** A learner's program for a task, or the reason there is none to grade. */
+export type ClassSubmission = { learner: LearnerFiles; task: Task } & Pick<ClassAttempt, 'intake'> & Selection
 
 /** One submission for each task, and the role of each file. */
 export type Intake = { files: LearnerFiles; submissions: ClassSubmission[]; roles: Map<NamedFile, FileRole> }
 
 type Selection = { kind: 'program'; program: SubmittedFile } | { kind: 'missing' | 'refused'; why: string }
+
+const maxRecordedHashes = 100
 
 /** The tasks that a learner's files are named after or mapped to. */
 export function findSubmittedTasks(learner: LearnerFiles, track: Track): Set<Task> {
@@ -54,6 +57,9 @@ export function selectSubmissions(
       .filter((file) => roles.get(file) === role)
       .map((file) => ({ ...file, named: listNamedTasks(file, track) }))
   const [unplaced, stubs] = [listFiles('unplaced'), listFiles('stub')]
+  const placed = [...listFiles('placed'), ...listFiles('module')]
+    .slice(0, maxRecordedHashes)
+    .flatMap((file) => reader.inspect(file).hash ?? [])
   const submissions = tasks.map((task): ClassSubmission => {
     const selection = selections.get(task)
     if (selection && learner.mapped?.has(task)) return { learner, task, ...selection }
@@ -65,9 +71,15 @@ export function selectSubmissions(
     const doubt = unread
       ? `${shortenPath(unread.path)} was skipped (${unread.reason}), and may hold the program for this task.`
       : rival && describeUnplaced(rival, task, learner)
-    if (selection) return { learner, task, ...selection, doubt }
-    // Only a program lifts a refusal, but a doubt also ends when the teacher assigns the file to another task.
-    if (doubt && (unread || named || acceptsAnyName)) return { learner, task, kind: 'refused', why: doubt }
+    if (selection) return { learner, task, ...selection, intake: { doubt } }
+    if (doubt)
+      return {
+        learner,
+        task,
+        kind: 'refused',
+        why: doubt,
+        intake: { unplaced: rival && reader.inspect(rival).hash },
+      }
     const stub = stubs.find(
       (file) => file.named.includes(task) || (acceptsAnyName && file.named.length === 0),
     )
@@ -75,7 +87,7 @@ export function selectSubmissions(
       ? `${shortenPath(stub.path)} is the unchanged stub`
       : 'no file is a program for this task'
     const why = learner.files.length === 0 ? 'Not submitted.' : `Not submitted: ${reason}.`
-    return { learner, task, kind: 'missing', why, doubt }
+    return { learner, task, kind: 'missing', why, intake: { placed } }
   })
   return { files: learner, submissions, roles }
 }
