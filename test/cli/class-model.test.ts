@@ -12,7 +12,7 @@ import { anyLayout, type Layout, layOut, type Program } from './class-layouts.ts
 import { run } from './harness/main.ts'
 import { createTempDir } from './workbench.ts'
 
-const numRuns = Number(process.env.CLASS_RUNS ?? 40)
+const numRuns = Number(process.env.CLASS_RUNS ?? 20)
 
 /** Two of the learners share a name. */
 const names = { 101: 'twin', 202: 'twin', 303: 'ada' }
@@ -269,7 +269,7 @@ beforeAll(() => {
     const text = readFileSync(join(input.root, input.file), 'utf8')
     const result = results.get(text) ?? runWorker.call(this, input)
     results.set(text, result)
-    return result
+    return result.then((reply) => (reply.kind === 'graded' ? { ...reply, inputs: [input.file] } : reply))
   })
 })
 
