@@ -52,7 +52,7 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
       'in/module/lib/go.mod': libMod,
       'in/module/lib/x.go': 'package lib',
       'in/flat/0.1.go': main('', 'help()'),
-      'in/flat/other.go': main(),
+      'in/flat/1.1.go': main(),
       'in/flat/help.go': '\uFEFFpackage main\nfunc help() { panic(1) }',
       'in/clutter/0.1.go': main('', 'panic("built")'),
       'in/clutter/notes.go': 'todo',

@@ -12,7 +12,7 @@ import { anyLayout, type Layout, layOut, type Program } from './class-layouts.ts
 import { run } from './harness/main.ts'
 import { createTempDir } from './workbench.ts'
 
-const numRuns = Number(process.env.CLASS_RUNS ?? 20)
+const numRuns = Number(process.env.CLASS_RUNS ?? 40)
 
 /** Two of the learners share a name. */
 const names = { 101: 'twin', 202: 'twin', 303: 'ada' }

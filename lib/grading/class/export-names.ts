@@ -48,7 +48,7 @@ export function detectScheme(names: string[], known: ClassEntry[]): NamingScheme
 
 /** Canvas renames a user's second upload of a file, so repeats like `lab_1_<student number>_echo.ts` aren't from Canvas. */
 function imitatesCanvas(names: string[], known: ClassEntry[]): boolean {
-  const uploads = names.flatMap((name) => canvas.exec(name)?.groups ?? []).filter(({ upload }) => upload)
+  const uploads = names.map((name) => canvas.exec(name)?.groups ?? {}).filter(({ upload }) => upload)
   const byName = [...groupBy(uploads, ({ learner }) => learner).values()]
   const repeating = byName.filter(
     (own) => new Set(own.map(({ userId, upload }) => `${userId} ${upload}`)).size < own.length,
