@@ -35,6 +35,15 @@ export function selectResult(
   return candidates.sort(compareResults)[0] ?? describeGap('missing', 'Not submitted.')
 }
 
+/** When unsure, never score: a failed attempt has no grade while another file might answer its task. */
+export function withholdZero(attempt: ClassAttempt): ClassAttempt {
+  const { intake, outcome } = attempt
+  if (!intake?.doubt || outcome.kind !== 'graded' || classifyStanding(toStanding(attempt)) !== 'failed')
+    return attempt
+  const why = `${outcome.report.file} didn't pass, but ${intake.doubt}`
+  return { ...attempt, outcome: { kind: 'refused', why } }
+}
+
 /** Grading a folder again corrects a result that had no grade, and regrades the same program with another seed. */
 function supersedes(later: ClassAttempt, earlier: ClassAttempt): boolean {
   const isRegrade = later.seed !== earlier.seed || later.outcome.kind === 'graded'
@@ -42,9 +51,14 @@ function supersedes(later: ClassAttempt, earlier: ClassAttempt): boolean {
     later.learner === earlier.learner &&
     later.source === earlier.source &&
     later.revision > earlier.revision &&
-    later.outcome.kind !== 'missing' &&
+    (later.outcome.kind !== 'missing' || placesFile(later, earlier)) &&
     (earlier.outcome.kind !== 'graded' || (isRegrade && isSameProgram(earlier, later)))
   )
+}
+
+/** Whether an unplaced file has turned out to belong to another task. One that merely disappeared may still be correct. */
+function placesFile(later: ClassAttempt, earlier: ClassAttempt): boolean {
+  return later.intake?.placed?.some((hash) => hash === earlier.intake?.unplaced) ?? false
 }
 
 /** A submission without a grade beats a failure, because it may be correct. */

@@ -6,7 +6,7 @@ import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { ensureFolder } from '../../course/workspace/paths.ts'
 import { readBounded } from '../../runtime/isolation/files.ts'
 import { type ClassLearner, listLearners } from './learners.ts'
-import type { AttemptHistory } from './policy.ts'
+import { type AttemptHistory, withholdZero } from './policy.ts'
 import {
   attemptFileName,
   attemptSchema,
@@ -119,7 +119,7 @@ export class ReportFolder {
     for (const id of new Set(entries.map((entry) => entry.id)))
       for (const name of this.listAttempts(id, manifest)) {
         const attempt = this.readAttempt(id, name)
-        if (attempt) history.attempts.push(attempt)
+        if (attempt) history.attempts.push(withholdZero(attempt))
         else history.damagedTasks.push(name.slice(0, name.indexOf('_')))
       }
     return history
@@ -147,6 +147,7 @@ export class ReportFolder {
     const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
     const json = JSON.stringify({
       ...kept,
+      intake: attempt.intake,
       isLate: kept.isLate && !wasOnTime,
       revision: Math.max(0, ...revisions),
     })
