@@ -23,7 +23,7 @@ const minGoMinorVersion = 21
 
 /**
  * Compiles the file's package to WebAssembly with the local Go toolchain, which caches its builds. Throws a UserError if
- * a download fails, because that says nothing about the program.
+ * Go is missing or too old, or if a download fails, because that says nothing about the program.
  */
 export async function buildGo(file: string): Promise<BundleResult> {
   const folder = path.dirname(file)
@@ -66,6 +66,7 @@ export async function compileWasm(
     throw new UserError(
       'old-go',
       `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. Install a newer version from https://go.dev/dl, or build the program and pass the executable to \`grade --bin\` or \`test --bin\`.`,
+      3,
     )
   await go(['build', '-o', output, target], cwd, env)
   const script = await readFile(
@@ -91,12 +92,13 @@ export async function buildNative(file: string, program: string): Promise<BuildE
 }
 
 async function toBuildError(error: unknown, file: string): Promise<BuildError> {
-  if (error instanceof UserError) return { message: error.message }
   const { code, stderr } = error as { code?: unknown; stderr?: string }
   if (code === 'ENOENT')
-    return {
-      message: `Can't build ${path.basename(file)}: \`go\` isn't on your PATH. Install it from https://go.dev/dl.`,
-    }
+    throw new UserError(
+      'no-go',
+      `Can't build ${path.basename(file)}: \`go\` isn't on your PATH. Install it from https://go.dev/dl.`,
+      3,
+    )
   if (stderr === undefined) throw error
   const [failure] = downloadFailure.exec(stderr) ?? []
   if (failure === undefined) return parseGoErrors(stderr, file)

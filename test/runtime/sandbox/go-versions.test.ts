@@ -21,7 +21,7 @@ esac`,
   })
   chmodSync(path.join(folder, 'go'), 0o755)
   vi.stubEnv('PATH', folder)
-  const { kind } = await buildGo(path.join(folder, 'main.go'))
+  const { kind } = await buildGo(path.join(folder, 'main.go')).catch(({ code }) => ({ kind: code }))
   return [kind, readFileSync(path.join(folder, 'builds'), 'utf8').trim()]
 }
 
@@ -31,7 +31,13 @@ describe.skipIf(process.platform === 'win32')('a Go build', () => {
   })
 
   it("isn't attempted with a version that the simulator doesn't support", async () => {
-    expect(await buildWith('go1.20.14')).toEqual(['build-error', ''])
+    expect(await buildWith('go1.20.14')).toEqual(['old-go', ''])
+  })
+
+  it("doesn't blame the program if Go is missing", async () => {
+    const folder = createTempDir({ 'main.go': '' })
+    vi.stubEnv('PATH', folder)
+    await expect(buildGo(path.join(folder, 'main.go'))).rejects.toMatchObject({ code: 'no-go', exitCode: 3 })
   })
 })
 
