@@ -9,14 +9,14 @@ import { v8Flags } from './test/support/v8-flags.ts'
 const slowTests = [
   // Sweeps over many programs, screens or sessions.
   /\/(regressions|lessons|debrief-metrics|mutated-programs|explain\/explain|saved-sessions|any-screen|keymap|correct-programs|shipped-programs)\.test/,
-  /\/(original\/|challenges\/|repair\/|journeys\/|run\/(layout|why))/,
+  /\/(original-exercise\/|challenges\/|repair\/|journeys\/|result\/(layout|why))/,
   // Programs that attack the sandbox or run into its limits.
   /attacks|isolation\.test|realm-boundary|live-run|message-storm|untrusted-output|test-limits|\/heavy\/|large-cluster/,
   // Real terminals, browsers, shells, debuggers, Go and processes.
   /\/e2e\/|terminal\.test|accessibility|-page\.test|completion|inspect\.test|\bgo\.test|other-languages/,
   /real-time-runner|start-up|kill\.test/,
   // Installs, builds, whole classes and long searches.
-  /tarball|launcher|dev-new|cli\/.*(\bclass\b|packages|explore|fuzz|compare|lww-demo)|tuning\/debrief/,
+  /tarball|launcher|dev-new|cli\/.*(\/class[-.]|packages|explore|fuzz|compare|lww-demo)|tuning\/debrief/,
 ]
 
 /** bin/test.mjs sets TEST_SUITE. Without it, vitest finds every test. */
@@ -32,7 +32,7 @@ function listOtherSuite(suite = process.env.TEST_SUITE): string[] {
 const isolatedTests = ['test/runtime/sandbox/attacks.test.ts']
 
 /** These tests share a process to reuse the warm runners in test/cli/in-process.ts. */
-const harnessTests = ['test/{cli,ui/terminal}/**/*.test.{ts,tsx}']
+const harnessTests = ['test/{cli,tui}/**/*.test.{ts,tsx}']
 
 export default defineConfig({
   define: { distFolder: JSON.stringify(path.join(root, 'dist')) },

@@ -100,7 +100,7 @@ const realmSources = new Map([
 async function bundlePlayer() {
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
-    entryPoints: ['lib/ui/html/player/main.tsx'],
+    entryPoints: ['lib/render/html/player/main.tsx'],
     bundle: true,
     minify: true,
     format: 'iife',

@@ -3,7 +3,6 @@ import { classCommand } from './commands/class/command.ts'
 import { compareCommand } from './commands/compare/command.ts'
 import { completionCommand } from './commands/completion/command.ts'
 import { conceptsCommand } from './commands/concepts/command.ts'
-import { withHandler } from './commands/definition.ts'
 import { devCheckCommand } from './commands/dev-check/command.ts'
 import { devNewCommand } from './commands/dev-new/command.ts'
 import { devPowerCommand } from './commands/dev-power/command.ts'
@@ -30,6 +29,7 @@ import { solutionCommand } from './commands/solution/command.ts'
 import { startCommand } from './commands/start/command.ts'
 import { statusCommand } from './commands/status/command.ts'
 import { testCommand } from './commands/test/command.ts'
+import { withHandler } from './process/definition.ts'
 
 // Every start loads each command.ts, so those import only constants. A run.ts loads only when its command runs.
 

@@ -3,7 +3,7 @@
 
 import { z } from 'zod'
 import { UserError } from '../common/user-error.ts'
-import { findSchemaIssue, formatIssue, messageId } from '../grading/playground/plan-schema.ts'
+import { findSchemaIssue, formatIssue, messageId } from '../playground/play/plan-schema.ts'
 import type { Cluster, ClusterOptions } from './api.ts'
 
 type ClusterMethods = Omit<Cluster, 'nodes' | 'now' | 'trace' | 'replicas'>

@@ -1,16 +1,16 @@
 import { formatValue } from '../common/format.ts'
 import { UserError } from '../common/user-error.ts'
-import { getReplicaStates } from '../grading/playground/replay-plan.ts'
-import { advanceWithTraffic, sendRequest } from '../grading/playground/requests.ts'
-import { describeExitContext } from '../grading/report/exit-context.ts'
-import { getExitReason } from '../grading/report/exit-reason.ts'
+import { getReplicaStates } from '../playground/play/replay-plan.ts'
+import { advanceWithTraffic, sendRequest } from '../playground/play/requests.ts'
+import { describeExitContext } from '../report/exit-context.ts'
+import { getExitReason } from '../report/exit-reason.ts'
 import {
   advancePlan,
   applyAction,
   defaultRequestTimeoutMs,
   type LiveAction,
   requireNumber,
-} from '../grading/scenarios/live-plan.ts'
+} from '../rules/scenarios/live-plan.ts'
 import { bundleProgram } from '../runtime/build/bundle.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
 import { type Body, withoutIds } from '../simulator/protocol/message.ts'

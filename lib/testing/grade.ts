@@ -1,8 +1,8 @@
 import { relative } from 'node:path'
 import { resolveTask } from '../course/track/resolve-task.ts'
-import { gradeSubmission, isPassed } from '../grading/submission/grade-submission.ts'
-import { paintPlain } from '../ui/format/paint.ts'
-import { unicodeSymbols } from '../ui/format/symbols.ts'
+import { paintPlain } from '../render/format/paint.ts'
+import { unicodeSymbols } from '../render/format/symbols.ts'
+import { gradeSubmission, isPassed } from '../submission/grade-submission.ts'
 import type * as api from './api.ts'
 import { checkArguments } from './arguments.ts'
 import { resolveProgram, resolveSeed } from './options.ts'
@@ -18,7 +18,7 @@ export const grade: typeof api.grade = async (options) => {
   const { report } = await withSandbox((sandbox) =>
     gradeSubmission(sandbox, { task, file }, { cwd, now: () => 0 }, { seed }),
   )
-  const { renderBriefReport } = await import('../ui/print/brief-report.ts')
+  const { renderBriefReport } = await import('../render/print/brief-report.ts')
   const style = {
     width: 80,
     paint: paintPlain,

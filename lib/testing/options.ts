@@ -4,32 +4,28 @@ import { UserError } from '../common/user-error.ts'
 import { resolveTask } from '../course/track/resolve-task.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { checkProgramFile } from '../course/workspace/program-file.ts'
-import type { Grader } from '../grading/grader/grader.ts'
-import { loadGrader } from '../grading/grader/load-grader.ts'
-import { readPlanFile } from '../grading/playground/plan-file.ts'
-import {
-  createTaskPlan,
-  getPlaygroundDefaults,
-  preparePlanForPlayground,
-} from '../grading/playground/setup.ts'
+import { readPlanFile } from '../playground/play/plan-file.ts'
+import { createTaskPlan, getPlaygroundDefaults, preparePlanForPlayground } from '../playground/play/setup.ts'
+import type { Grader } from '../rules/grader/grader.ts'
+import { loadGrader } from '../rules/grader/load-grader.ts'
 import {
   type LivePlanSetup,
   maxMs,
   requireNodes,
   requireNumber,
   startLivePlan,
-} from '../grading/scenarios/live-plan.ts'
+} from '../rules/scenarios/live-plan.ts'
 import {
   fullMeshTopology,
   lineTopology,
   nodeIds,
   ringTopology,
   starTopology,
-} from '../grading/scenarios/topologies.ts'
-import { defaultSeed } from '../grading/submission/grade-submission.ts'
+} from '../rules/scenarios/topologies.ts'
 import { copyBody } from '../simulator/protocol/json-copy.ts'
 import type { Body } from '../simulator/protocol/message.ts'
 import { defaultCaps, type Latency, type Plan, type Topology } from '../simulator/trace/plan.ts'
+import { defaultSeed } from '../submission/grade-submission.ts'
 import type { ClusterOptions, LatencyMs, ProgramPath } from './api.ts'
 import { buildTopology, maxNodes, raiseCapsIfLarge } from './limits.ts'
 

@@ -7,13 +7,13 @@ import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
 import type { Task } from '../../lib/course/track/task.ts'
 import { gradeRuns } from '../../lib/grading/grade/grade.ts'
-import { loadGrader } from '../../lib/grading/grader/load-grader.ts'
 import {
   gradeInRealTime,
   planRealTimeRuns,
   toRealTimeGrader,
 } from '../../lib/grading/real-time/grade-in-real-time.ts'
-import type { Report } from '../../lib/grading/report/report.ts'
+import type { Report } from '../../lib/report/report.ts'
+import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { RealTimeRunner } from '../../lib/runtime/process/real-time-runner.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'

@@ -7,9 +7,18 @@ import { readSources, stripComments } from './sources.ts'
 const layers = [
   'cli',
   'testing',
-  'ui',
+  'tui',
+  'render',
   'demos',
+  'authoring',
+  'classroom',
+  'submission',
+  'playground',
   'grading',
+  'maelstrom',
+  'analysis',
+  'report',
+  'rules',
   'course',
   'theory',
   'runtime',
@@ -19,44 +28,16 @@ const layers = [
 
 /** Further limits: these folders may import only from the listed ones, from `common`, and from themselves. */
 const allowedImports: Record<string, string[]> = {
-  'simulator/protocol': [],
   'simulator/node': ['simulator/protocol', 'simulator/trace/event'],
-  'simulator/trace': ['simulator/protocol'],
   theory: ['simulator/random'],
   course: [],
-  'grading/checks': ['theory', 'simulator/trace', 'simulator/protocol'],
-  'grading/scenarios': [
-    'grading/checks',
+  'rules/checks': ['theory', 'simulator/trace', 'simulator/protocol'],
+  'rules/scenarios': [
+    'rules/checks',
     'course/track/limits',
     'simulator/trace',
     'simulator/protocol',
     'simulator/random',
-  ],
-  'ui/format': ['grading', 'course', 'simulator'],
-  'ui/wording': ['ui/format', 'grading', 'theory', 'runtime/program', 'simulator'],
-  'ui/viewer': ['ui/format', 'ui/pictures/chart', 'grading', 'theory', 'simulator'],
-  'ui/html': [
-    'ui/format',
-    'ui/wording',
-    'ui/viewer',
-    'ui/pictures/chart/chart-model',
-    'ui/pictures/network/picture.ts',
-    'ui/pictures/network/topology-shape',
-    'grading',
-    'course',
-    'runtime/program',
-    'simulator',
-  ],
-  'ui/pictures': [
-    'ui/format',
-    'ui/wording',
-    'ui/viewer',
-    'demos',
-    'grading',
-    'course',
-    'theory',
-    'runtime/program',
-    'simulator',
   ],
 }
 
@@ -88,20 +69,12 @@ it('no folder imports from a higher layer', () => {
 })
 
 it.each(Object.entries(allowedImports))('%s imports only from %j', (folder, allowed) => {
-  const folderImports = withinLib.filter(
-    ({ from }) => from.startsWith(`lib/${folder}/`) && !entryFiles.includes(from),
-  )
+  const folderImports = withinLib.filter(({ from }) => from.startsWith(`lib/${folder}/`))
   expect(
     folderImports.filter(
       ({ to }) => ![folder, 'common', ...allowed].some((name) => to.startsWith(`lib/${name}`)),
     ),
   ).toEqual([])
-})
-
-it('text that commands print imports nothing of the interactive UI', () => {
-  const isText = (file: string) => /^lib\/ui\/(print|reporters|screens\/\w+\/text)\//.test(file)
-  const isInteractive = (file: string) => /^lib\/ui\/(terminal|screens|html)\//.test(file) && !isText(file)
-  expect(withinLib.filter(({ from, to }) => isText(from) && isInteractive(to))).toEqual([])
 })
 
 it('exercises import lib only through the entry points', () => {

@@ -8,8 +8,8 @@ import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
 import { readAttempts } from '../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { readProcessUsage, readTreeUsage } from '../../lib/runtime/isolation/process-tree.ts'
-import { keys } from '../ui/terminal/harness/keys.ts'
-import { startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
+import { keys } from '../tui/harness/keys.ts'
+import { startInTerminal, type Terminal } from '../tui/harness/terminal.ts'
 import { formatMs, formatTarget, print, quantile } from './measure.ts'
 
 // For a quick run, set BENCH_KEYS=10.

@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest'
 import { buildCompletionScript, type Shell } from '../../lib/cli/commands/completion/scripts.ts'
 import { findExecutable } from '../support/find-executable.ts'
 import { isWindows } from '../support/platform.ts'
-import { killAllTerminals, startInTerminal } from '../ui/terminal/harness/terminal.ts'
+import { killAllTerminals, startInTerminal } from '../tui/harness/terminal.ts'
 import { createCleanEnv, createTempDir, executable, spawnWorkbench } from './workbench.ts'
 
 afterAll(killAllTerminals)

@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { checkWorkspace } from '../../lib/cli/commands/doctor/health-checks.ts'
 import { toCliFailure } from '../../lib/cli/process/failure.ts'
 import { decodeText } from '../../lib/common/decode-text.ts'
 import { loadConcepts } from '../../lib/course/study/concepts.ts'
 import { ContentError } from '../../lib/course/track/content-error.ts'
 import { findJournalDamage, journalPath, readJournal } from '../../lib/course/workspace/journal.ts'
-import { checkWorkspace } from '../../lib/grading/health-checks.ts'
 import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { createTempDir, track } from './workbench.ts'
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import type { Report } from '../../lib/grading/report/report.ts'
-import { renderExplanation } from '../../lib/ui/pictures/explanation/explanation.ts'
-import { plainStyle } from '../ui/style.ts'
+import { renderExplanation } from '../../lib/render/pictures/explanation/explanation.ts'
+import type { Report } from '../../lib/report/report.ts'
+import { plainStyle } from '../render/style.ts'
 import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findCauseStep } from '../../lib/grading/checks/steps.ts'
+import { findCauseStep } from '../../lib/rules/checks/steps.ts'
 import { gradeAsJson } from './in-process.ts'
 import { programPath } from './workbench.ts'
 

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, inject } from 'vitest'
-import type { Report } from '../../lib/grading/report/report.ts'
+import type { Report } from '../../lib/report/report.ts'
 import { type CommandResult, createCleanEnv } from './workbench.ts'
 
 /** A string is split at spaces, so pass paths in an array. */

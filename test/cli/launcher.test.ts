@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { isWindows } from '../support/platform.ts'
-import { readTree } from './class-fixtures.ts'
+import { readTree } from './class/class-fixtures.ts'
 import { createCleanEnv, createTempDir, executable, solutionPath, spawnWorkbench } from './workbench.ts'
 
 const launcher = "node '/a $& b/workbench.js'"

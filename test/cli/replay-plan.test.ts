@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { listCompletions } from '../../lib/cli/commands/completion/candidates.ts'
 import { commands } from '../../lib/cli/commands.ts'
-import { serializePlanFile } from '../../lib/grading/playground/plan-file.ts'
+import { serializePlanFile } from '../../lib/playground/play/plan-file.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { checkWorkspace } from '../../lib/cli/commands/doctor/health-checks.ts'
 import { allTasks } from '../../lib/course/track/load.ts'
-import { checkWorkspace } from '../../lib/grading/health-checks.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, track } from './workbench.ts'
 

@@ -6,7 +6,7 @@ import { loadKeyMistakes } from '../../lib/course/study/key-mistakes.ts'
 import { loadPrerequisites } from '../../lib/course/study/prerequisites.ts'
 import { allTasks } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { findOverflowingLines } from '../ui/overflow.ts'
+import { findOverflowingLines } from '../render/overflow.ts'
 import { expectSuccess, runJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, escapeSequence, track } from './workbench.ts'
 

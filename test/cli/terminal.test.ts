@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { spawn } from '@lydell/node-pty'
 import { describe, expect, it } from 'vitest'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { onOutput, type Size, startInTerminal } from '../ui/terminal/harness/terminal.ts'
+import { onOutput, type Size, startInTerminal } from '../tui/harness/terminal.ts'
 import { runWorkbench } from './in-process.ts'
 import {
   collapseWhitespace,

@@ -2,10 +2,10 @@ import { copyFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { createCleanEnv, createTempDir, executable, programPath } from '../cli/workbench.ts'
-import { expectAtEverySize, fitsWindow } from '../ui/terminal/harness/sizes.ts'
-import { killAllTerminals, startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
+import { expectAtEverySize, fitsWindow } from '../tui/harness/sizes.ts'
+import { killAllTerminals, startInTerminal, type Terminal } from '../tui/harness/terminal.ts'
 
-// A learner's workflow with a real terminal and real grading. Faster UI tests are in test/ui/terminal.
+// A learner's workflow with a real terminal and real grading. Faster UI tests are in test/tui.
 
 afterAll(killAllTerminals)
 

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import { resolveTask } from '../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { loadGrader } from '../../lib/grading/grader/load-grader.ts'
+import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'
 import type { Body, Value } from '../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'

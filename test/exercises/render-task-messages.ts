@@ -1,4 +1,4 @@
-import type { Grader } from '../../lib/grading/grader/grader.ts'
+import type { Grader } from '../../lib/rules/grader/grader.ts'
 import type { FieldKind, FieldKinds } from '../../lib/simulator/protocol/contract.ts'
 
 const requestTypes: Record<FieldKind, string> = {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { StateComparison } from '../../lib/grading/checks/state-comparison.ts'
 import { evaluateRun } from '../../lib/grading/evaluate/evaluate.ts'
-import type { Grader } from '../../lib/grading/grader/grader.ts'
+import type { StateComparison } from '../../lib/rules/checks/state-comparison.ts'
+import type { Grader } from '../../lib/rules/grader/grader.ts'
 import { runPlan } from '../support/run.ts'
 import { buildScenarioPlan, loadBuggyPrograms } from '../support/task-grading.ts'
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
-import type { Grader } from '../../lib/grading/grader/grader.ts'
+import type { Grader } from '../../lib/rules/grader/grader.ts'
 import { renderTaskMessages } from './render-task-messages.ts'
 
 const tasks = await Promise.all(

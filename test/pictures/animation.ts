@@ -1,4 +1,4 @@
-import type { Size } from '../ui/terminal/harness/terminal.ts'
+import type { Size } from '../tui/harness/terminal.ts'
 import { renderDocument, renderSpans, type Span } from './svg.ts'
 
 export type AnimationFrame = { spans: Span[]; durationMs: number }

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Terminal } from '../ui/terminal/harness/terminal.ts'
+import type { Terminal } from '../tui/harness/terminal.ts'
 import type { AnimationFrame } from './animation.ts'
 import { readSpans, type Span } from './svg.ts'
 

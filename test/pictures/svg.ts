@@ -1,5 +1,5 @@
 import type { IBufferCell, Terminal } from '@xterm/headless'
-import type { Size } from '../ui/terminal/harness/terminal.ts'
+import type { Size } from '../tui/harness/terminal.ts'
 import { cell, type Rectangle, shapes } from './shapes.ts'
 
 /** Renders a terminal screen as an SVG whose columns line up in any font. */

@@ -1,4 +1,4 @@
-import type { Check, Grader } from '../../lib/grading/grader/grader.ts'
+import type { Check, Grader } from '../../lib/rules/grader/grader.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { runPlan } from './run.ts'
 import { buildScenarioPlan } from './task-grading.ts'

@@ -1,4 +1,4 @@
-import type { Finding, Violation } from '../../lib/grading/checks/finding.ts'
+import type { Finding, Violation } from '../../lib/rules/checks/finding.ts'
 
 export function expectFailure(finding: Finding): Violation {
   if (finding.kind === 'fails') return finding

@@ -1,5 +1,5 @@
 import { assert } from 'vitest'
-import type { FrameCell, TableFrame } from '../../lib/grading/table/frame.ts'
+import type { FrameCell, TableFrame } from '../../lib/analysis/table/frame.ts'
 
 /** The cell in the row and the column with these labels. */
 export function findCell({ rows, columns }: TableFrame, row: string, column: string): FrameCell {

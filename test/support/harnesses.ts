@@ -25,8 +25,8 @@ export default async function setup(project: TestProject): Promise<() => void> {
     outExtension: { '.js': '.mjs' },
     entryPoints: {
       cli: 'test/cli/harness/main.ts',
-      tui: 'test/ui/terminal/harness/main.ts',
-      'slow-grading': 'test/ui/terminal/harness/slow-grading.ts',
+      tui: 'test/tui/harness/main.ts',
+      'slow-grading': 'test/tui/harness/slow-grading.ts',
     },
     plugins: [...commandLineOptions.plugins, sharedSandbox],
   })

@@ -1,4 +1,4 @@
-import { partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
+import { partitionBetween } from '../../lib/rules/scenarios/partitions.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'
 import type { Json } from '../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'

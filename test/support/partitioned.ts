@@ -1,5 +1,5 @@
-import type { Run } from '../../lib/grading/checks/run.ts'
-import { partition, partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
+import type { Run } from '../../lib/rules/checks/run.ts'
+import { partition, partitionBetween } from '../../lib/rules/scenarios/partitions.ts'
 import type { Node, Timer } from '../../lib/simulator/node/api.ts'
 import type { Value } from '../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'

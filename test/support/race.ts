@@ -2,7 +2,7 @@ import { defaultRaceConfig, type RaceConfig } from '../../lib/demos/lww/config.t
 import type { LwwDemo } from '../../lib/demos/lww/demo.ts'
 import { analyzeRace, type RaceOutcome } from '../../lib/demos/lww/outcome.ts'
 import { planRace } from '../../lib/demos/lww/race.ts'
-import type { ConflictMode } from '../../lib/grading/checks/versions/versions.ts'
+import type { ConflictMode } from '../../lib/rules/checks/store/versions.ts'
 import store from '../../solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { simulateProgram } from './run.ts'

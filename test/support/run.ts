@@ -1,5 +1,5 @@
-import { Run } from '../../lib/grading/checks/run.ts'
-import { broadcastWorkload } from '../../lib/grading/checks/values/set-workload.ts'
+import { Run } from '../../lib/rules/checks/run.ts'
+import { broadcastWorkload } from '../../lib/rules/checks/values/set-workload.ts'
 import { createMemoryRecorder } from '../../lib/simulator/cluster/recorder.ts'
 import { simulate } from '../../lib/simulator/cluster/simulate.ts'
 import type { EventOf, TraceEventKind } from '../../lib/simulator/trace/event.ts'

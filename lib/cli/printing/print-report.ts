@@ -1,4 +1,4 @@
-import type { Report } from '../../grading/report/report.ts'
+import type { Report } from '../../report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { CliContext } from '../process/context.ts'
 
@@ -9,10 +9,10 @@ export async function printReport(
   { file: fileArg, verbose, logs }: { file?: string; verbose?: true; logs?: true },
   { style, cwd, print }: CliContext,
 ): Promise<void> {
-  const { renderReport } = await import('../../ui/print/report-text.ts')
-  const { renderBriefReport, renderNextStep } = await import('../../ui/print/brief-report.ts')
+  const { renderReport } = await import('../../render/print/report-text.ts')
+  const { renderBriefReport, renderNextStep } = await import('../../render/print/brief-report.ts')
   if (logs && trace)
-    print(...(await import('../../ui/print/logs-text.ts')).renderLogs(report.task, trace, style), '')
+    print(...(await import('../../render/print/logs-text.ts')).renderLogs(report.task, trace, style), '')
   const render = verbose ? renderReport : renderBriefReport
   print(...render(report, { ...style, base: cwd, fileArg }))
   if (!verbose) return

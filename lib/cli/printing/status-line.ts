@@ -1,4 +1,4 @@
-import { truncate } from '../../ui/format/text.ts'
+import { truncate } from '../../render/format/text.ts'
 import type { CliContext } from '../process/context.ts'
 
 /** Returns a function that redraws a status line on stderr. An empty string clears it. */

@@ -2,10 +2,10 @@ import { loadTrack, type Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
-import { loadMarkdownRenderer } from '../../ui/format/markdown.ts'
-import type { StudyRenderOptions } from '../../ui/screens/study/text/study-entries.ts'
-import type { Invocation } from '../commands/definition.ts'
+import { loadMarkdownRenderer } from '../../render/format/markdown.ts'
+import type { StudyRenderOptions } from '../../render/study/study-entries.ts'
 import type { CliContext } from '../process/context.ts'
+import type { Invocation } from '../process/definition.ts'
 
 /** `task` is the --task filter, if any. */
 export type StudyScope = { root: string; track: Track; task: Task | undefined }

@@ -1,9 +1,9 @@
 import { isatty } from 'node:tty'
 import { localizeCommands } from '../../course/launcher.ts'
 import type { UserSession } from '../../course/workspace/learner.ts'
-import { paintAnsi, paintPlain, shouldUseColor } from '../../ui/format/paint.ts'
-import type { RenderOptions } from '../../ui/format/render-options.ts'
-import { detectSymbols } from '../../ui/format/symbols.ts'
+import { paintAnsi, paintPlain, shouldUseColor } from '../../render/format/paint.ts'
+import type { RenderOptions } from '../../render/format/render-options.ts'
+import { detectSymbols } from '../../render/format/symbols.ts'
 import type { InterruptListener } from './interruption.ts'
 import type { OutputStream } from './output.ts'
 

@@ -1,4 +1,4 @@
-import type { Report } from '../../grading/report/report.ts'
+import type { Report } from '../../report/report.ts'
 
 /** 0 if every program passed, 1 if any failed, and 3 if none failed but one has no verdict. */
 export function getExitCode(reports: Pick<Report, 'verdict' | 'isUnsupported'>[]): number {

@@ -4,10 +4,10 @@ import { countTaskStars } from '../../course/track/task-sections.ts'
 import { countEarnedStars, getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'
 import { compareOwnPrograms, type OwnComparisonOptions } from '../../demos/compare/own-programs.ts'
-import { loadGrader } from '../../grading/grader/load-grader.ts'
 import { listPassedPrograms } from '../../grading/lesson/programs.ts'
+import type { Ending } from '../../render/print/ending-text.ts'
+import { loadGrader } from '../../rules/grader/load-grader.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import type { Ending } from '../../ui/screens/ending/text/ending-text.ts'
 
 /** Takes a few seconds, because it runs all of the learner's broadcast programs and CRDTs. */
 export async function loadEnding(

@@ -2,9 +2,9 @@ import { UserError } from '../../common/user-error.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'
-import { loadGrader } from '../../grading/grader/load-grader.ts'
 import { listPassedPrograms } from '../../grading/lesson/programs.ts'
 import { type ProblemRun, runProblem } from '../../grading/lesson/run-problem.ts'
+import { loadGrader } from '../../rules/grader/load-grader.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 
 /** Runs a task's problem, on the learner's own program where possible. */

@@ -5,7 +5,7 @@ import { UserError } from '../../common/user-error.ts'
 import { type FileFormat, isDenoOrBunScript, readFileFormat } from '../../course/workspace/file-format.ts'
 import { describeFolder } from '../../course/workspace/folder-advice.ts'
 import { checkProgramFile, resolveGoMainFile } from '../../course/workspace/program-file.ts'
-import type { TestProgram } from '../../grading/workloads/run-test.ts'
+import type { TestProgram } from '../../maelstrom/run-test.ts'
 import { resolveCommand } from '../../runtime/process/resolve-command.ts'
 import type { SpawnCommand } from '../../runtime/process/subprocess.ts'
 

@@ -1,11 +1,11 @@
 import { sum } from '../../common/collections.ts'
-import type { Run } from '../../grading/checks/run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import {
   countIncompleteValues,
   findMissingCopies,
   listAckedValues,
   measureTimeToCoverage,
-} from '../../grading/checks/values/coverage.ts'
+} from '../../rules/checks/values/coverage.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { Run } from '../../grading/checks/run.ts'
+import { Run } from '../../rules/checks/run.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'

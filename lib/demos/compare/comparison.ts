@@ -1,4 +1,4 @@
-import type { Run } from '../../grading/checks/run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
 
 /** Alternative designs for one problem, and the trials that measure their trade-offs. */

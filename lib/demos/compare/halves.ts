@@ -1,4 +1,4 @@
-import { partitionInHalf } from '../../grading/scenarios/partitions.ts'
+import { partitionInHalf } from '../../rules/scenarios/partitions.ts'
 import type { Fault } from '../../simulator/trace/plan.ts'
 
 /** The fault that partitions the cluster in half for an interval. */

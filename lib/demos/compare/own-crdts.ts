@@ -1,12 +1,12 @@
-import type { Run } from '../../grading/checks/run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import {
   type ClientRequest,
   definePlans,
   type PlanSetup,
   sendToAll,
-} from '../../grading/scenarios/define-plans.ts'
-import { pickRandom, randInt, randomDistinctValues, times } from '../../grading/scenarios/sampling.ts'
-import { nodeIds } from '../../grading/scenarios/topologies.ts'
+} from '../../rules/scenarios/define-plans.ts'
+import { pickRandom, randInt, randomDistinctValues, times } from '../../rules/scenarios/sampling.ts'
+import { nodeIds } from '../../rules/scenarios/topologies.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import { createRng } from '../../simulator/random.ts'
 import { measureTraffic } from '../../simulator/trace/metrics.ts'

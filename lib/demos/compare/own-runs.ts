@@ -1,5 +1,5 @@
 import { sum } from '../../common/collections.ts'
-import type { Run } from '../../grading/checks/run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
 
 /** Runs one of the learner's programs. Resolves to undefined if the run didn't finish. */

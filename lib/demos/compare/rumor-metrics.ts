@@ -1,5 +1,5 @@
-import { memoizePerRun } from '../../grading/checks/memoize-per-run.ts'
-import type { Run } from '../../grading/checks/run.ts'
+import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
 /**

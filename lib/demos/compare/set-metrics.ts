@@ -1,4 +1,4 @@
-import type { Run } from '../../grading/checks/run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import { type Value, valueKey } from '../../simulator/protocol/message.ts'
 import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'

@@ -1,7 +1,7 @@
 // The shopping cart that every lost-write experiment uses, and the one definition of a lost item.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Run } from '../../grading/checks/run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import { listItems } from '../../simulator/protocol/read-modify-write.ts'
 import type { PlannedOperation } from '../../simulator/trace/plan.ts'
 import { type PlannedWrite, raceKey } from './config.ts'

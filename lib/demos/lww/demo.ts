@@ -1,5 +1,5 @@
-import { Run } from '../../grading/checks/run.ts'
-import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
+import { Run } from '../../rules/checks/run.ts'
+import type { ConflictMode } from '../../rules/checks/store/versions.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { keyDoesNotExist } from '../../simulator/cluster/observer.ts'

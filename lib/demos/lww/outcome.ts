@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { groupBy } from '../../common/collections.ts'
-import type { Run } from '../../grading/checks/run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import { isVersionVector, type VersionVector } from '../../simulator/protocol/version-vector.ts'
 import { createClockReader, epochMs } from '../../simulator/trace/clock.ts'
 import { type Cart, type CartTally, tallyItems } from './cart.ts'

@@ -1,4 +1,4 @@
-import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
+import type { ConflictMode } from '../../rules/checks/store/versions.ts'
 import type { LwwDemo } from './demo.ts'
 import {
   type CartsByReplica,

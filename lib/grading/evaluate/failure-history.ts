@@ -1,11 +1,11 @@
+import type { Evidence } from '../../rules/checks/evidence.ts'
+import type { Violation } from '../../rules/checks/finding.ts'
+import type { Run } from '../../rules/checks/run.ts'
+import { coerceToOtherType } from '../../rules/checks/values/set-workload.ts'
 import { type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import { formatStoreEntry } from '../../simulator/trace/writes.ts'
-import type { Evidence } from '../checks/evidence.ts'
-import type { Violation } from '../checks/finding.ts'
-import type { Run } from '../checks/run.ts'
-import { coerceToOtherType } from '../checks/values/set-workload.ts'
 
 /**
  * Returns a predicate for evidence that is about this failure. Each cited event must involve the failing value or happen

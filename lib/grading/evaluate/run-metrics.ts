@@ -1,9 +1,9 @@
+import type { Report } from '../../report/report.ts'
+import type { Run } from '../../rules/checks/run.ts'
+import { countIncompleteValues, measureTimeToCoverage } from '../../rules/checks/values/coverage.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
 import { measureTraffic } from '../../simulator/trace/metrics.ts'
-import type { Run } from '../checks/run.ts'
-import { countIncompleteValues, measureTimeToCoverage } from '../checks/values/coverage.ts'
-import type { Grader } from '../grader/grader.ts'
-import type { Report } from '../report/report.ts'
 
 /**
  * A whole run's cost and latency, without the metrics that have no meaning in that run. Times are simulated

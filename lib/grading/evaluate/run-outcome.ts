@@ -1,6 +1,6 @@
-import { isHeavyTraffic } from '../checks/network/heavy-traffic.ts'
-import { isStorm } from '../checks/network/storms.ts'
-import type { RunOutcome } from '../report/report.ts'
+import type { RunOutcome } from '../../report/report.ts'
+import { isHeavyTraffic } from '../../rules/checks/network/heavy-traffic.ts'
+import { isStorm } from '../../rules/checks/network/storms.ts'
 import { hasHitLimit, isRequiredFailure, isTrafficRule, type RunEvaluation } from './evaluate.ts'
 
 export function classifyRun({ run, findings }: RunEvaluation): RunOutcome {

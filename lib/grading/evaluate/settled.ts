@@ -1,5 +1,5 @@
+import type { Run } from '../../rules/checks/run.ts'
 import { faultTimeFields } from '../../simulator/trace/plan.ts'
-import type { Run } from '../checks/run.ts'
 
 /**
  * Whether a run that was stopped early had been free of writes and faults for `ms`, with none still to come. A convergence

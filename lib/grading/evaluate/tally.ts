@@ -1,12 +1,12 @@
+import type { Report, RunOutcome } from '../../report/report.ts'
+import { describeEndlessRetries } from '../../rules/checks/network/endless-retries.ts'
+import { describeReplyLoop } from '../../rules/checks/network/reply-loops.ts'
+import type { Run } from '../../rules/checks/run.ts'
+import type { Check, Grader } from '../../rules/grader/grader.ts'
+import type { PlannedRun } from '../../rules/grader/planned-runs.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { describeEndlessRetries } from '../checks/network/endless-retries.ts'
-import { describeReplyLoop } from '../checks/network/reply-loops.ts'
-import type { Run } from '../checks/run.ts'
-import type { Check, Grader } from '../grader/grader.ts'
-import type { PlannedRun } from '../grader/planned-runs.ts'
-import type { Report, RunOutcome } from '../report/report.ts'
 import {
   type CheckTally,
   type FailedCheck,

@@ -1,8 +1,8 @@
 import { formatTime, formatValue } from '../../common/format.ts'
+import type { Run } from '../../rules/checks/run.ts'
+import { findCauseStep, type Step, step } from '../../rules/checks/steps.ts'
 import { toMicros } from '../../simulator/cluster/event-queue.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
-import type { Run } from '../checks/run.ts'
-import { findCauseStep, type Step, step } from '../checks/steps.ts'
 import type { FailingRun } from '../evaluate/evaluate.ts'
 
 /** The model checker's choices in time order: requests, partitions, and lost, duplicated or delayed messages. */

@@ -1,8 +1,8 @@
+import type { ScheduleSpace } from '../../rules/grader/grader.ts'
+import { nodeIds } from '../../rules/scenarios/topologies.ts'
 import type { CandidateSchedule } from '../../simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { ScheduleSpace } from '../grader/grader.ts'
-import { nodeIds } from '../scenarios/topologies.ts'
 import type { SearchBounds } from './search-size.ts'
 
 export function buildSearchConfig(schedules: ScheduleSpace, size: SearchBounds): SearchConfig {

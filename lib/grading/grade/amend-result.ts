@@ -1,13 +1,13 @@
 // The stages that add to a report after its verdict is known.
 
-import { Run } from '../checks/run.ts'
+import { failedChecks } from '../../report/report.ts'
+import { runIdForPlan } from '../../report/run-id.ts'
+import { Run } from '../../rules/checks/run.ts'
+import { extraRequests, noServices, renamedReadField } from '../../rules/original-exercise/differences.ts'
+import { type Difference, findDifferences } from '../../rules/original-exercise/exercise.ts'
 import { tryOr } from '../evaluate/evaluate.ts'
 import { listFailures } from '../evaluate/select-failure.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
-import { extraRequests, noServices, renamedReadField } from '../original/differences.ts'
-import { type Difference, findDifferences } from '../original/exercise.ts'
-import { failedChecks } from '../report/report.ts'
-import { runIdForPlan } from '../report/run-id.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
 import { amendReport, type GradeResult } from './result.ts'
@@ -21,7 +21,7 @@ export async function addExplanation(
   if (trace === undefined || report.fatalError !== '') return result
   const check = failedChecks(report).find(({ replay }) => replay === runIdForPlan(task.number, trace.plan))
   if (check === undefined) return result
-  const { explainFailure, maxRecordedEvents } = await import('../explain/explain.ts')
+  const { explainFailure, maxRecordedEvents } = await import('../../analysis/explain/explain.ts')
   const recorded =
     bundle &&
     sandbox.record &&

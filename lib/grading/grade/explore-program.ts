@@ -1,3 +1,5 @@
+import { selectExecution } from '../../rules/grader/execution.ts'
+import type { PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { ExploreOptions } from '../explore/explore.ts'
 import {
@@ -7,8 +9,6 @@ import {
   listSearchSizes,
   type RequestedSearchSize,
 } from '../explore/explore-sizes.ts'
-import { selectExecution } from '../grader/execution.ts'
-import type { PlannedRun } from '../grader/planned-runs.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeRuns } from './judge.ts'
 import { reportJudgment } from './report-judgment.ts'

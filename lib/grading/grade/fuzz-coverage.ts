@@ -1,5 +1,5 @@
+import type { Run } from '../../rules/checks/run.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { Run } from '../checks/run.ts'
 
 const faultTests = {
   partition: ({ faults }) => faults.some(({ kind }) => kind === 'partition'),

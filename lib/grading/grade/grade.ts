@@ -3,7 +3,7 @@
 // Each stage takes a value and returns a new one. `fuzz`, `replay` and `explore` find their own runs, and share
 // `reportJudgment`.
 
-import { type PlannedRun, planRuns } from '../grader/planned-runs.ts'
+import { type PlannedRun, planRuns } from '../../rules/grader/planned-runs.ts'
 import { addDebrief, addDifferences, testOriginalExercise } from './amend-result.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeProgram, judgeRuns } from './judge.ts'

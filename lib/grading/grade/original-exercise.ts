@@ -1,24 +1,24 @@
-import type { Bundle } from '../../runtime/program/source-location.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
-import { maxCaps } from '../evaluate/heavy-runs.ts'
-import { listFailures } from '../evaluate/select-failure.ts'
-import { runBundle } from '../grader/run-plans.ts'
+import { isOverloaded } from '../../maelstrom/overload.ts'
+import { buildTestPlan } from '../../maelstrom/plan.ts'
+import { computeTestResults } from '../../maelstrom/results.ts'
+import { toTestSettings } from '../../maelstrom/settings.ts'
+import { runBundle } from '../../rules/grader/run-plans.ts'
 import {
   describeExtraRequests,
   describeReadField,
   extraRequests,
   renamedReadField,
-} from '../original/differences.ts'
+} from '../../rules/original-exercise/differences.ts'
 import {
   type ExerciseDifferences,
   findDifferences,
   meetsBudget,
   type OriginalExercise,
-} from '../original/exercise.ts'
-import { isOverloaded } from '../workloads/overload.ts'
-import { buildTestPlan } from '../workloads/plan.ts'
-import { computeTestResults } from '../workloads/results.ts'
-import { toTestSettings } from '../workloads/settings.ts'
+} from '../../rules/original-exercise/exercise.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { maxCaps } from '../evaluate/heavy-runs.ts'
+import { listFailures } from '../evaluate/select-failure.ts'
 import type { GradingJob } from './job.ts'
 import { judgeTally } from './judge.ts'
 import { acceptOriginalField, observeOriginalField, removeExtraRequests } from './original-protocol.ts'

@@ -1,11 +1,11 @@
 // Adapts a task's plans and checks to a node that speaks only Maelstrom's protocol.
 
+import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
+import { Run } from '../../rules/checks/run.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
+import type { OriginalExercise } from '../../rules/original-exercise/exercise.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { memoizePerRun } from '../checks/memoize-per-run.ts'
-import { Run } from '../checks/run.ts'
-import type { Grader } from '../grader/grader.ts'
-import type { OriginalExercise } from '../original/exercise.ts'
 
 export function removeExtraRequests(plan: Plan, { requests }: OriginalExercise): Plan {
   return { ...plan, operations: plan.operations.filter(({ body }) => requests.includes(body.type)) }

@@ -1,6 +1,10 @@
+import { runIdForPlan } from '../../report/run-id.ts'
+import { Run } from '../../rules/checks/run.ts'
+import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
+import { restrictGraderToPlan } from '../../rules/grader/restrict-grader.ts'
+import { runBundle } from '../../rules/grader/run-plans.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { Run } from '../checks/run.ts'
 import { stopRunawaysEarly } from '../evaluate/early-stop.ts'
 import {
   evaluateRun,
@@ -12,10 +16,6 @@ import {
 import { keepIfFair } from '../evaluate/fairness.ts'
 import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
-import { isGeneratedPlan } from '../grader/planned-runs.ts'
-import { restrictGraderToPlan } from '../grader/restrict-grader.ts'
-import { runBundle } from '../grader/run-plans.ts'
-import { runIdForPlan } from '../report/run-id.ts'
 import type { GradingJob } from './job.ts'
 
 /**

@@ -1,7 +1,9 @@
+import { Run } from '../../rules/checks/run.ts'
+import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
+import { isGeneratedPlan, isLimitRun, type PlannedRun } from '../../rules/grader/planned-runs.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import { heavyWork } from '../../runtime/sandbox/run-batch.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { Run } from '../checks/run.ts'
 import { stopRunawaysEarly } from '../evaluate/early-stop.ts'
 import { evaluateChecks, evaluateRun, listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { keepIfFair } from '../evaluate/fairness.ts'
@@ -19,8 +21,6 @@ import {
   selectChecks,
   type Tally,
 } from '../evaluate/tally.ts'
-import { explainNotApplicable } from '../grader/integer-grader.ts'
-import { isGeneratedPlan, isLimitRun, type PlannedRun } from '../grader/planned-runs.ts'
 import type { GradingJob } from './job.ts'
 
 /** The run and tally stages: evaluates the runs in order, until the rest aren't worth waiting for. */

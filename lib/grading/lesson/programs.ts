@@ -5,14 +5,14 @@ import { allTasks, loadTrack } from '../../course/track/load.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
+import { Run } from '../../rules/checks/run.ts'
+import { selectExecution } from '../../rules/grader/execution.ts'
+import type { PassedPrograms } from '../../rules/grader/lesson.ts'
+import { runBundle } from '../../rules/grader/run-plans.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { BundleResult } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { Run } from '../checks/run.ts'
-import { selectExecution } from '../grader/execution.ts'
-import type { PassedPrograms } from '../grader/lesson.ts'
-import { runBundle } from '../grader/run-plans.ts'
 
 /** Empty if the progress can't be read, which mustn't keep the learner from a verdict. Recording reports that error. */
 export function listPassedPrograms(workspace: Workspace | undefined): PassedPrograms {

@@ -1,11 +1,11 @@
 import { UserError } from '../../common/user-error.ts'
+import { Run } from '../../rules/checks/run.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
-import { Run } from '../checks/run.ts'
 import { findMistake } from '../evaluate/diagnose.ts'
 import { evaluateRun, isRequiredFailure, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
-import type { Grader } from '../grader/grader.ts'
 
 /** Runs the plans concurrently. */
 export type RunPlansInRealTime = (plans: Plan[]) => Promise<TimedTrace[]>

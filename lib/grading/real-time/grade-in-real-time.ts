@@ -1,3 +1,6 @@
+import type { Grader } from '../../rules/grader/grader.ts'
+import { toIntegerGrader } from '../../rules/grader/integer-grader.ts'
+import { type PlannedRun, planRuns } from '../../rules/grader/planned-runs.ts'
 import {
   hasFault,
   listUnsupportedFaults,
@@ -11,9 +14,6 @@ import { buildJob, type GradeOptions } from '../grade/job.ts'
 import { judgeRuns } from '../grade/judge.ts'
 import { reportJudgment } from '../grade/report-judgment.ts'
 import { finishGrading, type GradeResult } from '../grade/result.ts'
-import type { Grader } from '../grader/grader.ts'
-import { toIntegerGrader } from '../grader/integer-grader.ts'
-import { type PlannedRun, planRuns } from '../grader/planned-runs.ts'
 import { type RunPlansInRealTime, runAndConfirmFailures } from './confirm-failures.ts'
 
 /** Grades a program that runs as real processes. Throws a UserError if the machine is too busy for a verdict. */

@@ -1,12 +1,12 @@
+import type { Run } from '../../rules/checks/run.ts'
+import { findValuesInBody } from '../../rules/checks/values-in-message.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
+import { times } from '../../rules/scenarios/sampling.ts'
 import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
 import type { FieldKind } from '../../simulator/protocol/contract.ts'
 import { type Body, isClient, isRecord, type Json } from '../../simulator/protocol/message.ts'
 import { epochMs } from '../../simulator/trace/clock.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
-import type { Run } from '../checks/run.ts'
-import { findValuesInBody } from '../checks/values-in-message.ts'
-import type { Grader } from '../grader/grader.ts'
-import { times } from '../scenarios/sampling.ts'
 
 /** Makes a plan easier to read without changing its structure. Returns an equal plan if there is nothing to change. */
 export type Renaming = (plan: Plan) => Plan

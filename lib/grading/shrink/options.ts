@@ -1,8 +1,8 @@
+import type { Check, Grader } from '../../rules/grader/grader.ts'
+import type { Mistake } from '../../rules/mistakes/mistake.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import type { Mistake } from '../checks/mistakes/mistake.ts'
 import type { FailingRun } from '../evaluate/evaluate.ts'
-import type { Check, Grader } from '../grader/grader.ts'
 
 export type ShrinkOptions = {
   grader: Grader

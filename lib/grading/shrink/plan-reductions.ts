@@ -1,6 +1,6 @@
+import { distancesFrom } from '../../rules/checks/network/graph.ts'
 import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Fault, Plan, Topology } from '../../simulator/trace/plan.ts'
-import { distancesFrom } from '../checks/network/graph.ts'
 import type { PlanReduction } from './reduction.ts'
 import { sharedItemReduction, sharedRequestReduction, withOperations } from './request-reductions.ts'
 import { getFaultTimes } from './time-reduction.ts'

@@ -1,8 +1,8 @@
-import { Run } from '../checks/run.ts'
+import { Run } from '../../rules/checks/run.ts'
+import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
+import { runBundle } from '../../rules/grader/run-plans.ts'
 import { evaluateRun, type FailingRun, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
 import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
-import { buildSeededPlan } from '../grader/planned-runs.ts'
-import { runBundle } from '../grader/run-plans.ts'
 import type { ShrinkOptions } from './options.ts'
 
 /**

@@ -10,9 +10,9 @@ import { loadPrerequisites } from '../../../lib/course/study/prerequisites.ts'
 import { loadReadingList } from '../../../lib/course/study/reading.ts'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { loadKnownMistakes } from '../../../lib/grading/grader/known-mistakes.ts'
-import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
-import { wrap } from '../../../lib/ui/format/text.ts'
+import { wrap } from '../../../lib/render/format/text.ts'
+import { loadKnownMistakes } from '../../../lib/rules/grader/known-mistakes.ts'
+import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 
 const root = findPackageRoot()
 const track = loadTrack(root)

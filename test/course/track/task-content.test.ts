@@ -6,7 +6,7 @@ import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
 import { readTaskSections } from '../../../lib/course/track/task-sections.ts'
 import { readTaskHints } from '../../../lib/course/track/task-text.ts'
-import type { Grader } from '../../../lib/grading/grader/grader.ts'
+import type { Grader } from '../../../lib/rules/grader/grader.ts'
 
 const tasks = allTasks(loadTrack())
 

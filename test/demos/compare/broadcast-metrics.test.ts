@@ -4,8 +4,8 @@ import {
   measureBytesPerNodeSecond,
   broadcastMetrics as metrics,
 } from '../../../lib/demos/compare/broadcast-metrics.ts'
-import { measureTimeToCoverage } from '../../../lib/grading/checks/values/coverage.ts'
-import { isolateNode } from '../../../lib/grading/scenarios/partitions.ts'
+import { measureTimeToCoverage } from '../../../lib/rules/checks/values/coverage.ts'
+import { isolateNode } from '../../../lib/rules/scenarios/partitions.ts'
 import { envelopeBytes } from '../../../lib/simulator/trace/metrics.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'

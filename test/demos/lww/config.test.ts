@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { defaultRaceConfig, fastClockNode, replicaForClient } from '../../../lib/demos/lww/config.ts'
 import { planRace } from '../../../lib/demos/lww/race.ts'
-import { nodeIds } from '../../../lib/grading/scenarios/topologies.ts'
+import { nodeIds } from '../../../lib/rules/scenarios/topologies.ts'
 
 it('puts the fast clock on the last replica that receives writes', () => {
   for (const clients of [1, 2, 3, 5])

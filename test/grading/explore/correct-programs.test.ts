@@ -5,7 +5,7 @@ import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../../lib/course/track/solutions.ts'
 import { runGradingSearch } from '../../../lib/grading/explore/grading-search.ts'
 import { buildJob } from '../../../lib/grading/grade/job.ts'
-import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
+import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { grade, gradeRuns } from '../../../lib/grading/grade/grade.ts'
-import type { Grader, Scenario } from '../../../lib/grading/grader/grader.ts'
-import { buildSeededPlan, getGeneratedScenarios, planRuns } from '../../../lib/grading/grader/planned-runs.ts'
+import type { Grader, Scenario } from '../../../lib/rules/grader/grader.ts'
+import { buildSeededPlan, getGeneratedScenarios, planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness(2)

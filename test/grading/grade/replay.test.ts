@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { fail, holds } from '../../../lib/grading/checks/finding.ts'
 import { replay } from '../../../lib/grading/grade/replay.ts'
-import type { Check, Grader } from '../../../lib/grading/grader/grader.ts'
+import { fail, holds } from '../../../lib/rules/checks/finding.ts'
+import type { Check, Grader } from '../../../lib/rules/grader/grader.ts'
 import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { createGradeOptions } from '../../support/first-task.ts'
 import {

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { mistakeFile } from '../../../lib/course/study/key-mistakes.ts'
-import type { Mistake } from '../../../lib/grading/checks/mistakes/mistake.ts'
 import { isExplorable } from '../../../lib/grading/explore/explore.ts'
 import { exploreProgram } from '../../../lib/grading/grade/explore-program.ts'
 import { replay } from '../../../lib/grading/grade/replay.ts'
 import type { GradeResult } from '../../../lib/grading/grade/result.ts'
+import type { Mistake } from '../../../lib/rules/mistakes/mistake.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 

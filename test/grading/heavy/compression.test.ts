@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { listPrograms, solutionFile } from '../../../lib/course/track/solutions.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
-import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
+import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import type { ProgramRunner } from '../../../lib/runtime/sandbox/sandbox.ts'
 import { isLazyBody } from '../../../lib/simulator/trace/lazy-body.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { stopRunawaysEarly } from '../../../lib/grading/evaluate/early-stop.ts'
-import { selectExecution } from '../../../lib/grading/grader/execution.ts'
-import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
+import { selectExecution } from '../../../lib/rules/grader/execution.ts'
+import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { createPlan } from '../../support/run.ts'
 

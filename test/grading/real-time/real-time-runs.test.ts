@@ -4,12 +4,12 @@ import treeFailure from '../../../exercises/3-topology-aware-gossip/2-tree-failu
 import lww from '../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import {
   findUninjectedFaults,
   planRealTimeRuns,
   toRealTimeGrader,
 } from '../../../lib/grading/real-time/grade-in-real-time.ts'
+import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 
 it('plans at least one real-time run for every task', async () => {
   for (const task of allTasks(loadTrack(findPackageRoot())))

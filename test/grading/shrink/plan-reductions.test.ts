@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { countEdges } from '../../../lib/grading/checks/network/edges.ts'
-import { partition } from '../../../lib/grading/scenarios/partitions.ts'
+import { countEdges } from '../../../lib/rules/checks/network/edges.ts'
+import { partition } from '../../../lib/rules/scenarios/partitions.ts'
 import {
   fullMeshTopology,
   gridTopology,
   lineTopology,
   ringTopology,
-} from '../../../lib/grading/scenarios/topologies.ts'
+} from '../../../lib/rules/scenarios/topologies.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { broadcast, createPlan, read } from '../../support/run.ts'
 import { listShrinkCandidates } from '../../support/shrink-candidates.ts'

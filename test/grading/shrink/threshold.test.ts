@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
-import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
-import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
-import { failedChecks } from '../../../lib/grading/report/report.ts'
+import { failedChecks } from '../../../lib/report/report.ts'
+import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
+import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()

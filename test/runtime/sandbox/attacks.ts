@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import type { Verdict } from '../../../lib/grading/report/report.ts'
+import type { Verdict } from '../../../lib/report/report.ts'
 import {
   getHandlerLabel,
   startupLabel,

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
-import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
+import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { bundleOrThrow, loadTask, openSandbox } from './harness.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
+import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
 import { defaultCaps } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { createPlan } from '../../support/run.ts'

@@ -2,17 +2,17 @@ import fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { UserError } from '../../../lib/common/user-error.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
-import type { Grader, Scenario } from '../../../lib/grading/grader/grader.ts'
-import { buildSeededPlan, getGeneratedScenarios } from '../../../lib/grading/grader/planned-runs.ts'
-import { listInFlight } from '../../../lib/grading/playground/messages.ts'
-import { advanceWithTraffic, listRequests } from '../../../lib/grading/playground/requests.ts'
-import { createPlaygroundPlan, preparePlanForPlayground } from '../../../lib/grading/playground/setup.ts'
+import { advanceWithTraffic, listRequests } from '../../../lib/playground/play/requests.ts'
+import { createPlaygroundPlan, preparePlanForPlayground } from '../../../lib/playground/play/setup.ts'
+import type { Grader, Scenario } from '../../../lib/rules/grader/grader.ts'
+import { buildSeededPlan, getGeneratedScenarios } from '../../../lib/rules/grader/planned-runs.ts'
 import {
   advancePlan,
   applyAction,
   type LiveAction,
   truncatePlan,
-} from '../../../lib/grading/scenarios/live-plan.ts'
+} from '../../../lib/rules/scenarios/live-plan.ts'
+import { listInFlight } from '../../../lib/rules/scenarios/messages.ts'
 import type { Body } from '../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'

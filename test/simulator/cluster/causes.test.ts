@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Run } from '../../../lib/grading/checks/run.ts'
+import type { Run } from '../../../lib/rules/checks/run.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import { isClient } from '../../../lib/simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../lib/simulator/trace/event.ts'

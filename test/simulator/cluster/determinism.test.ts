@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { partitionBetween } from '../../../lib/grading/scenarios/partitions.ts'
+import { partitionBetween } from '../../../lib/rules/scenarios/partitions.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { installBroadcastHandlers } from '../../support/programs.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { partitionBetween } from '../../../lib/grading/scenarios/partitions.ts'
+import { partitionBetween } from '../../../lib/rules/scenarios/partitions.ts'
 import type { PartitionLinks } from '../../../lib/simulator/trace/event.ts'
 import type { Fault } from '../../../lib/simulator/trace/plan.ts'
 import { noteSender } from '../../support/programs.ts'

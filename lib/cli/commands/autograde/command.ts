@@ -1,5 +1,5 @@
+import type { CliCommand, InvocationOf } from '../../process/definition.ts'
 import { classCommand } from '../class/command.ts'
-import type { CliCommand, InvocationOf } from '../definition.ts'
 
 const { points, seed, jobs, requireIsolation, cpuLimit } = classCommand.options
 

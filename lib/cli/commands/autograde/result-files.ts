@@ -1,12 +1,12 @@
+import type { TaskPoints } from '../../../classroom/gradebook/gradebook.ts'
+import type { TaskScore } from '../../../classroom/gradebook/task-scores.ts'
 import { UserError } from '../../../common/user-error.ts'
-import type { TaskPoints } from '../../../grading/class/gradebook.ts'
-import type { TaskScore } from '../../../grading/class/task-scores.ts'
 import {
   type Classroom50Identity,
   renderClassroom50Result,
   renderReleaseBody,
-} from '../../../ui/reporters/classroom50.ts'
-import { renderGradescopeResults } from '../../../ui/reporters/gradescope.ts'
+} from '../../../render/reporters/classroom50.ts'
+import { renderGradescopeResults } from '../../../render/reporters/gradescope.ts'
 
 type ResultFile = { name: string; render(scores: TaskScore[]): string }
 

@@ -1,17 +1,17 @@
 // Entry point of the process that builds, grades and renders one submission for `class`. See WorkerLauncher.
 
 import path from 'node:path'
+import { findShippedMatch } from '../../../classroom/copies/find-match.ts'
+import { readShippedIndex } from '../../../classroom/copies/shipped-index.ts'
+import type { WorkerJob, WorkerReply } from '../../../classroom/worker-protocol.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
-import type { WorkerJob, WorkerReply } from '../../../grading/class/worker-protocol.ts'
-import { findShippedMatch } from '../../../grading/copies/find-match.ts'
-import { readShippedIndex } from '../../../grading/copies/shipped-index.ts'
 import { grade } from '../../../grading/grade/grade.ts'
-import { loadGrader } from '../../../grading/grader/load-grader.ts'
+import { renderReportSection } from '../../../render/html/report-section.tsx'
+import { loadGrader } from '../../../rules/grader/load-grader.ts'
 import { bundleProgram } from '../../../runtime/build/bundle.ts'
 import { confineImports } from '../../../runtime/isolation/confine-imports.ts'
 import { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
-import { renderReportSection } from '../../../ui/html/report-section.tsx'
 
 async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> {
   const { root, seed } = job

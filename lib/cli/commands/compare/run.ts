@@ -11,8 +11,8 @@ import {
   formatComparisonProgress,
   renderComparison,
   renderComparisonList,
-} from '../../../ui/pictures/comparison/comparison-text.ts'
-import { formatOwnProgress, renderOwnComparison } from '../../../ui/pictures/comparison/own-comparison.ts'
+} from '../../../render/pictures/comparison/comparison-text.ts'
+import { formatOwnProgress, renderOwnComparison } from '../../../render/pictures/comparison/own-comparison.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { CompareInvocation } from './command.ts'
 

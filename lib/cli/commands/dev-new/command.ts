@@ -1,4 +1,4 @@
-import type { CliCommand } from '../definition.ts'
+import type { CliCommand } from '../../process/definition.ts'
 
 export const devNewCommand = {
   name: 'new',

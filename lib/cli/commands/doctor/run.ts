@@ -1,4 +1,9 @@
-import type { HealthStatus } from '../../../grading/health-checks.ts'
+import { paintPlain } from '../../../render/format/paint.ts'
+import { pluralize, wrapIndented } from '../../../render/format/text.ts'
+import { type CliContext, isCi } from '../../process/context.ts'
+import type { Invocation } from '../../process/definition.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import type { HealthStatus } from './health-checks.ts'
 import {
   checkEditor,
   checkInstallation,
@@ -7,12 +12,7 @@ import {
   checkNodeVersion,
   checkSandbox,
   checkWorkspace,
-} from '../../../grading/health-checks.ts'
-import { paintPlain } from '../../../ui/format/paint.ts'
-import { pluralize, wrapIndented } from '../../../ui/format/text.ts'
-import { type CliContext, isCi } from '../../process/context.ts'
-import { openSandbox } from '../../programs/open-sandbox.ts'
-import type { Invocation } from '../definition.ts'
+} from './health-checks.ts'
 
 const minTerminalSize = { columns: 40, rows: 12 }
 

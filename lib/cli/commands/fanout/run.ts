@@ -12,7 +12,7 @@ export async function run({ options, context }: FanoutInvocation): Promise<numbe
   if (options.json) {
     context.printJson(fanoutToJson(results))
   } else {
-    const { renderFanoutReport } = await import('../../../ui/screens/fanout/text/fanout-text.ts')
+    const { renderFanoutReport } = await import('../../../render/fanout/fanout-text.ts')
     context.print(...renderFanoutReport(results, context.style, await findExactFraction(results)))
   }
   return 0

@@ -1,15 +1,15 @@
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { resolveSubmission } from '../../../course/workspace/submission.ts'
 import type { FuzzProgress, FuzzResult } from '../../../grading/grade/fuzz.ts'
-import { fuzzSubmission, loadFuzzableGrader } from '../../../grading/submission/fuzz-submission.ts'
-import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
 import {
   formatFuzzProgress,
   renderFuzzFailure,
   renderFuzzSummary,
   renderInterruptedFuzz,
-} from '../../../ui/print/fuzz-text.ts'
-import { formatFileOption } from '../../../ui/wording/commands.ts'
+} from '../../../render/print/fuzz-text.ts'
+import { formatFileOption } from '../../../render/wording/commands.ts'
+import { fuzzSubmission, loadFuzzableGrader } from '../../../submission/fuzz-submission.ts'
+import { defaultSeed } from '../../../submission/grade-submission.ts'
 import { printReport } from '../../printing/print-report.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { getExitCode } from '../../process/exit-code.ts'

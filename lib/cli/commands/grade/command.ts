@@ -1,4 +1,4 @@
-import type { CliCommand, InvocationOf } from '../definition.ts'
+import type { CliCommand, InvocationOf } from '../../process/definition.ts'
 import { all, bin, file, json, logs, seed, verbose } from '../shared-options.ts'
 
 export const gradeCommand = {

@@ -1,5 +1,5 @@
-import type { GradeEvent } from '../../../grading/report/grade-event.ts'
-import { type PartialGrading, renderInterruptedGrading } from '../../../ui/print/interrupted-grading.ts'
+import { type PartialGrading, renderInterruptedGrading } from '../../../render/print/interrupted-grading.ts'
+import type { GradeEvent } from '../../../report/grade-event.ts'
 import { InterruptedError } from '../../process/interruption.ts'
 import type { GradeInvocation } from './command.ts'
 

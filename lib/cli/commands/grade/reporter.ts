@@ -1,6 +1,6 @@
 import type { GradeResult } from '../../../grading/grade/result.ts'
-import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
-import type { ReporterInput } from '../../../ui/reporters/test-cases.ts'
+import type { ReporterInput } from '../../../render/reporters/test-cases.ts'
+import { defaultSeed } from '../../../submission/grade-submission.ts'
 import { escapeOutput } from '../../process/escape-output.ts'
 import type { GradeInvocation } from './command.ts'
 
@@ -30,7 +30,7 @@ export function createReporter({ options, context }: GradeInvocation): Reporter 
   const base = context.env.GITHUB_WORKSPACE || context.cwd
   return {
     async add({ report }) {
-      const { formatPath } = await import('../../../ui/format/text.ts')
+      const { formatPath } = await import('../../../render/format/text.ts')
       inputs.push({
         report,
         path: formatPath(report.file, base).replaceAll('\\', '/'),
@@ -50,6 +50,6 @@ export function createReporter({ options, context }: GradeInvocation): Reporter 
 }
 
 async function loadRenderer(name: string): Promise<(reports: ReporterInput[]) => string[]> {
-  if (name === 'junit') return (await import('../../../ui/reporters/junit.ts')).renderJunit
-  return (await import('../../../ui/reporters/github.ts')).renderGithubAnnotations
+  if (name === 'junit') return (await import('../../../render/reporters/junit.ts')).renderJunit
+  return (await import('../../../render/reporters/github.ts')).renderGithubAnnotations
 }

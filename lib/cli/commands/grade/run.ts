@@ -9,18 +9,13 @@ import { resolveSubmission, type TaskSubmission } from '../../../course/workspac
 import { watchChanges } from '../../../course/workspace/watch.ts'
 import type { GradeResult } from '../../../grading/grade/result.ts'
 import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
-import type { GradeEvent } from '../../../grading/report/grade-event.ts'
-import type { Report } from '../../../grading/report/report.ts'
-import {
-  defaultSeed,
-  gradeSubmission,
-  isPassed,
-  tryToRecord,
-} from '../../../grading/submission/grade-submission.ts'
-import { findProgressWorkspace } from '../../../grading/submission/other-languages.ts'
+import type { GradeEvent } from '../../../report/grade-event.ts'
+import type { Report } from '../../../report/report.ts'
 import { jitFlags } from '../../../runtime/sandbox/jit-flags.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
+import { defaultSeed, gradeSubmission, isPassed, tryToRecord } from '../../../submission/grade-submission.ts'
+import { findProgressWorkspace } from '../../../submission/other-languages.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import type { CliContext } from '../../process/context.ts'
@@ -44,7 +39,7 @@ export async function run(invocation: GradeInvocation): Promise<number> {
   const reporter = createReporter(invocation)
   const isSummary = options.all && !options.verbose && !options.logs && reporter === undefined
   // The text renderers take about 50 ms to load, and --json needs none of them.
-  const summary = isSummary && (await import('../../../ui/print/result-lines.ts'))
+  const summary = isSummary && (await import('../../../render/print/result-lines.ts'))
   const reports: Report[] = []
   const recordErrors: unknown[] = []
   const progress = await showProgress(context, { silent: reporter !== undefined })
@@ -152,8 +147,8 @@ async function watchAndGrade(
   invocation: GradeInvocation,
 ): Promise<number> {
   const { context } = invocation
-  const { renderVerdict } = await import('../../../ui/print/report-text.ts')
-  const { renderRerunResult } = await import('../../../ui/print/result-lines.ts')
+  const { renderVerdict } = await import('../../../render/print/report-text.ts')
+  const { renderRerunResult } = await import('../../../render/print/result-lines.ts')
   const progress = await showProgress(context)
   const unreported = reportOnInterrupt(invocation)
   const quit = listenForQuit(context)

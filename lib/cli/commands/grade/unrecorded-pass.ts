@@ -1,7 +1,7 @@
 import { relative } from 'node:path'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
-import type { Report } from '../../../grading/report/report.ts'
-import { findCredit, type GradedProgram } from '../../../grading/submission/other-languages.ts'
+import type { Report } from '../../../report/report.ts'
+import { findCredit, type GradedProgram } from '../../../submission/other-languages.ts'
 import type { CliContext } from '../../process/context.ts'
 
 /** If a pass doesn't count as progress, says why and how to record one. */

@@ -1,4 +1,4 @@
-import type { CliCommand, InvocationOf } from '../definition.ts'
+import type { CliCommand, InvocationOf } from '../../process/definition.ts'
 import { all, json, task } from '../shared-options.ts'
 
 export const interviewCommand = {

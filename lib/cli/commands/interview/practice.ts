@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline'
 import type { InterviewQuestion } from '../../../course/study/interview.ts'
-import { pluralize } from '../../../ui/format/text.ts'
-import { renderAnswer, renderQuestion } from '../../../ui/screens/study/text/study-entries.ts'
+import { pluralize } from '../../../render/format/text.ts'
+import { renderAnswer, renderQuestion } from '../../../render/study/study-entries.ts'
 import { loadStudyStyle } from '../../printing/study.ts'
 import type { CliContext } from '../../process/context.ts'
 

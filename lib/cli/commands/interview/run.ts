@@ -4,13 +4,13 @@ import {
   type InterviewQuestion,
   loadInterviewQuestions,
 } from '../../../course/study/interview.ts'
-import { toShuffled } from '../../../grading/scenarios/sampling.ts'
-import { createRng } from '../../../simulator/random.ts'
 import {
   renderQuestion,
   renderQuestionWithAnswer,
   type StudyRenderOptions,
-} from '../../../ui/screens/study/text/study-entries.ts'
+} from '../../../render/study/study-entries.ts'
+import { toShuffled } from '../../../rules/scenarios/sampling.ts'
+import { createRng } from '../../../simulator/random.ts'
 import { filterByTask, printEntries, resolveStudyScope, type StudyScope } from '../../printing/study.ts'
 import type { InterviewInvocation } from './command.ts'
 

@@ -6,8 +6,8 @@ import {
   noWorkspaceMessage,
 } from '../../../course/workspace/learner.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
-import { renderSuggestedCommand } from '../../../ui/format/suggested-command.ts'
-import { renderTrack } from '../../../ui/screens/track/text/track-text.ts'
+import { renderSuggestedCommand } from '../../../render/format/suggested-command.ts'
+import { renderTrack } from '../../../render/print/track-text.ts'
 import type { ListInvocation } from './command.ts'
 
 export async function run({ options, context }: ListInvocation): Promise<number> {
@@ -28,8 +28,8 @@ async function printChallenges(
   { options, context }: Omit<ListInvocation, 'args'>,
 ) {
   const [{ listChallenges }, { addStatuses, listChallengeRows, summarizeChallenges }] = await Promise.all([
-    import('../../../grading/challenges/list.ts'),
-    import('../../../ui/screens/challenges/text/challenge-list.ts'),
+    import('../../../playground/challenges/list.ts'),
+    import('../../../render/print/challenge-list.ts'),
   ])
   const entries = addStatuses(await listChallenges(track), buildTrackEntries(allTasks(track), learner))
   if (options.json)

@@ -5,7 +5,7 @@ import { defaultRaceConfig, type RaceConfig } from '../../../demos/lww/config.ts
 import { type LwwDemo, measureLostWrites, runRace, StoreFailedError } from '../../../demos/lww/demo.ts'
 import { type LostWriteStats, lossWorkload, lostWriteGrid } from '../../../demos/lww/lost-writes.ts'
 import { getLearnerStores, getReferenceStore, lwwTask, versionVectorTask } from '../../../demos/lww/stores.ts'
-import { renderLossRates, renderLwwDemo } from '../../../ui/screens/lww/text/lww-text.ts'
+import { renderLossRates, renderLwwDemo } from '../../../render/lww/lww-text.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { LwwDemoInvocation } from './command.ts'
 

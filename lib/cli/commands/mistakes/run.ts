@@ -5,15 +5,15 @@ import { loadKeyMistakes } from '../../../course/study/key-mistakes.ts'
 import { didYouMean, findClosestMatches } from '../../../course/track/closest-matches.ts'
 import { allTasks } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
-import { type KnownMistake, loadKnownMistakes } from '../../../grading/grader/known-mistakes.ts'
-import type { Report } from '../../../grading/report/report.ts'
-import { defaultSeed, gradeSubmission } from '../../../grading/submission/grade-submission.ts'
-import { saveRuns } from '../../../grading/submission/saved-runs.ts'
 import {
   renderExampleNotice,
   renderMistake,
   renderMistakeOverview,
-} from '../../../ui/screens/study/text/mistake-text.ts'
+} from '../../../render/study/mistake-text.ts'
+import type { Report } from '../../../report/report.ts'
+import { type KnownMistake, loadKnownMistakes } from '../../../rules/grader/known-mistakes.ts'
+import { defaultSeed, gradeSubmission } from '../../../submission/grade-submission.ts'
+import { saveRuns } from '../../../submission/saved-runs.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { loadStudyStyle, printEntries, resolveStudyScope } from '../../printing/study.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
@@ -46,7 +46,7 @@ async function runAndPrint(mistake: KnownMistake, invocation: MistakesInvocation
   // The report says "your program", so first explain that this is an example.
   print(...renderExampleNotice({ ...mistake, program }, style), '')
   const report = await gradeMistake(mistake, invocation)
-  const { renderReport } = await import('../../../ui/print/report-text.ts')
+  const { renderReport } = await import('../../../render/print/report-text.ts')
   print(...renderReport(report, { ...style, base: cwd, fileArg: program }))
 }
 

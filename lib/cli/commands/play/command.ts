@@ -1,5 +1,5 @@
-import { maxPlaygroundNodes } from '../../../grading/playground/limits.ts'
-import type { CliCommand, InvocationOf } from '../definition.ts'
+import { maxPlaygroundNodes } from '../../../playground/play/limits.ts'
+import type { CliCommand, InvocationOf } from '../../process/definition.ts'
 import { file, nodes, seed } from '../shared-options.ts'
 
 export const playCommand = {

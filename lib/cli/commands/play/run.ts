@@ -6,12 +6,12 @@ import { findPackageRoot } from '../../../course/track/root.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { noWorkspaceMessage } from '../../../course/workspace/learner.ts'
 import { resolveSubmission } from '../../../course/workspace/submission.ts'
-import { requireChallenge } from '../../../grading/challenges/prepare.ts'
-import { loadGrader } from '../../../grading/grader/load-grader.ts'
-import { isPlanFilePath, readPlanFile } from '../../../grading/playground/plan-file.ts'
-import type { PlaygroundSetup } from '../../../ui/screens/playground/state/play.ts'
-import type { PlaygroundServices } from '../../../ui/terminal/effects/services.ts'
-import { loadPlayground } from '../../terminal-ui/playground.ts'
+import { requireChallenge } from '../../../playground/challenges/prepare.ts'
+import { isPlanFilePath, readPlanFile } from '../../../playground/play/plan-file.ts'
+import { loadGrader } from '../../../rules/grader/load-grader.ts'
+import type { PlaygroundSetup } from '../../../tui/screens/playground/state/play.ts'
+import type { PlaygroundServices } from '../../../tui/terminal/effects/services.ts'
+import { loadPlayground } from '../../tui-services/playground.ts'
 import type { PlayInvocation } from './command.ts'
 
 /** Its reference solution runs anti-entropy, which recovers from any fault and is slow enough to follow. */
@@ -26,8 +26,8 @@ export async function run(invocation: PlayInvocation): Promise<number> {
       'The playground needs an interactive terminal. Run it without pipes or redirection, and with CI unset. To run a saved plan in a script, use `npx workbench replay`.',
     )
   const [{ runTerminalUi }, { createServices }] = await Promise.all([
-    import('../../terminal-ui/run.ts'),
-    import('../../terminal-ui/services.ts'),
+    import('../../tui-services/run.ts'),
+    import('../../tui-services/services.ts'),
   ])
   const workspace = locateWorkspace(context.cwd)
   const shared = createServices(context, loadTrack(), workspace ?? { folder: context.cwd })

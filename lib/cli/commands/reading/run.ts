@@ -1,6 +1,6 @@
 import { UserError } from '../../../common/user-error.ts'
 import { loadReadingList } from '../../../course/study/reading.ts'
-import { renderReading } from '../../../ui/screens/study/text/study-entries.ts'
+import { renderReading } from '../../../render/study/study-entries.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'
 import type { ReadingInvocation } from './command.ts'
 

@@ -2,7 +2,7 @@ import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { tryRefreshTypes } from '../../../course/workspace/create.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { resetTask } from '../../../course/workspace/reset.ts'
-import { formatPath } from '../../../ui/format/text.ts'
+import { formatPath } from '../../../render/format/text.ts'
 import type { ResetInvocation } from './command.ts'
 
 export async function run({ args: [name = ''], options, context }: ResetInvocation): Promise<number> {

@@ -3,15 +3,15 @@ import { requireTask } from '../../../course/track/resolve-task.ts'
 import { readTaskSections } from '../../../course/track/task-sections.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { findStartingPoint } from '../../../course/workspace/reset.ts'
-import { loadMarkdownRenderer } from '../../../ui/format/markdown.ts'
-import { renderSuggestedCommand } from '../../../ui/format/suggested-command.ts'
-import { wrap } from '../../../ui/format/text.ts'
+import { loadMarkdownRenderer } from '../../../render/format/markdown.ts'
+import { renderSuggestedCommand } from '../../../render/format/suggested-command.ts'
+import { wrap } from '../../../render/format/text.ts'
 import {
   markStarHeadings,
   renderCheckNames,
   renderProblemOutcome,
   renderTaskHeading,
-} from '../../../ui/screens/task/text/task-overview.ts'
+} from '../../../render/print/task-overview.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { ShowInvocation } from './command.ts'

@@ -13,7 +13,7 @@ import { inspectLink } from '../../../course/workspace/link.ts'
 import { declareLink, manifestPath } from '../../../course/workspace/npm-manifest.ts'
 import { upgradeWorkspace } from '../../../course/workspace/upgrade.ts'
 import type { Workspace } from '../../../course/workspace/workspace.ts'
-import { formatPath } from '../../../ui/format/text.ts'
+import { formatPath } from '../../../render/format/text.ts'
 import type { CliContext } from '../../process/context.ts'
 import type { StartInvocation } from './command.ts'
 
@@ -24,7 +24,7 @@ export async function run({ options, context }: StartInvocation): Promise<number
   await setUpProject(workspace, root, context)
   const learner = findLearner(context)
   if (!context.interactive) {
-    const { renderTrack } = await import('../../../ui/screens/track/text/track-text.ts')
+    const { renderTrack } = await import('../../../render/print/track-text.ts')
     context.print(
       ...renderTrack(track, buildTrackEntries(allTasks(track), learner), context.style),
       '',
@@ -33,8 +33,8 @@ export async function run({ options, context }: StartInvocation): Promise<number
     return 0
   }
   const [{ runTerminalUi }, { createServices }] = await Promise.all([
-    import('../../terminal-ui/run.ts'),
-    import('../../terminal-ui/services.ts'),
+    import('../../tui-services/run.ts'),
+    import('../../tui-services/services.ts'),
   ])
   // Hold notices until the terminal UI exits.
   const notices: string[] = []

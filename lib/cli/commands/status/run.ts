@@ -11,15 +11,11 @@ import {
   pluralize,
   sanitize,
   wrapIndented,
-} from '../../../ui/format/text.ts'
-import {
-  formatTrackSummary,
-  renderTaskLine,
-  type TrackEntry,
-} from '../../../ui/screens/track/text/track-text.ts'
-import { formatVerdictLabel } from '../../../ui/wording/verdict-wording.ts'
+} from '../../../render/format/text.ts'
+import { formatTrackSummary, renderTaskLine, type TrackEntry } from '../../../render/print/track-text.ts'
+import { formatVerdictLabel } from '../../../render/wording/verdict-wording.ts'
 import type { CliContext } from '../../process/context.ts'
-import type { Invocation } from '../definition.ts'
+import type { Invocation } from '../../process/definition.ts'
 
 export async function run({ context }: Invocation): Promise<number> {
   const { style, print } = context

@@ -3,8 +3,8 @@ import {
   topologyNames,
   unsupportedWorkloadNames,
   workloadNames,
-} from '../../../grading/workloads/settings.ts'
-import type { CliCommand, InvocationOf } from '../definition.ts'
+} from '../../../maelstrom/settings.ts'
+import type { CliCommand, InvocationOf } from '../../process/definition.ts'
 import { bin, json, loss, seed } from '../shared-options.ts'
 import { maelstromOptions } from './maelstrom-options.ts'
 

@@ -1,13 +1,13 @@
 import { loadTrack } from '../../../course/track/load.ts'
-import type { ExitReason } from '../../../grading/report/exit-reason.ts'
-import type { CheckResult, Report } from '../../../grading/report/report.ts'
-import type { TestResults } from '../../../grading/workloads/results.ts'
-import type { TestFailureReason } from '../../../grading/workloads/workload-result.ts'
+import type { TestResults } from '../../../maelstrom/results.ts'
+import type { TestFailureReason } from '../../../maelstrom/workload-result.ts'
+import type { ExitReason } from '../../../report/exit-reason.ts'
+import type { CheckResult, Report } from '../../../report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import type { TuiServices } from '../../../ui/terminal/effects/services.ts'
+import type { TuiServices } from '../../../tui/terminal/effects/services.ts'
 import type { CliContext } from '../../process/context.ts'
-import { runTerminalUi } from '../../terminal-ui/run.ts'
-import { createServices } from '../../terminal-ui/services.ts'
+import { runTerminalUi } from '../../tui-services/run.ts'
+import { createServices } from '../../tui-services/services.ts'
 
 type CompletedTest = {
   trace: Trace

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { decodeText } from '../../../common/decode-text.ts'
 import { UserError } from '../../../common/user-error.ts'
-import { type TestSettings, toTestSettings } from '../../../grading/workloads/settings.ts'
+import { type TestSettings, toTestSettings } from '../../../maelstrom/settings.ts'
 import { maxTestNodes, type TestInvocation } from './command.ts'
 
 export function parseAvailability(text: string | undefined): number | undefined {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { echoesEachValue, isJsonEqual } from '../../../../exercises/0-warm-up/1-echo/checks.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { echoRequest, repliesWithLatest, replyWith, simulate } from './echoer.ts'

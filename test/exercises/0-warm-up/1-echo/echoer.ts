@@ -1,4 +1,4 @@
-import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Run } from '../../../../lib/rules/checks/run.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

@@ -3,13 +3,13 @@ import {
   limitsForwards,
   skipsSender,
 } from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/checks.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import {
   fullMeshTopology,
   gridTopology,
   lineTopology,
   ringTopology,
-} from '../../../../lib/grading/scenarios/topologies.ts'
+} from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Topology } from '../../../../lib/simulator/trace/plan.ts'

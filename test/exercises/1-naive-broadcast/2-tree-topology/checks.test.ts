@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { limitsForwards, limitsHops } from '../../../../exercises/1-naive-broadcast/2-tree-topology/checks.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import {
   fullMeshTopology,
   gridTopology,
   lineTopology,
   ringTopology,
-} from '../../../../lib/grading/scenarios/topologies.ts'
+} from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { PlannedOperation, Topology } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'

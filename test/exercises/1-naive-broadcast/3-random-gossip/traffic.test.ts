@@ -3,9 +3,9 @@ import {
   limitsForwardRate,
   limitsIdleTraffic,
 } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { evenlySpacedTimes } from '../../../../lib/grading/scenarios/periodic.ts'
-import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { evenlySpacedTimes } from '../../../../lib/rules/scenarios/periodic.ts'
+import { fullMeshTopology } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

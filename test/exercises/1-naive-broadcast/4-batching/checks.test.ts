@@ -5,9 +5,9 @@ import {
   keepsAckedValues,
   sendsOnlyBatches,
 } from '../../../../exercises/1-naive-broadcast/4-batching/checks.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
-import { fullMeshTopology, lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
+import { fullMeshTopology, lineTopology } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader.ts'
-import { lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import { lineTopology } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

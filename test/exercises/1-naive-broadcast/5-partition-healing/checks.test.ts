@@ -4,8 +4,8 @@ import {
   limitsPartitionTraffic,
   limitsRetryRate,
 } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { partitionOneWay } from '../../../../lib/grading/scenarios/partitions.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { partitionOneWay } from '../../../../lib/rules/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

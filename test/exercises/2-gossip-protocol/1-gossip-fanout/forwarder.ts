@@ -1,6 +1,6 @@
 import { contract } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/scenarios.ts'
-import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
-import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import { toShuffled } from '../../../../lib/rules/scenarios/sampling.ts'
+import { fullMeshTopology } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'

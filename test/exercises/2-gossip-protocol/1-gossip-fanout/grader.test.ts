@@ -4,8 +4,8 @@ import {
   readsReceivedValues,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { chiSquareCriticalValue, pearsonChiSquare } from '../../../../lib/theory/statistics/chi-square.ts'

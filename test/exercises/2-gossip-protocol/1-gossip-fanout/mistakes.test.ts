@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
-import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
+import { toShuffled } from '../../../../lib/rules/scenarios/sampling.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'

@@ -4,7 +4,7 @@ import {
   selectsPairsUniformly,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import { sum } from '../../../../lib/common/collections.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { chiSquareCriticalValue, pearsonChiSquare } from '../../../../lib/theory/statistics/chi-square.ts'
 import { computeMoments } from '../../../support/moments.ts'

@@ -4,7 +4,7 @@ import {
   selectsPeersUniformly,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import { sum } from '../../../../lib/common/collections.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { type PeerSelector, runLoad, selectByRandomSort, selectFirst, selectRandom } from './forwarder.ts'
 
 describe('selectsPeersUniformly', () => {

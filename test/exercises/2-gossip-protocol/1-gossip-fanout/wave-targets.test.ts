@@ -3,8 +3,8 @@ import {
   forwardsOnce,
   sendsOnlyGossip,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'

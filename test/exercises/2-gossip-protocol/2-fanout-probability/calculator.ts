@@ -1,6 +1,6 @@
 import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
 import { planScript } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/scenarios.ts'
-import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Run } from '../../../../lib/rules/checks/run.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { findSingleSenderFanout } from '../../../../lib/theory/independent-fanout.ts'

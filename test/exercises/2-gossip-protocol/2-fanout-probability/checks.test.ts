@@ -8,9 +8,9 @@ import {
   variesResults,
 } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
 import { mistakes } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import type { Run } from '../../../../lib/grading/checks/run.ts'
-import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import type { Run } from '../../../../lib/rules/checks/run.ts'
+import { toShuffled } from '../../../../lib/rules/scenarios/sampling.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { expectFailure } from '../../../support/finding.ts'

@@ -4,7 +4,7 @@ import {
   keepsInterval,
   sendsOnlyRounds,
 } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {

@@ -6,8 +6,8 @@ import {
   measureLatency,
 } from '../../../../exercises/2-gossip-protocol/5-tuning/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import type { Run } from '../../../../lib/rules/checks/run.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'

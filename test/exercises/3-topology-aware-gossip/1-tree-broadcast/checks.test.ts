@@ -5,9 +5,9 @@ import {
   usesOnlyTreeEdges,
 } from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/checks.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
-import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
+import { nodeIds } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'

@@ -8,8 +8,8 @@ import {
   reachesLiveNodes,
 } from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import type { Body, Node } from '../../../../lib/simulator/node/api.ts'
 import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/solution.ts'

@@ -1,5 +1,5 @@
-import type { Run } from '../../../../lib/grading/checks/run.ts'
-import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Run } from '../../../../lib/rules/checks/run.ts'
+import { nodeIds } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Fault, Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

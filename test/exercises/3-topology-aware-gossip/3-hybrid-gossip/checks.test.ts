@@ -9,9 +9,9 @@ import {
   treeBeatsGossip,
 } from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
-import { findFirstArrivals } from '../../../../lib/grading/checks/values/first-arrivals.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
+import { findFirstArrivals } from '../../../../lib/rules/checks/values/first-arrivals.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/solution.ts'

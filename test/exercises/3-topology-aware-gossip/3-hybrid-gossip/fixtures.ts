@@ -1,5 +1,5 @@
-import { broadcastContract as contract } from '../../../../lib/grading/scenarios/broadcast.ts'
-import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
+import { broadcastContract as contract } from '../../../../lib/rules/scenarios/broadcast.ts'
+import { nodeIds } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

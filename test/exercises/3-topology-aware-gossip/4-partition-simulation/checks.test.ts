@@ -6,8 +6,8 @@ import {
   findGroups,
   getBlocklist,
 } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import type { Run } from '../../../../lib/rules/checks/run.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {

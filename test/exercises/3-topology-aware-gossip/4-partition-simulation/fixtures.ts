@@ -1,4 +1,4 @@
-import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Run } from '../../../../lib/rules/checks/run.ts'
 import type { Body, Message, Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'

@@ -13,8 +13,8 @@ import {
   writesWin,
 } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks.ts'
 import { type Entry, runReferenceModel } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import { formatStoreEntry } from '../../../../lib/simulator/trace/writes.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {

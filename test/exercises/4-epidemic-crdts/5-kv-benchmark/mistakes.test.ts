@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
-import type { Run } from '../../../../lib/grading/checks/run.ts'
+import type { Run } from '../../../../lib/rules/checks/run.ts'
 import { isolateN3, type KvStoreOverrides, runKvStore, write } from '../../../support/kv-store.ts'
 import { createEvidenceFinder } from '../../../support/task-grading.ts'
 

@@ -5,9 +5,9 @@ import {
   limitsMessageSize,
 } from '../../../../exercises/5-beyond-the-track/1-swim/checks.ts'
 import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findMistake } from '../../../../lib/grading/evaluate/diagnose.ts'
 import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import heartbeats from '../../../../solutions/5-beyond-the-track/1-swim/references/heartbeats.ts'
 import { expectFailure } from '../../../support/finding.ts'

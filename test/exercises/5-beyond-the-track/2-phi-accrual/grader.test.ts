@@ -4,7 +4,7 @@ import {
   replayReference,
 } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks.ts'
 import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader.ts'
-import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'

@@ -1,0 +1,122 @@
+import { groupBy } from '../../common/collections.ts'
+import type { Run } from '../../rules/checks/run.ts'
+import type { CodeLine, CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
+import { isClient } from '../../simulator/protocol/message.ts'
+import { startupLabel, type TraceEvent } from '../../simulator/trace/event.ts'
+import { SourceIndex } from './source-index.ts'
+import { type RecordedEdit, replayVariables, type VariableState } from './variable-edits.ts'
+
+/** One timer's life. It has no `line` if the runtime set it, as it does for an RPC's timeout. */
+export type CodeTimer = {
+  setBy: CodeStep
+  line: CodeLine | undefined
+  delayMs: number
+  firings: CodeStep[]
+  canceled?: { call: CodeStep; line: CodeLine | undefined }
+}
+
+type NodeCalls = { states: Map<CodeStep, VariableState>; timers: CodeTimer[] }
+
+/** The recorded calls into a program, with their variables and timers. A node's details are computed on first use. */
+export class CallIndex {
+  readonly run: Run
+  readonly recording: RecordedCode
+  readonly source: SourceIndex
+  readonly #byNode: Map<string, CodeStep[]>
+  readonly #byEvent = new Map<number, CodeStep>()
+  readonly #details = new Map<string, NodeCalls>()
+
+  constructor(run: Run, recording: RecordedCode) {
+    this.run = run
+    this.recording = recording
+    this.source = new SourceIndex(recording)
+    this.#byNode = groupBy(recording.steps, ({ node }) => node)
+    for (const call of recording.steps)
+      for (const { eventId } of [call, ...call.sends])
+        if (eventId !== undefined) this.#byEvent.set(eventId, call)
+  }
+
+  callsOf(node: string): CodeStep[] {
+    return this.#byNode.get(node) ?? []
+  }
+
+  /** The call that sent a message, handled it or changed the state. A client has no code, so its request leads to the handler. */
+  callOf(event: TraceEvent | undefined): CodeStep | undefined {
+    if (event === undefined) return undefined
+    if (!('message' in event)) return this.#byEvent.get(event.id) ?? this.#byEvent.get(event.cause ?? -1)
+    const sent = this.run.index.sent[event.message]
+    if (isClient(event.src)) return this.#byEvent.get(sent?.deliveries[0]?.id ?? -1)
+    return this.#byEvent.get(
+      event.kind === 'deliver' && !isClient(event.dest) ? event.id : (sent?.event.id ?? -1),
+    )
+  }
+
+  stateOf(call: CodeStep): VariableState {
+    return this.#getDetails(call.node).states.get(call) as VariableState
+  }
+
+  editsOf(call: CodeStep): RecordedEdit[] {
+    return this.stateOf(call).edits
+  }
+
+  /** In the order that they were set. */
+  timersOf(node: string): CodeTimer[] {
+    return this.#getDetails(node).timers
+  }
+
+  firedTimer(call: CodeStep): CodeTimer | undefined {
+    return call.timers?.some(({ kind }) => kind === 'fired')
+      ? this.timersOf(call.node).find(({ firings }) => firings.includes(call))
+      : undefined
+  }
+
+  /** For each variable or field that `reader` names, its last edits before that call, latest first. A restart ends the search. */
+  findInputs(reader: CodeStep): { call: CodeStep; edit: RecordedEdit }[] {
+    const names = this.source.listNames(reader.lines)
+    const calls = this.callsOf(reader.node)
+    const found = new Map<string, CodeStep>()
+    const inputs: { call: CodeStep; edit: RecordedEdit }[] = []
+    for (let index = calls.indexOf(reader) - 1; index >= 0; index--) {
+      const call = calls[index] as CodeStep
+      if (call.activity === startupLabel) break
+      for (const edit of this.editsOf(call)) {
+        // A method reaches an instance's fields through `this`, without naming the variable.
+        const name = edit.path.slice(0, 2).findLast((part) => names.has(part))
+        const place = `${name} ${edit.line?.line}`
+        if (name === undefined || (found.get(place) ?? call) !== call) continue
+        found.set(place, call)
+        inputs.push({ call, edit })
+      }
+    }
+    return inputs
+  }
+
+  #getDetails(node: string): NodeCalls {
+    const calls = this.callsOf(node)
+    const details = this.#details.get(node) ?? {
+      states: replayVariables(calls),
+      timers: collectTimers(calls),
+    }
+    this.#details.set(node, details)
+    return details
+  }
+}
+
+function collectTimers(calls: CodeStep[]): CodeTimer[] {
+  const timers: CodeTimer[] = []
+  const byId = new Map<number, CodeTimer>()
+  for (const call of calls) {
+    if (call.activity === startupLabel) byId.clear()
+    for (const action of call.timers ?? []) {
+      const { id, line } = action
+      const timer = byId.get(id)
+      if (action.kind === 'set') {
+        const created = { setBy: call, line, delayMs: action.delayMs, firings: [] }
+        byId.set(id, created)
+        timers.push(created)
+      } else if (action.kind === 'fired') timer?.firings.push(call)
+      else if (timer) timer.canceled = { call, line }
+    }
+  }
+  return timers
+}

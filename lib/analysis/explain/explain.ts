@@ -1,0 +1,248 @@
+import { maxBy } from '../../common/collections.ts'
+import { formatExactTime } from '../../common/format.ts'
+import type { CodeExcerpt, ExplainedEvent, Explanation, NodeChange } from '../../report/explanation.ts'
+import type { CheckResult, Diagnosis } from '../../report/report.ts'
+import type { Run } from '../../rules/checks/run.ts'
+import type { CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
+import { CallIndex } from './calls.ts'
+import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
+import { buildExcerpt } from './excerpt.ts'
+import { buildPicture } from './pictures.ts'
+import { type RankContext, rankCalls } from './rank-calls.ts'
+import { editsPeer, editsSubject, findSubject, removesSubject, type Subject } from './subject.ts'
+import { describeResult, listUnanswered } from './wording.ts'
+
+/** Instrumenting more events than this would noticeably delay a report, so a longer run is recorded only in part. */
+export const maxRecordedEvents = 2500
+
+const maxChangesPerEvent = 2
+
+/** `own` is the call in which the event happened, and `shown` is the call whose code it shows. */
+type Entry = {
+  event: ExplainedEvent
+  isCause?: boolean
+  own?: CodeStep | undefined
+  shown?: CodeStep | undefined
+}
+
+/**
+ * Explains a failed check from the run that it failed in. `diagnosis` must be about the same run. Without a `recording`,
+ * the explanation has no code or variables.
+ */
+export function explainFailure(
+  check: CheckResult,
+  run: Run,
+  { recording, diagnosis }: { recording?: RecordedCode | undefined; diagnosis?: Diagnosis | undefined } = {},
+): Explanation {
+  const subject = findSubject(check, run)
+  const cited = subject.steps.map(
+    (step): Entry => ({ event: describeStep(step, run, subject.value), isCause: step === subject.cause }),
+  )
+  if (cited.length === 0)
+    cited.push({ event: { at: subject.endsAt, kind: 'note', text: 'The check failed.', changes: [] } })
+  const { entries, opening } = recording
+    ? addCode(cited, subject, new CallIndex(run, recording))
+    : { entries: cited, opening: cited.find(({ isCause }) => isCause) }
+  const joined = joinMessages(entries, opening, subject, run)
+  const events = joined.map(({ event }) => dateCode(event))
+  return {
+    title: check.name,
+    headline: check.message,
+    isStar: !check.required,
+    picture: buildPicture(check, subject, events, run),
+    events,
+    opensOn: opening ? joined.findIndex(({ parts }) => parts.includes(opening)) : events.length - 1,
+    cause: diagnosis && { title: diagnosis.title, fix: diagnosis.fix, observed: diagnosis.evidence },
+  }
+}
+
+/** An event can show the code of another moment, such as the send of a message that it receives. */
+function dateCode(event: ExplainedEvent): ExplainedEvent {
+  const { code, at } = event
+  return code ? { ...event, code: { ...code, title: addTime(code.title, code.at, at) } } : event
+}
+
+function addTime(text: string, at: number, shownAt: number): string {
+  const time = formatExactTime(at)
+  return time === formatExactTime(shownAt) ? text : `${text} at ${time}`
+}
+
+/** Gives each event its code and variables. Adds the likeliest calls that no step cites, and a timeout that followed. */
+function addCode(
+  cited: Entry[],
+  subject: Subject,
+  calls: CallIndex,
+): { entries: Entry[]; opening: Entry | undefined } {
+  const ranking = rankCalls(subject, calls)
+  const { context, order } = ranking
+  const entries = cited.map((entry, index): Entry => {
+    const options = ranking.byStep[index] ?? []
+    return {
+      ...entry,
+      own: calls.callOf(calls.run.trace.events[entry.event.eventId ?? -1]),
+      shown: order.find((call) => options.includes(call)),
+    }
+  })
+  const add = (call: CodeStep) => {
+    if (entries.some(({ own }) => own === call)) return
+    const position = calls.recording.steps.indexOf(call)
+    const index = entries.findIndex(
+      ({ event, own }) =>
+        event.at > call.at ||
+        (event.at === call.at && (!own || calls.recording.steps.indexOf(own) > position)),
+    )
+    entries.splice(index === -1 ? entries.length : index, 0, {
+      event: describeUncitedCall(call, calls, subject.value),
+      own: call,
+      shown: call,
+    })
+  }
+  // A partial recording can't tell which call last changed a variable.
+  const { until = Infinity } = calls.recording
+  if (subject.endsAt < until) for (const call of ranking.uncited) add(call)
+  const timeout = findTimeout(entries, subject, calls)
+  if (timeout) add(timeout)
+
+  const described = entries.map((entry): Entry => {
+    const { own, shown, event } = entry
+    const isFirst = entries.find((other) => other.own === own) === entry
+    const changes = own && isFirst && !event.comparison ? listVariableChanges(own, context) : []
+    const code = shown && buildExcerpt(shown, context)
+    return {
+      ...entry,
+      event: { ...event, changes, code: code && event.at >= until ? toUnrecorded(code, event) : code },
+    }
+  })
+  const likeliest = order.find((call) => described.some(({ shown }) => shown === call))
+  const showing = described.filter(({ shown }) => shown !== undefined && shown === likeliest).reverse()
+  const opening = maxBy(
+    showing,
+    ({ isCause, own, shown }) => 2 * Number(own === shown) + Number(isCause === true),
+  )
+  return { entries: described, opening: opening ?? described.find(({ isCause }) => isCause) }
+}
+
+/** Past the end of a recording, an earlier call shows which code is relevant, but not what it did in this event. */
+function toUnrecorded({ node, lines }: CodeExcerpt, { at, eventId }: ExplainedEvent): CodeExcerpt {
+  const title = `${node} ran this code earlier. Only the run's start was recorded.`
+  return { title, node, at, eventId, lines: lines.map((line) => ({ ...line, hasRun: false, notes: [] })) }
+}
+
+/** The first timeout of a request that one of the events' calls sent to another node of the failure. */
+function findTimeout(entries: Entry[], subject: Subject, calls: CallIndex): CodeStep | undefined {
+  for (const { own } of entries.toReversed()) {
+    if (!own?.timers) continue
+    const timeouts = calls
+      .timersOf(own.node)
+      .flatMap(({ setBy, line, firings }) => (setBy === own && !line ? firings : []))
+    const timeout = timeouts.find(
+      (fired) =>
+        fired.at <= subject.endsAt &&
+        listUnanswered(own, fired, calls).some(({ dest }) => subject.nodes.includes(dest)),
+    )
+    if (timeout) return timeout
+  }
+  return undefined
+}
+
+/** The edits that bear on the failure. Storing the value is left out, because the events already say that. */
+function listVariableChanges(call: CodeStep, { subject, calls, failing }: RankContext): NodeChange[] {
+  const { edits, variables } = calls.stateOf(call)
+  const read =
+    failing?.node === call.node && failing !== call ? calls.source.listNames(failing.lines) : new Set()
+  const scored = edits.map((edit) => {
+    const isAboutPeer = subject.nodes.slice(0, 2).includes(call.node) && editsPeer(edit, call.node, subject)
+    const isRemoval = removesSubject(edit, subject)
+    const isStoring = editsSubject(edit, subject) && !isRemoval && !isAboutPeer
+    const isRead = edit.path.slice(0, 2).some((name) => read.has(name))
+    const isScalar = edit.kind === 'value' && edit.from !== undefined
+    return {
+      edit,
+      score:
+        3 * Number(isRemoval) +
+        2 * Number(isAboutPeer) +
+        Number(isRead) * (isScalar ? 2 : 0.5) -
+        2 * Number(isStoring),
+    }
+  })
+  const texts = scored
+    .filter(({ score }) => score >= 1)
+    .sort((a, b) => b.score - a.score)
+    .map(({ edit }) => describeResult(edit, variables, subject.isMentionedIn))
+  return [...new Set(texts)]
+    .slice(0, maxChangesPerEvent)
+    .map((text) => ({ node: call.node, text, isVariable: true }))
+}
+
+/**
+ * A message is one arrow, unless something happens at either end while it's in flight. Then its send and its delivery
+ * are separate events, which shows the race. Each delivery also gets what it changed in the receiver's reads.
+ */
+function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Subject, run: Run) {
+  const queue = [...entries]
+  const joined: { event: ExplainedEvent; parts: Entry[] }[] = []
+  for (let entry = queue.shift(); entry; entry = queue.shift()) {
+    const { event } = entry
+    const { arrow } = event
+    const traced = run.trace.events[event.eventId ?? -1]
+    const delivery = traced?.kind === 'send' ? run.index.sent[traced.message]?.deliveries[0] : traced
+    if (arrow === undefined || arrow.outcome === 'dropped' || delivery === undefined) {
+      joined.push({ event, parts: [entry] })
+      continue
+    }
+    const isBefore = ({ event: { at, eventId } }: Entry) =>
+      eventId === undefined ? at < delivery.at : eventId < delivery.id
+    const arrival = queue.find((other) => delivery !== traced && other.event.eventId === delivery.id)
+    const isRacing = queue.some(
+      (other) =>
+        isBefore(other) &&
+        other.event.eventId !== undefined &&
+        other.event.at > event.at &&
+        [arrow.from, arrow.to].includes(other.event.node ?? ''),
+    )
+    if (arrival ? arrival !== queue[0] || arrival.event.arrow?.remark : isRacing && !arrow.remark) {
+      const added = arrival
+        ? []
+        : [
+            {
+              event: {
+                ...(describeTraceEvent(delivery, run, subject.value) as ExplainedEvent),
+                code: event.code,
+              },
+            },
+          ]
+      queue.splice(queue.findLastIndex(isBefore) + 1, 0, ...added)
+      joined.push({ event, parts: [entry] })
+      continue
+    }
+    const parts = arrival ? [entry, ...queue.splice(0, 1)] : [entry]
+    const comparison = event.comparison ?? arrival?.event.comparison
+    // A comparison, or a step about the change, shows the state itself.
+    const isShown =
+      comparison ||
+      subject.steps.some(
+        ({ kind, eventId = -1 }) => kind === 'learn' && run.trace.events[eventId]?.cause === delivery.id,
+      )
+    const stored = isShown ? [] : listReplicaChanges(delivery, run, subject.value)
+    const effects = [
+      ...stored,
+      ...parts.flatMap((part) => part.event.changes.filter(({ node }) => node !== arrow.from)),
+    ]
+    const changes = [
+      ...event.changes.filter(({ node }) => node === arrow.from),
+      ...effects.map((change, index) =>
+        index === 0 ? { ...change, text: addTime(change.text, delivery.at, event.at) } : change,
+      ),
+    ]
+    const sentAt = joined.find(
+      (earlier) =>
+        earlier.event.eventId === run.index.sent['message' in delivery ? delivery.message : -1]?.event.id,
+    )?.event.at
+    const code = entry === opening ? event.code : (arrival ?? entry).event.code
+    joined.push({
+      event: { ...event, arrow: { ...arrow, outcome: 'delivered', sentAt }, comparison, changes, code },
+      parts,
+    })
+  }
+  return joined
+}

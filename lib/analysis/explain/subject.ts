@@ -1,0 +1,61 @@
+import type { CheckResult } from '../../report/report.ts'
+import type { Run } from '../../rules/checks/run.ts'
+import { findCauseStep, type Step } from '../../rules/checks/steps.ts'
+import { type Value, valueKey } from '../../simulator/protocol/message.ts'
+import { findFailedValue } from '../propagation/failure.ts'
+import { listEditedTexts, type RecordedEdit } from './variable-edits.ts'
+
+/** What a failure is about. Relevance is judged against this, and nothing else. */
+export type Subject = {
+  steps: Step[]
+  cause: Step | undefined
+  /** When the run broke the rule, or the time of the last step if that's later. */
+  endsAt: number
+  value: Value | undefined
+  /** The nodes of the steps, starting with the one at fault. */
+  nodes: string[]
+  /** Whether a recorded text has the value, or a store entry's key or value, as a whole word. */
+  isMentionedIn(text: string): boolean
+}
+
+export function findSubject(check: CheckResult, run: Run): Subject {
+  const { steps = [], at = 0 } = check
+  const cause = findCauseStep(steps)
+  const value = findFailedValue(check)
+  const named = [cause, ...steps.toReversed()].flatMap((step) => [
+    step?.node,
+    step?.link?.from,
+    step?.link?.to,
+  ])
+  // Variables hold a store entry's key and value, not its ID.
+  const parts =
+    value === undefined ? [] : Object.values(run.index.replicaState.get(valueKey(value))?.record ?? { value })
+  const words = new Set(parts.flatMap((part) => (typeof part === 'object' ? [] : listWords(String(part)))))
+  return {
+    steps,
+    cause,
+    endsAt: Math.max(at, ...steps.map((step) => step.at)),
+    value,
+    nodes: [...new Set(named)].filter((node): node is string => run.nodes.includes(node ?? '')),
+    isMentionedIn: (text) => listWords(text).some((word) => words.has(word)),
+  }
+}
+
+function listWords(text: string): string[] {
+  return text.match(/[\p{L}\p{N}_]+(\.\d+)?/gu) ?? []
+}
+
+export const editsSubject = (edit: RecordedEdit, subject: Subject) =>
+  listEditedTexts(edit).some(subject.isMentionedIn)
+
+export function removesSubject(edit: RecordedEdit, { isMentionedIn }: Subject): boolean {
+  if (edit.kind !== 'value') return edit.kind === 'removed' && edit.members.some(isMentionedIn)
+  const isKey = edit.to === undefined && edit.path.length > 1 && isMentionedIn(edit.path.at(-1) ?? '')
+  return isKey || (isMentionedIn(edit.from ?? '') && !isMentionedIn(edit.to ?? ''))
+}
+
+export function editsPeer(edit: RecordedEdit, node: string, { nodes }: Subject): boolean {
+  return listEditedTexts(edit)
+    .flatMap(listWords)
+    .some((word) => word !== node && nodes.slice(0, 2).includes(word))
+}

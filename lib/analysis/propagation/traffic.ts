@@ -1,0 +1,99 @@
+import { countPrefix } from '../../common/collections.ts'
+import { memoizeFold } from '../../rules/checks/memoize-per-run.ts'
+import { type Body, isClient, isHeader, type Json, type Value } from '../../simulator/protocol/message.ts'
+import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
+import type { NetworkView } from './network-view.ts'
+import { type PropagatedValue, presenceAt, toPayloadValue } from './propagation.ts'
+
+/** The messages that a node had sent to peers by time `at`. */
+export function countSent(network: NetworkView, node: string, at: number): number {
+  return countPrefix(indexTraffic(network).get(node)?.sent ?? [], (event) => event.at <= at)
+}
+
+/** The forwards that a node had received by time `at` which held only values that it knew. */
+export function countDuplicates(network: NetworkView, node: string, at: number): number {
+  return countPrefix(indexDuplicates(network).get(node) ?? [], (event) => event.at <= at)
+}
+
+/** The messages that peers sent to `node` from time `from` through `at`, in send order. */
+export function listInbound(network: NetworkView, node: string, at: number, from = 0): SentMessage[] {
+  const inbound = indexTraffic(network).get(node)?.inbound ?? []
+  return inbound.slice(
+    countPrefix(inbound, ({ event }) => event.at < from),
+    countPrefix(inbound, ({ event }) => event.at <= at),
+  )
+}
+
+export function deliveryStatusAt({ deliveries, drops }: SentMessage, at: number) {
+  if (deliveries.some((delivery) => delivery.at <= at)) return 'delivered'
+  return drops.some((drop) => drop.at <= at) ? 'dropped' : 'in flight'
+}
+
+export function carriesValue({ event, isReply }: SentMessage, value: PropagatedValue): boolean {
+  if (event.at < (value.written?.at ?? 0)) return false
+  // A tombstone names a value without spreading it, and a count in an ack can equal one by coincidence.
+  const isAmbiguous = isReply || isSmallNumber(value) || wasEverDropped(value)
+  if (isAmbiguous && !presenceAt(value, event.src, event.at)) return false
+  return containsValue(event.body, toPayloadValue(value))
+}
+
+/** Such a value can equal a message's count or cursor. */
+function isSmallNumber(value: PropagatedValue): boolean {
+  const payload = toPayloadValue(value)
+  return typeof payload === 'number' && Math.abs(payload) < 1000
+}
+
+const wasEverDropped = ({ presence }: PropagatedValue) =>
+  [...presence.values()].some(([first]) => first?.endId !== undefined)
+
+type NodeTraffic = { sent: EventOf<'send'>[]; inbound: SentMessage[] }
+
+const indexTraffic = memoizeFold(({ trace, index }) => {
+  const byNode = new Map<string, NodeTraffic>(
+    trace.plan.nodes.map((node) => [node, { sent: [], inbound: [] }]),
+  )
+  function append(event: TraceEvent): void {
+    if (event.kind !== 'send' || isClient(event.src) || isClient(event.dest)) return
+    const message = index.sent[event.message]
+    if (message === undefined) return
+    byNode.get(event.src)?.sent.push(event)
+    byNode.get(event.dest)?.inbound.push(message)
+  }
+  return { append, read: () => byNode }
+})
+
+const indexDuplicates = memoizeFold(({ trace, index }) => {
+  const byNode = new Map<string, EventOf<'deliver'>[]>(trace.plan.nodes.map((node) => [node, []]))
+  /** The nodes that have stored each value. */
+  const payloads = new Map<Value, Set<string>>()
+  const isDuplicate = (body: Json, node: string) =>
+    containsAny(body, (value) => payloads.has(value)) &&
+    !containsAny(body, (value) => payloads.get(value)?.has(node) === false)
+  function append(event: TraceEvent): void {
+    if (event.kind === 'learn' || event.kind === 'forget') {
+      const payload = toPayloadValue(event)
+      payloads.set(payload, (payloads.get(payload) ?? new Set<string>()).add(event.node))
+      // A delivery counts as a duplicate until it turns out to have changed the node's state.
+      const duplicates = byNode.get(event.node) ?? []
+      const position = countPrefix(duplicates, ({ id }) => id < (event.cause ?? Infinity))
+      if (duplicates[position]?.id === event.cause) duplicates.splice(position, 1)
+    }
+    if (event.kind !== 'deliver' || isClient(event.src) || isClient(event.dest)) return
+    const message = index.sent[event.message]
+    if (message && !isAck(message.event.body) && isDuplicate(message.event.body as Json, event.dest))
+      byNode.get(event.dest)?.push(event)
+  }
+  return { append, read: () => byNode }
+})
+
+function containsAny(json: Json | undefined, matches: (value: Value) => boolean): boolean {
+  if (typeof json === 'string' || typeof json === 'number') return matches(json)
+  if (typeof json !== 'object' || json === null) return false
+  if (Array.isArray(json)) return json.some((item) => containsAny(item, matches))
+  for (const field in json) if (!isHeader(field) && containsAny(json[field], matches)) return true
+  return false
+}
+
+/** An ack names a value without being a copy of it. One that isn't a reply can only be recognized by its type. */
+export const isAck = (body: Body) => body.in_reply_to !== undefined || /(^|_)(ack|ok)$/.test(body.type)

@@ -1,0 +1,46 @@
+import type { LocatedFailure } from '../propagation/failure.ts'
+import type { NetworkView } from '../propagation/network-view.ts'
+import { listRunningNodes } from '../propagation/propagation.ts'
+import { type ComparedItem, type Moment, marks, type ReplicaItem, type ReplicaModel } from './model.ts'
+import { getReplicaModel } from './models.ts'
+
+/** Every running replica, next to what the task's model expects at one moment. Crashed nodes count nowhere. */
+export type ReplicaComparison = Moment & { model: ReplicaModel; running: string[]; items: ComparedItem[] }
+
+/** The panes of one screen all ask about the same moment, and the playground's status also about an earlier one. */
+const recentComparisons = new WeakMap<NetworkView, ReplicaComparison[]>()
+
+/** The run's plan must have a replica model. A failure counts only from its own time on. */
+export function compareReplicas(
+  network: NetworkView,
+  at: number,
+  failed?: LocatedFailure,
+): ReplicaComparison {
+  const failure = failed && failed.at <= at ? failed : undefined
+  const recent = recentComparisons.get(network) ?? []
+  const known = recent.find((other) => other.at === at && other.failure?.check === failure?.check)
+  if (known) return known
+  const model = getReplicaModel(network.trace.plan)
+  if (model === undefined)
+    throw new Error(`The scenario "${network.trace.plan.scenario}" has no replica model.`)
+  const moment = { network, at, failure }
+  const running = listRunningNodes(network.propagation, at)
+  const items = model.listItems(moment).map((item) => compareItem(item, running))
+  const comparison = { ...moment, model, running, items }
+  recentComparisons.set(network, [comparison, ...recent.slice(0, 1)])
+  return comparison
+}
+
+function compareItem(item: ReplicaItem, running: string[]): ComparedItem {
+  const replicas = item.exists ? running.map((node) => item.read(node)) : []
+  const found = replicas.some(({ mark }) => mark) ? marks : []
+  const mark = found.find((candidate) => replicas.some((replica) => replica.mark === candidate))
+  // Spreading is several times slower, which shows with 2,000 values.
+  return Object.assign(item, {
+    replicas,
+    expectedCount: replicas.reduce((count, { isExpected }) => count + Number(isExpected), 0),
+    marked: mark && { mark, nodes: running.filter((_, index) => replicas[index]?.mark === mark) },
+  })
+}
+
+export const hasMarks = ({ items }: ReplicaComparison) => items.some(({ marked }) => marked)

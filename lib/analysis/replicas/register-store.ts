@@ -1,0 +1,273 @@
+import { isDeepStrictEqual } from 'node:util'
+import { groupBy, sum } from '../../common/collections.ts'
+import { pluralize } from '../../common/format.ts'
+import { sanitize } from '../../common/sanitize.ts'
+import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
+import { findCauseStep } from '../../rules/checks/steps.ts'
+import { isLwwMode } from '../../rules/checks/store/write-order.ts'
+import type { RegisterStoreSpec } from '../../simulator/trace/replica-spec.ts'
+import { formatClockSkew } from '../propagation/active-faults.ts'
+import type { NetworkView } from '../propagation/network-view.ts'
+import {
+  findRemoval,
+  formatStored,
+  getLastChange,
+  getOriginTime,
+  hasUnusualKey,
+  listHolders,
+  type PropagatedValue,
+  presenceAt,
+} from '../propagation/propagation.ts'
+import { findMissingValue, findRepeat } from './blame.ts'
+import { createDeadline } from './deadline.ts'
+import {
+  conjugateMark,
+  isComplete,
+  type Mark,
+  type Moment,
+  type Replica,
+  type ReplicaItem,
+  type ReplicaModel,
+} from './model.ts'
+import { findSurvivingWrites, getRegisterWrites, type RegisterWrite } from './register-writes.ts'
+
+/** A key-value store. A replica is correct if it has exactly the writes that must survive. */
+export function createRegisterStoreModel({ conflicts }: RegisterStoreSpec): ReplicaModel {
+  return {
+    noun: 'key',
+    hasText: true,
+    listItems(moment) {
+      const keepsSiblings = conflicts === 'siblings' && !isLwwMode(moment.network)
+      return listRegisters(moment.network).map((register) => compareKey(register, keepsSiblings, moment))
+    },
+    summarize(keys, _running, everywhere) {
+      if (keys.length === 0) return 'No keys written yet'
+      const accepted = keys.filter(({ expected }) => expected !== '')
+      if (accepted.length === 0) return 'No write has been accepted yet'
+      return `${accepted.filter(isComplete).length} of ${pluralize(accepted.length, 'key')} as expected ${everywhere}`
+    },
+  }
+}
+
+/** `entries` are all the values that the key has during the run. */
+type Register = { key: string; entries: PropagatedValue[]; width: number }
+
+const listRegisters = memoizePerRun((network: NetworkView): Register[] => {
+  const ordered = network.propagation.values.toSorted(
+    (a, b) => Number(hasUnusualKey(a)) - Number(hasUnusualKey(b)),
+  )
+  return [...groupBy(ordered, ({ record }) => String(record?.key))].map(([key, entries]) => ({
+    key,
+    entries: entries.sort((a, b) => getOriginTime(a) - getOriginTime(b)),
+    width: measureWidestReplica(entries),
+  }))
+})
+
+/** The widest list of siblings that any node has during the run. */
+function measureWidestReplica(entries: PropagatedValue[]): number {
+  const spans = entries.flatMap((entry) => {
+    const width = formatStored(entry).length + ', '.length
+    return [...entry.presence].flatMap(([node, intervals]) =>
+      intervals.map(({ from, to }) => ({ node, from, to, width })),
+    )
+  })
+  let widest = Math.max(...entries.map((entry) => formatStored(entry).length))
+  for (const own of groupBy(spans, ({ node }) => node).values()) {
+    let held: typeof spans = []
+    for (const span of own.sort((a, b) => a.from - b.from)) {
+      held = [...held, span].filter(({ to }) => to > span.from)
+      widest = Math.max(widest, sum(held.map(({ width }) => width)) - ', '.length)
+    }
+  }
+  return widest
+}
+
+/** What every replica must converge to: all of `entries`, or the same one of them if it's undecided. */
+type ExpectedKey = { entries: PropagatedValue[]; isUndecided: boolean }
+
+/** `entry` is the write that the mark is about. */
+type KeyError = { mark: Mark; entry: PropagatedValue }
+
+function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, moment: Moment): ReplicaItem {
+  const { network, at, failure } = moment
+  const writes = (getRegisterWrites(network).get(key) ?? []).filter(({ received }) => received.at <= at)
+  const current = entries.filter((entry) => listHolders(entry, at).length > 0)
+  const winners = listNamedWinners(entries, moment)
+  const missing = findMissingValue(failure)
+  const blamedNode = missing?.node ?? failure?.node
+  const blamed =
+    winners.length > 1 ? undefined : (winners[0] ?? entries.find((entry) => entry === missing?.value))
+  const survivors = [...new Set(findSurvivingWrites(writes, keepsSiblings).map(({ entry }) => entry))]
+  const expected: ExpectedKey =
+    winners.length === 0 && keepsSiblings
+      ? { entries: survivors, isUndecided: false }
+      : pickWinner(winners.length > 0 ? winners : survivors, current, blamed)
+  const getChangedAt = () => entries.reduce((last, entry) => Math.max(last, getLastChange(entry, at)), 0)
+  const isOverdue = at >= createDeadline(network, at)(getChangedAt)
+  // A graded run has a check to say which write was lost.
+  const discarded = network.isLive ? findDiscardedWrite(writes, current, at) : undefined
+  const listHeld = (node: string) => current.filter((entry) => presenceAt(entry, node, at))
+  const isExpected = (held: PropagatedValue[]) =>
+    !expected.isUndecided &&
+    held.length === expected.entries.length &&
+    held.every((entry) => expected.entries.includes(entry))
+
+  function findError(node: string): KeyError | undefined {
+    const held = listHeld(node)
+    const repeated = held.find(({ value }) => value === findRepeat(failure, node)?.value)
+    if (repeated) return { mark: 'duplicated', entry: repeated }
+    // Writes of equal values share one entry, so the node can appear to hold the write that it lost.
+    if (
+      blamed &&
+      node === blamedNode &&
+      failure?.check.reason === 'missing-sibling' &&
+      presenceAt(blamed, node, failure.at)
+    )
+      return { mark: 'lost', entry: blamed }
+    if (isExpected(held)) return undefined
+    const wasDiscarded = (entry: PropagatedValue) =>
+      findRemoval(network.propagation, entry, node, at)?.isCrash === false
+    const isDue =
+      isOverdue ||
+      winners.length > 1 ||
+      (blamed && (node === blamedNode || !blamed.presence.has(node))) ||
+      contradictsCheck(node, key, held, moment)
+    const lacking = expected.isUndecided ? [] : expected.entries.filter((entry) => !held.includes(entry))
+    const lost = lacking.find(
+      (entry) => (isDue || entry === blamed) && (wasDiscarded(entry) || !current.includes(entry)),
+    )
+    if (lost) return { mark: 'lost', entry: lost }
+    if (!isDue) return undefined
+    const extras = held.filter((entry) => !expected.entries.includes(entry))
+    const resurrected = extras.find(wasDiscarded)
+    if (resurrected) return { mark: 'resurrected', entry: resurrected }
+    if (lacking[0]) return { mark: 'missing', entry: lacking[0] }
+    if (extras[0]) return { mark: 'wrong', entry: extras[0] }
+    // If replicas picked different winners, no single one is at fault, but none of them has converged.
+    if (held[0]) return { mark: 'diverged', entry: held[0] }
+    return expected.entries[0] && { mark: 'missing', entry: expected.entries[0] }
+  }
+
+  function read(node: string): Replica {
+    const [held, error] = [listHeld(node), findError(node)]
+    const [first] = held
+    const loss =
+      error ?? (discarded?.node === node ? ({ mark: 'lost', entry: discarded.entry } as const) : undefined)
+    const replica = {
+      isExpected: !error && isExpected(held),
+      mark: error?.mark,
+      detail: loss && describeError(loss, held),
+    }
+    if (first === undefined) return { ...replica, state: 'absent' }
+    const isOrigin = held.length === 1 && presenceAt(first, node, at)?.hops === 0
+    const state = !isExpected(held) ? 'stale' : isOrigin ? 'origin' : 'present'
+    return { ...replica, state, text: held.map(formatStored).join(', ') }
+  }
+
+  const label = sanitize(JSON.stringify(key))
+  return {
+    label,
+    entries,
+    exists: entries.some((entry) => getOriginTime(entry) <= at),
+    expected: formatExpected(expected),
+    isUndecided: expected.isUndecided,
+    notice:
+      discarded &&
+      describeDiscardedWrite(
+        discarded,
+        writes.findLast(({ entry }) => current.includes(entry)),
+        network,
+      ),
+    width,
+    read,
+    describeMark(mark, where, nodes) {
+      const [entry, ...others] = new Set(nodes.flatMap((node) => findError(node)?.entry ?? []))
+      if (mark === 'diverged') return `Nodes picked different winners for ${label}`
+      if (mark === 'wrong' && others.length > 0) return `The replicas of ${label} didn't converge on ${where}`
+      const subject =
+        entry && others.length === 0 ? `${label} = ${formatShort(entry)}` : `A write to ${label}`
+      return `${subject} ${conjugateMark(mark)} on ${where}`
+    },
+  }
+}
+
+/** The writes that the failed check allows to win. That holds only while the key has the writes that the check saw. */
+function listNamedWinners(entries: PropagatedValue[], { at, failure }: Moment): PropagatedValue[] {
+  const winners = entries.filter(({ value }) => failure?.check.winners?.includes(value))
+  const isWrittenBy = (entry: PropagatedValue, time: number) => (entry.written?.at ?? 0) <= time
+  const isOutdated = entries.some(
+    (entry) => isWrittenBy(entry, at) !== (winners.includes(entry) || isWrittenBy(entry, failure?.at ?? at)),
+  )
+  return isOutdated ? [] : winners
+}
+
+/** Of several writes that may win, the failed check knows the right one. Otherwise, one that no node holds has lost. */
+function pickWinner(
+  candidates: PropagatedValue[],
+  current: PropagatedValue[],
+  blamed: PropagatedValue | undefined,
+): ExpectedKey {
+  if (blamed && candidates.includes(blamed)) return { entries: [blamed], isUndecided: false }
+  const held = candidates.filter((entry) => current.includes(entry))
+  const entries = held.length > 0 ? held : candidates
+  return { entries, isUndecided: entries.length > 1 }
+}
+
+/** Whether the replica is still in the state that the failed check found to be wrong. */
+function contradictsCheck(node: string, key: string, held: PropagatedValue[], { failure }: Moment): boolean {
+  const comparison = findCauseStep(failure?.check.steps ?? [])?.comparison
+  if (comparison?.node !== node || comparison.subject !== key) return false
+  const wrong = comparison.rows.filter(({ role, value }) => role === 'has' && value !== undefined)
+  return (
+    wrong.length === held.length &&
+    wrong.every(({ value }) => held.some(({ record }) => isDeepStrictEqual(record?.value, value)))
+  )
+}
+
+/** The newest write, if it was acknowledged and no node holds it. Last-writer-wins allows that, but it's worth seeing. */
+function findDiscardedWrite(
+  writes: RegisterWrite[],
+  current: PropagatedValue[],
+  at: number,
+): RegisterWrite | undefined {
+  const newest = writes.at(-1)
+  if (!newest?.acknowledged || newest.acknowledged.at > at || current.includes(newest.entry)) return undefined
+  // A tie has no newer write, so either may rightly lose.
+  const isTie = writes.some(
+    (other) => other !== newest && other.timestamp && other.timestamp.ts === newest.timestamp?.ts,
+  )
+  return isTie || newest.isMerge ? undefined : newest
+}
+
+function describeDiscardedWrite(
+  lost: RegisterWrite,
+  survivor: RegisterWrite | undefined,
+  network: NetworkView,
+): string {
+  const describe = ({ entry, node, received }: RegisterWrite) => {
+    const skew = formatClockSkew(network, node, received.at)
+    return `${formatShort(entry)} (${node}${skew && `, clock ${skew}`})`
+  }
+  // Otherwise, it was lost in a crash or to a bug.
+  const isOutranked =
+    survivor && findSurvivingWrites([survivor, lost], false).every((write) => write !== lost)
+  return `Lost write: ${sanitize(lost.key)} = ${describe(lost)}${isOutranked ? ` lost to the older write ${describe(survivor)}` : ''}`
+}
+
+function formatExpected({ entries, isUndecided }: ExpectedKey): string {
+  if (isUndecided && entries.length > 2) return `one of ${entries.length} writes`
+  return entries.map(formatStored).join(isUndecided ? ' or ' : ', ')
+}
+
+const maxValueLength = 13
+
+/** Stored values tend to differ at the end. */
+function formatShort(entry: PropagatedValue): string {
+  const text = formatStored(entry)
+  return text.length > maxValueLength ? `...${text.slice(3 - maxValueLength)}` : text
+}
+
+function describeError({ mark, entry }: KeyError, held: PropagatedValue[]): string {
+  if (mark === 'lost' && held.includes(entry)) return `(lost another ${formatShort(entry)})`
+  return held.length === 1 && held[0] === entry ? `(${mark})` : `(${mark} ${formatShort(entry)})`
+}

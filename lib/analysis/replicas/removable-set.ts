@@ -1,0 +1,143 @@
+import { judgeElement, type Presence, type SetDeviation } from '../../rules/checks/sets/set-model.ts'
+import { findCauseStep } from '../../rules/checks/steps.ts'
+import type { RemovableSetSpec } from '../../simulator/trace/replica-spec.ts'
+import type { LocatedFailure } from '../propagation/failure.ts'
+import type { NetworkView } from '../propagation/network-view.ts'
+import {
+  findRemoval,
+  listRunningNodes,
+  type PresenceInterval,
+  type PropagatedValue,
+  presenceAt,
+} from '../propagation/propagation.ts'
+import { findMissingValue, findRepeat, isNamed } from './blame.ts'
+import {
+  describeElement,
+  type Element,
+  expectAfterAdds,
+  getRun,
+  listElements,
+  type Outcome,
+  summarizeElements,
+} from './elements.ts'
+import type { Mark, Moment, ReplicaItem, ReplicaModel } from './model.ts'
+
+/** The 2P-Set and the OR-Set. `judgeElement` is their reference model, as it is for their checks. */
+export function createRemovableSetModel(spec: RemovableSetSpec): ReplicaModel {
+  return {
+    noun: 'value',
+    listItems: (moment) =>
+      listElements(moment, spec.workload).map((element) =>
+        compareElement(element, expectElement(moment.network, spec, element), moment),
+      ),
+    summarize: (items, _running, everywhere) => summarizeElements(items, `as expected ${everywhere}`),
+  }
+}
+
+/** `deviations` are the moments at which a replica's state was impossible, however slowly gossip spreads. */
+type Expectation = { outcome: Outcome; deviations: SetDeviation[] }
+
+/** The model needs the happens-before relation of the whole run, which is too slow to compute for every frame. */
+const expectations = new WeakMap<PropagatedValue, Map<string, Expectation>>()
+
+const hasRemoves = ({ updates }: Element) => updates.some(({ kind }) => kind === 'remove')
+
+function expectElement(network: NetworkView, spec: RemovableSetSpec, element: Element): Expectation {
+  if (!hasRemoves(element)) return { outcome: expectAfterAdds(element), deviations: [] }
+  const { value, updates, next } = element
+  const { events } = network.trace
+  const changes = [...value.presence.values()]
+    .flat()
+    .flatMap(({ startId, endId = -1 }) => [events[startId], events[endId]])
+    .filter((event) => event?.kind === 'learn' || event?.kind === 'forget')
+    .filter(({ id }) => id < (next?.arrival.id ?? Infinity))
+    .sort((a, b) => a.id - b.id)
+  const cache = expectations.get(value) ?? new Map<string, Expectation>()
+  const key = [updates.length, updates.filter(({ ack }) => ack).length, changes.length].join()
+  const cached = cache.get(key)
+  if (cached) return cached
+  const { outcome, deviations } = judgeElement(getRun(network), spec, {
+    value: value.value,
+    updates,
+    changes,
+  })
+  const expectation: Expectation = { outcome: outcome ?? 'either', deviations }
+  expectations.set(value, cache.set(key, expectation))
+  return expectation
+}
+
+/** The node that the failed check found to be wrong about its element, and the state that it expected there. */
+function findBlame(failure: LocatedFailure): { node: string | undefined; expected: Presence } | undefined {
+  const { check, value, at } = failure
+  const row = findCauseStep(check.steps ?? [])?.comparison?.rows.find(({ role }) => role === 'expected')
+  if (row?.element === 'absent') return { node: failure.node, expected: 'absent' }
+  if (row === undefined) {
+    const overdue = check.steps?.findLast(({ kind }) => kind === 'missing')
+    // If two sets merely disagree, the one that lacks the element may be the correct one.
+    if (overdue === undefined) return undefined
+    const node = overdue.link?.to ?? overdue.node ?? ''
+    if (value && presenceAt(value, node, at)) return { node, expected: 'absent' }
+  }
+  return { node: findMissingValue(failure)?.node, expected: 'present' }
+}
+
+function compareElement(element: Element, { outcome, deviations }: Expectation, moment: Moment): ReplicaItem {
+  const { network, at, failure } = moment
+  const { value, deadline } = element
+  const { propagation } = network
+  const blame = failure?.value === value ? findBlame(failure) : undefined
+  const isBlamed = (node: string, expected: Presence) =>
+    isNamed(failure, value.value, node) || (blame?.node === node && blame.expected === expected)
+  const findDeviation = (node: string, expected: Presence, sinceId = 0) =>
+    deviations.find(
+      ({ event, ...other }) =>
+        other.node === node && other.expected === expected && event.id >= sinceId && event.at <= at,
+    )
+
+  function markPresent(node: string, { from, startId }: PresenceInterval): Mark | undefined {
+    if (failure?.check.value === value.value && findRepeat(failure, node)) return 'duplicated'
+    if (outcome === 'unwritten') return 'wrong'
+    if (outcome === 'present') {
+      const missedCheck = failure && isNamed(failure, value.value, node) && from > failure.at
+      return missedCheck || (from > deadline && !hasRemoves(element)) ? 'late' : undefined
+    }
+    const deviation = findDeviation(node, 'absent', startId)
+    if (deviation) return deviation.update || deviation.reason === 'not-added' ? 'wrong' : 'resurrected'
+    if (outcome !== 'absent' || !(at >= deadline || isBlamed(node, 'absent'))) return undefined
+    return findRemoval(propagation, value, node, at)?.isCrash === false ? 'resurrected' : 'wrong'
+  }
+
+  function markAbsent(node: string): Mark | undefined {
+    const isOwed = outcome === 'either' && isBlamed(node, 'present') && !hasRemoves(element)
+    if (outcome !== 'present' && !isOwed) return undefined
+    const removal = findRemoval(propagation, value, node, at)
+    if (
+      findDeviation(node, 'present', removal?.eventId) ||
+      (removal?.isCrash === false && !hasRemoves(element))
+    )
+      return 'lost'
+    if (at < deadline && !isBlamed(node, 'present')) return undefined
+    if (removal) return 'lost'
+    const arrival = value.presence.get(node)?.find(({ from }) => from > at)
+    return arrival && markPresent(node, arrival) === 'late' ? 'late' : 'missing'
+  }
+
+  function isExpected(isPresent: boolean): boolean {
+    if (outcome !== 'either') return outcome === (isPresent ? 'present' : 'absent')
+    // Either state is correct, provided that the nodes agree on it.
+    return listRunningNodes(propagation, at).every(
+      (node) => Boolean(presenceAt(value, node, at)) === isPresent,
+    )
+  }
+
+  return {
+    ...describeElement(element, outcome, at),
+    read(node) {
+      const interval = presenceAt(value, node, at)
+      if (interval === undefined)
+        return { state: 'absent', isExpected: isExpected(false), mark: markAbsent(node) }
+      const state = outcome === 'absent' ? 'stale' : interval.hops === 0 ? 'origin' : 'present'
+      return { state, isExpected: isExpected(true), mark: markPresent(node, interval) }
+    },
+  }
+}

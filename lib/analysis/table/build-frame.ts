@@ -1,0 +1,196 @@
+import { formatDuration } from '../../common/format.ts'
+import { formatClockSkew } from '../propagation/active-faults.ts'
+import type { LocatedFailure } from '../propagation/failure.ts'
+import type { NetworkView } from '../propagation/network-view.ts'
+import type { PropagatedValue } from '../propagation/propagation.ts'
+import { compareReplicas, type ReplicaComparison } from '../replicas/compare.ts'
+import { type ComparedItem, marks } from '../replicas/model.ts'
+import { getReplicaModel } from '../replicas/models.ts'
+import { expectedColumn, listItemColumns, listNodeColumns, totalColumn } from './columns.ts'
+import { type FrameCell, type FrameColumn, type FrameRow, type TableFrame, toFrameCell } from './frame.ts'
+import { writeHeadline } from './headline.ts'
+import { getLatencyStep, measureLatency } from './latency.ts'
+import { describePartition, listNodeLines } from './nodes.ts'
+import { describeOmittedItems, describeOmittedNodes, pickItems, sliceAround } from './window.ts'
+
+export type FrameOptions = {
+  failure?: LocatedFailure | undefined
+  /** The frame windows its rows to this many, counting dividers. It has one more if that leaves none out. */
+  maxRows?: number
+  /** Overrides the layout that suits the run. A row per node also shows each node's traffic. */
+  rows?: 'items' | 'nodes' | undefined
+  /** The selection, which stays in view. An item is given by one of its values, or by its label. */
+  node?: string | undefined
+  item?: PropagatedValue | string | undefined
+  /** Keeps the newest and the worst values in view, instead of the selected one. */
+  isFollowing?: boolean | undefined
+  /** Limits the table to the run's first items. */
+  itemCount?: number | undefined
+}
+
+const maxLabeledNodes = 9
+/** Printed output has no height, but a thousand rows or columns would help no one. */
+const maxLines = 50
+
+export const isCompactRun = ({ trace }: NetworkView) => trace.plan.nodes.length > maxLabeledNodes
+
+/** Whether the run's table has a row for each value, key or member, and not for each node. */
+export function hasItemRows(network: NetworkView): boolean {
+  return isCompactRun(network) || getReplicaModel(network.trace.plan)?.isWriteOnce === true
+}
+
+/** Compares the replicas with their model at the simulated time `at`. The run must have replica state. */
+export function buildTableFrame(network: NetworkView, at: number, options: FrameOptions = {}): TableFrame {
+  const whole = compareReplicas(network, at, options.failure)
+  const comparison = { ...whole, items: whole.items.slice(0, options.itemCount) }
+  const { items } = comparison
+  const selected = items.find(
+    ({ label, entries }) => label === options.item || entries.some((entry) => entry === options.item),
+  )
+  const rank = (item: ComparedItem) => (item === selected ? -1 : marks.indexOf(item.marked?.mark ?? 'late'))
+  const marked = items.filter((item) => item.marked).sort((a, b) => rank(a) - rank(b))
+  const { rows = hasItemRows(network) ? 'items' : 'nodes', maxRows = maxLines } = options
+  const layOut = rows === 'items' ? layOutByItem : layOutByNode
+  return {
+    headline: writeHeadline(comparison, marked, items.length < whole.items.length),
+    marks: marked.flatMap(({ label, marked: found }) => (found ? { label, ...found } : [])),
+    partition: describePartition(network, at),
+    ...layOut(comparison, {
+      ...options,
+      maxRows: Math.max(1, Math.min(maxRows, maxLines)),
+      selected,
+      marked,
+    }),
+  }
+}
+
+type Layout = Omit<TableFrame, 'headline' | 'marks' | 'partition'>
+
+type LayoutOptions = FrameOptions & {
+  maxRows: number
+  selected: ComparedItem | undefined
+  marked: ComparedItem[]
+}
+
+const maxLabelWidth = 12
+const maxTextWidth = 24
+const symbolWidth = '* '.length
+
+function layOutByItem(comparison: ReplicaComparison, options: LayoutOptions): Layout {
+  const { network, at, model, items } = comparison
+  const { selected, marked, isFollowing } = options
+  const nodes = listNodeLines(network, at, options.node ?? marked[0]?.marked?.nodes[0])
+  const isCompact = isCompactRun(network)
+  const cellWidth = isCompact
+    ? 1
+    : items.reduce((widest, item) => Math.max(widest, measureCell(comparison, item)), 2)
+  const summaries = listItemColumns(comparison)
+  const shown = pickItems(comparison, options)
+  const stepMs = getLatencyStep(comparison)
+  return {
+    corner: model.noun,
+    labelWidth: Math.min(
+      maxLabelWidth,
+      items.reduce((widest, { label }) => Math.max(widest, label.length), 0),
+    ),
+    columns: [
+      ...nodes.map((node) => ({ ...node, width: cellWidth })),
+      ...summaries.map(({ column }) => column),
+    ],
+    rows: shown.map((item) => ({
+      label: item.label,
+      isSelected: item === selected && !isFollowing,
+      cells: [
+        ...nodes.map(({ label }) => buildCell(comparison, item, label)),
+        ...summaries.map(({ getCell }) => (item.exists ? getCell(item) : {})),
+      ],
+    })),
+    isCompact,
+    omittedColumns: [0, 0],
+    omittedRows: describeOmittedItems(comparison, shown),
+    caption: isCompact && stepMs ? `1-9 latency in ${formatDuration(stepMs)} steps` : undefined,
+  }
+}
+
+function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): Layout {
+  const { network, at, items } = comparison
+  const { maxRows, marked, isFollowing } = options
+  const focus =
+    (isFollowing ? marked[0] : undefined) ??
+    options.selected ??
+    marked[0] ??
+    items.findLast(({ exists }) => exists)
+  const { before, visible, after } = sliceAround(items, focus ? items.indexOf(focus) : 0, maxLines)
+  const summaries = listNodeColumns(comparison, options.rows === 'nodes')
+  const allNodes = listNodeLines(network, at, options.node)
+  // Two rows are summaries.
+  const room = Math.max(1, maxRows - (allNodes.length + 1 <= maxRows ? 1 : 2))
+  const hasDividers = allNodes.length + allNodes.filter(({ divider }) => divider).length <= room
+  const focusNode = options.node ?? focus?.marked?.nodes[0]
+  const nodes = sliceAround(
+    allNodes,
+    allNodes.findIndex(({ label }) => label === focusNode),
+    room,
+  )
+  const buildSummaryRow = ({ column, getCell }: ReturnType<typeof totalColumn>): FrameRow => ({
+    label: column.label,
+    isSummary: true,
+    cells: visible.map((item) => (item.exists ? getCell(item) : {})),
+  })
+  const nodeRows = nodes.visible.map(
+    (node): FrameRow => ({
+      ...node,
+      label: `${node.label} ${formatClockSkew(network, node.label, at)}`.trimEnd(),
+      divider: hasDividers ? node.divider : undefined,
+      cells: [
+        ...visible.map((item) => buildCell(comparison, item, node.label)),
+        ...summaries.map(({ getCell }) => getCell(node.label)),
+      ],
+    }),
+  )
+  const rows = [
+    buildSummaryRow(expectedColumn(comparison)),
+    ...nodeRows,
+    buildSummaryRow(totalColumn(comparison)),
+  ]
+  const itemColumns = visible.map(
+    (item): FrameColumn => ({
+      label: item.label,
+      isSelected: item === focus,
+      width: Math.max(
+        measureCell(comparison, item),
+        Math.min(item.width, maxTextWidth),
+        Math.min(item.label.length, maxLabelWidth),
+      ),
+      grows: comparison.model.hasText === true,
+    }),
+  )
+  return {
+    corner: 'node',
+    labelWidth: Math.max(...rows.map(({ label }) => label.length)),
+    columns: [...itemColumns, ...summaries.map(({ column }) => column)],
+    rows: rows.slice(0, Math.max(2, maxRows + 1)),
+    isCompact: false,
+    omittedColumns: [before, after],
+    caption: rows.some(({ cells }) => cells.some(({ detail }) => detail))
+      ? comparison.model.detailLegend
+      : undefined,
+    omittedRows: describeOmittedNodes(nodes.before, nodes.after),
+  }
+}
+
+function measureCell(comparison: ReplicaComparison, { width }: ComparedItem): number {
+  if (getLatencyStep(comparison)) return symbolWidth + '999 ms'.length
+  return comparison.model.hasText ? symbolWidth + Math.min(width, maxTextWidth) : 1
+}
+
+function buildCell(comparison: ReplicaComparison, item: ComparedItem, node: string): FrameCell {
+  const position = comparison.running.indexOf(node)
+  if (position === -1) return { state: 'down', status: 'pending' }
+  const replica = item.replicas[position]
+  if (replica === undefined) return {}
+  return {
+    ...toFrameCell(replica),
+    ...(replica.state === 'present' && measureLatency(comparison, item, node)),
+  }
+}

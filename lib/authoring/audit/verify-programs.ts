@@ -1,0 +1,217 @@
+import path from 'node:path'
+import { mistakeFile } from '../../course/study/key-mistakes.ts'
+import { listPrograms, solutionFile } from '../../course/track/solutions.ts'
+import type { Task } from '../../course/track/task.ts'
+import { grade, gradeRuns } from '../../grading/grade/grade.ts'
+import type { GradeEvent } from '../../report/grade-event.ts'
+import type { Report } from '../../report/report.ts'
+import type { Step } from '../../rules/checks/steps.ts'
+import { loadGrader } from '../../rules/grader/load-grader.ts'
+import { planRuns } from '../../rules/grader/planned-runs.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { buildConfusionMatrix, type ConfusionMatrix } from './confusion-matrix.ts'
+
+export type VerifyOptions = {
+  root: string
+  /** How many seeds each correct program must pass with. 1 selects a quick mode that runs fewer plans. */
+  seeds: number
+  sandbox: ProgramRunner
+  now(): number
+  /** Called after each program is graded. */
+  onProgram?: (text: string) => void
+}
+
+type TaskVerification = {
+  stub: StubResult
+  solution: CorrectProgramResult
+  variants: CorrectProgramResult[]
+  mistakes: BuggyProgramResult[]
+  confusion: ConfusionMatrix
+}
+
+export type StubResult = { task: string; failed: boolean; failedAsExpected: boolean; message: string }
+
+export type CorrectProgramResult = {
+  task: string
+  file: string
+  passed: boolean
+  seeds: number
+  stars: number
+  /** Slugs of falsely diagnosed mistakes. Should be empty. */
+  diagnoses: string[]
+  message: string
+}
+
+export type BuggyProgramResult = {
+  task: string
+  slug: string
+  failed: boolean
+  /** Whether the primary diagnosis is `slug`. */
+  isDiagnosed: boolean
+  /** Whether the steps of every failed check agree with the trace. */
+  stepsValid: boolean
+  /** All diagnosed slugs, primary first. */
+  diagnoses: string[]
+  message: string
+}
+
+/** The error text that stubs reply with, unless the grader sets `expectedStubFailure`. */
+const stubErrorText = 'Not written yet'
+
+export async function verifyPrograms(task: Task, options: VerifyOptions): Promise<TaskVerification> {
+  const { root, seeds, sandbox, now, onProgram = () => {} } = options
+  const isQuick = seeds === 1
+  const grader = await loadGrader(root, task)
+  const getGradeOptions = (file: string, seed: number) => ({ task, grader, file, seed, sandbox, now })
+
+  const verifyStub = async (): Promise<StubResult> => {
+    const { report, featuredRun } = await grade(getGradeOptions(path.join(task.folder, 'stub.ts'), 1))
+    const message = getFailureMessage(report)
+    onProgram(`${task.number} stub`)
+    const failed = report.verdict !== 'passed'
+    const failedAsExpected =
+      grader.expectedStubFailure === undefined
+        ? (featuredRun?.events ?? []).some(
+            (event) => event.kind === 'send' && String(event.body.text).includes(stubErrorText),
+          )
+        : report.checks.some(({ id, status }) => id === grader.expectedStubFailure && status === 'failed')
+    return { task: task.number, failed, failedAsExpected, message }
+  }
+
+  const verifyCorrect = async (file: string): Promise<CorrectProgramResult> => {
+    let stars = Number.POSITIVE_INFINITY
+    for (let seed = 1; seed <= seeds; seed++) {
+      const runs = planRuns(grader, seed)
+      const selectedRuns = isQuick
+        ? runs.slice(0, grader.scenarios.filter((scenario) => scenario.seeds !== 0).length)
+        : runs
+      const { report } = await gradeRuns(getGradeOptions(file, seed), selectedRuns)
+      stars = Math.min(stars, report.stars)
+      // Grading ignores an unfair plan, but its author should fix the generator or the check.
+      const unfair = report.notes?.find(({ id }) => id === 'unfair-runs')
+      if (unfair)
+        return {
+          task: task.number,
+          file,
+          passed: false,
+          seeds: seed,
+          stars,
+          diagnoses: [],
+          message: unfair.message,
+        }
+      if (report.verdict === 'passed' && report.mistakes.length === 0) continue
+      const [diagnoses, message] = [getMistakeSlugs(report), getFailureMessage(report)]
+      return { task: task.number, file, passed: false, seeds: seed, stars, diagnoses, message }
+    }
+    onProgram(`${task.number} ${path.basename(file)}`)
+    return { task: task.number, file, passed: true, seeds, stars, diagnoses: [], message: '' }
+  }
+
+  // Skips shrinking, which is slow and affects neither the verdict nor the diagnosis.
+  const verifyBuggy = async (file: string): Promise<BuggyProgramResult> => {
+    const slug = path.parse(file).name
+    const runs = planRuns(grader, 1)
+    const stepDefects = new Set<string>()
+    const onEvent = (event: GradeEvent) => {
+      if (event.kind !== 'run') return
+      for (const { id, reason, steps = [] } of event.failed) {
+        const defect = validateSteps(steps, event.trace)
+        if (defect !== undefined) stepDefects.add(`Invalid steps in ${id} (${reason}): ${defect}.`)
+      }
+    }
+    const { report } = await gradeRuns({ ...getGradeOptions(file, 1), onEvent }, runs)
+    const [failed, diagnoses] = [report.verdict !== 'passed', getMistakeSlugs(report)]
+    onProgram(`${task.number} ${slug}`)
+    const stepsValid = stepDefects.size === 0
+    const message = stepsValid ? getFailureMessage(report) : [...stepDefects].join(' ')
+    return {
+      task: task.number,
+      slug,
+      failed,
+      isDiagnosed: diagnoses[0] === slug,
+      stepsValid,
+      diagnoses,
+      message,
+    }
+  }
+
+  const stub = await verifyStub()
+  const solution = await verifyCorrect(solutionFile(task))
+  const variants: CorrectProgramResult[] = []
+  const variantFiles = listPrograms(task, 'variants').slice(0, isQuick ? 1 : undefined)
+  for (const file of variantFiles) variants.push(await verifyCorrect(file))
+
+  // Every mistake needs an example program, unless another task has it, and every such program needs a mistake.
+  const files = new Map(listPrograms(task, 'mistakes').map((file) => [path.parse(file).name, file]))
+  const declared = grader.mistakes.flatMap(({ slug, exampleTask = task.number }) =>
+    exampleTask === task.number ? slug : [],
+  )
+  const mistakes: BuggyProgramResult[] = []
+  for (const slug of new Set([...declared, ...files.keys()])) {
+    const file = files.get(slug)
+    if (file !== undefined && declared.includes(slug)) mistakes.push(await verifyBuggy(file))
+    else {
+      const message =
+        file === undefined
+          ? `No program makes this mistake: write ${path.relative(root, mistakeFile(task, slug))}.`
+          : `The grader doesn't declare this mistake: define it in ${path.relative(root, path.join(task.folder, 'mistakes.ts'))}.`
+      mistakes.push({
+        task: task.number,
+        slug,
+        failed: false,
+        isDiagnosed: false,
+        stepsValid: true,
+        diagnoses: [],
+        message,
+      })
+    }
+  }
+  const verified = mistakes.filter(({ slug }) => files.has(slug) && declared.includes(slug))
+  const confusion = buildConfusionMatrix(
+    task.number,
+    verified.map(({ slug }) => slug),
+    [
+      ...verified.map(({ slug, diagnoses }) => ({ program: slug, expected: slug, diagnoses })),
+      ...[solution, ...variants].map(({ file, diagnoses }) => ({
+        program: path.basename(file),
+        expected: null,
+        diagnoses,
+      })),
+    ],
+  )
+  return { stub, solution, variants, mistakes, confusion }
+}
+
+function getMistakeSlugs({ mistakes }: Report): string[] {
+  return mistakes.map(({ slug }) => slug)
+}
+
+function getFailureMessage({ fatalError, checks }: Report): string {
+  return fatalError || (checks.find(({ status, required }) => status === 'failed' && required)?.message ?? '')
+}
+
+export type StepDefect =
+  | 'no-anchor'
+  | 'out-of-order'
+  | 'unknown-event'
+  | 'wrong-time'
+  | 'wrong-node'
+  | 'wrong-link'
+
+/** Checks a finding's steps against the trace that they explain. `dev check` does this for every known mistake. */
+export function validateSteps(steps: Step[], { events, plan }: Trace): StepDefect | undefined {
+  if (!steps.some(({ eventId, kind }) => eventId !== undefined || kind === 'missing')) return 'no-anchor'
+  for (const [index, { at, eventId, node, link }] of steps.entries()) {
+    if (!(at >= (steps[index - 1]?.at ?? 0))) return 'out-of-order'
+    if (node !== undefined && !plan.nodes.includes(node)) return 'wrong-node'
+    if (eventId === undefined) continue
+    const event = events[eventId]
+    if (event === undefined) return 'unknown-event'
+    if (event.at !== at) return 'wrong-time'
+    const involved = 'src' in event ? [event.src, event.dest] : 'node' in event ? [event.node] : []
+    if (node !== undefined && !involved.includes(node)) return 'wrong-node'
+    if (link !== undefined && (link.from !== involved[0] || link.to !== involved[1])) return 'wrong-link'
+  }
+  return undefined
+}

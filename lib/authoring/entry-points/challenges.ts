@@ -1,0 +1,5 @@
+// `#challenges`, the entry point for a task's challenges.ts. CONTRIBUTING.md has an example.
+
+export { attack, listPairs } from '../../playground/challenges/attack-steps.ts'
+export { leavesGap, notMet } from '../../playground/challenges/goals.ts'
+export type { Challenge } from '../../rules/grader/challenge.ts'

@@ -1,0 +1,97 @@
+// `#scenarios`, an entry point for exercises: topologies, workloads, faults and seeded randomness.
+
+export type { ReplySchemas } from '../../rules/checks/requests/replies.ts'
+export type { ScriptStep } from '../../rules/checks/requests/script.ts'
+export type { CoverageGoal, Scenario, ScheduleSpace } from '../../rules/grader/grader.ts'
+export {
+  broadcastContract,
+  broadcastDefaults,
+  broadcastObserver,
+  broadcastReplySchemas,
+  broadcastStep,
+  buildStorageScript,
+  edgeCaseValues,
+  readStep,
+} from '../../rules/scenarios/broadcast.ts'
+export {
+  type ClientRequest,
+  definePlans,
+  type PlanSetup,
+  scriptSetup,
+  sendToAll,
+} from '../../rules/scenarios/define-plans.ts'
+export type { FaultModel } from '../../rules/scenarios/fault-model.ts'
+export type { FaultSchedule } from '../../rules/scenarios/fault-schedule.ts'
+export type { Swarm } from '../../rules/scenarios/generated.ts'
+export { generatedScenario } from '../../rules/scenarios/generated.ts'
+export {
+  type HistoryRequest,
+  isolatedSetup,
+  permutations,
+  withDuplicates,
+} from '../../rules/scenarios/isolated.ts'
+export { drawKeySlots } from '../../rules/scenarios/key-slots.ts'
+export {
+  createLimitRuns,
+  type LimitRuns,
+  type LimitScript,
+  sampleKeys,
+} from '../../rules/scenarios/limit-runs.ts'
+export {
+  isolateAll,
+  isolateNode,
+  majoritiesRing,
+  partition,
+  partitionBetween,
+  partitionInHalf,
+  partitionOneWay,
+} from '../../rules/scenarios/partitions.ts'
+export {
+  broadcastRequest,
+  configureRequest,
+  evenlySpacedTimes,
+  periodicContract,
+  periodicDefaults,
+  periodicReplySchemas,
+  randomBroadcasts,
+  readRequest,
+} from '../../rules/scenarios/periodic.ts'
+export { randomGraph, randomTree } from '../../rules/scenarios/random-graph.ts'
+export {
+  convergeWithinMs,
+  elementsObserver,
+  replicaCaps,
+  replicaDefaults,
+  replicaFaultModel,
+  replicaIds,
+  replicaLossRate,
+  replyWithinMs,
+} from '../../rules/scenarios/replicas.ts'
+export { drawOperationMix, type RequestSlot } from '../../rules/scenarios/request-slots.ts'
+export {
+  drawLogUniform,
+  pickRandom,
+  randInt,
+  randomDistinctValues,
+  times,
+  toShuffled,
+} from '../../rules/scenarios/sampling.ts'
+export { generatedSetScenarios } from '../../rules/scenarios/sets.ts'
+export {
+  fullMeshTopology,
+  gridTopology,
+  lineTopology,
+  nodeIds,
+  rectangularGridTopology,
+  ringTopology,
+  starTopology,
+} from '../../rules/scenarios/topologies.ts'
+export {
+  observeVersions,
+  repairContexts,
+  VersionedWorkload,
+  versionsContract,
+  versionsReplySchemas,
+} from '../../rules/scenarios/versions.ts'
+export { backlogScenario, type ReplicaWrite, twoReplicaScenarios } from '../../rules/scenarios/writes.ts'
+export { createRng, type Rng } from '../../simulator/random.ts'

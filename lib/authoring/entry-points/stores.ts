@@ -1,0 +1,42 @@
+// `#stores`, an entry point for tasks that replicate a key-value store or a counter.
+
+export { getDelta, sumDeltas } from '../../analysis/replicas/counter.ts'
+export { describeDeviation } from '../../rules/checks/deviation.ts'
+export { compareKey } from '../../rules/checks/state-comparison.ts'
+export {
+  describeStoreChange,
+  describeWrite,
+  explainMissingWrite,
+  findSearchToken,
+  formatKeyValue,
+} from '../../rules/checks/store/explain.ts'
+export {
+  type EntrySpan,
+  getStoreHistory,
+  getWritesByEntry,
+  type StoreEntry,
+} from '../../rules/checks/store/history.ts'
+export { findUnreadableStore, isKeyNotFound } from '../../rules/checks/store/replies.ts'
+export {
+  type ConflictMode,
+  parseReadVersions,
+  type VersionedValue,
+} from '../../rules/checks/store/versions.ts'
+export {
+  compareEntries,
+  findVersionedWrites,
+  hasSeenWrite,
+  isLwwMode,
+  type VersionedWrite,
+} from '../../rules/checks/store/write-order.ts'
+export { checkCausalPaths } from '../../rules/checks/values/causal-paths.ts'
+export {
+  areVectorsEqual,
+  dominates,
+  findMaximalVersions,
+  formatVector,
+  getVectorEntry,
+  isVersionVector,
+  mergeVectors,
+  type VersionVector,
+} from '../../simulator/protocol/version-vector.ts'

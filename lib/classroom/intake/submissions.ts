@@ -1,0 +1,174 @@
+import { posix } from 'node:path'
+import { groupBy } from '../../common/collections.ts'
+import { allTasks, type Track } from '../../course/track/load.ts'
+import type { Task } from '../../course/track/task.ts'
+import type { ClassAttempt } from '../records/records.ts'
+import { limitSkipped, mayHideProgram, type SkippedFile, shortenPath } from '../records/skipped.ts'
+import { describeUnsupported } from '../records/unsupported.ts'
+import {
+  assignRoles,
+  type FileRole,
+  findModules,
+  findRepairedTask,
+  hasToolingName,
+  isTooling,
+  listNamedTasks,
+  matchTask,
+  restoreName,
+} from './file-roles.ts'
+import { isProgram, type NamedFile, type SubmittedFile } from './inventory.ts'
+import type { LearnerFiles } from './learner-files.ts'
+import { SourceReader } from './source-reader.ts'
+
+/** A learner's program for a task, or the reason there is none to grade. */
+export type ClassSubmission = { learner: LearnerFiles; task: Task } & Pick<ClassAttempt, 'intake'> & Selection
+
+/** One submission for each task, and the role of each file. */
+export type Intake = { files: LearnerFiles; submissions: ClassSubmission[]; roles: Map<NamedFile, FileRole> }
+
+type Selection = { kind: 'program'; program: SubmittedFile } | { kind: 'missing' | 'refused'; why: string }
+
+const maxRecordedHashes = 100
+
+/** The tasks that a learner's files are named after or mapped to. */
+export function findSubmittedTasks(learner: LearnerFiles, track: Track): Set<Task> {
+  const work = learner.files.filter(
+    ({ name, isAlias }) => !isAlias && (isProgram(name) || describeUnsupported(name)),
+  )
+  const named = work.flatMap(({ name }) => matchFileOrFolder(name, track) ?? [])
+  return new Set([...named, ...(learner.mapped?.keys() ?? [])])
+}
+
+/**
+ * Picks one learner's program for each task, and accounts for the other files. With `acceptsAnyName`, a program needn't
+ * be named after its task.
+ */
+export function selectSubmissions(
+  learner: LearnerFiles,
+  tasks: Task[],
+  track: Track,
+  { acceptsAnyName }: { acceptsAnyName: boolean },
+): Intake {
+  const reader = new SourceReader()
+  const selections = placePrograms(learner, acceptsAnyName ? tasks : [], track, reader)
+  const roles = assignRoles(learner, listPlaced(selections), track, reader)
+  const listFiles = (role: FileRole) =>
+    [...roles.keys()]
+      .filter((file) => roles.get(file) === role)
+      .map((file) => ({ ...file, named: listNamedTasks(file, track) }))
+  const [unplaced, stubs] = [listFiles('unplaced'), listFiles('stub')]
+  const placed = [...listFiles('placed'), ...listFiles('module')]
+    .slice(0, maxRecordedHashes)
+    .flatMap((file) => reader.inspect(file).hash ?? [])
+  const submissions = tasks.map((task): ClassSubmission => {
+    const selection = selections.get(task)
+    if (selection && learner.mapped?.has(task)) return { learner, task, ...selection }
+    const named = unplaced.find((file) => file.named.includes(task))
+    const rival = named ?? unplaced.find((file) => file.named.length === 0)
+    const unread = learner.skipped.find((file) =>
+      mayHideProgram(file, { hasProgram: selection !== undefined }),
+    )
+    const doubt = unread
+      ? `${shortenPath(unread.path)} was skipped (${unread.reason}), and may hold the program for this task.`
+      : rival && describeUnplaced(rival, task, learner)
+    if (selection) return { learner, task, ...selection, intake: { doubt } }
+    if (doubt)
+      return {
+        learner,
+        task,
+        kind: 'refused',
+        why: doubt,
+        intake: { unplaced: rival && reader.inspect(rival).hash },
+      }
+    const stub = stubs.find(
+      (file) => file.named.includes(task) || (acceptsAnyName && file.named.length === 0),
+    )
+    const reason = stub
+      ? `${shortenPath(stub.path)} is the unchanged stub`
+      : 'no file is a program for this task'
+    const why = learner.files.length === 0 ? 'Not submitted.' : `Not submitted: ${reason}.`
+    return { learner, task, kind: 'missing', why, intake: { placed } }
+  })
+  return { files: learner, submissions, roles }
+}
+
+/** A bounded list of the files that grading didn't use. */
+export function listUnusedFiles({ files, roles }: Intake, isUsed: (path: string) => boolean): SkippedFile[] {
+  const listed = new Map(files.skipped.map((file) => [file.path, file]))
+  const setAside = new Set(files.setAside)
+  for (const [file, role] of roles) {
+    const { path, name } = file
+    if (listed.has(path)) continue
+    if (role === 'unplaced' || role === 'stub') listed.set(path, { path, reason: role })
+    else if (!setAside.has(file) && !isUsed(path))
+      listed.set(path, { path, reason: isProgram(name) ? 'unused' : 'unsupported' })
+  }
+  return limitSkipped([...listed.values()])
+}
+
+/** Covers the whole track, so that last week's program isn't mistaken for this week's. `openTasks` accept any name. */
+function placePrograms(
+  learner: LearnerFiles,
+  openTasks: Task[],
+  track: Track,
+  reader: SourceReader,
+): Map<Task, Selection> {
+  const programs = learner.files
+    .filter(({ name, isAlias }) => isProgram(name) && !isAlias && !findRepairedTask(name))
+    .filter((file) => !reader.inspect(file).isStub && !isTooling(file, reader))
+  const byTask = groupBy(programs, ({ name }) => matchFileOrFolder(name, track))
+  const selections = new Map<Task, Selection>()
+  const place = (task: Task, candidates: SubmittedFile[] = []) => {
+    const fitting = candidates.filter((file) => (matchTask(restoreName(file.name), track) ?? task) === task)
+    const selection = select(learner.mapped?.get(task) ?? fitting, track, reader)
+    if (selection) selections.set(task, selection)
+  }
+  for (const task of allTasks(track)) place(task, byTask.get(task))
+  const modules = findModules(listPlaced(selections), learner.files, reader)
+  const unnamed = byTask
+    .get(undefined)
+    ?.filter((file) => !modules.has(file.path) || reader.inspect(file).isEntryPoint)
+  for (const task of openTasks) if (!selections.has(task)) place(task, unnamed)
+  return selections
+}
+
+function listPlaced(selections: Map<Task, Selection>): SubmittedFile[] {
+  return [...selections.values()].flatMap((selection) =>
+    selection.kind === 'program' ? selection.program : [],
+  )
+}
+
+function select(candidates: SubmittedFile[], track: Track, reader: SourceReader): Selection | undefined {
+  // A file that loses a tie-break is unplaced, so a wrong choice can't cause a zero.
+  const preferences: ((file: SubmittedFile) => boolean)[] = [
+    ({ name }) => matchTask(name, track) !== undefined,
+    ({ name }) => !hasToolingName(name),
+    (file) => reader.inspect(file).isEntryPoint,
+    ({ isArchived }) => !isArchived,
+  ]
+  const [program, ...otherMatches] = preferences.reduce((files, isPreferred) => {
+    const preferred = files.filter(isPreferred)
+    return preferred.length > 0 ? preferred : files
+  }, candidates)
+  if (program === undefined) return undefined
+  const problem = describeUnsupported(program.name)
+  if (problem) return { kind: 'refused', why: `${shortenPath(program.path)} ${problem}` }
+  if (otherMatches.length === 0) return { kind: 'program', program }
+  const paths = [program, ...otherMatches].slice(0, 3).map(({ path }) => shortenPath(path))
+  return {
+    kind: 'refused',
+    why: `${otherMatches.length + 1} files match, including ${paths.join(', ')}. Choose one with --map.`,
+  }
+}
+
+function describeUnplaced({ path, name }: NamedFile, { number }: Task, { files }: LearnerFiles): string {
+  const isMappable = isProgram(name) && files.some((file) => file.path === path)
+  const problem =
+    describeUnsupported(name) ??
+    `wasn't graded, and may be the program for this task. Submit one program, named like ${number}.ts.${isMappable ? ' In a class, the teacher can also choose one with --map.' : ''}`
+  return `${shortenPath(path)} ${problem}`
+}
+
+function matchFileOrFolder(path: string, track: Track): Task | undefined {
+  return matchTask(path, track) ?? matchTask(posix.dirname(path), track)
+}

@@ -1,0 +1,153 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { UserError } from '../../../common/user-error.ts'
+import { loadTrack } from '../../../course/track/load.ts'
+import { findPackageRoot } from '../../../course/track/root.ts'
+import { solutionFile } from '../../../course/track/solutions.ts'
+import { findEditor, noEditorMessage } from '../../../course/workspace/editor.ts'
+import { locateWorkspace } from '../../../course/workspace/find.ts'
+import { findJournalDamage, type JournalDamage, journalPath } from '../../../course/workspace/journal.ts'
+import { locateStatelessWorkspace, noWorkspaceMessage } from '../../../course/workspace/learner.ts'
+import { inspectLink } from '../../../course/workspace/link.ts'
+import { statePath } from '../../../course/workspace/workspace.ts'
+import { writeFileAtomic } from '../../../course/workspace/write-file-atomic.ts'
+import { detectIsolation } from '../../../runtime/isolation/bubblewrap.ts'
+import type { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
+import type { RunEnd } from '../../../simulator/trace/event.ts'
+
+/** The result of one `workbench doctor` check. A `note` is informational and doesn't count as a failure. */
+export type HealthStatus = { kind: 'ok' | 'note' | 'error'; text: string }
+
+export function checkNodeVersion(): HealthStatus {
+  const { engines } = JSON.parse(readFileSync(join(findPackageRoot(), 'package.json'), 'utf8'))
+  const required = engines.node.replace('>=', '')
+  const newEnough = process.versions.node.localeCompare(required, 'en', { numeric: true }) >= 0
+  return newEnough
+    ? { kind: 'ok', text: `Node ${process.versions.node}` }
+    : { kind: 'error', text: `Node ${process.versions.node} is too old. Install ${required} or newer.` }
+}
+
+export function checkInstallation(): HealthStatus {
+  const dist = join(findPackageRoot(), 'dist')
+  const required = [
+    'runner.cjs',
+    'sandbox-packages.json',
+    'class-worker.js',
+    'fanout-worker.js',
+    join('types', 'gossip-workbench.d.ts'),
+  ]
+  const missing = required.find((file) => !existsSync(join(dist, file)))
+  return missing === undefined
+    ? { kind: 'ok', text: `The installation in ${findPackageRoot()} is complete.` }
+    : { kind: 'error', text: `${join(dist, missing)} is missing. Reinstall the workbench.` }
+}
+
+export async function checkSandbox(open: () => Sandbox, now: () => number): Promise<HealthStatus> {
+  const startedAt = now()
+  try {
+    const end = await runReferenceSolution(open())
+    return end.kind === 'finished'
+      ? { kind: 'ok', text: `Built and ran a program in the sandbox in ${Math.round(now() - startedAt)} ms.` }
+      : { kind: 'error', text: `The sandbox can't run programs: ${JSON.stringify(end)}` }
+  } catch (error) {
+    return { kind: 'error', text: `The sandbox can't run programs: ${String(error)}` }
+  }
+}
+
+async function runReferenceSolution(sandbox: Sandbox): Promise<RunEnd> {
+  const root = findPackageRoot()
+  const [{ bundleProgram }, { loadGrader }, { buildSeededPlan }] = await Promise.all([
+    import('../../../runtime/build/bundle.ts'),
+    import('../../../rules/grader/load-grader.ts'),
+    import('../../../rules/grader/planned-runs.ts'),
+  ])
+  const [task] = loadTrack(root).tasks
+  if (task === undefined) throw new Error('no tasks found')
+  const bundled = await bundleProgram(solutionFile(task))
+  if (bundled.kind === 'build-error') throw new Error(bundled.error.message)
+  const [scenario] = (await loadGrader(root, task)).scenarios
+  if (scenario === undefined) throw new Error(`task ${task.number} has no scenario`)
+  const ends: RunEnd[] = []
+  await sandbox.run(bundled.bundle, [buildSeededPlan(scenario, 1)], ({ end }) => ends.push(end))
+  const [end] = ends
+  if (end === undefined) throw new Error('the sandbox returned no trace')
+  return end
+}
+
+export async function checkIsolation(env: NodeJS.ProcessEnv): Promise<HealthStatus> {
+  const isolation = await detectIsolation(env)
+  return isolation.kind === 'bubblewrap'
+    ? { kind: 'ok', text: '`class` isolates submissions with bubblewrap.' }
+    : {
+        kind: 'note',
+        text: `\`class\` runs submissions in separate processes, but can't isolate hostile ones. ${isolation.reason}`,
+      }
+}
+
+export function checkWorkspace(cwd: string): HealthStatus {
+  const workspace = locateWorkspace(cwd)
+  if (workspace === undefined) return checkMissingWorkspace(cwd)
+  try {
+    writeFileAtomic(workspace, statePath(workspace, 'tmp', 'doctor'), '', { durable: true })
+    const damage = findJournalDamage(workspace)
+    if (damage !== undefined) return { kind: 'error', text: describeDamage(damage, journalPath(workspace)) }
+    return { kind: 'ok', text: `The workspace ${workspace.folder} is writable.` }
+  } catch (error) {
+    if (error instanceof UserError) return { kind: 'error', text: error.message }
+    throw error
+  }
+}
+
+/** Returns undefined outside a workspace. */
+export function checkLink(cwd: string): HealthStatus | undefined {
+  const workspace = locateWorkspace(cwd)
+  if (workspace === undefined) return undefined
+  try {
+    switch (inspectLink(workspace, findPackageRoot())) {
+      case 'linked':
+        return { kind: 'ok', text: 'npx runs this installation in the workspace.' }
+      case 'own-copy':
+        return {
+          kind: 'error',
+          text: "The workspace depends on another copy of the workbench, so npx and your unit tests don't use this one. To switch, run `npm uninstall gossip-workbench` there, then `npx workbench start`.",
+        }
+      case 'broken':
+        return {
+          kind: 'error',
+          text: "The workspace isn't linked to this installation, so npx and your unit tests may not find it. Run `npx workbench start` to link it.",
+        }
+    }
+  } catch (error) {
+    if (error instanceof UserError) return { kind: 'error', text: error.message }
+    throw error
+  }
+}
+
+function checkMissingWorkspace(cwd: string): HealthStatus {
+  const workspace = locateStatelessWorkspace(cwd, loadTrack())
+  if (workspace === undefined) return { kind: 'note', text: noWorkspaceMessage }
+  return {
+    kind: 'error',
+    text: `${statePath(workspace)}, which records your progress, is missing. Restore it from a backup, or run \`npx workbench start\` and grade your programs again.`,
+  }
+}
+
+const maxListedLines = 5
+
+function describeDamage(damage: JournalDamage, file: string): string {
+  switch (damage.kind) {
+    case 'erased':
+      return `The progress journal ${file} is empty or filled with zeros. Restore it from a backup, or delete it and grade your programs again.`
+    case 'invalid-lines': {
+      const { lines } = damage
+      const noun = lines.length === 1 ? 'line' : 'lines'
+      const more = lines.length > maxListedLines ? ` and ${lines.length - maxListedLines} more` : ''
+      return `The progress journal ${file} is damaged at ${noun} ${lines.slice(0, maxListedLines).join(', ')}${more}, so some progress may be missing. Restore it from a backup, or delete the ${noun} and grade your programs again.`
+    }
+  }
+}
+
+export function checkEditor(env: NodeJS.ProcessEnv): HealthStatus {
+  const editor = findEditor(env, process.platform)
+  return editor ? { kind: 'ok', text: `Editor: ${editor}` } : { kind: 'note', text: noEditorMessage }
+}

@@ -1,0 +1,217 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { loadConcepts } from '../../course/study/concepts.ts'
+import { loadInterviewQuestions } from '../../course/study/interview.ts'
+import { loadKeyMistakes } from '../../course/study/key-mistakes.ts'
+import { loadPrerequisites } from '../../course/study/prerequisites.ts'
+import { loadReadingList } from '../../course/study/reading.ts'
+import { allTasks, type Track } from '../../course/track/load.ts'
+import { requireTask } from '../../course/track/resolve-task.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { solutionFile } from '../../course/track/solutions.ts'
+import { readTaskSections } from '../../course/track/task-sections.ts'
+import { readTaskHints } from '../../course/track/task-text.ts'
+import { findEditor, noEditorMessage, openInEditor } from '../../course/workspace/editor.ts'
+import { journalPath } from '../../course/workspace/journal.ts'
+import { countEarnedStars, getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
+import { recordHint, recordSolution } from '../../course/workspace/record.ts'
+import { findStartingPoint, resetTask } from '../../course/workspace/reset.ts'
+import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
+import { startWatching } from '../../course/workspace/watch.ts'
+import { assertWorkspaceExists, taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
+import { loadComparisons } from '../../demos/compare/load.ts'
+import { calculateInWorker } from '../../demos/fanout/calculate-in-worker.ts'
+import { runRace } from '../../demos/lww/demo.ts'
+import { getReferenceStore } from '../../demos/lww/stores.ts'
+import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
+import {
+  defaultSeed,
+  gradeSubmission,
+  recordGrading,
+  tryToRecord,
+} from '../../submission/grade-submission.ts'
+import { loadLastResult, reproduceRun } from '../../submission/load-runs.ts'
+import type { TuiServices } from '../../tui/terminal/effects/services.ts'
+import type { CliContext } from '../process/context.ts'
+import { openSandbox } from '../programs/open-sandbox.ts'
+import { pauseForInput } from './pause.ts'
+import { createPlaygroundServices } from './playground.ts'
+
+/** Connects the terminal UI to the workspace, the sandbox and the editor. */
+export function createServices(context: CliContext, track: Track, workspace: Workspace): TuiServices {
+  const { env, now, date, cwd } = context
+  const editor = findEditor(env, process.platform)
+  let sandbox: Sandbox | undefined
+  const getSandbox = () => {
+    sandbox ??= openSandbox(context)
+    return sandbox
+  }
+  /** Closes the sandbox if `signal` aborts before `work` ends, which stops the programs in it. */
+  async function runCancelable<Result>(signal: AbortSignal, work: (sandbox: Sandbox) => Promise<Result>) {
+    const stop = () => {
+      sandbox?.close()
+      sandbox = undefined
+    }
+    signal.addEventListener('abort', stop, { once: true })
+    try {
+      return await work(getSandbox())
+    } finally {
+      signal.removeEventListener('abort', stop)
+    }
+  }
+  async function runInBackground<Result>(work: (sandbox: Sandbox) => Promise<Result>): Promise<Result> {
+    const used = getSandbox()
+    try {
+      return await work(used)
+    } catch (error) {
+      // Canceling other work closes the sandbox that this run shares with it.
+      if (sandbox !== used) return runInBackground(work)
+      throw error
+    }
+  }
+  return {
+    track,
+    getProgress(task) {
+      const progress = readProgress(workspace)
+      const { status, setback, isPartial, challenges, repairs, attempts, hintsSeen } = getTaskProgress(
+        progress,
+        task,
+      )
+      return {
+        status,
+        setback,
+        isPartial,
+        challenges,
+        repairs,
+        stars: countEarnedStars(progress, task),
+        attempts,
+        hints: hintsSeen,
+      }
+    },
+    readTask: readTaskSections,
+    runProblem: (task) =>
+      runInBackground(async (runner) =>
+        (await import('../programs/load-problem.ts')).loadProblem(task, workspace, runner),
+      ),
+    readHints: readTaskHints,
+    async studyTexts() {
+      const root = findPackageRoot()
+      const { loadKnownMistakes } = await import('../../rules/grader/known-mistakes.ts')
+      return {
+        interview: loadInterviewQuestions(root, track),
+        mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
+        concepts: loadConcepts(root, track),
+        comparisons: await loadComparisons(root),
+        reading: loadReadingList(root, track),
+        prerequisites: [...loadPrerequisites(root, track), { order: allTasks(track) }],
+      }
+    },
+    race(config) {
+      const reference = getReferenceStore(track)
+      return runRace(config, { lww: reference, vv: reference }, getSandbox())
+    },
+    getFile: (task) => taskFilePath(workspace, task),
+    calculateFanout: calculateInWorker,
+    findStartingPoint: (task) => findStartingPoint(workspace, task, allTasks(track)),
+    startFrom: (task, from) => void resetTask(workspace, task, from),
+    base: cwd,
+    grade: (task, onEvent, signal, shrinkSignal, rerunPlan) =>
+      runCancelable(signal, async (runner) => {
+        const submission = getWorkspaceSubmission(task, workspace)
+        const result = await gradeSubmission(runner, submission, context, {
+          seed: defaultSeed,
+          onEvent,
+          pause: pauseForInput,
+          keepPass: { signal, save: (passed) => void tryToRecord(submission, passed, defaultSeed, context) },
+          ...(shrinkSignal && { shrinkSignal }),
+          ...(rerunPlan && { rerunPlan }),
+        })
+        signal.throwIfAborted()
+        recordGrading(submission, result, defaultSeed, context)
+        return result.report
+      }),
+    gradeExample: ({ task, program }, onEvent, signal, shrinkSignal) =>
+      runCancelable(signal, async (runner) => {
+        const options = { seed: defaultSeed, onEvent, shrinkSignal }
+        return (await gradeSubmission(runner, { task, file: program }, context, options)).report
+      }),
+    runComparison: (comparison, signal, onProgress) =>
+      runCancelable(signal, async (runner) => {
+        const { runComparison } = await import('../../demos/compare/compare.ts')
+        return runComparison({
+          comparison,
+          root: findPackageRoot(),
+          seed: defaultSeed,
+          sandbox: runner,
+          onProgress,
+        })
+      }),
+    compare: (signal, onProgress) =>
+      runCancelable(signal, async (runner) =>
+        (await import('../programs/load-ending.ts')).loadEnding(workspace, runner, { onProgress }),
+      ),
+    async recordCode(file, trace, maxEvents = Infinity) {
+      const { bundleProgram } = await import('../../runtime/build/bundle.ts')
+      const { recordCode } = await import('../../runtime/recording/record-code.ts')
+      const bundled = await bundleProgram(file)
+      // The program did build when it produced the trace.
+      if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
+      // Finding the line of each write makes a long recording noticeably slower.
+      const auditsWrites = Math.min(maxEvents, trace.events.length) <= 50_000
+      return recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites, maxEvents })
+    },
+    lastResult: ({ number }) => loadLastResult(requireTask(track, number, cwd), workspace),
+    reproduceRun: async (result) =>
+      (await runInBackground((runner) => reproduceRun(runner, result)))?.featuredRun,
+    async isCurrent({ file, programHash }) {
+      const { bundleProgram, hashBundle } = await import('../../runtime/build/bundle.ts')
+      return hashBundle(await bundleProgram(file)) === programHash
+    },
+    watchRecord: (onChange) => startWatching(journalPath(workspace), onChange),
+    revealSolution(task) {
+      const solution = {
+        own: readFileSync(taskFilePath(workspace, task), 'utf8'),
+        model: readFileSync(solutionFile(task), 'utf8'),
+      }
+      recordSolution(workspace, { task: task.number, at: date() })
+      return solution
+    },
+    recordHint(task, level) {
+      recordHint(workspace, { task: task.number, at: date(), level })
+    },
+    watch: startWatching,
+    editorError: editor === undefined ? noEditorMessage : undefined,
+    async openEditor(file, line) {
+      assertWorkspaceExists(workspace)
+      const read = () => (existsSync(file) ? readFileSync(file, 'utf8') : '')
+      const before = read()
+      if (editor !== undefined) await openInEditor(editor, { file, line }, process.platform)
+      return read() !== before
+    },
+    listChallenges: async () => (await import('../../playground/challenges/list.ts')).listChallenges(track),
+    openRepair: async (task, slug) =>
+      (await import('../../playground/repair/open-repair.ts')).openRepair(workspace, task, slug),
+    checkRepair: (repair, signal, onProgress) =>
+      runCancelable(signal, async (runner) => {
+        const { checkRepair, isRepaired } = await import('../../submission/check-repair.ts')
+        const { recordRepair } = await import('../../playground/repair/open-repair.ts')
+        const result = await checkRepair(repair, {
+          sandbox: runner,
+          now,
+          signal,
+          onProgress,
+          pause: pauseForInput,
+        })
+        signal.throwIfAborted()
+        recordRepair(workspace, repair, isRepaired(result), date())
+        return result
+      }),
+    playground: createPlaygroundServices(workspace, cwd, getSandbox),
+    clock: {
+      now,
+      every(ms, run) {
+        const timer = setInterval(run, ms)
+        return () => clearInterval(timer)
+      },
+    },
+  }
+}

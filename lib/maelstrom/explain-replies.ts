@@ -1,0 +1,91 @@
+import { formatValue } from '../common/format.ts'
+import { fail, type Violation } from '../rules/checks/finding.ts'
+import { explainUnmatchedReply } from '../rules/checks/requests/replies.ts'
+import { step } from '../rules/checks/steps.ts'
+import { type Value, valueKey } from '../simulator/protocol/message.ts'
+import type { Operation } from '../simulator/trace/trace-index.ts'
+import { getSumRange } from './counter-checker.ts'
+import type { ClientHistory, MalformedReply } from './history.ts'
+import { classifyOperation } from './outcome.ts'
+import { describeSchemaViolation } from './reply-schema.ts'
+import type { SetRequests } from './set-checker.ts'
+import type { WorkloadResult } from './workload-result.ts'
+
+export function explainMalformedReply({ operation, violation }: MalformedReply): Violation {
+  return fail({
+    reason: 'malformed-reply',
+    message: `${operation.node}'s reply to "${operation.request.type}" is malformed: ${describeSchemaViolation(violation)}. Maelstrom rejects such replies too.`,
+    steps: [step.requested(operation), step.replied(operation)],
+  })
+}
+
+export function explainFailedSetup({ failedSetup }: ClientHistory): Violation | undefined {
+  if (failedSetup === undefined) return undefined
+  const { operation, violation } = failedSetup
+  if (violation !== undefined) return explainMalformedReply({ operation, violation })
+  if (operation.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
+  return fail({
+    reason: 'no-topology-ok',
+    message: `${operation.node} must reply to "topology" with "topology_ok", even if it ignores the topology.`,
+    steps: [step.requested(operation), step.replied(operation)],
+  })
+}
+
+/** Explains the first read that returned a value that no client wrote, or returned a value twice. */
+export function explainImpossibleRead(
+  operations: Operation[],
+  workload: WorkloadResult,
+  { list }: SetRequests,
+): Violation | undefined {
+  const [phantom] = workload.phantoms as Value[]
+  const [duplicate] = workload.duplicates as Value[]
+  const isPhantom = phantom !== undefined
+  const value = isPhantom ? phantom : duplicate
+  if (value === undefined) return undefined
+  const read = operations.find(({ reply }) => {
+    const values = reply?.body[list]
+    return Array.isArray(values) && values.filter((other) => other === value).length > (isPhantom ? 0 : 1)
+  })
+  if (read === undefined) return undefined
+  return fail({
+    reason: isPhantom ? 'phantom-value' : 'duplicate-value',
+    message: isPhantom
+      ? `${read.node} returned ${formatValue(value)}, but no client wrote that value. Check how the collection is initialized, and which messages add to it.`
+      : `${read.node} returned ${formatValue(value)} more than once in one read. Store the values in a set.`,
+    steps: [step.requested(read), step.replied(read, value)],
+  })
+}
+
+/** Explains a final counter read that neither a stale read nor a lost add could produce. */
+export function explainOvercount(operations: Operation[], { errors }: WorkloadResult): Violation | undefined {
+  const { min, max } = getSumRange(operations)
+  const value = (errors as number[]).find((sum) => sum < min || sum > max)
+  const read = operations.findLast(({ reply }) => reply?.body.value === value)
+  if (value === undefined || read === undefined) return undefined
+  return fail({
+    reason: 'overcount',
+    message: `${read.node} returned ${value}, but the sum of the adds must be between ${min} and ${max}. Check whether a retry or a second node applies the same add again.`,
+    steps: [step.requested(read), step.replied(read)],
+  })
+}
+
+/** Explains the first ID that was returned twice. */
+export function explainDuplicateId(operations: Operation[]): Violation | undefined {
+  const firstUses = new Map<string, Operation>()
+  for (const operation of operations) {
+    if (classifyOperation(operation) !== 'ok') continue
+    const id = operation.reply?.body.id ?? null
+    const first = firstUses.get(valueKey(id))
+    if (first !== undefined)
+      return fail({
+        reason: 'duplicate-id',
+        message:
+          first.node === operation.node
+            ? `${first.node} returned the ID ${formatValue(id)} twice. Each ID needs a part that the node never repeats, even within one clock tick or after a restart.`
+            : `${first.node} and ${operation.node} both returned the ID ${formatValue(id)}. Include the node's ID in each ID.`,
+        steps: [step.replied(first), step.replied(operation)],
+      })
+    firstUses.set(valueKey(id), operation)
+  }
+  return undefined
+}

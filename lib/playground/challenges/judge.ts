@@ -1,0 +1,68 @@
+import { toFailureDetails } from '../../report/failure-details.ts'
+import type { CheckResult } from '../../report/report.ts'
+import { applyRule, fail, type Violation } from '../../rules/checks/finding.ts'
+import { Run } from '../../rules/checks/run.ts'
+import { step } from '../../rules/checks/steps.ts'
+import type { Challenge } from '../../rules/grader/challenge.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import type { PlanReplay } from '../play/replay-plan.ts'
+import { type BrokenRule, countMoves, findBrokenRule } from './rules.ts'
+
+export type ChallengeVerdict =
+  /** `symptom` is the goal, as a failed check that the viewer can show. */
+  | { kind: 'won'; moves: number; symptom: CheckResult }
+  | { kind: 'survived'; reason: string }
+  | { kind: 'illegal'; rule: BrokenRule }
+  /** The program threw or hit a limit, so there's no telling whether it would have recovered. */
+  | { kind: 'stopped' }
+
+/** `challenge` is set if the plan was saved in one, and the program builds. */
+export type JudgedReplay = PlanReplay & { challenge?: { spec: Challenge; verdict: ChallengeVerdict } }
+
+/** Judges a run whose plan includes the recovery; see `addRecovery`. */
+export function judgeChallenge(grader: Grader, challenge: Challenge, trace: Trace): ChallengeVerdict {
+  const rule = findBrokenRule(grader, challenge, trace.plan)
+  if (rule) return { kind: 'illegal', rule }
+  if (trace.end.kind !== 'finished') return { kind: 'stopped' }
+  const run = new Run(trace)
+  // An unreadable replica looks empty, which would pass for a lost value.
+  const [unreadable] = run.events('unreadable')
+  if (unreadable)
+    return {
+      kind: 'survived',
+      reason: `The state of ${unreadable.node} couldn't be read: ${unreadable.detail}.`,
+    }
+  const finding = applyRule(challenge.evaluate, run)
+  switch (finding.kind) {
+    case 'holds':
+      return { kind: 'survived', reason: "The run doesn't show the symptom." }
+    case 'skipped':
+      return { kind: 'survived', reason: finding.skipReason }
+    case 'fails': {
+      const { slug: id, picture } = challenge
+      const symptom: CheckResult = {
+        id,
+        name: finding.message,
+        status: 'failed',
+        required: true,
+        ...(picture && { picture }),
+        ...toFailureDetails(addMoves(finding, run)),
+      }
+      return { kind: 'won', moves: countMoves(trace.plan), symptom }
+    }
+  }
+}
+
+/** A goal cites only its symptom, but the faults that led up to it are the reason. */
+function addMoves(finding: Violation, run: Run): Violation {
+  const faults = run.events('crash', 'start', 'clock', 'partition', 'heal').map(step.fault)
+  const drops = run
+    .events('drop')
+    .flatMap((drop) => (drop.reason === 'manual' ? step.sent(run.messageOf(drop)) : []))
+  const moves = [...faults, ...drops].filter(
+    ({ at, eventId }) =>
+      at > 0 && at <= finding.at && !finding.steps.some((cited) => cited.eventId === eventId),
+  )
+  return fail({ ...finding, steps: [...moves, ...finding.steps] })
+}

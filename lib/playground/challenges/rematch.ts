@@ -1,0 +1,38 @@
+import { loadTrack } from '../../course/track/load.ts'
+import { requireTask } from '../../course/track/resolve-task.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
+import type { Rematch } from '../../rules/grader/lesson.ts'
+import { loadGrader } from '../../rules/grader/load-grader.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { requireChallenge } from './prepare.ts'
+import { getRecoveryMs } from './rules.ts'
+import type { ChallengeId } from './saved-attacks.ts'
+import { type ChallengeTarget, replayAttack } from './search.ts'
+
+/**
+ * Replays the learner's attack on the first challenge in `grader.answers` that they've won. Returns undefined if there's none,
+ * or if it doesn't carry over to this program.
+ */
+export async function playRematch(
+  grader: Grader,
+  simulate: ChallengeTarget['simulate'],
+  findAttack: (id: ChallengeId) => Promise<Plan | undefined>,
+): Promise<Rematch | undefined> {
+  for (const id of grader.answers ?? []) {
+    const saved = await findAttack(id)
+    if (saved === undefined) continue
+    const task = requireTask(loadTrack(), id.task, '')
+    const spec = requireChallenge(task, await loadGrader(findPackageRoot(), task), id.slug)
+    const challenge = {
+      ...spec,
+      // This task may have no topology, and may allow more time to recover.
+      cluster: 'topology' in grader.contract ? spec.cluster : saved.nodes.length,
+      recoveryMs: Math.max(...[spec, ...(grader.challenges ?? [])].map(getRecoveryMs)),
+    }
+    const { verdict } = (await replayAttack({ grader, challenge, simulate }, saved)) ?? {}
+    if (verdict?.kind === 'won') return { task: id.task, isBroken: true, outcome: verdict.symptom.message }
+    if (verdict?.kind === 'survived') return { task: id.task, isBroken: false, outcome: verdict.reason }
+  }
+  return undefined
+}

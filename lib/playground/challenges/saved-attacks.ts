@@ -1,0 +1,42 @@
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { withDiskErrors } from '../../course/workspace/disk-error.ts'
+import { statePath, type Workspace } from '../../course/workspace/workspace.ts'
+import { writeFileAtomic } from '../../course/workspace/write-file-atomic.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { readPlanFile, serializePlanFile } from '../play/plan-file.ts'
+
+/** `task` is a task's number, and `slug` names one of its challenges. */
+export type ChallengeId = { task: string; slug: string }
+
+/** Saves the attack that won `at` an ISO 8601 time. Each win gets a new file, because Git can't merge two plans. */
+export function saveAttack(workspace: Workspace, id: ChallengeId, plan: Plan, at: string): void {
+  writePlan(workspace, id, `${id.task}-${id.slug}-yours_${Date.parse(at)}`, plan)
+}
+
+/** Keeps the latest attack that broke a repair, in a folder that Git ignores, and returns its path. */
+export function saveBreakingAttack(
+  workspace: Workspace,
+  id: ChallengeId,
+  author: 'yours' | 'ours',
+  plan: Plan,
+): string {
+  return writePlan(workspace, id, `local/${id.task}-${id.slug}-${author}`, plan)
+}
+
+function writePlan(workspace: Workspace, id: ChallengeId, name: string, plan: Plan): string {
+  const path = statePath(workspace, 'attacks', `${name}.plan.json`)
+  writeFileAtomic(workspace, path, serializePlanFile({ task: id.task, plan }), { durable: true })
+  return path
+}
+
+/** The learner's latest winning attack, if they have one. Rejects with a UserError if its file is damaged. */
+export async function loadAttack(workspace: Workspace, id: ChallengeId): Promise<Plan | undefined> {
+  const folder = statePath(workspace, 'attacks')
+  const names = existsSync(folder) ? withDiskErrors(folder, () => readdirSync(folder)) : []
+  // A name from 1.0.0 has no timestamp, and sorts first.
+  const latest = names
+    .sort()
+    .findLast((name) => name.replace(/_\d+/, '') === `${id.task}-${id.slug}-yours.plan.json`)
+  return latest === undefined ? undefined : (await readPlanFile(join(folder, latest))).plan
+}

@@ -1,0 +1,191 @@
+import { Run } from '../../rules/checks/run.ts'
+import type { Attack, AttackStep, Challenge, MoveKind } from '../../rules/grader/challenge.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
+import { runBundle } from '../../rules/grader/run-plans.ts'
+import { advancePlan, applyAction } from '../../rules/scenarios/live-plan.ts'
+import { getReceiver, labelMessages } from '../../rules/scenarios/messages.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import { isClient } from '../../simulator/protocol/message.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { sendRequest } from '../play/requests.ts'
+import { type ChallengeVerdict, judgeChallenge } from './judge.ts'
+import {
+  addRecovery,
+  completeRequest,
+  countMoves,
+  createChallengePlan,
+  getRecoveryMs,
+  listMoves,
+} from './rules.ts'
+
+/** `simulate` runs one program. It should reject once the search is no longer wanted. */
+export type ChallengeTarget = { grader: Grader; challenge: Challenge; simulate(plan: Plan): Promise<Trace> }
+
+export function createSimulator(
+  sandbox: ProgramRunner,
+  bundle: Bundle,
+  signal?: AbortSignal,
+): ChallengeTarget['simulate'] {
+  return async (plan) => {
+    const [trace] = await runBundle(sandbox, bundle, [plan])
+    signal?.throwIfAborted()
+    return trace as Trace
+  }
+}
+
+/** `plan` includes the recovery, as in a search's result. */
+export type PlayedAttack = { plan: Plan; verdict: ChallengeVerdict }
+
+export type ChallengeSearch =
+  /** `symptom` is a sentence. */
+  | { kind: 'found'; plan: Plan; par: number; symptom: string }
+  /** This proves only that the attacks fail. `faults` are the kinds that they injected, and `longestMs` is simulated time. */
+  | { kind: 'not-found'; attempts: number; faults: MoveKind[]; longestMs: number }
+  /** The program threw, hung or hit a limit under an attack. */
+  | { kind: 'stopped'; plan: Plan }
+
+/** Tries the attacks on a program, and shrinks the winner that has the fewest moves. */
+export async function searchChallenge(
+  target: ChallengeTarget,
+  attacks = target.challenge.attacks(createChallengePlan(target.grader, target.challenge).nodes),
+): Promise<ChallengeSearch> {
+  const tried: Plan[] = []
+  let best: { attack: Attack; plan: Plan; symptom: string } | undefined
+  for (const attack of attacks) {
+    const { plan, verdict } = await playAttack(target, attack)
+    tried.push(plan)
+    // Each run of a program that hangs takes seconds.
+    if (verdict.kind === 'stopped' && !best) return { kind: 'stopped', plan }
+    if (verdict.kind === 'won' && (!best || verdict.moves < countMoves(best.plan)))
+      best = { attack, plan, symptom: verdict.symptom.message }
+    if (best && (countMoves(best.plan) <= 1 || verdict.kind === 'stopped')) break
+  }
+  if (best === undefined) {
+    const faults = tried.flatMap((plan) => listMoves(target.challenge, plan))
+    return {
+      kind: 'not-found',
+      attempts: tried.length,
+      faults: [...new Set(faults)],
+      longestMs: Math.max(...tried.map(({ until }) => until)),
+    }
+  }
+  // Waits cost nothing, and they make the solution easier to watch.
+  for (const step of best.attack
+    .filter(({ kind }) => kind !== 'wait' && kind !== 'wait-for-send')
+    .toReversed()) {
+    const attack: Attack = best.attack.filter((other) => other !== step)
+    const { plan, verdict } = await playAttack(target, attack)
+    if (verdict.kind === 'won' && verdict.moves <= countMoves(best.plan))
+      best = { attack, plan, symptom: verdict.symptom.message }
+  }
+  return { kind: 'found', plan: best.plan, par: countMoves(best.plan), symptom: best.symptom }
+}
+
+/** Plays an attack with the same actions that the playground offers, lets the cluster recover, and judges the run. */
+export async function playAttack(target: ChallengeTarget, attack: Attack): Promise<PlayedAttack> {
+  const { grader, challenge } = target
+  let plan = createChallengePlan(grader, challenge)
+  for (const step of attack) plan = await applyStep(target, plan, step)
+  return finishAttack(target, plan)
+}
+
+/** Lets the cluster recover from the plan's actions, and judges the run. */
+export async function finishAttack(
+  { grader, challenge, simulate }: ChallengeTarget,
+  actions: Plan,
+): Promise<PlayedAttack> {
+  const plan = addRecovery(challenge, actions)
+  return { plan, verdict: judgeChallenge(grader, challenge, await simulate(plan)) }
+}
+
+/**
+ * Repeats a saved plan's requests and faults, which may be from another task or an earlier version. Another program numbers
+ * its messages differently, so each drop takes the next message that would give the same node a new value. Returns
+ * undefined if there's no such message.
+ */
+export async function replayAttack(target: ChallengeTarget, saved: Plan): Promise<PlayedAttack | undefined> {
+  const start = createChallengePlan(target.grader, target.challenge)
+  let plan = addRecovery(target.challenge, {
+    ...start,
+    until: saved.until,
+    operations: [...start.operations, ...saved.operations.filter(({ isSetup }) => !isSetup)],
+    faults: saved.faults.filter(({ kind }) => kind !== 'drop-message'),
+  })
+  for (const fault of saved.faults) {
+    if (fault.kind !== 'drop-message') continue
+    const drop = findNextDelivery(await target.simulate(plan), fault.at - 1, getReceiver(fault.message))
+    if (drop === undefined) return undefined
+    plan = { ...plan, faults: [...plan.faults, { kind: 'drop-message', ...drop }] }
+  }
+  return finishAttack(target, plan)
+}
+
+function applyStep(target: ChallengeTarget, plan: Plan, step: AttackStep): Plan | Promise<Plan> {
+  switch (step.kind) {
+    case 'send':
+      return sendRequest(
+        target.grader,
+        plan,
+        step.node,
+        completeRequest(target.grader, plan, step.node, step.request),
+      )
+    case 'wait':
+      return advancePlan(plan, step.ms)
+    case 'wait-for-send':
+      return waitForSend(target, plan, step.node)
+    case 'crash':
+    case 'restart':
+    case 'heal':
+      return applyAction(plan, step)
+    case 'partition':
+      return applyAction(plan, { kind: 'partition', from: step.side })
+    case 'skew':
+      return applyAction(plan, { kind: 'clock-step', node: step.node, stepMs: step.ms })
+    case 'drop':
+      return dropNextDelivery(target, plan, step.to)
+  }
+}
+
+/** Skips retries and unchanged gossip. Does nothing if `node` has nothing new to send. */
+async function waitForSend(
+  { challenge, simulate }: ChallengeTarget,
+  plan: Plan,
+  node: string,
+): Promise<Plan> {
+  const trace = await simulate(advancePlan(plan, getRecoveryMs(challenge)))
+  const sent = new Set<string>()
+  for (const { src, dest, body, sentAt } of labelMessages(trace, Infinity).values()) {
+    if (src !== node) continue
+    const content = JSON.stringify([dest, { ...body, msg_id: undefined, in_reply_to: undefined }])
+    if (sentAt >= plan.until && !sent.has(content))
+      return advancePlan(plan, Math.floor(sentAt) + 1 - plan.until)
+    sent.add(content)
+  }
+  return plan
+}
+
+/** Does nothing if no message would give `to`, or else any node, a new value. */
+async function dropNextDelivery(
+  { challenge, simulate }: ChallengeTarget,
+  plan: Plan,
+  to: string | undefined,
+): Promise<Plan> {
+  const drop = findNextDelivery(await simulate(advancePlan(plan, getRecoveryMs(challenge))), plan.until, to)
+  if (drop === undefined) return plan
+  const waited = advancePlan(plan, Math.max(0, drop.at - plan.until))
+  return applyAction(waited, { kind: 'drop-message', message: drop.message })
+}
+
+/** Finds the message by its effect, so it works with any encoding. It's in flight at `at`. */
+function findNextDelivery(trace: Trace, after: number, to: string | undefined) {
+  const run = new Run(trace)
+  const arrival = run
+    .events('learn')
+    .filter(({ node }) => node === (to ?? node))
+    .map((learn) => run.triggerOf(learn).arrival)
+    .find((delivery) => delivery && delivery.at > after && !isClient(delivery.src))
+  const inFlight = arrival && labelMessages(trace, arrival.at).get(arrival.message)
+  return inFlight && { message: inFlight.message, at: Math.floor(inFlight.sentAt) + 1 }
+}

@@ -1,0 +1,97 @@
+import { UserError } from '../../common/user-error.ts'
+import type { Grader, Scenario } from '../../rules/grader/grader.ts'
+import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
+import { getPlaygroundRules } from '../../rules/grader/replica-rules.ts'
+import { startLivePlan, truncatePlan } from '../../rules/scenarios/live-plan.ts'
+import { nodeIds, rectangularGridTopology } from '../../rules/scenarios/topologies.ts'
+import type { Plan, PlannedOperation, ResourceCaps, Topology } from '../../simulator/trace/plan.ts'
+import { listDocumentedPolls } from '../../simulator/trace/plan.ts'
+import { maxPlaygroundNodes } from './limits.ts'
+
+/** Few enough that concurrent writes conflict. */
+const storeKeys = ['x', 'y', 'z']
+
+/**
+ * The whole trace stays in memory, and a parsed body takes 4 to 8 times its serialized size. These limits keep a
+ * session near 500 MB.
+ */
+const playgroundCaps = {
+  messages: 200_000,
+  events: 3_000_000,
+  bytes: 36_000_000,
+  logLines: 100_000,
+  logFlood: 3_000_000,
+} satisfies Partial<ResourceCaps>
+
+/** Returns a fault-free live plan with the observer, chart, polls and setup requests of the featured scenario. */
+export function createPlaygroundPlan(
+  grader: Grader,
+  options: { nodes?: number | undefined; seed: number },
+): Plan {
+  const defaults = getPlaygroundDefaults(grader)
+  const { nodes: count = defaults.count, seed } = options
+  if (!Number.isInteger(count) || count < 1 || count > maxPlaygroundNodes)
+    throw new UserError(
+      'out-of-range',
+      `A playground must have 1 to ${maxPlaygroundNodes} nodes, but got ${count}.`,
+    )
+  return createTaskPlan(grader, { count, seed, topology: defaults.shape?.(count) })
+}
+
+/** The playground's cluster size, and its topology's shape if the task has a `topology` request. */
+export function getPlaygroundDefaults({ playground = {}, contract }: Grader) {
+  const { nodes: count = 5, topology = createGrid } = playground
+  return { count, shape: 'topology' in contract ? topology : undefined }
+}
+
+/** Like `createPlaygroundPlan`, but for a cluster of any size and topology. */
+export function createTaskPlan(
+  grader: Grader,
+  { count, seed, topology }: { count: number; seed: number; topology: Topology | undefined },
+): Plan {
+  const { playground = {}, scenarios, featuredScenario, contract } = grader
+  // A fixed seed, so that `seed` changes the run but not the setup.
+  const featured = buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)
+  const { observe, chart, replicas, services, allowsAnyLink, teachesTopology } = featured
+  const polls = listDocumentedPolls(featured)
+  const { latency = { kind: 'constant', ms: 100 } } = playground
+  const hasKeys = 'key' in (contract[grader.writeType ?? ''] ?? {})
+  const nodes = nodeIds(count)
+  const plan = startLivePlan({
+    scenario: 'playground',
+    seed,
+    nodes,
+    ...(topology && { topology }),
+    latency,
+    ...(observe && { observe: hasKeys ? { ...observe, keys: storeKeys } : observe }),
+    ...(chart && { chart }),
+    ...(replicas && { replicas }),
+    expects: getPlaygroundRules(grader, featured),
+    ...(allowsAnyLink && { allowsAnyLink }),
+    ...(teachesTopology && { teachesTopology }),
+    ...(polls && { polls }),
+    ...(services && { services }),
+    contract,
+    caps: playgroundCaps,
+  })
+  return { ...plan, operations: copySetupRequests(featured, nodes) }
+}
+
+/** Turns a graded run's plan into a live plan that behaves the same, and lifts its caps. */
+export function preparePlanForPlayground(plan: Plan): Plan {
+  const caps = { ...plan.caps }
+  for (const cap of Object.keys(playgroundCaps) as (keyof typeof playgroundCaps)[])
+    caps[cap] = Math.max(caps[cap] ?? 0, playgroundCaps[cap])
+  return { ...truncatePlan(plan, plan.until), caps }
+}
+
+function createGrid(count: number) {
+  return rectangularGridTopology(count, Math.ceil(Math.sqrt(count)))
+}
+
+function copySetupRequests(featured: Plan, nodes: string[]): PlannedOperation[] {
+  const requests = featured.operations.filter(({ isSetup, node }) => isSetup && node === featured.nodes[0])
+  return nodes.flatMap((node, index) =>
+    requests.map(({ body }) => ({ at: 0, client: `c${index + 1}`, node, body, isSetup: true })),
+  )
+}

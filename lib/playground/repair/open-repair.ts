@@ -1,0 +1,57 @@
+import { UserError } from '../../common/user-error.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import type { Task } from '../../course/track/task.ts'
+import { checkProgramFile } from '../../course/workspace/program-file.ts'
+import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
+import { recordChallenge } from '../../course/workspace/record.ts'
+import { ensureRepairFile } from '../../course/workspace/repair-file.ts'
+import type { Workspace } from '../../course/workspace/workspace.ts'
+import type { Challenge } from '../../rules/grader/challenge.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
+import { loadGrader } from '../../rules/grader/load-grader.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { getChallengeProgram, requireChallenge } from '../challenges/prepare.ts'
+import { loadAttack } from '../challenges/saved-attacks.ts'
+
+/** `file` is the learner's copy of the challenge's program, and `attack` is the plan with which they won. */
+export type Repair = {
+  task: Task
+  grader: Grader
+  spec: Challenge & Required<Pick<Challenge, 'repair'>>
+  file: string
+  attack: Plan
+}
+
+/** Makes the learner's copy if it's missing. Throws a UserError unless they've broken the program, and it has a repair. */
+export async function openRepair(workspace: Workspace, task: Task, slug: string): Promise<Repair> {
+  const grader = await loadGrader(findPackageRoot(), task)
+  const spec = requireChallenge(task, grader, slug)
+  if (!hasRepair(spec))
+    throw new UserError(
+      'no-repair',
+      `The challenge "${slug}" is played on your own program, so it has no repair.`,
+    )
+  const attack = await loadAttack(workspace, { task: task.number, slug })
+  if (attack === undefined)
+    throw new UserError(
+      'not-broken',
+      `There is no winning attack to replay. Break the program first: npx workbench play ${task.number} --challenge ${slug}`,
+    )
+  const file = ensureRepairFile(workspace, task, slug, getChallengeProgram(task, spec))
+  checkProgramFile(file)
+  return { task, grader, spec, file, attack }
+}
+
+const hasRepair = (spec: Challenge): spec is Repair['spec'] => spec.repair !== undefined
+
+/** Records a change between broken and repaired, so the status is that of the copy's latest check. */
+export function recordRepair(
+  workspace: Workspace,
+  { task, spec: { slug } }: Repair,
+  isRepaired: boolean,
+  at: string,
+): void {
+  const { repairs = [] } = getTaskProgress(readProgress(workspace), task)
+  if (isRepaired !== repairs.includes(slug))
+    recordChallenge(workspace, { task: task.number, at, slug }, isRepaired ? 'repair' : 'challenge')
+}

@@ -1,0 +1,29 @@
+import type { LocatedFailure } from '../../analysis/propagation/failure.ts'
+import type { NetworkView } from '../../analysis/propagation/network-view.ts'
+import type { RunChart } from './chart-model.ts'
+import { createCountChart } from './count-chart.ts'
+import { createLevelsChart } from './levels-chart.ts'
+import { createMembershipChart } from './membership-chart.ts'
+
+/**
+ * Creates the chart that the plan specifies. It follows the node that is the failure's value (such as a falsely
+ * suspected member), else the node blamed for the failure, else the first faulty node.
+ */
+export function createRunChart(
+  network: NetworkView,
+  focus: LocatedFailure | undefined,
+  preferredNode = network.trace.plan.nodes.find((node) => node === focus?.check.value) ?? focus?.node,
+): RunChart | undefined {
+  const { chart, faults, nodes } = network.trace.plan
+  const subject = preferredNode ?? faults.find((fault) => 'node' in fault)?.node ?? nodes[0] ?? ''
+  switch (chart?.kind) {
+    case undefined:
+      return undefined
+    case 'members':
+      return createMembershipChart(network, subject, focus)
+    case 'levels':
+      return createLevelsChart(network, subject, chart)
+    case 'count':
+      return createCountChart(network, chart)
+  }
+}

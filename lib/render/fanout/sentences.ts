@@ -1,0 +1,141 @@
+// A function here returns an empty string if it has nothing to say about the results.
+
+import { formatDuration, formatFullList, formatMetric, pluralize } from '../../common/format.ts'
+import type { FanoutResults } from '../../demos/fanout/calculate.ts'
+import { getMemberlistDefaults } from '../../demos/fanout/memberlist.ts'
+import type { QuantileEstimate } from '../../theory/statistics/quantile-interval.ts'
+import { formatInterval, formatProbability, keepUncertain } from './format.ts'
+
+const nameEveryNode = ({ crashed }: FanoutResults['query']) => `every ${crashed > 0 ? 'live ' : ''}node`
+
+export function describeAnswer(results: FanoutResults): string {
+  const { query, fanout, rounds, reach, method, isMet, isTooClose, shortfall } = results
+  const { target, maxSends } = query
+  const goal = `${nameEveryNode(query)} with probability ${target}`
+  const doubt = isTooClose ? ' That is within sampling error, so the true answer may differ.' : ''
+  switch (query.solve) {
+    case 'probability': {
+      const pAll = `${method === 'simulated' ? 'an estimated ' : ''}${formatProbability(keepUncertain(reach.pAll, reach.pMiss), target)}`
+      const verdict = isTooClose ? 'is within sampling error of' : isMet ? 'meets' : 'misses'
+      return `K = ${fanout} reaches ${nameEveryNode(query)} ${pAll} of the time, which ${verdict} the target of ${target}.`
+    }
+    case 'fanout':
+      if (isMet) return `K = ${fanout} is the smallest fanout that reaches ${goal}.${doubt}`
+      return `No K reaches ${goal}${maxSends === undefined ? ', even when nodes send to all their peers' : ''}.${doubt}`
+    case 'rounds': {
+      const count = pluralize(Number(rounds), 'round')
+      if (isMet) return `It takes ${count} to reach ${goal}.${doubt}`
+      if (shortfall === 'rounds') return `It takes more than ${count} to reach ${goal}.${doubt}`
+      return `The probability of reaching ${nameEveryNode(query)} never rises to ${target}, in any number of rounds.`
+    }
+  }
+}
+
+export function describeShortfall({ shortfall, query, isTooClose }: FanoutResults): string {
+  const repair = 'Anti-entropy (task 2.4) closes the gap.'
+  switch (shortfall) {
+    case undefined:
+      return ''
+    case 'rounds':
+      if (isTooClose || query.solve === 'rounds') return ''
+      return `More rounds would meet the target.${query.solve === 'fanout' ? ' Anti-entropy (task 2.4) also closes the gap.' : ''}`
+    case 'fanout':
+      return `No number of rounds can meet the target without a larger fanout. ${repair}`
+    case 'sends':
+      return `No fanout or number of rounds can meet the target, because nodes stop sending too soon. ${repair}`
+    case 'network':
+      return 'No setting can meet the target while every message is lost.'
+  }
+}
+
+export function describeAssumptions({ query, fanout, rounds }: FanoutResults): string {
+  const { nodes, crashed, loss, model, maxSends, solve } = query
+  const until = rounds === 'inf' ? 'until no senders remain' : `for ${pluralize(rounds, 'round')}`
+  const limit = maxSends === undefined ? '' : ` up to ${pluralize(maxSends, 'message')} per node,`
+  const rule =
+    model === 'forever'
+      ? `every informed node sends to K distinct peers in every round,${limit}`
+      : 'a node sends to K distinct peers once, in the round after it is informed,'
+  const crashes = crashed === 0 ? '' : `, ${formatMetric(crashed)} of them crashed`
+  const losses = loss === 0 ? '' : `; each message is lost with probability ${loss}`
+  return `${solve === 'rounds' ? `K = ${fanout}; ` : ''}${pluralize(nodes, 'node')}${crashes}; ${rule} ${until}${losses}.`
+}
+
+export function describeTime({ time, query, fanout, rounds }: FanoutResults): string {
+  switch (time?.kind) {
+    case undefined:
+      return ''
+    case 'too-costly':
+      return 'No time estimate: this setting sends too many messages to simulate.'
+    case 'too-rare':
+      return `No time estimate: this setting rarely or never reaches ${nameEveryNode(query)}.`
+    case 'too-few':
+      return `No time estimate: ${formatMetric(time.delivered)} of ${pluralize(time.trials, 'simulated run')} reached ${nameEveryNode(query)}, and a p99 needs at least ${time.needed}.`
+    case 'measured': {
+      const { median, p99, delivered, trials } = time
+      const runs = `${delivered < trials ? `the ${formatMetric(delivered)} successes in ` : ''}${pluralize(trials, 'simulated run')}`
+      return [
+        `Time to reach ${nameEveryNode(query)}:`,
+        `median ${formatQuantile(median)}`,
+        `p99 ${formatQuantile(p99)}`,
+        `The ranges are 99% confidence intervals from ${runs}, with K = ${fanout}, on independent ${formatMetric(query.intervalMs ?? 0)} ms timers${rounds === 'inf' ? '' : ' with no round limit'}.`,
+      ].join('\n')
+    }
+  }
+}
+
+function formatQuantile({ value, low, high }: QuantileEstimate): string {
+  return `${formatDuration(value)} (${formatDuration(low)} ${high === null ? 'or more' : `to ${formatDuration(high)}`})`
+}
+
+/** Compares the simulation with the computed probability. */
+export function describeTrials({ trials, reach: { pAll }, query }: FanoutResults): string {
+  if (trials === undefined) return ''
+  const { delivered, trials: total, share, low, high } = trials
+  const verdict =
+    pAll >= low && pAll <= high
+      ? 'It contains the computed probability.'
+      : 'The computed probability is outside this interval, which happens by chance 1 time in 100.'
+  const measured = `${formatMetric(delivered)} of ${pluralize(total, 'simulated run')} reached ${nameEveryNode(query)}: ${formatProbability(share, query.target)}`
+  return `${measured}. The 99% confidence interval (Wilson) is ${formatInterval(trials, query.target)}. ${verdict}`
+}
+
+export function describeAccuracy({ method, errorBounds, reach, rows, query }: FanoutResults): string {
+  if (reach.interval)
+    return `Estimated from ${pluralize(reach.interval.trials, 'simulated run')}${rows.length > 1 ? ' per fanout' : ''}.`
+  const hybrid = 'Computed exactly while few nodes are informed, then approximated by mean and variance.'
+  if (errorBounds === undefined) {
+    const range = query.maxSends === undefined ? 'fanouts up to 20 and 200 rounds' : 'up to 20 sends per node'
+    return `${hybrid} The error has been measured for ${range} only.`
+  }
+  const [pAll, pMiss] = [errorBounds.pAll, errorBounds.pMiss].map((bound) =>
+    Number(bound.toPrecision(2)).toExponential(),
+  )
+  if (method === 'hybrid')
+    return `${hybrid} P(all) is accurate within ${pAll}, P(some missed) to a relative ${pMiss}.`
+  const inexact = rows.filter((row) => row.method !== 'exact').map(({ fanout }) => `${fanout}`)
+  const exception =
+    inexact.length === 0 ? '' : ` The numbers for K = ${formatFullList(inexact)} are only approximate.`
+  return `Computed exactly. P(some missed) is accurate to a relative ${pMiss}.${exception}`
+}
+
+export function describePreset({ query, fanout }: FanoutResults): string {
+  if (query.preset === undefined) return ''
+  const defaults = getMemberlistDefaults(query.nodes)
+  const changed = [
+    ...(fanout === defaults.fanout ? [] : ['fanout']),
+    ...(query.intervalMs === defaults.intervalMs ? [] : ['interval']),
+    ...(query.maxSends === defaults.maxSends ? [] : ['send limit']),
+  ]
+  const overrides = changed.length === 0 ? '' : ` This result uses a different ${formatFullList(changed)}.`
+  return `hashicorp/memberlist's DefaultLANConfig sets GossipNodes = 3, GossipInterval = 200 ms and RetransmitMult = 4, so a node sends 4 * ceil(log10(N+1)) = ${defaults.maxSends} times.${overrides}`
+}
+
+/** Only for a query that describes a real cluster. */
+export function describeOmissions({ query: { solve, maxSends, intervalMs, preset } }: FanoutResults): string {
+  if (solve !== 'probability' && maxSends === undefined && intervalMs === undefined) return ''
+  const repairs = preset
+    ? "piggybacking on probes and memberlist's push/pull anti-entropy"
+    : 'piggybacking and anti-entropy'
+  return `Not modeled: latency, bursts of loss, partitions, membership changes, full packets, ${repairs}.`
+}

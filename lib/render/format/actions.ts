@@ -1,0 +1,56 @@
+import {
+  capitalize,
+  formatDuration,
+  formatJson,
+  formatList,
+  formatMetric,
+  formatOffset,
+} from '../../common/format.ts'
+import type { LiveAction } from '../../rules/scenarios/live-plan.ts'
+import type { Body, Json } from '../../simulator/protocol/message.ts'
+import type { Latency } from '../../simulator/trace/plan.ts'
+
+export const formatPercent = (probability: number) => `${formatMetric(probability * 100)}%`
+
+export function formatLatency(latency: Latency): string {
+  if (latency.kind === 'constant') return formatDuration(latency.ms)
+  if (latency.kind === 'exponential') return `about ${formatDuration(latency.mean)}`
+  return `${formatDuration(latency.min)} to ${formatDuration(latency.max)}`
+}
+
+export function formatBody({ type, msg_id: _id, in_reply_to: _request, ...fields }: Body): string {
+  return Object.keys(fields).length > 0 ? `${type} ${formatJson(fields as Json)}` : type
+}
+
+export function describeAction(action: LiveAction, nodes: string[]): string {
+  switch (action.kind) {
+    case 'request':
+      return `${action.node}: ${formatBody(action.body)}`
+    case 'partition': {
+      const { from, to = nodes.filter((node) => !from.includes(node)), isOneWay } = action
+      if (isOneWay) return `Block messages from ${formatList(from)} to ${formatList(to)}`
+      if (from.length === 1 && to.length === 1) return `Cut the link between ${from[0]} and ${to[0]}`
+      return `Partition ${formatList(from)} from ${formatList(to)}`
+    }
+    case 'heal':
+      return 'Heal the partition'
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return `${capitalize(action.kind)} ${action.node}`
+    case 'clock-step':
+      return `Skew the clock of ${action.node} by ${formatOffset(action.stepMs)}`
+    case 'loss':
+      return `Set the loss rate to ${formatPercent(action.probability)}`
+    case 'latency':
+      return `Set the latency to ${formatLatency(action.latency)}`
+    case 'drop-message':
+      return `Drop ${describeMessage(action.message)}`
+    case 'duplicate-message':
+      return `Duplicate ${describeMessage(action.message)}`
+  }
+}
+
+/** A plan identifies a message as "n1>n2#3". */
+const describeMessage = (id: string) => id.replace(/^(.+)>(.+)#(\d+)$/, 'message #$3 from $1 to $2')

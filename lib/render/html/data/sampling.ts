@@ -1,0 +1,37 @@
+import { formatValueLabel, type PropagatedValue } from '../../../analysis/propagation/propagation.ts'
+import { truncate } from '../../format/text.ts'
+import type { TimeSeries } from '../player/run-data.ts'
+
+export function sortTimes(times: number[]): number[] {
+  return [...new Set(times)].filter(Number.isFinite).sort((a, b) => a - b)
+}
+
+/** At most `max` evenly spaced items, including the first and the last. */
+export function downsample<T>(items: T[], max: number): T[] {
+  if (items.length <= max) return items
+  return Array.from(
+    { length: max },
+    (_, index) => items[Math.round((index * (items.length - 1)) / (max - 1))] as T,
+  )
+}
+
+/** Does nothing if the series already has this value. */
+function appendChange<T>(series: TimeSeries<T>, at: number, value: T): void {
+  if (JSON.stringify(series.at(-1)?.[1]) !== JSON.stringify(value)) series.push([at, value])
+}
+
+/** Evaluates a view model at the start of the run and at each of `times`. */
+export function sampleSeries<T>(times: number[], evaluate: (at: number) => T): TimeSeries<T> {
+  const series: TimeSeries<T> = []
+  for (const at of sortTimes([0, ...times])) appendChange(series, at, evaluate(at))
+  return series
+}
+
+/** A program controls the length of its values and logs. */
+export function clip(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : truncate(text.slice(0, maxLength * 2), maxLength, '…')
+}
+
+export function formatValueName(value: PropagatedValue): string {
+  return clip(formatValueLabel(value), 40)
+}

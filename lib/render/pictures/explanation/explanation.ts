@@ -1,0 +1,137 @@
+import { sum } from '../../../common/collections.ts'
+import type { Explanation } from '../../../report/explanation.ts'
+import { paintCodeSpans } from '../../format/paint.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { sanitize, truncateStart, wrap, wrapIndented } from '../../format/text.ts'
+import { renderExcerpt } from './code.ts'
+import { renderFigure } from './figures.ts'
+import { renderRule, toOneLine } from './row.ts'
+import { placeLifelines, renderEvent, renderLifelineHeader, renderOutcome } from './sequence.ts'
+
+/** The rows that the code gets before the events get any. */
+const minCodeRows = 8
+/** The headline stands on its own, so a short view leaves out the check's name. */
+const minTitledRows = 24
+const printedCodeRows = 8
+
+/** A view that states the failure in its own words leaves out the headline. */
+type Layout = { hasHeadline?: boolean; selected?: number | undefined; height?: number | undefined }
+
+/**
+ * The headline, the picture, the selected event's code and the likely cause. With a `height`, the events scroll if they
+ * don't fit, and the code takes the remaining rows. Selecting another event never moves the parts.
+ */
+export function renderExplanation(
+  explanation: Explanation,
+  style: RenderOptions,
+  { selected = explanation.opensOn, height = Infinity, hasHeadline = true }: Layout = {},
+): string[] {
+  const { picture, events } = explanation
+  const { paint, symbols } = style
+  const lifelines = placeLifelines(picture.kind === 'sequence' ? picture.nodes : [], style)
+  const hasCode = events.some(({ code }) => code)
+  const blocks = events.map((event, index) =>
+    renderEvent(event, lifelines, index === selected && (hasCode || height < Infinity), style),
+  )
+  if (picture.kind === 'sequence') blocks.at(-1)?.push(...renderOutcome(picture, lifelines, style))
+  const head = [
+    ...(hasHeadline ? renderHeadline(explanation, explanation.isStar || height >= minTitledRows, style) : []),
+    ...renderLifelineHeader(lifelines, style),
+  ]
+  const cause = renderCause(explanation.cause, style)
+  const tallest = Math.max(...blocks.map(({ length }) => length))
+  const room = height - head.length - cause.length - 1 - (hasCode ? minCodeRows : 0)
+  const figure = cropFigure(
+    renderFigure(picture, style),
+    room - tallest + (hasCode ? minCodeRows - 3 : 0),
+    style,
+  )
+  const allRows = sum(blocks.map(({ length }) => length))
+  // Seeing every event at once is worth a few lines of code, and more so if a likely cause names the bug.
+  const slack = hasCode && picture.kind === 'sequence' ? (explanation.cause ? 4 : 2) : 0
+  const eventRows =
+    allRows <= room - figure.length + slack
+      ? allRows
+      : Math.min(allRows, Math.max(room - figure.length + slack / 2, tallest))
+  const { rows, above, below } = scrollBlocks(blocks, selected, eventRows)
+  const hidden = [
+    above > 0 && `${symbols.arrows.up} ${above} more`,
+    below > 0 && `${symbols.arrows.down} ${below} more`,
+  ]
+    .filter(Boolean)
+    .join('  ')
+  const code = events[selected]?.code
+  const codeRows =
+    height === Infinity
+      ? printedCodeRows
+      : height - head.length - figure.length - eventRows - 1 - cause.length
+  const excerpt = code && codeRows > 0 ? renderExcerpt(code, codeRows, style) : []
+  const padding =
+    hasCode && height < Infinity && cause.length > 0 ? Math.max(0, codeRows - excerpt.length) : 0
+  // A screen has the file's name elsewhere, and can open it.
+  const file = height === Infinity ? toOneLine(code?.lines.find(({ rank }) => rank === 0)?.file ?? '') : ''
+  const corner = hidden
+    ? paint('accent', hidden)
+    : file && paint('quiet', truncateStart(file, style.width >> 1, symbols.ellipsis))
+  const rule =
+    hasCode || hidden ? [renderRule(paint('strong', toOneLine(code?.title ?? '')), corner, style)] : []
+  const lines = [
+    ...head,
+    ...figure,
+    ...rows,
+    ...rule,
+    ...excerpt,
+    ...Array<string>(padding).fill(''),
+    ...cause,
+  ]
+  return lines.length <= height ? lines : [...lines.slice(0, height - 1), symbols.ellipsis]
+}
+
+function renderHeadline(
+  { title, headline, isStar }: Explanation,
+  hasTitle: boolean,
+  { width, paint, symbols }: RenderOptions,
+): string[] {
+  const [glyph, tone] = isStar ? ([symbols.noStar, 'warn'] as const) : ([symbols.failed, 'bad'] as const)
+  if (!hasTitle)
+    return wrapIndented(paint(tone, `${glyph} `), paintCodeSpans(sanitize(headline), paint), width)
+  return [
+    ...wrapIndented(paint(tone, `${glyph} `), paint('strong', paint(tone, sanitize(title))), width),
+    ...wrapIndented('  ', paintCodeSpans(sanitize(headline), paint), width),
+  ]
+}
+
+export function renderCause(
+  cause: { title: string; fix: string } | undefined,
+  { paint, width }: RenderOptions,
+): string[] {
+  if (cause === undefined) return []
+  return wrap(
+    `${paint('warn', 'Likely cause:')} ${paint('strong', `${sanitize(cause.title)}.`)} ${paintCodeSpans(sanitize(cause.fix), paint)}`,
+    width,
+  )
+}
+
+function cropFigure(rows: string[], room: number, { paint }: RenderOptions): string[] {
+  const height = Math.max(room, 4)
+  return rows.length <= height
+    ? rows
+    : [...rows.slice(0, height - 1), paint('quiet', `  and ${rows.length - height + 1} more rows`)]
+}
+
+/** `height` rows of whole blocks around the selected one, and how many blocks are hidden. */
+export function scrollBlocks(blocks: string[][], selected: number, height: number) {
+  let [first, last] = [selected, selected]
+  let used = blocks[selected]?.length ?? 0
+  const fits = (index: number) => used + (blocks[index]?.length ?? Infinity) <= height
+  // What led to an event says more than what followed it.
+  for (let turn = 0; fits(first - 1) || fits(last + 1); turn++) {
+    const goesUp = fits(first - 1) && (turn % 3 !== 1 || !fits(last + 1))
+    used += blocks[goesUp ? --first : ++last]?.length ?? 0
+  }
+  const rows = [
+    ...blocks.slice(first, last + 1).flat(),
+    ...Array<string>(Math.max(0, height - used)).fill(''),
+  ]
+  return { rows: rows.slice(0, height), above: first, below: blocks.length - 1 - last }
+}

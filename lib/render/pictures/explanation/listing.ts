@@ -1,0 +1,68 @@
+import { basename } from 'node:path'
+import type { CallIndex } from '../../../analysis/explain/calls.ts'
+import { annotateCall } from '../../../analysis/explain/wording.ts'
+import type {
+  CodeLine,
+  CodeStep,
+  ColumnRange,
+  ExecutedLine,
+  SourceOutline,
+} from '../../../runtime/program/code-recording.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { renderSourceLine } from './code.ts'
+import { toOneLine } from './row.ts'
+
+/** The whole program, marked with what one call did. `focusRow` has the line `focus`. */
+export function renderCallListing(
+  call: CodeStep,
+  focus: CodeLine | undefined,
+  calls: CallIndex,
+  style: RenderOptions,
+) {
+  const { source, recording } = calls
+  const ran = source.expand(call.lines)
+  const notes = annotateCall(call, calls)
+  const focused = focus && source.get(focus)
+  const rows: string[] = []
+  let focusRow = 0
+  for (const line of source.lines) {
+    const isHere = (other: { file: string; line: number }) =>
+      other.file === line.file && other.line === line.line
+    const executed = call.lines.find(isHere)
+    const outline = recording.outlines[line.file]
+    if (line.line === 1 && Object.keys(recording.sources).length > 1)
+      rows.push(style.paint('title', toOneLine(basename(line.file))))
+    if (line === focused) focusRow = rows.length
+    const own = notes.filter((note) => isHere(note.line))
+    const count = executed && executed.count > 1 ? [`ran ${executed.count} times`] : []
+    rows.push(
+      ...renderSourceLine(
+        {
+          ...line,
+          hasRun: ran.has(line),
+          tokens: outline?.tokens[line.line],
+          skipped: executed ? listSkippedRanges(executed, outline) : [],
+          notes: [...own.map(({ text }) => text), ...count],
+        },
+        style,
+        { wrapsNotes: own.some(({ isEffect }) => isEffect) },
+      ),
+    )
+  }
+  return { rows, focusRow }
+}
+
+/** The parts of an executed line that didn't run, such as the `return` after a false condition. They may overlap. */
+export function listSkippedRanges(
+  { line, statements = [] }: ExecutedLine,
+  outline: SourceOutline | undefined,
+): ColumnRange[] {
+  const started = statements.filter(({ hasStarted }) => hasStarted).map(({ column }) => column)
+  return statements.flatMap(({ column }) => {
+    const range = outline?.statements.find((other) => other.line === line && other.from === column)
+    // A callback runs without the statement around it, which registered it.
+    if (!range || started.some((other) => range.from <= other && other < range.to)) return []
+    const mayHaveResumed = range.canResume && started.every((other) => other > column)
+    return mayHaveResumed ? [] : { from: range.from, to: range.to }
+  })
+}

@@ -1,0 +1,176 @@
+import { formatExactTime } from '../../../common/format.ts'
+import type { Arrow, ExplainedEvent, NodeChange, Picture } from '../../../report/explanation.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { measureWidth, truncate, wrapPlain } from '../../format/text.ts'
+import { describeDelivery } from '../../wording/arrow.ts'
+import { renderComparison } from './comparison.ts'
+import { createRow, toOneLine } from './row.ts'
+
+/** The pointer and the time. */
+const gutter = 12
+const [minColumnWidth, maxColumnWidth] = [11, 38]
+
+/** The column of each node's lifeline. It's empty if the events are drawn as a list. */
+export type Lifelines = Map<string, number>
+
+/** One node needs no lifelines, and too many don't leave room for labels. */
+export function placeLifelines(nodes: string[], { width, symbols }: RenderOptions): Lifelines {
+  const spacing = Math.min(maxColumnWidth, Math.floor((width - gutter) / (nodes.length - 0.2)))
+  const isDrawn = nodes.length > 1 && spacing >= minColumnWidth && symbols.rule !== ''
+  return new Map(isDrawn ? nodes.map((node, index) => [node, gutter + index * spacing]) : [])
+}
+
+export function renderLifelineHeader(lifelines: Lifelines, style: RenderOptions): string[] {
+  const row = createRow(style)
+  for (const [node, column] of lifelines) row.put(column, node, 'strong')
+  return lifelines.size === 0 ? [] : [row.render()]
+}
+
+type Row = ReturnType<typeof createRow>
+
+function startRow(lifelines: Lifelines, style: RenderOptions): Row {
+  const row = createRow(style)
+  for (const column of lifelines.values()) row.put(column, style.symbols.axis.vertical, 'quiet')
+  return row
+}
+
+function putTime(row: Row, at: number, isSelected: boolean, { symbols }: RenderOptions): void {
+  row.put(
+    0,
+    `${(isSelected && symbols.pointer) || ' '}${formatExactTime(at).padStart(gutter - 4)}`,
+    isSelected ? 'title' : 'quiet',
+  )
+}
+
+/** The rows of one event: its arrow or its sentence, and then what it changed. */
+export function renderEvent(
+  event: ExplainedEvent,
+  lifelines: Lifelines,
+  isSelected: boolean,
+  style: RenderOptions,
+): string[] {
+  const { width, symbols } = style
+  const { arrow, node = '', kind, comparison } = event
+  const rows: Row[] = []
+  /** Where the last row's free space starts. */
+  let free = width
+  const addRow = () => {
+    const row = startRow(lifelines, style)
+    rows.push(row)
+    return row
+  }
+  /** Text goes beside its node's lifeline: on the right if it fits there, and otherwise on the side with more room. */
+  function addText(text: string, column: number | undefined, glyph: string, tone: Tone | undefined): void {
+    const [left, right] = column === undefined ? [0, width - gutter] : [column - gutter, width - column - 2]
+    const isLeft = measureWidth(text) > right && left > right
+    const parts = wrapPlain(text, isLeft ? left - 1 : right)
+    const start = isLeft ? gutter + left - 1 - Math.max(...parts.map(measureWidth)) : width - right
+    for (const [index, part] of parts.entries()) {
+      const row = addRow()
+      const size = measureWidth(part)
+      row.put(start - 1, start + size < width ? ` ${part} ` : ` ${part}`, tone)
+      if (index === 0) row.put(column ?? gutter - 2, glyph, kind === 'missing' ? 'bad' : 'accent')
+      free = isLeft ? width - right : start + size + 2
+    }
+  }
+
+  const ends = arrow && [arrow.from, arrow.to].flatMap((end) => lifelines.get(end) ?? [])
+  const isDrawn = arrow && ends?.length === 2 && arrow.from !== arrow.to
+  if (isDrawn) free = drawArrow(addRow(), arrow, ends as [number, number], isSelected, style)
+  if (!isDrawn || arrow.remark) {
+    const glyphs = {
+      missing: symbols.failed,
+      client: lifelines.size > 0 ? symbols.network.origin : '',
+      fault: '',
+      timer: '',
+      note: '',
+      message: '',
+    }
+    const tone = kind === 'missing' ? 'bad' : kind === 'fault' ? 'warn' : isSelected ? 'strong' : undefined
+    // A remark is about both ends of its arrow, so it runs across the diagram.
+    addText(
+      toOneLine((isDrawn && arrow.remark) || event.text),
+      isDrawn ? undefined : lifelines.get(node),
+      glyphs[kind],
+      tone,
+    )
+  }
+  for (const change of event.changes) {
+    const column = lifelines.get(change.node)
+    const text = describeChange(change, column === undefined && change.node !== node)
+    const start = Math.max(free, (column ?? 0) + 2)
+    // Beside another node's lifeline, it would read as that node's state.
+    const isOwnSpace = [...lifelines.values()].every(
+      (other) => other <= (column ?? Infinity) || other > start,
+    )
+    if (isOwnSpace && start + measureWidth(text) < width) {
+      rows.at(-1)?.put(start - 1, ` ${text} `, 'accent')
+      free = start + measureWidth(text) + 2
+    } else
+      addText(
+        column !== undefined && column + 2 + measureWidth(text) > width ? describeChange(change, true) : text,
+        column,
+        '',
+        'accent',
+      )
+  }
+  putTime(rows[0] as Row, event.at, isSelected, style)
+  const table = comparison ? renderComparison(comparison, { ...style, width: width - gutter + 2 }) : []
+  return [...rows.map((row) => row.render()), ...table.map((line) => ' '.repeat(gutter - 2) + line)]
+}
+
+const describeChange = ({ node, text, isVariable }: NodeChange, namesNode: boolean) =>
+  toOneLine(namesNode ? `${node}${isVariable ? ':' : ''} ${text}` : text)
+
+/** Returns the first free column after the arrow. A label that doesn't fit on the arrow goes beside it. */
+function drawArrow(
+  row: Row,
+  arrow: Arrow,
+  [from, to]: [number, number],
+  isSelected: boolean,
+  { symbols, width }: RenderOptions,
+): number {
+  const [left, right] = [Math.min(from, to), Math.max(from, to)]
+  const { arrivals, lost } = symbols.network
+  const tone = arrow.outcome === 'dropped' ? 'bad' : isSelected ? 'strong' : undefined
+  const head = arrow.outcome === 'dropped' ? lost : from < to ? arrivals.right : arrivals.left
+  row.put(
+    left + 1,
+    (arrow.outcome === 'in-flight' ? symbols.dashed : symbols.rule).repeat(right - left - 1),
+    tone,
+  )
+  row.put(from < to ? right - 1 : left + 1, head, tone)
+  const delivery = describeDelivery(arrow)
+  const reason = delivery && `${delivery} `
+  const full = ` ${toOneLine(arrow.label)} ${reason}`
+  const isReasonBeside =
+    reason !== '' && measureWidth(full) > right - left - 3 && right + 2 + reason.length <= width
+  const label = isReasonBeside ? ` ${toOneLine(arrow.label)} ` : full
+  const size = measureWidth(label)
+  if (size > right - left - 3 && right + measureWidth(full) <= width) {
+    row.put(right + 1, full, tone)
+    return width
+  }
+  if (size > right - left - 3 && gutter + size <= left) row.put(left - size, label, tone)
+  else row.put(left + 2, truncate(label, right - left - 3, symbols.ellipsis), tone)
+  if (isReasonBeside) row.put(right + 1, ` ${reason}`, tone)
+  return right + 2 + (isReasonBeside ? reason.length : 0)
+}
+
+/** What each node had when the check failed. */
+export function renderOutcome(
+  { outcome }: Picture & { kind: 'sequence' },
+  lifelines: Lifelines,
+  style: RenderOptions,
+): string[] {
+  if (outcome === undefined || lifelines.size === 0) return []
+  const row = startRow(lifelines, style)
+  putTime(row, outcome.at, false, style)
+  for (const { node, text, isWrong } of outcome.states) {
+    const column = lifelines.get(node) ?? 0
+    if (isWrong) row.put(column, style.symbols.failed, 'bad')
+    row.put(column + 1, ` ${toOneLine(text)}`, isWrong ? 'bad' : undefined)
+  }
+  return [row.render()]
+}

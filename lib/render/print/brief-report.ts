@@ -1,0 +1,113 @@
+import { formatNumber } from '../../common/format.ts'
+import type { CheckResult, Report } from '../../report/report.ts'
+import { failedChecks } from '../../report/report.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { renderSuggestedCommand } from '../format/suggested-command.ts'
+import { pluralize, sanitize, wrap, wrapIndented } from '../format/text.ts'
+import { renderCause, renderExplanation } from '../pictures/explanation/explanation.ts'
+import { getCheckBadge } from '../wording/check-wording.ts'
+import { formatReplayCommand } from '../wording/commands.ts'
+import type { ReportRenderOptions } from './check-text.ts'
+import { renderDebrief, renderNotes } from './debrief-text.ts'
+import {
+  renderDifference,
+  renderFatalError,
+  renderHeader,
+  renderRealTimeNote,
+  renderVerdict,
+} from './report-text.ts'
+
+/** The default output of `grade`. It shows the debrief or only the first failure, so that it usually fits in 24 lines. */
+export function renderBriefReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
+  if (report.debrief !== undefined)
+    return renderDebrief(
+      [...renderVerdict(report, style), ...renderRealTimeNote(report, style)],
+      report,
+      report.debrief,
+      style,
+    )
+  if (report.isStub) return [...renderHeader(report, style), '', ...renderNextStep(report, style)]
+  const join = (sections: string[][]) => [
+    ...renderHeader(report, style),
+    ...[...sections, renderNotes(report, style)].flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])),
+  ]
+  if (report.verdict === 'passed') return join([renderTally(report, style)])
+  return join(renderFailure(report, style))
+}
+
+export function renderNextStep(
+  { task, verdict, isStub, passedWith }: Report,
+  style: RenderOptions,
+): string[] {
+  if (passedWith)
+    return wrapIndented('', 'To regrade that program, use grade with --file or --bin.', style.width)
+  if (isStub) return renderSuggestedCommand('Read the task:', `npx workbench show ${task}`, style)
+  return verdict === 'passed'
+    ? renderSuggestedCommand('See the reference solution:', `npx workbench solution ${task}`, style)
+    : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}`, style)
+}
+
+function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
+  // A fatal error takes the place of the first failed check.
+  const [first] = report.fatalError === '' ? failedChecks(report) : []
+  const others = report.checks.filter((check) => check.status === 'failed' && check !== first)
+  const renderOther = report.overBudget ? renderFinding : renderTitle
+  return [
+    report.explanation
+      ? renderExplanation(report.explanation, style)
+      : [
+          ...(first ? renderFinding(first, style) : renderFatalError(report, style)),
+          ...renderCause(report.mistakes[0], style),
+        ],
+    [
+      ...renderDifference(report, style),
+      ...(first ? renderReplay(first, style) : []),
+      ...renderNextStep(report, style),
+    ],
+    [...others.flatMap((check) => renderOther(check, style)), ...renderTally(report, style)],
+  ]
+}
+
+function renderTitle(check: CheckResult, { paint, symbols, width }: RenderOptions): string[] {
+  const { glyph, label, tone } = getCheckBadge(check, symbols)
+  const suffix = check.required ? '' : ` (${label})`
+  return wrapIndented(`${paint(tone, glyph)} `, paint('strong', check.name) + suffix, width)
+}
+
+function renderFinding(check: CheckResult, style: RenderOptions): string[] {
+  return [...renderTitle(check, style), ...wrapIndented('  ', sanitize(check.message), style.width)]
+}
+
+function renderReplay(check: CheckResult, style: ReportRenderOptions): string[] {
+  const shrinking = describeShrinking(check)
+  if (check.replay === undefined) return shrinking === '' ? [] : wrap(shrinking, style.width)
+  return renderSuggestedCommand(
+    `${shrinking} Replay:`.trim(),
+    formatReplayCommand(check.replay, style.fileArg),
+    style,
+  )
+}
+
+function describeShrinking({ shrunkFrom, size }: CheckResult): string {
+  if (shrunkFrom === undefined || size === undefined) return ''
+  if (size.nodes < shrunkFrom.nodes) return `Shrunk from ${shrunkFrom.nodes} nodes to ${size.nodes}.`
+  if (size.requests < shrunkFrom.requests)
+    return `Shrunk from ${pluralize(shrunkFrom.requests, 'request')} to ${formatNumber(size.requests)}.`
+  return ''
+}
+
+/** Counts stars separately, so that the numbers agree with the verdict line. */
+function renderTally({ checks }: Report, { paint, width }: RenderOptions): string[] {
+  if (checks.every(({ status }) => status === 'skipped')) return []
+  const describe = (status: CheckResult['status']) => {
+    const matching = checks.filter((check) => check.status === status)
+    const required = matching.filter((check) => check.required).length
+    const stars = matching.length - required
+    const counts = [
+      required > 0 && pluralize(required, 'check'),
+      stars > 0 && pluralize(stars, 'star'),
+    ].filter(Boolean)
+    return counts.length === 0 ? '' : `${counts.join(' and ')} ${status}. `
+  }
+  return wrap(paint('quiet', `${describe('passed')}${describe('skipped')}Add --verbose for details.`), width)
+}

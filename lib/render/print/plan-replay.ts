@@ -1,0 +1,171 @@
+import {
+  buildNetworkView,
+  hasReplicaState,
+  type NetworkView,
+  toPlaygroundView,
+} from '../../analysis/propagation/network-view.ts'
+import { compareReplicas, hasMarks } from '../../analysis/replicas/compare.ts'
+import { formatList, formatTime } from '../../common/format.ts'
+import type { Task } from '../../course/track/task.ts'
+import type { JudgedReplay } from '../../playground/challenges/judge.ts'
+import { listActions } from '../../playground/play/actions.ts'
+import { isFailedOutcome, type PlanOutcome, settleMs } from '../../playground/play/replay-plan.ts'
+import type { Explanation } from '../../report/explanation.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { describeAction } from '../format/actions.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import {
+  formatDuration,
+  formatPath,
+  pluralize,
+  sanitize,
+  truncate,
+  wrap,
+  wrapIndented,
+} from '../format/text.ts'
+import { renderExplanation } from '../pictures/explanation/explanation.ts'
+import { describeChallengeVerdict } from '../wording/challenge-wording.ts'
+import { describeVerdict } from '../wording/verdict-wording.ts'
+import { renderFinalState } from './final-state.ts'
+import { renderFatalError } from './report-text.ts'
+
+/** More consecutive requests than this are shown as a count. */
+const maxListedRequests = 5
+
+/** `explanation` is about the symptom of a challenge that the plan wins. */
+type ReplayedPlan = { task: Task; file: string; result: JudgedReplay; explanation?: Explanation | undefined }
+
+/** The output of `replay` for a plan file: the actions, the final state and the outcome. */
+export function renderPlanReplay(
+  { task, file, result, explanation }: ReplayedPlan,
+  style: RenderOptions & { base: string },
+): string[] {
+  const { paint, symbols, width, base } = style
+  const { outcome, featuredRun: trace } = result
+  const errorReplies = trace ? renderErrorReplies(trace, style) : []
+  const network = trace && toPlaygroundView(buildNetworkView(trace))
+  const agreesOnWrongState = outcome.kind === 'agree' && network !== undefined && endsWrong(network)
+  const headline = agreesOnWrongState
+    ? 'The replicas agree, but not on the expected state.'
+    : describeOutcome(outcome)
+  const isInconclusive =
+    outcome.kind === 'unsettled' ||
+    result.challenge?.verdict.kind === 'won' ||
+    agreesOnWrongState ||
+    errorReplies.length > 0
+  const tone = isFailedOutcome(outcome) ? 'bad' : isInconclusive ? 'warn' : 'good'
+  const glyph = { bad: symbols.failed, warn: symbols.bullet, good: symbols.passed }[tone]
+  const sections = [
+    trace ? renderActions(trace, style) : [],
+    network ? renderFinalState(network, style) : [],
+    [
+      ...wrapIndented(paint(tone, `${glyph} ${task.number} `), paint('strong', sanitize(headline)), width),
+      ...wrap(paint('quiet', formatPath(sanitize(file), base)), width),
+    ],
+    errorReplies,
+    renderDetails(outcome, style),
+    result.challenge ? renderChallenge(result.challenge, style) : [],
+    explanation ? renderExplanation(explanation, style, { hasHeadline: false }) : [],
+  ]
+  return sections
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines))
+}
+
+function renderChallenge(
+  { spec, verdict }: NonNullable<JudgedReplay['challenge']>,
+  { paint, width }: RenderOptions,
+): string[] {
+  const result =
+    verdict.kind === 'won'
+      ? `The plan meets the goal in ${pluralize(verdict.moves, 'move')}.`
+      : "The plan doesn't meet the goal."
+  return [
+    ...wrap(`${paint('title', 'Challenge:')} ${spec.goal}`, width),
+    ...wrap(`${paint('strong', result)} ${sanitize(describeChallengeVerdict(verdict))}`, width),
+    ...(verdict.kind === 'won' ? wrap(spec.lesson, width) : []),
+  ]
+}
+
+function endsWrong(network: NetworkView): boolean {
+  return hasReplicaState(network) && hasMarks(compareReplicas(network, network.propagation.end))
+}
+
+function renderActions({ plan, end }: Trace, { paint, symbols, width }: RenderOptions): string[] {
+  const endedEarly = end.kind !== 'finished'
+  const actions = listActions(plan).filter(({ at }) => !endedEarly || at <= end.at)
+  const rows: { at: number; text: string }[] = []
+  let requests: typeof actions = []
+  const flushRequests = () => {
+    const [first] = requests
+    const last = formatTime(requests.at(-1)?.at ?? 0)
+    if (first && requests.length > maxListedRequests)
+      rows.push({ at: first.at, text: `${pluralize(requests.length, 'request')}, until ${last}` })
+    else for (const { at, action } of requests) rows.push({ at, text: describeAction(action, plan.nodes) })
+    requests = []
+  }
+  for (const { at, action } of actions) {
+    if (action.kind === 'request') requests.push({ at, action })
+    else {
+      flushRequests()
+      rows.push({ at, text: describeAction(action, plan.nodes) })
+    }
+  }
+  flushRequests()
+  rows.push(
+    endedEarly ? { at: end.at, text: 'The run stops early' } : { at: plan.until, text: 'The plan ends' },
+  )
+  return [
+    paint('title', `${pluralize(plan.nodes.length, 'node')}, seed ${plan.seed}`),
+    ...rows.map(({ at, text }) =>
+      truncate(`${paint('quiet', formatTime(at).padStart(9))}  ${sanitize(text)}`, width, symbols.ellipsis),
+    ),
+  ]
+}
+
+function describeOutcome(outcome: PlanOutcome): string {
+  switch (outcome.kind) {
+    case 'error':
+      return describeVerdict({ verdict: outcome.error.verdict, checks: [], durationMs: 0 })
+    case 'agree':
+      return 'The replicas agree.'
+    case 'rejected':
+      return 'Your program rejected every write.'
+    case 'unobserved':
+      return 'Your program ran without errors.'
+    case 'unreadable':
+      return `Can't read the state of ${outcome.node}: ${outcome.detail}.`
+    case 'diverged':
+      return `The replicas didn't converge: values are missing on ${formatList(outcome.nodes)}.`
+    case 'unsettled':
+      return `The replicas differ so far: values are missing on ${formatList(outcome.nodes)}.`
+  }
+}
+
+function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
+  const rejected = indexTrace(trace).operations.filter(({ reply }) => reply?.body.type === 'error')
+  const text = rejected[0]?.reply?.body.text
+  if (rejected.length === 0) return []
+  const example = typeof text === 'string' ? ` The first error was: ${sanitize(text)}` : ''
+  return wrap(
+    `Your program replied to ${pluralize(rejected.length, 'request')} with an error.${example}`,
+    width,
+  )
+}
+
+function renderDetails(outcome: PlanOutcome, style: RenderOptions): string[] {
+  if (outcome.kind === 'error') {
+    // Passing `endedIn` would suggest replaying a run ID, which a plan file doesn't have.
+    const { fatalError, frame = '', endedIn } = outcome.error
+    return renderFatalError(
+      { fatalError: [fatalError, ...(endedIn?.circumstances ?? [])].join(' '), frame },
+      style,
+    )
+  }
+  if (outcome.kind !== 'unsettled') return []
+  return wrap(
+    `This isn't a failure, because the plan ends less than ${formatDuration(settleMs)} after its last request or fault.`,
+    style.width,
+  )
+}

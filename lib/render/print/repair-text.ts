@@ -1,0 +1,108 @@
+import { formatDuration, formatFullList, pluralize } from '../../common/format.ts'
+import type { ChallengeVerdict } from '../../playground/challenges/judge.ts'
+import type { ChallengeSearch } from '../../playground/challenges/search.ts'
+import type { Repair } from '../../playground/repair/open-repair.ts'
+import { findLeadingCheck, type Report } from '../../report/report.ts'
+import type { MoveKind } from '../../rules/grader/challenge.ts'
+import { isRepaired, type RepairResult } from '../../submission/check-repair.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { noVerdictGlyph } from '../format/symbols.ts'
+import { sanitize, wrap, wrapIndented } from '../format/text.ts'
+import { describeMoveCount } from '../wording/challenge-wording.ts'
+import { renderFatalError } from './report-text.ts'
+
+type StepLine = { status: 'passed' | 'failed' | 'unknown' | 'pending'; title: string; detail?: string }
+
+/** The three steps of a repair, or else its build error. Without a `result`, no step has finished. */
+export function renderRepair(
+  { task, spec }: Repair,
+  result: RepairResult | undefined,
+  style: RenderOptions,
+): string[] {
+  const { paint, symbols, width } = style
+  if (result?.kind === 'build-error')
+    return [
+      paint('bad', `${symbols.failed} Your copy doesn't build`),
+      ...renderFatalError(result.grading.report, style),
+    ]
+  const glyphs = {
+    passed: paint('good', symbols.passed),
+    failed: paint('bad', symbols.failed),
+    unknown: paint('warn', noVerdictGlyph),
+    pending: paint('quiet', symbols.empty),
+  }
+  const steps = [
+    describeReplay(result?.replay.verdict),
+    describeGrading(task.number, result?.grading?.report),
+    describeSearch(result?.search),
+  ]
+  const { lesson, source, repair } = spec
+  const renderNote = (label: string, text: string) => ['', ...wrap(`${paint('warn', label)} ${text}`, width)]
+  return [
+    ...steps.flatMap(({ status, title, detail }) => [
+      ...wrapIndented(`${glyphs[status]} `, paint(status === 'pending' ? 'quiet' : 'strong', title), width),
+      ...(detail ? wrapIndented('  ', sanitize(detail), width) : []),
+    ]),
+    ...(isRepaired(result) ? ['', paint('fresh', 'Repaired.')] : []),
+    ...renderNote('The original flaw:', source ? `${lesson} ${paint('accent', source.url)}` : lesson),
+    ...(repair.tradeOff ? renderNote('Trade-off:', repair.tradeOff) : []),
+  ]
+}
+
+function describeReplay(verdict: ChallengeVerdict | undefined): StepLine {
+  if (verdict === undefined) return { status: 'pending', title: 'Replay your attack' }
+  if (verdict.kind === 'survived') return { status: 'passed', title: 'Your copy survives your attack' }
+  const titles = {
+    won: 'Your attack still breaks your copy',
+    stopped: 'Your copy stopped with an error or hit a limit under your attack',
+    illegal: "Your saved attack isn't valid, so win the challenge again",
+  }
+  return {
+    status: 'failed',
+    title: titles[verdict.kind],
+    ...(verdict.kind === 'won' && { detail: verdict.symptom.message }),
+  }
+}
+
+function describeGrading(task: string, report: Report | undefined): StepLine {
+  if (report === undefined) return { status: 'pending', title: `Grade it on task ${task}` }
+  if (report.verdict === 'passed') return { status: 'passed', title: `It passes task ${task}` }
+  const check = findLeadingCheck(report)
+  const detail = report.fatalError || `${check?.name}: ${check?.message}`
+  return report.verdict === 'inconclusive'
+    ? { status: 'unknown', title: `It has no verdict on task ${task}`, detail }
+    : { status: 'failed', title: `It fails task ${task}`, detail }
+}
+
+const faultNames: Record<MoveKind, string> = {
+  crash: 'crashes',
+  restart: 'restarts',
+  partition: 'partitions',
+  drop: 'dropped messages',
+  skew: 'clock changes',
+}
+
+function describeSearch(search: ChallengeSearch | undefined): StepLine {
+  if (search === undefined) return { status: 'pending', title: 'Search for a new attack' }
+  switch (search.kind) {
+    case 'found':
+      return {
+        status: 'failed',
+        title: `Our search broke it ${describeMoveCount(search.par)}`,
+        detail: search.symptom,
+      }
+    case 'stopped':
+      return { status: 'failed', title: 'It stopped with an error or hit a limit under one of our attacks' }
+    case 'not-found': {
+      const faults =
+        search.faults.length === 0
+          ? 'without faults'
+          : `with ${formatFullList(search.faults.map((move) => faultNames[move]))}`
+      return {
+        status: 'passed',
+        title: 'Our search found no new attack',
+        detail: `It tried ${pluralize(search.attempts, 'attack')} ${faults}, in runs of up to ${formatDuration(search.longestMs)}. That isn't a proof.`,
+      }
+    }
+  }
+}

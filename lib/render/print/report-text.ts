@@ -1,0 +1,197 @@
+import { localizeCommands } from '../../course/launcher.ts'
+import type { CheckResult, Report, UninjectedFaults } from '../../report/report.ts'
+import { failedChecks, findLeadingCheck } from '../../report/report.ts'
+import type { Tone } from '../format/paint.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { renderSuggestedCommand } from '../format/suggested-command.ts'
+import {
+  formatPath,
+  padEnd,
+  padStart,
+  pluralize,
+  sanitize,
+  truncate,
+  wrap,
+  wrapIndented,
+} from '../format/text.ts'
+import { renderCause, renderExplanation } from '../pictures/explanation/explanation.ts'
+import { formatExerciseCommand, formatMistakeCommand, formatReplayCommand } from '../wording/commands.ts'
+import { listMetrics } from '../wording/metrics.ts'
+import { describeSearch } from '../wording/search-wording.ts'
+import {
+  describeExerciseCost,
+  describeVerdict,
+  getVerdictBadge,
+  otherFailureLabel,
+} from '../wording/verdict-wording.ts'
+import { type ReportRenderOptions, renderCheck, renderCheckRule, renderReproduction } from './check-text.ts'
+import { renderFindings, renderNotes } from './debrief-text.ts'
+
+/** The full report, with every check and diagnosis. */
+export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
+  return [
+    ...renderHeader(report, style),
+    ...renderReportDetails(report, style).flatMap((lines) => ['', ...lines]),
+  ]
+}
+
+/** The graded file's path is shown relative to `base`. */
+export function renderHeader(report: Report, style: RenderOptions & { base: string }): string[] {
+  const file = wrap(style.paint('quiet', formatPath(sanitize(report.file), style.base)), style.width)
+  return [...renderVerdict(report, style), ...file, ...renderRealTimeNote(report, style)]
+}
+
+export function renderRealTimeNote({ realTime }: Report, style: RenderOptions): string[] {
+  if (realTime === undefined) return []
+  const note = `Ran ${realTime.scenarios} of ${pluralize(realTime.of, 'scenario')} in real time, with one process per node. Results can vary between runs.`
+  return [
+    ...wrap(style.paint('quiet', note), style.width),
+    ...renderUninjectedFaults(realTime.uninjectedFaults, style),
+  ]
+}
+
+/** For a program that has changed since it was graded. */
+export function renderOutdatedVerdict(report: Report, style: RenderOptions): string[] {
+  return [
+    ...renderVerdict(report, style),
+    ...renderSuggestedCommand(
+      'Your program has changed since. Grade it again:',
+      `npx workbench grade ${report.task}`,
+      style,
+    ),
+  ]
+}
+
+/** The sections below the verdict: failures and diagnoses first, then the other checks and the metrics. */
+export function renderReportDetails(report: Report, style: ReportRenderOptions): string[][] {
+  const { explanation } = report
+  const explained = report.explanation && findLeadingCheck(report)
+  const failed = failedChecks(report)
+  const sections = [
+    renderFatalError(report, style),
+    [...(explanation ? renderExplanation(explanation, style) : []), ...renderDiagnoses(report, style)],
+    explained ? [...renderCheckRule(explained, style), ...renderReproduction(explained, style)] : [],
+    ...failed.filter((check) => check !== explained).map((check) => renderCheck(check, style)),
+    renderDifference(report, style),
+    renderNotes(report, style),
+    dedupeSkipMessages(
+      report.checks.filter((check) => check !== explained && !failed.includes(check)),
+    ).flatMap((check) => renderCheck(check, style)),
+    renderSearch(report, style),
+    renderMetrics(report, style),
+    ...(report.debrief ? renderFindings(report.debrief, style) : []),
+  ]
+  return sections.filter((lines) => lines.length > 0)
+}
+
+/** Consecutive skipped checks with the same message show it only once, after the last of them. */
+function dedupeSkipMessages(checks: CheckResult[]): CheckResult[] {
+  return checks.map((check, index) => {
+    const next = checks[index + 1]
+    const isRepeated =
+      check.status === 'skipped' && next?.status === 'skipped' && next.message === check.message
+    return isRepeated ? { ...check, message: '' } : check
+  })
+}
+
+export function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
+  if (report.isStub) return wrapIndented(`${report.task} `, paint('strong', describeVerdict(report)), width)
+  const badge = getVerdictBadge(report.verdict, symbols)
+  const tone: Tone = report.overBudget || report.differences?.isCorrect ? 'warn' : badge.tone
+  const prefix = `${badge.glyph} ${report.task} `
+  const stars = report.stars > 0 ? ` ${paint('star', symbols.star.repeat(report.stars))}` : ''
+  return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
+}
+
+/** Renders a build error or fatal error, with its code frame and replay command. */
+export function renderFatalError(
+  { fatalError, frame = '', endedIn }: Pick<Report, 'fatalError' | 'frame' | 'endedIn'>,
+  style: ReportRenderOptions,
+): string[] {
+  if (fatalError === '') return []
+  const { width, paint, symbols, fileArg } = style
+  const description = wrap(sanitize([fatalError, ...(endedIn?.circumstances ?? [])].join(' ')), width)
+  const code = frame === '' ? [] : ['', ...sanitize(frame).trimEnd().split('\n')]
+  const lines = [
+    ...description,
+    ...code.map((line) => paint('code', truncate(line, width, symbols.ellipsis))),
+  ]
+  if (endedIn?.replay === undefined) return lines
+  const { scenario, seed, replay } = endedIn
+  const command = renderSuggestedCommand(
+    `Replay it (${scenario}, seed ${seed}):`,
+    formatReplayCommand(replay, fileArg),
+    style,
+  )
+  return [...lines, '', ...command]
+}
+
+/** Leaves out the title and the fix if the explanation has them. */
+function renderDiagnoses({ mistakes, explanation }: Report, style: RenderOptions): string[] {
+  const { width, paint } = style
+  const renderField = (name: string, text: string) =>
+    wrapIndented(`  ${paint('strong', padEnd(name, 10))}`, sanitize(text), width)
+  return mistakes.flatMap((mistake) => [
+    ...(explanation?.cause ? [] : renderCause(mistake, style)),
+    ...renderField('Observed', mistake.evidence),
+    ...renderField('Why', mistake.cause),
+    ...renderSuggestedCommand(
+      `  ${paint('strong', padEnd('More', 9))}`,
+      formatMistakeCommand(mistake.slug),
+      style,
+    ),
+  ])
+}
+
+/** A search that crashed appears among the notes instead. */
+function renderSearch(report: Report, { width }: RenderOptions): string[] {
+  if (report.search === undefined || report.search.kind === 'crashed') return []
+  return wrap(localizeCommands(describeSearch(report)), width)
+}
+
+function renderMetrics(report: Report, { width, paint }: RenderOptions): string[] {
+  const { measured } = report
+  const entries = listMetrics(report)
+  if (entries.length === 0) return []
+  const nameWidth = Math.max(...entries.map(({ name }) => name.length))
+  const valueWidth = Math.max(...entries.map(({ text }) => text.length))
+  const rows = entries.map(({ name, text }) => `  ${padEnd(name, nameWidth)}  ${padStart(text, valueWidth)}`)
+  return [
+    paint(
+      'strong',
+      measured === undefined ? 'Measured' : `Measured on ${measured.scenario}, seed ${measured.seed}`,
+    ),
+    ...rows.flatMap((row) => (row.length > width ? wrap(row.trim(), width) : [row])),
+  ]
+}
+
+/** Tells the author of a Maelstrom node that it broke rules that the original exercise doesn't have. */
+export function renderDifference(
+  { differences, file }: Report,
+  style: ReportRenderOptions & { base?: string },
+): string[] {
+  if (differences === undefined) return []
+  const program = style.fileArg ?? (style.base === undefined ? file : formatPath(file, style.base))
+  return [
+    ...wrap(style.paint('warn', `Differs from ${differences.exercise}:`), style.width),
+    ...differences.rules.flatMap(({ message }) => wrapIndented('- ', sanitize(message), style.width)),
+    ...(differences.otherFailure
+      ? wrap(`${otherFailureLabel}: ${sanitize(differences.otherFailure)}`, style.width)
+      : []),
+    ...describeExerciseCost(differences).flatMap((sentence) => wrap(sanitize(sentence), style.width)),
+    ...renderSuggestedCommand('Test the original:', formatExerciseCommand(differences, program), style),
+  ]
+}
+
+/** Warns that a real-time result says nothing about these faults. */
+export function renderUninjectedFaults(faults: UninjectedFaults, { width }: RenderOptions): string[] {
+  if (faults.length === 0) return []
+  const reasons = faults.map((fault) => uninjectedReasons[fault]).join(' ')
+  return wrap(`${reasons} To test every fault, simulate a JavaScript, TypeScript or Go source file.`, width)
+}
+
+const uninjectedReasons: Record<UninjectedFaults[number], string> = {
+  pause: "Pauses weren't injected, because Windows has no signal that pauses a process.",
+  'clock-skew': "Clock skew wasn't injected, because processes share the machine's clock.",
+  'crash-after-sending': "Crashes between two sends weren't injected, because they need exact timing.",
+}

@@ -1,0 +1,88 @@
+import type { Task } from '../../course/track/task.ts'
+import type { KnownMistake } from '../../rules/grader/known-mistakes.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { renderSuggestedCommand } from '../format/suggested-command.ts'
+import { padEnd, wrap, wrapIndented } from '../format/text.ts'
+import { formatMistakeCommand } from '../wording/commands.ts'
+import { renderEntryHeader, renderSection, type StudyRenderOptions } from './study-entries.ts'
+
+export function renderMistake(mistake: KnownMistake, style: StudyRenderOptions): string[] {
+  const { task, tasks, slug, title, whyItMatters } = mistake
+  return [
+    ...renderEntryHeader(
+      title,
+      [slug, tasks.length > 1 ? `Tasks ${tasks.join(', ')}` : `Task ${task.number} ${task.title}`],
+      style,
+    ),
+    ...(mistake.hasChallenge
+      ? renderSuggestedCommand(
+          'Break it first:',
+          `npx workbench play ${task.number} --challenge ${slug}`,
+          style,
+        )
+      : []),
+    '',
+    ...renderCauseAndFix(mistake, style),
+    ...(whyItMatters === undefined ? [] : renderSection('Why it matters in production', whyItMatters, style)),
+    '',
+    ...renderSuggestedCommand('See it fail:', `${formatMistakeCommand(slug)} --run`, style),
+  ]
+}
+
+export function renderCauseAndFix({ cause, fix }: KnownMistake, { width, paint }: RenderOptions): string[] {
+  const indent = (text: string) => wrap(text, width - 2).map((line) => `  ${line}`)
+  return [paint('strong', 'Cause'), ...indent(cause), paint('strong', 'Fix'), ...indent(fix)]
+}
+
+/** Lists the most important mistakes, then all mistakes by task. */
+export function renderMistakeOverview(
+  mistakes: readonly KnownMistake[],
+  style: StudyRenderOptions,
+): string[] {
+  const important = mistakes.filter(({ whyItMatters }) => whyItMatters !== undefined)
+  return [
+    ...wrap(style.paint('title', `The ${important.length} mistakes that matter most`), style.width),
+    ...important.flatMap((mistake) =>
+      renderListItem(mistake, `${mistake.title} (task ${mistake.task.number})`, style),
+    ),
+    '',
+    ...wrap(style.paint('title', `All ${mistakes.length} that the graders recognize`), style.width),
+    ...mistakes.flatMap((mistake, index) => [
+      ...(mistakes[index - 1]?.task === mistake.task ? [] : ['', ...renderTaskHeading(mistake.task, style)]),
+      ...renderListItem(mistake, mistake.title, style),
+    ]),
+  ]
+}
+
+function renderTaskHeading({ number, title }: Task, { width, paint }: StudyRenderOptions): string[] {
+  return wrap(paint('strong', `${number} ${title}`), width)
+}
+
+/** Aligns titles in a column when there is space. */
+function renderListItem(
+  { slug }: KnownMistake,
+  title: string,
+  { width, paint }: StudyRenderOptions,
+): string[] {
+  const name = `  ${padEnd(slug, slugWidth)}  `
+  const fits = width >= 80 && name.length + title.length <= width
+  return wrapIndented(`  ${paint('accent', slug)}${fits ? name.slice(2 + slug.length) : '  '}`, title, width)
+}
+
+/** Wide enough for nearly all slugs. */
+const slugWidth = 20
+
+/** Printed above the report for a mistake's example program. */
+export function renderExampleNotice(
+  { task, slug, title, program }: KnownMistake,
+  { width, paint }: RenderOptions,
+): string[] {
+  return [
+    ...wrap(
+      `This is not your program, but an example for task ${task.number} that makes the mistake "${title}" (${slug}):`,
+      width,
+    ),
+    `  ${paint('accent', program)}`,
+    ...wrap('Here is how the grader reports it.', width),
+  ]
+}

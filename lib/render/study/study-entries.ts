@@ -1,0 +1,127 @@
+import type { Concept } from '../../course/study/concepts.ts'
+import type { InterviewQuestion } from '../../course/study/interview.ts'
+import type { Prerequisite } from '../../course/study/prerequisites.ts'
+import type { ReadingItem } from '../../course/study/reading.ts'
+import type { SourceLink } from '../../course/study/references.ts'
+import type { MarkdownRenderer } from '../format/markdown.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { padEnd, wrap, wrapIndented } from '../format/text.ts'
+
+export type StudyRenderOptions = RenderOptions & { render: MarkdownRenderer }
+
+export function renderEntryHeader(
+  title: string,
+  tags: string[],
+  { width, paint, symbols }: StudyRenderOptions,
+): string[] {
+  const subtitle = wrap(tags.filter((part) => part !== '').join(symbols.separator), width)
+  return [
+    ...wrap(title, width).map((line) => paint('title', line)),
+    ...subtitle.map((line) => paint('quiet', line)),
+  ]
+}
+
+/** "Tasks 2.1, 2.2" */
+function formatTaskNumbers(tasks: readonly string[]): string {
+  return `${tasks.length === 1 ? 'Task' : 'Tasks'} ${tasks.join(', ')}`
+}
+
+export function renderSection(heading: string, markdown: string, style: StudyRenderOptions): string[] {
+  return [style.paint('strong', heading), ...renderIndented(markdown, style)]
+}
+
+function renderIndented(markdown: string, { width, paint, symbols, render }: StudyRenderOptions): string[] {
+  return render(markdown, { width: width - indent.length, paint, symbols }).map((line) =>
+    line === '' ? '' : `${indent}${line}`,
+  )
+}
+
+/** URLs are never wrapped, so they stay clickable. */
+function renderLinks(links: readonly SourceLink[], { width, paint, symbols }: StudyRenderOptions): string[] {
+  return links.flatMap(({ text, url }) => [
+    ...wrapIndented(`${indent}${symbols.bullet} `, text, width),
+    `${indent}  ${paint('accent', url)}`,
+  ])
+}
+
+const indent = '  '
+
+export function renderConcept({ term, tasks, text, sources }: Concept, style: StudyRenderOptions): string[] {
+  return [
+    ...renderEntryHeader(term, [formatTaskNumbers(tasks)], style),
+    '',
+    ...renderIndented(text, style),
+    '',
+    ...renderLinks(sources, style),
+  ]
+}
+
+export function renderConceptList(
+  concepts: readonly Concept[],
+  { width, paint }: StudyRenderOptions,
+): string[] {
+  const termWidth = Math.max(...concepts.map(({ term }) => term.length))
+  return concepts.flatMap(({ term, tasks }) =>
+    wrapIndented(`${paint('strong', padEnd(term, termWidth))}  `, tasks.join(', '), width),
+  )
+}
+
+export function renderPrerequisite(
+  { title, from, tasks, practice, about, whoMaySkip, sources }: Prerequisite,
+  style: StudyRenderOptions,
+): string[] {
+  const dependents =
+    tasks.length === from.length ? '' : ` and tasks that build on ${from.length === 1 ? 'it' : 'them'}`
+  const needed = `Needed in ${from.join(' and ')}${dependents}`
+  const practiced = practice.length === 0 ? '' : `practiced in ${practice.join(' and ')}`
+  return [
+    ...renderEntryHeader(title, [needed, practiced], style),
+    '',
+    ...renderIndented(about, style),
+    '',
+    ...renderSection('When to skip this', whoMaySkip, style),
+    '',
+    style.paint('strong', 'What to read'),
+    ...renderLinks(sources, style),
+  ]
+}
+
+export function renderQuestionWithAnswer(question: InterviewQuestion, style: StudyRenderOptions): string[] {
+  return [...renderQuestion(question, style), '', ...renderAnswer(question, style)]
+}
+
+export function renderQuestion(
+  { question, tasks, concepts }: InterviewQuestion,
+  style: StudyRenderOptions,
+): string[] {
+  return renderEntryHeader(question, [formatTaskNumbers(tasks), concepts.join(', ')], style)
+}
+
+export function renderAnswer(
+  { answer, weakAnswerMisses, followUp, sources }: InterviewQuestion,
+  style: StudyRenderOptions,
+): string[] {
+  return [
+    ...renderSection('Model answer', answer, style),
+    '',
+    ...renderSection('What a weak answer misses', weakAnswerMisses, style),
+    '',
+    ...renderSection('Follow-up', followUp, style),
+    '',
+    style.paint('strong', 'Sources'),
+    ...renderLinks(sources, style),
+  ]
+}
+
+export function renderReading(
+  { title, by, year, url, tasks, about, lookFor }: ReadingItem,
+  style: StudyRenderOptions,
+): string[] {
+  return [
+    ...renderEntryHeader(title, [`${by}, ${year}`, formatTaskNumbers(tasks)], style),
+    style.paint('accent', url),
+    ...(about === '' ? [] : ['', ...renderIndented(about, style)]),
+    '',
+    ...renderSection('What to look for', lookFor, style),
+  ]
+}

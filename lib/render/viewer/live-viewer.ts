@@ -1,0 +1,90 @@
+import { buildLiveNetworkView, type NetworkView } from '../../analysis/propagation/network-view.ts'
+import { type PropagatedValue, valuesAt } from '../../analysis/propagation/propagation.ts'
+import { type Agreement, getAgreement } from '../../analysis/replicas/agreement.ts'
+import { countPrefix } from '../../common/collections.ts'
+import { harnessClientId } from '../../simulator/protocol/message.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { createRunChart } from '../chart/create-chart.ts'
+import { findSameValue, type RunViewerState, selectValue } from './viewer-state.ts'
+
+export type ClusterStatus = { agreement: Agreement; messagesPerOperation: number | undefined }
+
+/** A viewer for a run that is still in progress. */
+export function createLiveViewer(trace: Trace, at: number): RunViewerState {
+  const node = trace.plan.nodes[0] ?? ''
+  return showRun({ isPlaying: false, node }, buildLiveNetworkView(trace), at)
+}
+
+/**
+ * Moves to a newer trace or another time, and keeps the selection. It's fast if `trace` extends the viewer's trace.
+ * The two viewers then share mutable data, so use only the new one.
+ */
+export function updateLiveViewer(viewer: RunViewerState, trace: Trace, at: number): RunViewerState {
+  const isSameTrace = trace === viewer.network.trace
+  return showRun(viewer, isSameTrace ? viewer.network : buildLiveNetworkView(trace, viewer.network), at)
+}
+
+type Selection = Pick<RunViewerState, 'isPlaying' | 'node'> & Partial<RunViewerState>
+
+function showRun(selection: Selection, network: NetworkView, at: number): RunViewerState {
+  const { isPlaying } = selection
+  const { nodes } = network.propagation
+  const picked = selection.isFollowing === false ? selection : undefined
+  const subject = nodes.find((node) => node === picked?.chart?.subject)
+  const chart = createRunChart(network, undefined, subject ?? findLastFaultyNode(network, at))
+  // A branch can erase the value that the user picked.
+  const value = findSameValue(network, picked?.flow?.value)
+  return selectValue(
+    {
+      network,
+      focus: undefined,
+      chart,
+      at,
+      isPlaying,
+      node: nodes.includes(selection.node) ? selection.node : (nodes[0] ?? ''),
+      isFollowing: (subject ?? value) === undefined,
+    },
+    chart ? undefined : (value ?? pickFollowedValue(network, at)),
+  )
+}
+
+/** The node that crashed or paused most recently, or else the first node. */
+function findLastFaultyNode({ propagation: { health, nodes } }: NetworkView, at: number): string | undefined {
+  const faults = [...health].flatMap(([node, changes]) =>
+    changes
+      .filter((change) => change.state !== 'up' && change.at <= at)
+      .map((change) => ({ node, at: change.at })),
+  )
+  return faults.sort((a, b) => a.at - b.at).at(-1)?.node ?? nodes[0]
+}
+
+/** Writes that follow each other this closely count as steady traffic. */
+const maxTrafficGapMs = 600
+const holdMs = 2000
+
+/** The newest value. In steady traffic, it holds each value for a while, so that the user can watch it spread. */
+function pickFollowedValue({ propagation }: NetworkView, at: number): PropagatedValue | undefined {
+  const values = valuesAt(propagation, at)
+  let followed: PropagatedValue | undefined
+  let previousAt = -Infinity
+  for (const value of values) {
+    if (value.written === undefined) continue
+    const { at: writtenAt } = value.written
+    if (writtenAt - previousAt > maxTrafficGapMs || writtenAt - (followed?.written?.at ?? 0) >= holdMs)
+      followed = value
+    previousAt = writtenAt
+  }
+  return followed ?? values.at(-1)
+}
+
+/** The state of the cluster at the viewer's clock. */
+export function getClusterStatus({ network, at }: RunViewerState): ClusterStatus {
+  return { agreement: getAgreement(network, at), messagesPerOperation: getMessagesPerOperation(network, at) }
+}
+
+export function getMessagesPerOperation({ index }: NetworkView, at: number): number | undefined {
+  const { operations, serverMessages } = index
+  const requests = operations.filter(({ client, invokedAt }) => client !== harnessClientId && invokedAt <= at)
+  const messages = countPrefix(serverMessages, ({ event }) => event.at <= at)
+  return requests.length === 0 ? undefined : messages / requests.length
+}

@@ -1,0 +1,55 @@
+import { hasRounds } from '../../analysis/propagation/gossip-rounds.ts'
+import { hasReplicaState } from '../../analysis/propagation/network-view.ts'
+import { compareReplicas, hasMarks } from '../../analysis/replicas/compare.ts'
+import { buildTableFrame, type FrameOptions } from '../../analysis/table/build-frame.ts'
+import type { TableFrame } from '../../analysis/table/frame.ts'
+import { buildRoundsFrame } from '../../analysis/table/rounds-frame.ts'
+import { type RunViewerState, seek } from './viewer-state.ts'
+
+/**
+ * `overview` picks the table that suits the run. `nodes` and `rounds` have a row for each node or gossip round, and
+ * `chart` is the task's own chart.
+ */
+export type TableMode = 'overview' | 'nodes' | 'rounds' | 'chart'
+
+export function hasTable({ network, chart }: RunViewerState): boolean {
+  return hasReplicaState(network) || chart !== undefined
+}
+
+/** The table at the viewer's clock, with its selection in view. */
+export function buildViewerFrame(viewer: RunViewerState, mode: TableMode, maxRows: number): TableFrame {
+  const { network, at, flow } = viewer
+  if (mode === 'rounds' && flow.value && hasRounds(network))
+    return buildRoundsFrame(network, at, flow.value, maxRows)
+  return buildTableFrame(network, at, {
+    ...getFrameOptions(viewer),
+    maxRows,
+    rows: mode === 'nodes' ? mode : undefined,
+  })
+}
+
+export function getFrameOptions({
+  focus,
+  node,
+  flow,
+  chart,
+  isPlaying,
+  isFollowing,
+  valueCount,
+}: RunViewerState): FrameOptions {
+  return {
+    failure: focus,
+    node: isPlaying ? undefined : node,
+    item: chart?.subject ?? flow.value,
+    isFollowing: isFollowing ?? isPlaying,
+    itemCount: valueCount,
+  }
+}
+
+/** For a table without a clock: the end of the run or, if the replicas recover by then, the failure. */
+export function findClearestMoment(viewer: RunViewerState): RunViewerState {
+  const { network, focus } = viewer
+  const end = Math.max(viewer.at, network.propagation.end)
+  const isMarked = (at: number) => hasReplicaState(network) && hasMarks(compareReplicas(network, at, focus))
+  return seek(viewer, [end, focus?.at ?? end].find(isMarked) ?? end)
+}

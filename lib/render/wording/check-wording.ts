@@ -1,0 +1,57 @@
+import { getFailureTime } from '../../analysis/propagation/failure.ts'
+import { formatTime, pluralize } from '../../common/format.ts'
+import { type CheckResult, failedChecks, type Report } from '../../report/report.ts'
+import type { RunSize } from '../../simulator/trace/plan.ts'
+import type { Tone } from '../format/paint.ts'
+import type { Symbols } from '../format/symbols.ts'
+
+/** For example, "1 of 7 checks failed". The total excludes stars, and `isShort` omits it if that needs saying. */
+export function formatFailureCount({ checks }: Pick<Report, 'checks'>, { isShort = false } = {}): string {
+  const total = checks.filter(({ required }) => required).length
+  const failed = failedChecks({ checks }).length
+  if (isShort && total < checks.length) return `${pluralize(failed, 'check')} failed`
+  return `${failed} of ${pluralize(total, total < checks.length ? 'required check' : 'check')} failed`
+}
+
+export function getCheckBadge(
+  { status, required }: Pick<CheckResult, 'status' | 'required'>,
+  symbols: Symbols,
+): { glyph: string; label: string; tone: Tone } {
+  switch (status) {
+    case 'passed':
+      return required
+        ? { glyph: symbols.passed, label: 'passed', tone: 'good' }
+        : { glyph: symbols.star, label: 'star', tone: 'star' }
+    case 'failed':
+      return required
+        ? { glyph: symbols.failed, label: 'FAILED', tone: 'bad' }
+        : { glyph: symbols.noStar, label: 'no star', tone: 'quiet' }
+    case 'skipped':
+      return { glyph: symbols.skipped, label: 'skipped', tone: 'quiet' }
+  }
+}
+
+export function describeRun({ scenario, seed, at, steps, size, shrunkFrom }: CheckResult): string {
+  if (scenario === undefined) return ''
+  const run = seed === undefined ? scenario : `${scenario}, seed ${seed}`
+  const time = at === undefined ? '' : `; fails at ${formatTime(getFailureTime(at, steps))}`
+  const shrinkage = formatShrinkage(shrunkFrom, size)
+  const shrunk = shrunkFrom === undefined ? '' : `, shrunk ${shrinkage}`.trimEnd()
+  return `Failing run: ${run}${shrunk}${time}.`
+}
+
+/** Mentions only the counts that shrank: "from 5 nodes to 2, and from 44 requests to 1". */
+export function formatShrinkage(
+  before: RunSize | undefined,
+  after: RunSize | undefined,
+  { isShort = false } = {},
+): string {
+  if (!before || !after) return ''
+  return [
+    after.nodes < before.nodes && `from ${pluralize(before.nodes, 'node')} to ${after.nodes}`,
+    after.requests < before.requests && `from ${pluralize(before.requests, 'request')} to ${after.requests}`,
+  ]
+    .filter(Boolean)
+    .slice(0, isShort ? 1 : 2)
+    .join(', and ')
+}

@@ -1,0 +1,36 @@
+import { quoteForShell } from '../../common/quote-for-shell.ts'
+import type { DebriefFindings } from '../../rules/grader/lesson.ts'
+import type { ExerciseDifferences } from '../../rules/original-exercise/exercise.ts'
+import { sanitize } from '../format/text.ts'
+
+export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
+  return `npx workbench replay ${quoteForShell(sanitize(replay))}${formatFileOption(fileArg)}`
+}
+
+/** The suffix that makes a suggested command use the same file as the current one. */
+export function formatFileOption(fileArg: string | undefined): string {
+  return fileArg === undefined ? '' : ` --file ${quoteForShell(sanitize(fileArg))}`
+}
+
+export function formatExerciseCommand(
+  { test: { workload, ...test }, commandLine }: ExerciseDifferences,
+  file: string,
+): string {
+  const [program = file, ...args] = commandLine ?? []
+  const words = [program, ...(args.some((arg) => arg.startsWith('-')) ? ['--'] : []), ...args]
+  const options = Object.entries(test).map(
+    ([name, value]) => ` --${name.replace(/[A-Z]/g, '-$&').toLowerCase()} ${value}`,
+  )
+  return `npx workbench test -w ${workload}${options.join('')} --bin ${words.map((word) => quoteForShell(sanitize(word))).join(' ')}`
+}
+
+export function formatMistakeCommand(slug: string): string {
+  return `npx workbench mistakes ${slug}`
+}
+
+/** A debrief's summary for a reader outside the UI, who needs a command to open its demo. */
+export function formatSummaryWithCommand({ summary, demo }: DebriefFindings): string {
+  return demo === 'lost-write'
+    ? `${summary} For a bigger race, run \`npx workbench lww-demo --mine\`.`
+    : summary
+}

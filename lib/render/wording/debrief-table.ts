@@ -1,0 +1,94 @@
+import { formatDuration, formatMetric } from '../../common/format.ts'
+import type { DebriefFindings, DebriefPlot, DebriefTable, PlotAxis } from '../../rules/grader/lesson.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { renderTable } from '../format/simple-table.ts'
+import { padEnd, sanitize } from '../format/text.ts'
+import { formatDebriefTable } from './metrics.ts'
+
+const plotRows = 6
+const plotColumns = 23
+const gap = 3
+
+/** A debrief's table, with its plot beside it if there's room, and otherwise below it. A screen reader gets no plot. */
+export function renderDebriefTable({ table, plot }: DebriefFindings, style: RenderOptions): string[] {
+  const formatted = formatDebriefTable(table)
+  const lines = renderTable(formatted, style.width, style.paint)
+  if (plot === undefined || style.symbols.span === '') return lines
+  const plotted = renderPlot(table, plot, style)
+  const tableWidth = Math.max(
+    ...renderTable(formatted, Infinity, (_, text) => text).map(({ length }) => length),
+  )
+  const plotWidth = Math.max(...plotted.map(({ length }) => length))
+  if (tableWidth + gap + plotWidth > style.width)
+    return plotWidth > style.width ? lines : [...lines, ...plotted]
+  return Array.from({ length: Math.max(lines.length, plotted.length) }, (_, row) =>
+    (padEnd(lines[row] ?? '', tableWidth + gap) + (plotted[row] ?? '')).trimEnd(),
+  )
+}
+
+/** Each limit falls between two cells, so a point is in the shaded area exactly if it's under both limits. */
+function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderOptions): string[] {
+  const [x, y] = [createScale(table, plot.x, plotColumns), createScale(table, plot.y, plotRows)]
+  const shade = symbols.shades[1] as string
+  const cells = Array.from({ length: plotRows }, (_, row) =>
+    Array.from({ length: plotColumns }, (_, column) =>
+      row < y.limitCells && column < x.limitCells ? shade : ' ',
+    ),
+  )
+  const notes = new Set([`${shade} in both limits`])
+  let offScale = 0
+  for (const row of table.rows) {
+    const [column, line] = [x.locate(row), cells[y.locate(row) ?? -1]]
+    if (column === undefined || line === undefined) {
+      offScale++
+      continue
+    }
+    const isTaken = line[column] !== shade && line[column] !== ' '
+    line[column] = isTaken ? '+' : sanitize(String(row[0])).charAt(0)
+    if (isTaken) notes.add('+ overlap')
+  }
+  if (offScale > 0) notes.add(`${offScale} off scale`)
+  // A row is labeled with its upper edge.
+  const labels = new Map([
+    [plotRows - 1, y.max],
+    [y.limitCells - 1, y.limit],
+  ])
+  const margin = Math.max(y.heading.length, y.max.length, y.limit.length)
+  const { vertical, corner, horizontal, cross } = symbols.axis
+  const axis = Array.from({ length: plotColumns }, (_, column) =>
+    column === x.limitCells ? cross : horizontal,
+  )
+  const start = `${x.heading} 0`.padStart(margin + 2)
+  const ticks = `${start.padEnd(margin + 1 + x.limitCells)} ${x.limit}`
+  const fitsMax = ticks.length + 1 + x.max.length <= margin + 2 + plotColumns
+  return [
+    `${y.heading.padStart(margin)}  ${[...notes].join(', ')}`,
+    ...cells
+      .map((line, row) => `${(labels.get(row) ?? '').padStart(margin)} ${vertical}${line.join('')}`)
+      .reverse(),
+    `${' '.repeat(margin)} ${corner}${axis.join('')}`,
+    fitsMax ? ticks + x.max.padStart(margin + 2 + plotColumns - ticks.length) : ticks,
+  ]
+}
+
+/** Starts at 0, and gives the range under the limit between a fifth and two thirds of the cells. */
+function createScale({ columns, rows }: DebriefTable, { column, limit }: PlotAxis, size: number) {
+  const largest = Math.max(
+    limit,
+    ...rows.map((row) => row[column]).filter((cell) => typeof cell === 'number'),
+  )
+  const fitting = Math.ceil((size * limit) / largest) - 1
+  const limitCells = Math.max(Math.ceil(size / 5), Math.min(fitting, Math.floor((2 * size) / 3)))
+  const format = columns[column]?.unit === 'ms' ? formatDuration : formatMetric
+  return {
+    limitCells,
+    heading: sanitize(columns[column]?.heading ?? ''),
+    limit: format(limit),
+    max: format(Math.round((size * limit) / limitCells)),
+    locate(row: DebriefTable['rows'][number]): number | undefined {
+      const value = row[column]
+      const cell = typeof value === 'number' ? Math.floor((value * limitCells) / limit) : -1
+      return cell >= 0 && cell < size ? cell : undefined
+    },
+  }
+}

@@ -1,0 +1,134 @@
+import { formatDuration, formatList, formatMetric, pluralize } from '../../common/format.ts'
+import { sanitize } from '../../common/sanitize.ts'
+import type { EarlyVerdict, GradingStage } from '../../report/grade-event.ts'
+import type { Report, Verdict } from '../../report/report.ts'
+import { type ExerciseDifferences, meetsBudget } from '../../rules/original-exercise/exercise.ts'
+import type { Tone } from '../format/paint.ts'
+import { noVerdictGlyph, type Symbols, unicodeSymbols } from '../format/symbols.ts'
+import { formatFailureCount } from './check-wording.ts'
+
+const labels: { readonly [V in Verdict]: string } = {
+  passed: 'passed',
+  violated: 'not yet',
+  'build-error': 'does not build',
+  threw: 'failed with an error',
+  stuck: 'got stuck',
+  'out-of-memory': 'ran out of memory',
+  'budget-exceeded': 'exceeded a resource limit',
+  inconclusive: 'no verdict',
+}
+
+export function getVerdictBadge(
+  verdict: Verdict,
+  symbols: Pick<Symbols, 'passed' | 'failed'>,
+): { glyph: string; tone: Tone } {
+  if (verdict === 'inconclusive') return { glyph: noVerdictGlyph, tone: 'warn' }
+  return verdict === 'passed'
+    ? { glyph: symbols.passed, tone: 'good' }
+    : { glyph: symbols.failed, tone: 'bad' }
+}
+
+export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget']>) =>
+  isCorrect ? 'correct, but over budget' : 'over budget'
+
+export function describeEarlyVerdict({ verdict, isStub, passedWith, overBudget }: EarlyVerdict): {
+  label: string
+  tone: Tone
+} {
+  if (isStub) return { label: formatStubLabel(passedWith), tone: 'strong' }
+  if (overBudget) return { label: formatBudgetLabel(overBudget), tone: 'warn' }
+  return {
+    label: verdict === 'violated' ? 'failed' : labels[verdict],
+    tone: getVerdictBadge(verdict, unicodeSymbols).tone,
+  }
+}
+
+export const stageLabels: Record<GradingStage, string> = {
+  searching: 'searching schedules',
+  'testing-original': 'testing the original',
+  debriefing: 'preparing the debrief',
+}
+
+/** The journal may have been edited, so an unknown verdict is shown as is. */
+export function formatVerdictLabel(verdict: string): string {
+  return Object.hasOwn(labels, verdict) ? labels[verdict as Verdict] : verdict
+}
+
+export const otherFailureLabel = 'Graded again without those requests'
+
+/** Compares a node's cost on the original exercise's test with each budget, if the exercise has any. */
+export function describeExerciseCost({ budgets = [], cost, failedNemesis }: ExerciseDifferences): string[] {
+  if (budgets.length === 0) return []
+  if (cost === undefined)
+    return [
+      `Messages per operation and latencies weren't measured for ${formatList(budgets.map(({ name }) => name))}.`,
+    ]
+  return [
+    `The exercise's test measured ${formatMetric(cost.msgsPerOp)} messages per operation, a median latency of ${formatDuration(cost.medianMs)} and a maximum of ${formatDuration(cost.maxMs)}.`,
+    ...budgets.map(
+      (budget) =>
+        `That ${meetsBudget(cost, budget) ? 'meets' : 'misses'} the limits of ${budget.name}: under ${budget.msgsPerOp} messages, ${formatDuration(budget.medianMs)} and ${formatDuration(budget.maxMs)}.`,
+    ),
+    ...(failedNemesis ? [`The node didn't pass the same test with --nemesis ${failedNemesis}.`] : []),
+  ]
+}
+
+export function formatStubLabel(passedWith: Report['passedWith']): string {
+  return passedWith ? 'passed earlier, not regraded' : 'not started'
+}
+
+/** A report's headline. */
+export function describeVerdict({
+  verdict,
+  checks,
+  durationMs,
+  realTime,
+  isReplay,
+  isStub,
+  passedWith,
+  isUnsupported,
+  overBudget,
+  differences,
+  notes,
+}: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
+  if (passedWith) return `The file is still the stub. Your pass with ${sanitize(passedWith)} still counts.`
+  if (isStub) return 'Not started: the file is still the stub.'
+  if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
+  const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
+  const required = checks.filter((check) => check.required && !check.notApplicable)
+  if (differences?.isCorrect)
+    return `Correct for ${differences.exercise}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
+  switch (verdict) {
+    case 'passed': {
+      const passedCount = required.filter(({ status }) => status === 'passed').length
+      if (passedCount < required.length) {
+        const skippedCount = required.length - passedCount
+        const summary = `${pluralize(passedCount, 'check')} passed, and ${skippedCount} can only be checked`
+        return realTime === undefined
+          ? `No failures in this run: ${summary} in other runs.${duration}`
+          : `No failures: ${summary} in simulated time.${duration}`
+      }
+      if (isReplay) return `No failures in this run.${duration}`
+      return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
+    }
+    case 'violated':
+      if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
+      if (overBudget && notes?.some(({ id }) => id === 'stopped-run' || id === 'skipped-runs'))
+        return `Over this task's budget, and too heavy to check in full.${duration}`
+      if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
+      return `Not yet: ${formatFailureCount({ checks })}.${duration}`
+    case 'build-error':
+      return 'The program does not build.'
+    case 'threw':
+      // Also the verdict for a node that exited or broke the protocol, where nothing may have thrown.
+      return 'The program failed with an error.'
+    case 'stuck':
+      return 'The program got stuck.'
+    case 'out-of-memory':
+      return 'The program ran out of memory.'
+    case 'budget-exceeded':
+      return 'The program exceeded a resource limit.'
+    case 'inconclusive':
+      return `No verdict: a run was too heavy to finish.${duration}`
+  }
+}

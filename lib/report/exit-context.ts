@@ -1,0 +1,31 @@
+import { formatTime, formatValue } from '../common/format.ts'
+import { failedInit, isProtocolViolation } from '../simulator/protocol/parse-line.ts'
+import { getHandlerLabel } from '../simulator/trace/event.ts'
+import type { Trace } from '../simulator/trace/trace.ts'
+
+/** Context that a stack trace doesn't show: the message being handled, a lack of peers, or an earlier restart. */
+export function describeExitContext({ plan, events, end }: Trace): string[] {
+  if (!('node' in end) || end.node === '') return []
+  const { node } = end
+  const start = events.findLast((event) => event.kind === 'start' && event.node === node)
+  const sends = new Map(
+    events.flatMap((event) => (event.kind === 'send' && event.dest === node ? [[event.message, event]] : [])),
+  )
+  const received = events.slice(start?.id).flatMap((event) => {
+    const send = event.kind === 'deliver' && sends.get(event.message)
+    return send ? { ...send, at: event.at } : []
+  })
+  const handled = received.findLast(({ body }) => end.while === getHandlerLabel(body.type))
+  const last = received.at(-1)
+  const notes: string[] = []
+  if (handled) notes.push(`It was handling ${formatValue(handled.body)} from ${handled.src}.`)
+  else if (last && isProtocolViolation(end.while) && end.while !== failedInit)
+    notes.push(
+      `The last message it got was ${formatValue(last.body)} from ${last.src}, at ${formatTime(last.at)}.`,
+    )
+  if (plan.nodes.length === 1) notes.push(`${node} is alone in this run: it has no peers.`)
+  else if (plan.topology?.[node]?.length === 0) notes.push(`${node} has no neighbors in this topology.`)
+  if (start?.kind === 'start' && start.isRestart)
+    notes.push(`${node} restarted at ${formatTime(start.at)} with empty state.`)
+  return notes
+}

@@ -1,0 +1,123 @@
+import path from 'node:path'
+import { formatLocation } from '../runtime/program/source-location.ts'
+import { explainUnsupportedEnd } from '../runtime/program/unsupported.ts'
+import { isProtocolViolation } from '../simulator/protocol/parse-line.ts'
+import {
+  type AbnormalExit,
+  type CapName,
+  type RunEnd,
+  startupLabel,
+  timerLabel,
+  unhandledRejectionLabel,
+} from '../simulator/trace/event.ts'
+import type { Verdict } from './report.ts'
+
+/** Why a run ended early, or undefined if it finished normally. */
+export type ExitReason = { verdict: Verdict; fatalError: string; isUnsupported?: true } | undefined
+
+/** `file` is the learner's program. The message falls back to its name if there is no source location. */
+export function getExitReason(
+  end: RunEnd,
+  file: string,
+  { isRealTime = false, isStorm = false, hasLargeMessages = false } = {},
+): ExitReason {
+  if (end.kind === 'finished') return undefined
+  const name = path.basename(file)
+  if (end.kind === 'no-program') return { verdict: 'build-error', fatalError: `${name} ${end.detail}.` }
+  const location = end.location ? formatLocation(end.location) : name
+  const unsupported = isRealTime ? undefined : explainUnsupportedEnd(end)
+  if (unsupported !== undefined)
+    return { verdict: 'threw', fatalError: `${location}: ${unsupported}.`, isUnsupported: true }
+  const activity = describeActivity(end, isRealTime)
+  switch (end.kind) {
+    case 'threw':
+      return {
+        verdict: 'threw',
+        fatalError:
+          `${location}: ${end.error.replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}${getErrorHint(end.error)}`.trimEnd(),
+      }
+    case 'stuck':
+      return {
+        verdict: 'stuck',
+        fatalError: `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. ${hasLargeMessages ? slowHandlerAdvice : 'Look for an infinite loop.'}${name.endsWith('.go') ? busyGoroutineHint : ''}`,
+      }
+    case 'out-of-memory':
+      return {
+        verdict: 'out-of-memory',
+        fatalError: `${location}: the program exceeded the ${end.limitMb} MB memory limit${end.node === '' ? '' : `, ${activity}`}. Look for a collection that grows without bound.`,
+      }
+    case 'capped':
+      return {
+        verdict: 'budget-exceeded',
+        fatalError: `${location}: ${isStorm ? 'a message storm: ' : ''}${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? `at ${end.at} ms` : activity}.`,
+      }
+  }
+}
+
+function getErrorHint(error: string): string {
+  return /No handler for .*"in_reply_to":0\b/.test(error) ? unexpectedReplyHint : ''
+}
+
+/** Maelstrom's Go library replies even to a message from `Send`, and exits when such a reply arrives. */
+const unexpectedReplyHint =
+  ' A peer replied to a message that has no `msg_id`. Use `RPC` instead of `Send`, or reply only to messages that have a `msg_id`.'
+
+const slowHandlerAdvice =
+  'The nodes were sending large messages, so check how the work of this code grows with their size.'
+
+const busyGoroutineHint =
+  ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, or build the program and pass the binary to `grade --bin` or `test --bin`.'
+
+function describeThrow(end: AbnormalExit, isRealTime: boolean): string {
+  // A real process that fails to start has no meaningful timestamp.
+  if (isProtocolViolation(end.while))
+    return isRealTime && end.at === 0 ? '' : `That was ${describeTime(end.at, isRealTime)}.`
+  if (end.while === unhandledRejectionLabel)
+    return `It was thrown ${end.node === '' ? '' : `on ${end.node} `}in ${end.while}, and noticed when the run ended. Await it, or catch its errors.`
+  return `It was thrown ${describeActivity(end, isRealTime)} and nothing caught it.`
+}
+
+function describeActivity({ node, at, while: label }: AbnormalExit, isRealTime: boolean): string {
+  const onNode = node === '' ? '' : ` on ${node}`
+  if (label === startupLabel) return `while starting${onNode}`
+  if (label === unhandledRejectionLabel) return `in ${label}${onNode}`
+  const time = describeTime(at, isRealTime)
+  // A real process's output always enters the simulator through a timer, so that label would mislead.
+  return isRealTime && label === timerLabel ? `on ${node} ${time}` : `in ${label}${onNode} ${time}`
+}
+
+function describeTime(ms: number, isRealTime: boolean): string {
+  return `at ${ms} ms of ${isRealTime ? 'the run' : 'simulated time'}`
+}
+
+function describeCap(cap: CapName, limit: number): string {
+  const max = limit.toLocaleString('en-US')
+  switch (cap) {
+    case 'messages':
+      return `more than ${max} messages were sent in one run`
+    case 'repeats':
+      return 'a message storm stalled the simulated clock'
+    case 'send-loop':
+      return 'a node kept sending messages in a loop'
+    case 'trace-size':
+      return `the trace exceeded its memory limit of ${max} MB`
+    case 'events':
+      return `more than ${max} timers and messages were handled in one run`
+    case 'timers':
+      return `a timer storm: more than ${max} timers were pending on one node`
+    case 'bytes':
+      return `more than ${max} bytes were sent in one run`
+    case 'message-bytes':
+      return `a message of more than ${max} bytes`
+    case 'work':
+      return 'the run was abandoned'
+    case 'step-time':
+      return `a handler ran for more than ${max} ms of real time`
+    case 'log-loop':
+      return `one handler logged more than ${max} lines`
+    case 'log-lines':
+      return `more than ${max} lines were logged in one run`
+    case 'realms':
+      return `the program modifies \`globalThis\` or a built-in, which the sandbox supports on at most ${max} nodes`
+  }
+}

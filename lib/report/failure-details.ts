@@ -1,0 +1,40 @@
+import { formatFixedSeconds } from '../common/format.ts'
+import type { Violation } from '../rules/checks/finding.ts'
+import type { Step } from '../rules/checks/steps.ts'
+
+/** The fields of a violation that appear in `--json` output. */
+export type FailureDetails = Pick<
+  Violation,
+  'reason' | 'message' | 'at' | 'value' | 'nodes' | 'winners' | 'replyField' | 'steps'
+>
+
+export function toFailureDetails({
+  reason,
+  message,
+  at,
+  value,
+  nodes,
+  winners,
+  replyField,
+  steps,
+}: Violation): FailureDetails {
+  return {
+    reason,
+    message,
+    at,
+    value,
+    ...(nodes && { nodes }),
+    ...(winners && { winners }),
+    ...(replyField && { replyField }),
+    steps,
+  }
+}
+
+/** "1.20 s  n2 sent 7 to n3." */
+export function formatStep({ at, text }: Step): string {
+  return `${formatStepTime(at)}  ${text}`
+}
+
+export function formatStepTime(ms: number): string {
+  return formatFixedSeconds(ms, 2)
+}

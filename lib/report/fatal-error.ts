@@ -1,0 +1,72 @@
+import { readFile } from 'node:fs/promises'
+import path from 'node:path'
+import type { Task } from '../course/track/task.ts'
+import { hasLargeMessages, isHeavyTraffic } from '../rules/checks/network/heavy-traffic.ts'
+import { isStorm } from '../rules/checks/network/storms.ts'
+import type { Run } from '../rules/checks/run.ts'
+import type { Execution } from '../rules/grader/execution.ts'
+import { type BuildError, type Bundle, readCodeFrame } from '../runtime/program/source-location.ts'
+import { describeExitContext } from './exit-context.ts'
+import { getExitReason } from './exit-reason.ts'
+import { describeLimit } from './limit-reached.ts'
+import type { Report } from './report.ts'
+import { runIdForPlan } from './run-id.ts'
+import { explainInconclusiveRun } from './stopped-run.ts'
+
+/** A build error or an abnormal exit, as the fields of a report. */
+export type FatalError = Pick<
+  Report,
+  'verdict' | 'fatalError' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported'
+>
+
+export function explainBuildError(error: BuildError, file: string): FatalError {
+  const { message, location, frame, isUnsupported } = error
+  return {
+    verdict: 'build-error',
+    fatalError: message,
+    ...(location?.file === file && { line: location.line }),
+    // A package's source doesn't help a learner to do without a feature.
+    ...(frame !== undefined && (!isUnsupported || location?.file === file) && { frame }),
+    ...(isUnsupported && { isUnsupported }),
+  }
+}
+
+export async function explainExit(
+  run: Run | undefined,
+  bundle: Bundle,
+  { task, file, execution }: { task: Task; file: string; execution: Execution },
+): Promise<FatalError | undefined> {
+  if (run === undefined) return undefined
+  const { trace } = run
+  const reason = getExitReason(trace.end, file, {
+    isRealTime: execution.kind === 'real-time',
+    isStorm: isStorm(run),
+    hasLargeMessages: hasLargeMessages(run),
+  })
+  if (reason === undefined) return undefined
+  const { plan, end } = trace
+  const endedIn = {
+    scenario: plan.scenario,
+    seed: plan.seed,
+    replay: runIdForPlan(task.number, plan),
+    circumstances: reason.isUnsupported ? [] : [...describeExitContext(trace), ...describeLimit(plan)],
+  }
+  if (isHeavyTraffic(run))
+    return {
+      verdict: 'inconclusive',
+      fatalError: explainInconclusiveRun(run),
+      endedIn: { ...endedIn, circumstances: [] },
+    }
+  // Only the entry file gets a code frame. A location in an imported file appears in `fatalError`.
+  if (!('location' in end) || end.location.file !== path.basename(bundle.file)) return { ...reason, endedIn }
+  const { line, column } = end.location
+  const frame = await readCodeFrame({ file: bundle.file, line, column })
+  const source = await readFile(bundle.file, 'utf8').catch(() => undefined)
+  return {
+    ...reason,
+    endedIn,
+    ...(bundle.file === file && { line }),
+    ...(frame !== undefined && { frame }),
+    sourceLine: source?.split('\n')[line - 1]?.trim(),
+  }
+}

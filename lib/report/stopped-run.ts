@@ -1,0 +1,66 @@
+// The wording for a run that heavy traffic or an earlier violation kept from finishing.
+
+import { formatBytes, formatDuration, formatNumber, formatTime, pluralize } from '../common/format.ts'
+import { describeTraffic, isHeavyTraffic } from '../rules/checks/network/heavy-traffic.ts'
+import type { Run } from '../rules/checks/run.ts'
+import { formatLocation } from '../runtime/program/source-location.ts'
+import { stuckAfterMs } from '../runtime/sandbox/limits.ts'
+import type { RunEnd } from '../simulator/trace/event.ts'
+
+/** For a run that is the reason for having no verdict. */
+export function explainInconclusiveRun(run: Run): string {
+  const { plan, end } = run.trace
+  return `No failure had been found when the ${describeRun(run)} reached the simulator's limit of ${formatLimit(end)}, at ${formatTime(end.at)} of ${formatTime(plan.until)}. ${describeTraffic(run)} ${getAdvice(end)}`
+}
+
+function getAdvice(end: RunEnd): string {
+  if (end.kind !== 'capped')
+    return 'Look for a collection that grows without bound, or send fewer or smaller messages.'
+  const site = end.location ? ` at ${formatLocation(end.location)}` : ''
+  if (end.cap === 'message-bytes')
+    return `${end.node} tried to send the oversized message${site}. Send less in each message.`
+  if (end.cap === 'log-lines') return 'Log less, so that the run can finish.'
+  if (end.cap === 'events' || end.cap === 'timers')
+    return 'Use fewer timers and messages, so that the run can finish.'
+  return 'Send fewer or smaller messages, so that the run can finish.'
+}
+
+/** For a run in a report that has a verdict anyway. */
+export function describeStoppedRun(run: Run): string {
+  const { plan, end } = run.trace
+  const traffic = isHeavyTraffic(run) ? ` ${describeTraffic(run)}` : ''
+  return `The ${describeRun(run)} was stopped at ${formatTime(end.at)} of ${formatTime(plan.until)}, after ${formatLimit(end)}.${traffic}`
+}
+
+const describeRun = ({ plan }: Run) => `${plan.scenario} run (${pluralize(plan.nodes.length, 'node')})`
+
+function formatLimit(end: RunEnd): string {
+  if (end.kind === 'out-of-memory') return `${end.limitMb} MB of memory`
+  if (end.kind !== 'capped') return `${formatDuration(stuckAfterMs)} of CPU time in one handler`
+  const { cap, limit } = end
+  switch (cap) {
+    case 'messages':
+      return pluralize(limit, 'message')
+    case 'bytes':
+      // The simulator estimates sizes. In a typical message, it counts fewer bytes than the JSON has.
+      return `about ${formatBytes(limit)} of messages`
+    case 'message-bytes':
+      return `${formatBytes(limit)} in one message`
+    case 'events':
+    case 'work':
+    case 'repeats':
+    case 'send-loop':
+      return `${formatNumber(limit)} timers and deliveries`
+    case 'timers':
+      return `${formatNumber(limit)} pending timers on one node`
+    case 'log-loop':
+    case 'log-lines':
+      return `${formatNumber(limit)} log lines`
+    case 'trace-size':
+      return `${limit} MB of trace`
+    case 'realms':
+      return `${pluralize(limit, 'node')} with globals of their own`
+    case 'step-time':
+      return `${formatDuration(limit)} of CPU time in one handler`
+  }
+}

@@ -1,0 +1,164 @@
+import type { Amount } from '../../course/track/limits.ts'
+import type { NetworkModel } from '../../simulator/model-checker/schedule.ts'
+import type { Contract } from '../../simulator/protocol/contract.ts'
+import type { Body, Json } from '../../simulator/protocol/message.ts'
+import type { Rng } from '../../simulator/random.ts'
+import type { Latency, Plan, PlanDraft, ReplicaRules, Topology } from '../../simulator/trace/plan.ts'
+import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
+import type { Finding, PictureKind } from '../checks/finding.ts'
+import type { ReplySchemas } from '../checks/requests/replies.ts'
+import type { Run } from '../checks/run.ts'
+import type { Mistake } from '../mistakes/mistake.ts'
+import type { OriginalExercise } from '../original-exercise/exercise.ts'
+import type { ClientRequest } from '../scenarios/define-plans.ts'
+import type { FaultModel } from '../scenarios/fault-model.ts'
+import type { LimitRuns } from '../scenarios/limit-runs.ts'
+import type { Challenge } from './challenge.ts'
+import type { DebriefSpec, Problem } from './lesson.ts'
+
+/** Defines how a task is graded, using only data and pure functions. */
+export type Grader = {
+  contract: Contract
+  /** The reply to each request in `contract`. The learner's message types are generated from both. */
+  replySchemas: ReplySchemas
+  /** What a node's state is, and what it should be. The checks and the table both use it. Without it, there's no table. */
+  replicas?: ReplicaSpec
+  /** The scenario whose first run is shown after a pass. */
+  featuredScenario: string
+  /** Set if the links that a value takes are the task's lesson. Its runs then have a Network tab. */
+  teachesTopology?: boolean
+  /** The request type that writes a new value, for per-write metrics. */
+  writeType?: string
+  scenarios: Scenario[]
+  /** How to reach each limit. `loadGrader` adds a scenario for those that task.md states. */
+  limitRuns?: LimitRuns
+  checks: Check[]
+  /** Only the first mistake with evidence is reported, so list the most specific ones first. */
+  mistakes: Mistake[]
+  original?: OriginalExercise
+  problem?: Problem
+  debrief?: DebriefSpec
+  /** The first one is offered after a pass. */
+  challenges?: Challenge[]
+  /** Earlier tasks' challenges that this task's design withstands. The debrief replays the learner's attack on one. */
+  answers?: { task: string; slug: string }[]
+  schedules?: ScheduleSpace
+  /** Set if a program that passes every scenario must also pass a short search of `schedules`. */
+  searchesWhileGrading?: true
+  playground?: PlaygroundSpec
+  /** The ID of the check that the stub should fail. Omit it if the stub replies with a "Not written yet" error. */
+  expectedStubFailure?: string
+  /** Set by `toIntegerGrader`. */
+  integersOnly?: boolean
+  /** Rebases a request's timestamps for a real-time or shrunk run that starts at `dateMs` (Unix time). */
+  shiftTimestamps?(request: Body, dateMs: number): Body
+  /** Makes a plan a possible history again after shrinking removed requests that later ones depend on. */
+  repairPlan?(plan: Plan): Plan
+}
+
+/** Overrides for `workbench play`, which otherwise derives its cluster from the featured scenario and the contract. */
+export type PlaygroundSpec = {
+  /** The default cluster size. Defaults to 5. */
+  nodes?: number
+  /** Defaults to a grid. Ignored if the contract has no `topology` request. */
+  topology?(count: number): Topology
+  /** Defaults to 100 ms, which is slow enough to watch. */
+  latency?: Latency
+  /** The request that is offered first and sent as steady traffic. Defaults to `writeType`. */
+  mainRequest?: string
+  /** Default fields by request type, for fields whose kind in the contract doesn't suggest a useful value. */
+  defaults?: { [type: string]: (context: RequestDefaultsContext) => { [field: string]: Json } }
+  /** Makes the main request a read-modify-write: its `field` comes from a read of the same key at the same node. */
+  readBeforeWrite?: { readType: string; field: string }
+}
+
+export type RequestDefaultsContext = {
+  node: string
+  nodes: string[]
+  /** A value that no earlier request has used. */
+  freshValue: number
+  /** A value that was written and not removed, preferably at this node. */
+  existingValue: Json
+  /** A key that the observer reads. */
+  key: string
+  /** The node's wall clock in Unix milliseconds, including its skew. */
+  clockMs: number
+}
+
+/** The network model and client requests that the model checker explores. */
+export type ScheduleSpace = {
+  /** The scenario that counterexamples are reported under. It has zero seeds, because the search generates its plans. */
+  scenario: string
+  network: NetworkModel
+  /** A search with n values sends the first n requests, each to any node at any time. */
+  requests: Body[]
+  /** Keeps the requests in order. Use it if they are interchangeable or depend on each other. */
+  inOrder?: boolean
+  /** Set if the task's checks count messages. */
+  countsMessages?: boolean
+  /** How many messages per link the search branches on. */
+  maxMessagesPerLink: number
+  /** Builds a plan that is fault-free after `faultFreeAt` and long enough for every check. */
+  plan(nodes: string[], requests: ClientRequest[], faultFreeAt: number): PlanDraft
+  /** How long the cluster has to converge after the last fault. */
+  settleMs: number
+  replyWithinMs: number
+}
+
+export type Scenario = {
+  /** Short and unique within the task, such as "ring-of-6"; part of a replay id. */
+  name: string
+  /** A one-sentence description for the learner. */
+  title: string
+  /** How many runs to grade, each with a different seed. Defaults to 1. */
+  seeds?: number
+  /** Use `rng` for random choices, and `seed` to cycle through variants on consecutive runs. */
+  plan(rng: Rng, seed: number): PlanDraft
+  /** A run that misses one of these tested too little to count as a pass. Every correct program must meet them. */
+  coverageGoals?: CoverageGoal[]
+  /** Set by `generatedScenario`. `workbench fuzz` runs these scenarios. */
+  faultModel?: FaultModel
+  /** Set for a limit run. `withAmount` gives its `plan` for a smaller amount. */
+  limit?: Amount & { withAmount(amount: number): Scenario['plan'] }
+}
+
+/** A situation that the scenario must exercise, such as "two values are in flight at once". */
+export type CoverageGoal = { name: string; isMet(run: Run): boolean }
+
+/** When a check applies, and how its failures may be treated. Most checks need none of these. */
+export type CheckMode =
+  /** Limits what nodes send, or its latency. A program that fails only such checks is correct, but over budget. */
+  | 'traffic'
+  /** Also judges runs that a resource cap stopped early. Use it for rules that a prefix of a run can break. */
+  | 'partial-runs'
+  /** The rule only makes sense under the full workload, as with a cost budget or a script. */
+  | 'no-shrink'
+  /** Skips the check in real time, where exact times and event order can't be observed. */
+  | 'exact-timing'
+  /** In real time, the check tolerates 250 ms of scheduling lag instead of 50 ms. */
+  | 'loose-timing'
+  /** Tests value types. Stdin/stdout nodes receive only integers, so for them it counts only if it's the only failure. */
+  | 'string-values'
+  /** Counts the bytes of long strings, so it's skipped for stdin/stdout nodes. */
+  | 'long-strings'
+
+export type Check = {
+  /** Entries with the same ID and name are parts of one requirement, and are reported as one check. */
+  id: string
+  /** Must match the check's name in the task description. */
+  name: string
+  /** The requirement in a sentence or two. Unless it's set here, `loadGrader` takes it from the task description. */
+  rule?: string
+  /** A star is optional. All other checks are required. */
+  isStar?: boolean
+  /** The names of the scenarios that it applies to. */
+  scenarios: string[]
+  modes: CheckMode[]
+  /** Set if the rule is to converge this soon after the last write or fault. It then also judges a run that was stopped later. */
+  deadlineMs?: number
+  /** When the rule requires replicas to be correct, besides `deadlineMs`. `defineGrader` adds both to the plans that the check judges. */
+  expects?: ReplicaRules | ((plan: PlanDraft) => ReplicaRules)
+  /** How a failure is drawn. It's a sequence by default, and a tally for a traffic rule that isn't about one value. */
+  picture?: PictureKind
+  evaluate(run: Run): Finding
+}

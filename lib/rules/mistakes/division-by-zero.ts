@@ -1,0 +1,42 @@
+import { formatTime, formatType, formatValue } from '../../common/format.ts'
+import { getHandlerLabel } from '../../simulator/trace/event.ts'
+import { cite } from '../checks/evidence.ts'
+import type { Mistake } from './mistake.ts'
+
+/** The reply to `requestType` has a `ratioField`, whose denominator counts requests of `denominatorType`. */
+export type RatioSpec = { requestType: string; ratioField: string; denominatorType: string }
+
+export const divisionByZero = ({ requestType, ratioField: field, denominatorType }: RatioSpec): Mistake => ({
+  slug: 'division-by-zero',
+  title: 'Division by zero in a metric',
+  cause:
+    "The node divides by its number of client writes, which is zero at first. JSON can't represent the result.",
+  fix: 'Report 0 until the node has received a client write.',
+  exampleTask: '2.5',
+  explainsCrashes: true,
+  /** Detects a ratio that came out as NaN or Infinity because its denominator was still zero. */
+  *evidence({ trace, index }) {
+    const { end } = trace
+    for (const operation of index.operations) {
+      const { request, node, sent, reply } = operation
+      const [arrival] = sent.deliveries
+      if (request.type !== requestType || arrival === undefined) continue
+      const hasDenominator = index.operations.some(
+        (other) =>
+          other.node === node &&
+          other.request.type === denominatorType &&
+          (other.sent.deliveries[0]?.id ?? arrival.id) < arrival.id,
+      )
+      if (hasDenominator) continue
+      const context = `At ${formatTime(arrival.at)}, ${node} received ${formatType(requestType)} before its first "${denominatorType}".`
+      const handlerThrew =
+        end.kind === 'threw' && end.node === node && end.while === getHandlerLabel(requestType)
+      if (handlerThrew && /NaN|Infinity|finite|not a number/i.test(end.error)) {
+        yield cite([operation], `${context} Its handler threw: ${end.error}.`)
+      }
+      const ratio = reply?.body[field]
+      if (reply !== undefined && (ratio === null || /^(nan|-?infinity)$/i.test(String(ratio))))
+        yield cite([operation], `${context} Its ${field} was ${formatValue(ratio)}.`)
+    }
+  },
+})

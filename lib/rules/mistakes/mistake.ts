@@ -1,0 +1,27 @@
+import type { Evidence } from '../checks/evidence.ts'
+import type { Violation } from '../checks/finding.ts'
+import type { Run } from '../checks/run.ts'
+
+/** A common bug that can be recognized from a trace. */
+export type Mistake = {
+  slug: string
+  title: string
+  /** What the code probably does. Unlike the evidence, this may be a guess. */
+  cause: string
+  fix: string
+  /** For a mistake that several tasks share, the task that has its example program. */
+  exampleTask?: string
+  /** Limits the mistake to failed checks with one of these reason codes. A run that hit a cap has the reason "capped". */
+  reasons?: string[]
+  /**
+   * Yields each observation of this mistake in a failing run. The grader reports the first one that is about the failure
+   * on display (see `createRelevanceTest`). `finding` is undefined if the run ended abnormally.
+   */
+  evidence(run: Run, finding?: Violation): Iterable<Evidence>
+  /** Whether a run, passing or failing, shows that the program doesn't have this bug. */
+  isRefutedBy?(run: Run, hasFailed: boolean): boolean
+  /** Also calls `evidence` on runs in which the program threw or hung. */
+  explainsCrashes?: boolean
+  /** Disables this diagnosis in real time. */
+  needsExactTiming?: boolean
+}

@@ -1,0 +1,47 @@
+import { formatOccurrences, formatTime, formatValue } from '../../common/format.ts'
+import type { SentMessage } from '../../simulator/trace/trace-index.ts'
+import { cite } from '../checks/evidence.ts'
+import type { Mistake } from './mistake.ts'
+
+export const noDedup: Mistake = {
+  slug: 'no-dedup',
+  title: 'Known values are forwarded again',
+  cause:
+    'The node forwards a value that it already has, so each repeat spreads again, and can loop forever around a cycle. Its deduplication is missing, comes too late, or forgets values.',
+  fix: 'Find out why a repeat counts as new. The value may never be marked as seen, be marked too late, or be forgotten.',
+  exampleTask: '1.1',
+  /**
+   * Detects a node that forwards a value again each time a peer sends it. Repeated client requests don't count, because
+   * a node may forward those and still deduplicate messages from its peers.
+   */
+  *evidence(run) {
+    const relays = run.forwards().flatMap((sent) => {
+      const trigger = run.triggerOf(sent)
+      return trigger.kind === 'node' ? { sent, received: trigger.body } : []
+    })
+    for (const value of run.replicas.stored) {
+      const label = formatValue(value)
+      const sendsByLink = new Map<string, SentMessage[]>()
+      const counted = new Set<string>()
+      for (const { sent, received } of relays) {
+        const { src, dest, body, cause } = sent.event
+        if (!run.replicas.isCarriedBy(body, value) || !run.replicas.isCarriedBy(received, value)) continue
+        const description = `${src} sent ${label} to ${dest}`
+        // Several sends for one delivery indicate a different mistake.
+        if (counted.has(`${description} ${cause}`)) continue
+        counted.add(`${description} ${cause}`)
+        const sends = sendsByLink.get(description) ?? []
+        sends.push(sent)
+        sendsByLink.set(description, sends)
+      }
+      const [busiest] = [...sendsByLink].sort(([, a], [, b]) => b.length - a.length)
+      if (busiest === undefined || busiest[1].length < 3) continue
+      const [description, sends] = busiest
+      const times = sends.map(({ event }) => event.at)
+      yield cite(
+        [sends[0], sends[1], sends[2]],
+        `${description} ${formatOccurrences(times.length)} between ${formatTime(times[0] ?? 0)} and ${formatTime(times.at(-1) ?? 0)}, each time in response to receiving it.`,
+      )
+    }
+  },
+}

@@ -1,0 +1,101 @@
+import { readFileSync } from 'node:fs'
+import { findPackageRoot } from '../course/track/root.ts'
+import { isUntouchedStub } from '../course/track/stubs.ts'
+import { tryRefreshTypes } from '../course/workspace/create.ts'
+import type { UserSession } from '../course/workspace/learner.ts'
+import { recordAttempt } from '../course/workspace/record.ts'
+import type { TaskSubmission } from '../course/workspace/submission.ts'
+import type { Workspace } from '../course/workspace/workspace.ts'
+import type { GradeOptions } from '../grading/grade/job.ts'
+import type { GradeResult } from '../grading/grade/result.ts'
+import type { Report } from '../report/report.ts'
+import type { Grader } from '../rules/grader/grader.ts'
+import type { Bundle } from '../runtime/program/source-location.ts'
+import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
+import { findProgressWorkspace, recordOtherLanguage } from './other-languages.ts'
+import { saveRuns } from './saved-runs.ts'
+
+/** Fixed, so that the same program always gets the same verdict. */
+export const defaultSeed = 1
+
+/** Grades a submission without recording the attempt. */
+export async function gradeSubmission(
+  sandbox: ProgramRunner,
+  submission: TaskSubmission,
+  { now, cwd }: Pick<UserSession, 'now' | 'cwd'>,
+  options: Omit<GradeOptions, 'task' | 'grader' | 'file' | 'sandbox' | 'now' | 'passed'> & {
+    skipDebrief?: boolean
+    /** If `signal` aborts during the debrief, `save` gets the pass at once, so that it isn't lost. It must not throw. */
+    keepPass?: { signal: AbortSignal; save(result: GradeResult): void }
+  },
+): Promise<GradeResult> {
+  const [{ grade }, { loadGrader }, { listPassedPrograms }] = await Promise.all([
+    import('../grading/grade/grade.ts'),
+    import('../rules/grader/load-grader.ts'),
+    import('../grading/lesson/programs.ts'),
+  ])
+  const { task, file, workspace } = submission
+  const grader = await loadGrader(findPackageRoot(), task)
+  const playRematch =
+    workspace && grader.answers && ((bundle: Bundle) => tryRematch(workspace, grader, bundle, sandbox))
+  const passed = listPassedPrograms(findProgressWorkspace(submission, cwd))
+  const debrief = options.skipDebrief ? {} : { passed, playRematch }
+  const isStub = isUntouchedStub(readFileSync(file, 'utf8'), task)
+  const earlier = passed.get(task.number)
+  const passedWith = isStub && typeof earlier === 'object' ? earlier.passedWith : undefined
+  const { keepPass } = options
+  const finished = new AbortController()
+  const beforeDebrief = (result: GradeResult) =>
+    keepPass?.signal.addEventListener('abort', () => keepPass.save(result), { signal: finished.signal })
+  try {
+    return await grade(
+      { task, grader, file, isStub, passedWith, sandbox, now, ...options, ...debrief },
+      beforeDebrief,
+    )
+  } finally {
+    finished.abort()
+  }
+}
+
+/** A damaged attack file must not cost the learner a pass. */
+async function tryRematch(workspace: Workspace, grader: Grader, bundle: Bundle, sandbox: ProgramRunner) {
+  const [{ playRematch }, { loadAttack }, { createSimulator }] = await Promise.all([
+    import('../playground/challenges/rematch.ts'),
+    import('../playground/challenges/saved-attacks.ts'),
+    import('../playground/challenges/search.ts'),
+  ])
+  return playRematch(grader, createSimulator(sandbox, bundle), (id) => loadAttack(workspace, id)).catch(
+    () => undefined,
+  )
+}
+
+/** Saves the failing runs and, for an edited workspace file or Go program, records the attempt. Throws a UserError if recording fails. */
+export function recordGrading(
+  submission: TaskSubmission,
+  result: GradeResult,
+  seed: number,
+  session: UserSession,
+): void {
+  saveRuns(submission, result, session)
+  recordOtherLanguage(submission, result.report, seed, session)
+  const { workspace } = submission
+  if (workspace === undefined) return
+  const { report } = result
+  const { task, verdict, stars } = report
+  tryRefreshTypes(workspace)
+  if (!report.isStub) recordAttempt(workspace, { task, at: session.date(), verdict, stars, seed })
+}
+
+/** Like `recordGrading`, but returns any error instead of throwing it. */
+export function tryToRecord(...args: Parameters<typeof recordGrading>): unknown {
+  try {
+    recordGrading(...args)
+    return undefined
+  } catch (recordError) {
+    return recordError
+  }
+}
+
+export function isPassed({ verdict }: Report): boolean {
+  return verdict === 'passed'
+}

@@ -1,0 +1,109 @@
+// Reads what saved-runs.ts writes, and treats an invalid file as missing. It's a separate module so that grading doesn't
+// wait for zod to load.
+
+import { statSync } from 'node:fs'
+import { z } from 'zod'
+import type { Task } from '../course/track/task.ts'
+import type { UserSession } from '../course/workspace/learner.ts'
+import { readRun } from '../course/workspace/runs.ts'
+import type { TaskSubmission } from '../course/workspace/submission.ts'
+import { statePath, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
+import { planSchema } from '../playground/play/plan-schema.ts'
+import type { Report } from '../report/report.ts'
+import { reportSchema } from '../report/report-schema.ts'
+import { runIdForPlan } from '../report/run-id.ts'
+import { runBundle } from '../rules/grader/run-plans.ts'
+import { bundleProgram } from '../runtime/build/bundle.ts'
+import type { Bundle } from '../runtime/program/source-location.ts'
+import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
+import type { Trace } from '../simulator/trace/trace.ts'
+import {
+  findWorkspaceForRuns,
+  getResultKey,
+  getRunKey,
+  hashBuild,
+  hashTrace,
+  type SavedFeaturedRun,
+} from './saved-runs.ts'
+
+/** `run` is undefined if the program didn't build. */
+export type SavedResult = { report: Report; run?: SavedFeaturedRun | undefined }
+
+const [string, strings] = [z.string(), z.array(z.string())]
+const sourceMapSchema = z.object({
+  sources: strings,
+  sourcesContent: strings,
+  names: strings,
+  mappings: string,
+})
+const savedRunSchema = z.object({ plan: planSchema, programHash: string })
+const savedResultSchema = z.object({
+  report: reportSchema,
+  run: z
+    .object({
+      plan: planSchema,
+      traceHash: string,
+      buildHash: string,
+      build: z.object({ code: string, sourceMap: sourceMapSchema }).optional(),
+    })
+    .optional(),
+})
+
+type SavedRun = z.infer<typeof savedRunSchema>
+
+export function loadSavedRun(
+  submission: TaskSubmission,
+  id: string,
+  session: UserSession,
+): SavedRun | undefined {
+  const workspace = findWorkspaceForRuns(submission, session)
+  // A run that failed with the workspace file can also be replayed with another file, such as a fixed copy.
+  const run = workspace && (loadRun(workspace, getRunKey(id, submission)) ?? loadRun(workspace, id))
+  return run && runIdForPlan(submission.task.number, run.plan) === id ? run : undefined
+}
+
+/** Loads the task's latest report. */
+export function loadLastResult(task: Task, workspace: Workspace): SavedResult | undefined {
+  const saved = validate(savedResultSchema, readRun(workspace, getResultKey(task.number))) as
+    | SavedResult
+    | undefined
+  if (saved?.report.task !== task.number) return undefined
+  // The saved path is stale if the workspace has moved.
+  return { ...saved, report: { ...saved.report, file: taskFilePath(workspace, task) } }
+}
+
+/** Repeats the run that a saved report displays. The report refers to events by ID, so no other run will do. */
+export async function reproduceRun(
+  sandbox: ProgramRunner,
+  { report: { file }, run }: SavedResult,
+): Promise<{ featuredRun: Trace; bundle: Bundle } | undefined> {
+  if (run === undefined) return undefined
+  const bundle = run.build ? { ...run.build, file } : await tryBundle(file)
+  if (bundle === undefined || hashBuild(bundle) !== run.buildHash) return undefined
+  const [featuredRun] = (await runBundle(sandbox, bundle, [run.plan])) as [Trace]
+  return hashTrace(featuredRun) === run.traceHash ? { featuredRun, bundle } : undefined
+}
+
+async function tryBundle(file: string): Promise<Bundle | undefined> {
+  const bundled = await bundleProgram(file)
+  return bundled.kind === 'built' ? bundled.bundle : undefined
+}
+
+export function findLastGradedTask(tasks: Task[], workspace: Workspace): Task | undefined {
+  const graded = tasks.flatMap((task) => {
+    const stats = statSync(statePath(workspace, 'runs', `${getResultKey(task.number)}.json`), {
+      throwIfNoEntry: false,
+    })
+    return stats === undefined ? [] : [{ task, at: stats.mtimeMs }]
+  })
+  return graded.sort((a, b) => b.at - a.at)[0]?.task
+}
+
+function loadRun(workspace: Workspace, key: string): SavedRun | undefined {
+  return validate(savedRunSchema, readRun(workspace, key))
+}
+
+/** Returns the input, because zod's copy reorders keys and drops unknown ones. */
+function validate<Data>(schema: z.ZodType<Data>, input: unknown): Data | undefined {
+  return schema.safeParse(input).success ? (input as Data) : undefined
+}

@@ -1,0 +1,90 @@
+// Runs are deterministic, and a trace can take 100 MB, so this saves only what reproduces a run.
+
+import { createHash } from 'node:crypto'
+import { UserError } from '../common/user-error.ts'
+import { locateWorkspace } from '../course/workspace/find.ts'
+import type { UserSession } from '../course/workspace/learner.ts'
+import { saveRun } from '../course/workspace/runs.ts'
+import type { TaskSubmission } from '../course/workspace/submission.ts'
+import type { Workspace } from '../course/workspace/workspace.ts'
+import type { GradeResult } from '../grading/grade/result.ts'
+import { runIdForPlan } from '../report/run-id.ts'
+import type { Bundle } from '../runtime/program/source-location.ts'
+import type { Plan } from '../simulator/trace/plan.ts'
+import type { Trace } from '../simulator/trace/trace.ts'
+
+/** The run that a saved report displays. The hashes tell whether a later run is the same one. */
+export type SavedFeaturedRun = {
+  plan: Plan
+  traceHash: string
+  buildHash: string
+  /** Omitted if imported packages make it large. The run then lasts only until the learner edits the program. */
+  build?: Build | undefined
+}
+
+/** Has no path, so it stays valid if the workspace moves. */
+type Build = Omit<Bundle, 'file'>
+
+/** A typical program takes about 10 kB. */
+const maxBuildBytes = 200_000
+
+/** Runs are saved in the submission's workspace, or else in the current one. */
+export function findWorkspaceForRuns(
+  { workspace }: TaskSubmission,
+  { cwd }: Pick<UserSession, 'cwd'>,
+): Workspace | undefined {
+  return workspace ?? locateWorkspace(cwd)
+}
+
+/** Saves the plans of the runs that a report references, for replay. For a workspace file, also saves the report. */
+export function saveRuns(submission: TaskSubmission, result: GradeResult, session: UserSession): void {
+  const workspace = findWorkspaceForRuns(submission, session)
+  if (workspace === undefined) return
+  const { report, featuredRun, failures, bundle } = result
+  const plans = new Map(failures.map(({ id, trace }) => [id, trace.plan]))
+  if (featuredRun) plans.set(runIdForPlan(report.task, featuredRun.plan), featuredRun.plan)
+  try {
+    for (const [id, plan] of plans)
+      saveRun(workspace, getRunKey(id, submission), { plan, programHash: report.programHash })
+    if (submission.workspace === undefined) return
+    const run = featuredRun && bundle && toSavedFeaturedRun(featuredRun, bundle)
+    saveRun(workspace, getResultKey(report.task), { report, run })
+  } catch (error) {
+    // A failed save doesn't invalidate the verdict.
+    if (!(error instanceof UserError)) throw error
+    session.notify(error.message)
+  }
+}
+
+function toSavedFeaturedRun(trace: Trace, { code, sourceMap }: Bundle): SavedFeaturedRun {
+  const build = { code, sourceMap }
+  const isSmall = Buffer.byteLength(JSON.stringify(build)) <= maxBuildBytes
+  return {
+    plan: trace.plan,
+    traceHash: hashTrace(trace),
+    buildHash: hashBuild(build),
+    ...(isSmall && { build }),
+  }
+}
+
+/** Unlike `hashBundle`, this covers comments and formatting, which move the lines that a report cites. */
+export function hashBuild({ code, sourceMap }: Build): string {
+  return hash(code + JSON.stringify(sourceMap))
+}
+
+/**
+ * The same plan and program can still give another run, after an upgrade or if memory runs out. Payloads are left out
+ * because hashing them would delay the verdict.
+ */
+export function hashTrace({ events, end }: Trace): string {
+  return hash(`${events.map(({ kind, at, cause }) => `${kind} ${at} ${cause}`)} ${end.kind} ${end.at}`)
+}
+
+const hash = (text: string) => createHash('sha256').update(text).digest('hex')
+
+export const getResultKey = (task: string) => `${task}-last`
+
+/** Adds a hash of the path for non-workspace files, so that their runs don't overwrite the learner's. */
+export function getRunKey(id: string, { workspace, file }: TaskSubmission): string {
+  return workspace === undefined ? `${id}.${hash(file).slice(0, 8)}` : id
+}

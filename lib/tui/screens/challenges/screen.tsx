@@ -1,0 +1,40 @@
+import { Text } from 'ink'
+import { listChallengeRows, summarizeChallenges } from '../../../render/print/challenge-list.ts'
+import { Pane } from '../../terminal/components/pane.tsx'
+import { Screen } from '../../terminal/components/screen.tsx'
+import { SelectList } from '../../terminal/components/select-list.tsx'
+import { Paragraph } from '../../terminal/components/text.tsx'
+import { useTheme } from '../../terminal/hooks/use-theme.ts'
+import type { ScreenProps } from '../../terminal/state/app.ts'
+import { listEntries } from './keys.ts'
+
+/** The pane's border and padding, and the pointer. */
+const listMargin = 5
+const maxListWidth = 75
+
+export function ChallengesScreen({ screen, state }: ScreenProps<'challenges'>) {
+  const theme = useTheme()
+  const entries = listEntries(screen, state)
+  const entry = entries[screen.selected]
+  const width = Math.min(maxListWidth, state.size.columns - listMargin)
+  const rows = listChallengeRows(entries, { ...theme, width, hideCommandHints: true })
+  return (
+    <Screen title="Challenges" status={summarizeChallenges(entries)}>
+      <Pane isFocused>
+        {state.isScreenReader ? (
+          <Text>{entry && `${entry.task.number} ${entry.spec.title}, ${entry.status}`}</Text>
+        ) : (
+          <SelectList
+            items={rows.map(({ text }) => text)}
+            selected={rows.findIndex((row) => row.entry === entry)}
+          />
+        )}
+      </Pane>
+      {entry && state.size.rows >= 20 && (
+        <Pane title="You play the network" height={4}>
+          <Paragraph>{entry.spec.goal}</Paragraph>
+        </Pane>
+      )}
+    </Screen>
+  )
+}

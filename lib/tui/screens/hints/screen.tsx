@@ -1,0 +1,103 @@
+import { Box, Text } from 'ink'
+import { isSpoiler } from '../../../course/track/next-hint.ts'
+import type { Hint } from '../../../course/track/task-text.ts'
+import { sanitize } from '../../../render/format/text.ts'
+import { formatStepTime } from '../../../report/failure-details.ts'
+import type { CheckResult } from '../../../report/report.ts'
+import { ScrollMarkdown } from '../../terminal/components/markdown.tsx'
+import { Pane } from '../../terminal/components/pane.tsx'
+import { Screen } from '../../terminal/components/screen.tsx'
+import { ScrollView } from '../../terminal/components/scroll-view.tsx'
+import { SelectList } from '../../terminal/components/select-list.tsx'
+import { Field } from '../../terminal/components/text.tsx'
+import { useTheme } from '../../terminal/hooks/use-theme.ts'
+import { CheckList } from '../../terminal/panes/task-checks.tsx'
+import { getOpenTask, type ScreenProps } from '../../terminal/state/app.ts'
+import { getReport } from '../result/state/run.ts'
+import { listFailedChecks } from '../result/state/run-failures.ts'
+import { listHints } from './state/hints.ts'
+
+export function HintsScreen({ screen, state }: ScreenProps<'hints'>) {
+  const { paint } = useTheme()
+  const { size } = state
+  const task = getOpenTask(state)
+  const { run } = task
+  const hints = listHints(task)
+  const position = hints.findIndex(({ level }) => level === screen.level)
+  const hint = hints[position]
+  if (!hint) return null
+  const failed = listFailedChecks(run)
+  const check = failed.find(({ id }) => hint.checks.includes(id)) ?? failed[0]
+  const isLarge = size.columns >= 120 && size.rows >= 34
+  const items = hints.map((other, index) => {
+    const topic = getReport(run)?.checks.find(({ id }) => id === other.checks[0])?.name
+    const title = isSpoiler(other) ? 'Solution code' : topic
+    return task.progress.hints.includes(other.level)
+      ? ` ${index + 1} ${title ?? other.text.replace(/[`*]/g, '').replaceAll('\n', ' ')}`
+      : paint('quiet', ` ${index + 1} ${title ?? 'Not shown yet'}`)
+  })
+  const earlier = hints.slice(0, isLarge ? position : 0).map(({ text }, i) => `## Hint ${i + 1}\n\n${text}`)
+  const text = [hint.text, ...earlier.toReversed()].join('\n\n')
+  return (
+    <Screen title={`${task.task.number} ${task.task.title}`}>
+      {check && size.rows >= 20 && (
+        <Pane title={check.required ? 'Failed check' : 'Missed star'} height={isLarge ? 9 : 5}>
+          <FailedCheck check={check} hasSteps={isLarge} />
+        </Pane>
+      )}
+      <Box flexGrow={1}>
+        <Pane title={`Hint ${position + 1} of ${hints.length}`} isFocused>
+          {task.progress.hints.includes(hint.level) ? (
+            <ScrollMarkdown text={text} />
+          ) : (
+            <Confirmation hint={hint} />
+          )}
+        </Pane>
+        {isLarge && (
+          <Box flexDirection="column" width="36%" aria-hidden>
+            <Pane title={`All hints (${task.progress.hints.length} seen)`} height={items.length + 2}>
+              <SelectList items={items} selected={position} />
+            </Pane>
+            <Pane title="Checks">
+              <ScrollView>
+                <CheckList checks={task.text.checks} report={getReport(run)} />
+              </ScrollView>
+            </Pane>
+          </Box>
+        )}
+      </Box>
+    </Screen>
+  )
+}
+
+function FailedCheck({ check, hasSteps }: { check: CheckResult; hasSteps: boolean }) {
+  const { paint, symbols } = useTheme()
+  const glyph = check.required ? symbols.failed : symbols.noStar
+  return (
+    <ScrollView>
+      <Text>{paint(check.required ? 'bad' : 'star', `${glyph} ${check.name}`)}</Text>
+      <Text>{sanitize(check.message)}</Text>
+      {hasSteps &&
+        check.steps?.map(({ at, text }) => (
+          <Field key={at + text} label={paint('quiet', formatStepTime(at).padStart(10))} labelWidth={11}>
+            {sanitize(text)}
+          </Field>
+        ))}
+    </ScrollView>
+  )
+}
+
+function Confirmation({ hint }: { hint: Hint }) {
+  const { paint } = useTheme()
+  const message = isSpoiler(hint)
+    ? paint('warn', 'This hint gives away much of the solution.')
+    : "You haven't seen this hint yet."
+  return (
+    <Box flexDirection="column" flexGrow={1} alignItems="center" justifyContent="center" rowGap={1}>
+      <Text>{paint('strong', message)}</Text>
+      <Text>
+        Press {paint('title', 'enter')} to show it, or {paint('title', 'esc')} to keep trying.
+      </Text>
+    </Box>
+  )
+}

@@ -1,0 +1,128 @@
+import { isDeepStrictEqual } from 'node:util'
+import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { capitalize, formatDuration, formatTimestamp } from '../../../common/format.ts'
+import { fastClockNode } from '../../../demos/lww/config.ts'
+import { findDroppedItems } from '../../../demos/lww/steps.ts'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { sanitize } from '../../../render/format/text.ts'
+import { formatCarts, formatReplicaStates, modes, strategyNames } from '../../../render/lww/format.ts'
+import { renderReplicas } from '../../../render/lww/replicas.ts'
+import { describeRaceStep } from '../../../render/lww/steps.ts'
+import { renderRaceResult } from '../../../render/lww/summary.ts'
+import { renderRaceTimeline } from '../../../render/lww/timeline.ts'
+import { Pane } from '../../terminal/components/pane.tsx'
+import { Plot } from '../../terminal/components/plot.tsx'
+import { Screen, StatusLine } from '../../terminal/components/screen.tsx'
+import { ScrollText, ScrollView } from '../../terminal/components/scroll-view.tsx'
+import { Table } from '../../terminal/components/text.tsx'
+import { useTheme } from '../../terminal/hooks/use-theme.ts'
+import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
+import type { ScreenProps } from '../../terminal/state/app.ts'
+import { isLoading, type LoadedRace } from './state/lww.ts'
+
+type StepProps = { race: LoadedRace; stepIndex: number }
+
+/** Steps through the same concurrent writes under last writer wins and version vectors. */
+export function LwwScreen({ screen: lww }: ScreenProps<'lww'>) {
+  const { paint, symbols } = useTheme()
+  const { columns } = useWindowSize()
+  const { config, race, error, stepIndex } = lww
+  const skew = formatDuration(config.skewMs)
+  const clock = columns < 60 ? `skew ${skew}` : `${fastClockNode(config)}'s clock is ${skew} ahead`
+  const status = isLoading(lww)
+    ? `Simulating${symbols.ellipsis}`
+    : `${clock}${symbols.separator}seed ${config.seed}`
+  return (
+    <Screen title="The lost write" status={status}>
+      {race && !error ? (
+        <Step race={race} stepIndex={stepIndex} />
+      ) : (
+        <Pane>
+          <ScrollView>
+            <Text>{error ? paint('bad', sanitize(error)) : status}</Text>
+          </ScrollView>
+        </Pane>
+      )}
+    </Screen>
+  )
+}
+
+function Step({ race, stepIndex }: StepProps) {
+  const { paint } = useTheme()
+  const { columns, rows } = useWindowSize()
+  const isScreenReader = useIsScreenReaderEnabled()
+  const { demo, steps } = race
+  const step = steps[stepIndex]
+  if (step === undefined) return null
+  const event = sanitize(describeRaceStep(step, demo).event)
+  const isEnd = step.kind === 'end'
+  const hasTimeline = rows >= 22 && !isScreenReader
+  const isLarge = hasTimeline && columns >= 100 && rows >= 38
+  const renderOutcome = (style: RenderOptions) =>
+    modes.flatMap((mode) => ['', ...renderRaceResult(demo, mode, style)]).slice(1)
+  const renderBothStores = (style: RenderOptions) =>
+    modes.flatMap((mode) => [
+      paint('title', capitalize(strategyNames[mode])),
+      ...renderReplicas(demo, step, mode, style),
+    ])
+  return (
+    <>
+      <StatusLine left={paint('strong', `Step ${stepIndex + 1}/${steps.length}: ${event}`)} />
+      {hasTimeline && (
+        <Pane title="Timeline" height={columns < 80 ? 11 : 9} isFocused>
+          <Plot draw={(canvas) => renderRaceTimeline(race, step, canvas)} />
+        </Pane>
+      )}
+      <Box key={stepIndex} flexGrow={1} flexBasis={0}>
+        {isEnd || columns < 72 || isScreenReader ? (
+          <Pane title={isEnd ? 'Outcome' : 'Replicas'}>
+            <ScrollText render={isEnd ? renderOutcome : renderBothStores} />
+          </Pane>
+        ) : (
+          modes.map((mode) => (
+            <Pane key={mode} title={capitalize(strategyNames[mode])}>
+              <ScrollText render={(style) => renderReplicas(demo, step, mode, style)} />
+            </Pane>
+          ))
+        )}
+      </Box>
+      {isLarge && <HistoryPane race={race} stepIndex={stepIndex} />}
+    </>
+  )
+}
+
+/** Lists every event, but hides the effects of those still to come. */
+function HistoryPane({ race: { demo, steps }, stepIndex }: StepProps) {
+  const { paint, symbols } = useTheme()
+  const rows = steps.slice(0, -1).map((step, index) => {
+    const states = modes.map((mode) => {
+      const { length } = findDroppedItems(demo, step, mode)
+      // There's only room for the replica that the step changes.
+      const changed = Object.entries(step.after[mode]).filter(
+        ([node, carts]) => !isDeepStrictEqual(carts, step.before[mode][node]),
+      )
+      const state =
+        step.kind === 'read'
+          ? formatReplicaStates(step.after[mode])
+          : changed.map(([node, carts]) => `${node}: ${formatCarts(carts)}`).join(', ')
+      return length === 0 ? state : `${state}  ${symbols.failed} ${length} lost`
+    })
+    const time = `${index === stepIndex ? symbols.pointer : ' '} ${formatTimestamp(step.at)}`
+    const event = sanitize(describeRaceStep(step, demo).event)
+    if (index > stepIndex) return [paint('quiet', time), paint('quiet', event)]
+    const cells = [time, event, ...states.map(sanitize)]
+    return index === stepIndex ? cells.map((cell) => paint('title', cell)) : cells
+  })
+  return (
+    <Pane title="History" fitsContent>
+      <Table columns={historyColumns} rows={rows} />
+    </Pane>
+  )
+}
+
+const historyColumns = [
+  { heading: '  true time' },
+  { heading: 'event', width: 28 },
+  { heading: strategyNames.lww, width: 24 },
+  { heading: strategyNames.vv },
+]

@@ -1,0 +1,98 @@
+import { listMovesLeft } from '../../../playground/challenges/rules.ts'
+import { listActions } from '../../../playground/play/actions.ts'
+import { cycle } from '../../../render/viewer/viewer-actions.ts'
+import type { MoveKind } from '../../../rules/grader/challenge.ts'
+import { truncatePlan } from '../../../rules/scenarios/live-plan.ts'
+import {
+  bind,
+  bindAction,
+  hide,
+  type KeyBinding,
+  unavailable,
+  unless,
+  withoutKey,
+} from '../../terminal/keys/keymap.ts'
+import { bindRepair } from '../../terminal/keys/task-bindings.ts'
+import type { AppState } from '../../terminal/state/app.ts'
+import {
+  type ChallengeState,
+  getActionTime,
+  getSelectedNode,
+  getVerdict,
+  type PlayState,
+} from './state/play.ts'
+import { getFaults } from './state/play-reduce.ts'
+
+/** Keeps those of the playground's cluster bindings that the challenge allows, and gives every allowed fault a key. */
+export function restrictToChallenge(
+  bindings: KeyBinding[],
+  play: PlayState,
+  { spec }: ChallengeState,
+): KeyBinding[] {
+  const { faults } = spec
+  const movesLeft = listMovesLeft(spec, truncatePlan(play.plan, getActionTime(play)))
+  const node = getSelectedNode(play)
+  const isCrashed = getFaults(play).nodeStates[node] === 'crashed'
+  const drop = bind('drop', 'play-pick-message', 'Drop a message in flight', 'drop a message')
+  const skew = bind(
+    'skew',
+    { kind: 'play-picker', picker: { kind: 'skew', index: 0 } },
+    `Change the clock of ${node}`,
+    'clock',
+  )
+  const pick = (...meanings: KeyBinding['meaning'][]) =>
+    bindings.filter(({ meaning }) => meanings.includes(meaning))
+  /** Ending a fault is free. A fault that is used up leaves the footer, and its key says why. */
+  function offer(move: MoveKind, keys: KeyBinding[], isFree = false): KeyBinding[] {
+    const limit = faults[move]
+    if (!limit) return []
+    if (isFree || movesLeft.includes(move)) return keys
+    const feedback = { kind: 'illegal', rule: { kind: 'too-many', move, limit } } as const
+    return keys.map((key) => hide({ ...key, intent: { kind: 'play-feedback', feedback } }))
+  }
+  return [
+    ...pick('move', 'open'),
+    ...offer('partition', pick('partition'), getFaults(play).partitions.length > 0),
+    ...offer('restart', pick('crash'), isCrashed),
+    ...offer('crash', isCrashed ? [] : pick('crash')),
+    ...offer('drop', [drop]),
+    ...offer('skew', [skew]),
+  ]
+}
+
+export function listChallengeBindings({ isScreenReader }: AppState, play: PlayState): KeyBinding[] {
+  const isAnimated = !isScreenReader
+  const hasWon = getVerdict(play)?.kind === 'won'
+  const { challenges = [] } = play.grader
+  const unsolved = challenges.filter(({ slug }) => !play.challenge?.solved.includes(slug))
+  const others = unsolved.filter((other) => other !== play.challenge?.spec)
+  const suggestsNext = others.length > 0 && (hasWon || others.length === unsolved.length)
+  const showIf = (isShown: boolean, binding: KeyBinding) => (isShown ? binding : hide(binding))
+  const { task, challenge } = play
+  const next = challenges.length > 1 && cycle(challenges, challenge?.spec, 1)
+  const check = unless(
+    listActions(play.plan).length === 0 && 'Nothing has happened yet. Send a request first.',
+    bind('grade', { kind: 'play-judge', isAnimated }, 'Let the cluster recover, and check the goal', 'check'),
+  )
+  const openNext = bind(
+    'challenge',
+    next
+      ? { kind: 'challenge', task, slug: next.slug, ownFile: challenge?.ownFile }
+      : unavailable('This task has no other challenge.'),
+    "Try this task's next challenge",
+    'next challenge',
+  )
+  const repair =
+    challenge?.spec.repair && bindRepair(task, challenge.spec, challenge.solved.includes(challenge.spec.slug))
+  return [
+    // A screen has at most 20 keys, so this one takes the place of the hint's.
+    ...(repair ? [hasWon ? repair : withoutKey(repair)] : []),
+    showIf(!hasWon, check),
+    ...(hasWon
+      ? []
+      : [showIf(play.feedback?.kind !== 'hint', bind('hint', 'play-hint', 'Show the hint', 'hint'))]),
+    showIf(suggestsNext, openNext),
+    showIf(hasWon, bindAction('play-retry', 'Retry the challenge', 'retry')),
+    bindAction({ kind: 'play-solution', isAnimated }, 'Show me a solution'),
+  ]
+}

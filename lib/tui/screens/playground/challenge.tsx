@@ -1,0 +1,112 @@
+import { Box, useIsScreenReaderEnabled } from 'ink'
+import { formatDuration, formatExactTime } from '../../../common/format.ts'
+import { countMoves, getRecoveryMs, listRecoveryActions } from '../../../playground/challenges/rules.ts'
+import { sanitize } from '../../../render/format/text.ts'
+import {
+  describeAllowedFaults,
+  describeChallengeVerdict,
+  describeMoveCount,
+} from '../../../render/wording/challenge-wording.ts'
+import { Lines, Paragraph } from '../../terminal/components/text.tsx'
+import { type Theme, useTheme } from '../../terminal/hooks/use-theme.ts'
+import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
+import { listActionLines, listUserActions } from './action-log.ts'
+import {
+  type ChallengeState,
+  getActionsKey,
+  getClock,
+  getVerdict,
+  isClockRunning,
+  type PlayState,
+} from './state/play.ts'
+
+type ChallengeProps = { play: PlayState; challenge: ChallengeState }
+
+export function formatChallengeTitle(
+  { play: { task }, challenge: { program, spec, solved } }: ChallengeProps,
+  { symbols }: Theme,
+): string {
+  if (program.kind === 'repair') return `Challenge${symbols.separator}break your repair of ${task.number}`
+  const owner = { own: 'your', solution: 'our', example: 'a flawed' }[program.kind]
+  const flag = solved.includes(spec.slug) ? ` ${symbols.challenge}` : ''
+  return `Challenge${flag}${symbols.separator}break ${owner} ${task.number}`
+}
+
+export function formatScore({ play, challenge }: ChallengeProps, { symbols }: Theme): string {
+  return `moves ${countMoves(play.plan)}${symbols.separator}par ${challenge.par}`
+}
+
+/** The goal and the rules or, after a win, what happened and why. */
+export function ChallengeBrief({ play, challenge }: ChallengeProps) {
+  const { paint, symbols } = useTheme()
+  const isScreenReader = useIsScreenReaderEnabled()
+  const { spec, isDemo, program } = challenge
+  const isRepair = program.kind === 'repair'
+  const verdict = getVerdict(play)
+  const renderWin = (moves: number, message: string) => {
+    const score = describeMoveCount(moves)
+    const title = isDemo
+      ? paint(
+          'strong',
+          `${isRepair ? 'The attack' : 'Our solution'}${play.history.length > 0 ? ', with your changes,' : ''} wins ${score}.`,
+        )
+      : paint('fresh', `${symbols.passed} Broken ${score}.`)
+    const source = spec.source ? [`${spec.source.title}: ${paint('accent', spec.source.url)}`] : []
+    // The lesson describes the original program.
+    return [`${title} ${sanitize(message)}`, ...(isRepair ? [] : [spec.lesson, ...source])]
+  }
+  const paragraphs =
+    verdict?.kind === 'won'
+      ? renderWin(verdict.moves, verdict.symptom.message)
+      : [`${paint('strong', spec.goal)} ${describeAllowedFaults(spec)}`]
+  return (
+    <Box flexDirection="column" flexShrink={0} paddingX={1}>
+      {paragraphs.map((text) => (
+        <Paragraph key={text}>{text}</Paragraph>
+      ))}
+      {isScreenReader && <Paragraph>{`The cluster has ${play.plan.nodes.length} nodes.`}</Paragraph>}
+    </Box>
+  )
+}
+
+/** The latest actions, without a border, in the rows that the table doesn't need. */
+export function ChallengeLog({ play }: { play: PlayState }) {
+  const theme = useTheme()
+  const { rows } = useWindowSize()
+  const count = Math.max(1, Math.min(maxLogRows, rows - fixedRows - play.plan.nodes.length))
+  return (
+    <Box flexShrink={0} height={count} overflowY="hidden">
+      <Lines lines={listActionLines(play, theme, count)} />
+    </Box>
+  )
+}
+
+const maxLogRows = 8
+/** Everything on the screen but this list and the table's nodes. */
+const fixedRows = 18
+
+/** The verdict of a miss, or else what to do next. It never says how to meet the goal. */
+export function suggestChallengeStep({ play, challenge }: ChallengeProps): string {
+  const { spec, isDemo, isJudging, winningActions } = challenge
+  const verdict = getVerdict(play)
+  const recovery = formatDuration(getRecoveryMs(spec))
+  if (verdict?.kind === 'won')
+    return isDemo ? 'The Actions tab lists the steps. Type :retry to try it yourself.' : ''
+  if (verdict)
+    return `Goal not met. ${sanitize(describeChallengeVerdict(verdict))} Type :retry for a fresh start.`
+  if (isDemo) return 'Playing an attack. Space pauses, and :retry starts over.'
+  if (isJudging) return `The cluster gets ${recovery} to recover.`
+  if (winningActions === getActionsKey(play))
+    return 'Your moves meet the goal, and your win is saved. Press g to see it.'
+  if (play.tab === 'Program') return 'Read the program, and then press tab to attack it.'
+  if (getClock(play) < play.reached - 1) return 'Rewound. A new action replaces the later ones.'
+  const last = listUserActions(play).at(-1)
+  if (last === undefined)
+    return `Each fault is a move, and par is our best score. Requests are free. ${spec.note ?? ''}`.trim()
+  const elapsedMs = getClock(play) - last.at
+  const clock =
+    isClockRunning(play) || elapsedMs > 1
+      ? `Last action ${formatExactTime(elapsedMs)} ago.`
+      : 'Space lets time pass.'
+  return `${clock} g ${listRecoveryActions(spec, play.plan).length > 0 ? 'ends the faults, ' : ''}waits ${recovery} and checks the goal.`
+}

@@ -1,0 +1,177 @@
+import { isDeepStrictEqual } from 'node:util'
+import { formatDuration, formatOffset } from '../../../common/format.ts'
+import { describeAction, formatBody, formatLatency, formatPercent } from '../../../render/format/actions.ts'
+import { describeFailedSearch } from '../../../render/wording/challenge-wording.ts'
+import type { LiveAction } from '../../../rules/scenarios/live-plan.ts'
+import type { Latency } from '../../../simulator/trace/plan.ts'
+import type { Intent } from '../../terminal/keys/keymap.ts'
+import { getSelectedNode, type PlayState } from './state/play.ts'
+import { listMessages } from './state/play-clock.ts'
+import { type ListPicker, openEditor } from './state/play-picker.ts'
+import { getFaults, listDefaultRequests } from './state/play-reduce.ts'
+
+type PickerChoice = { label: string; intent: Intent }
+
+export type PickerContent = { title: string; caption?: string; choices: PickerChoice[] }
+
+const lossProbabilities = [0.1, 0.3, 0.5, 0.9, 1, 0]
+const clockStepsMs = [60_000, 10_000, 1000, 100, -100, -1000, -10_000, -60_000]
+const latencies: Latency[] = [
+  ...[1000, 500, 100, 10].map((ms): Latency => ({ kind: 'constant', ms })),
+  { kind: 'uniform', min: 10, max: 1000 },
+]
+
+export const toIntent = (action: LiveAction): Intent => ({ kind: 'play-act', action })
+
+export function getPickerContent(play: PlayState, picker: ListPicker): PickerContent {
+  const node = getSelectedNode(play)
+  const { nodes } = play.plan
+  const { challenge } = play
+  const unlessChallenge = (choice: PickerChoice) => (challenge ? [] : [choice])
+  switch (picker.kind) {
+    case 'stub':
+      return {
+        title: "You haven't started this task",
+        caption: 'Which program should the nodes run?',
+        choices: [
+          {
+            label: 'The reference solution (source hidden)',
+            intent: { kind: 'play-program', isReference: true },
+          },
+          { label: 'My untouched stub', intent: { kind: 'play-picker', picker: undefined } },
+        ],
+      }
+    case 'unbroken':
+      return {
+        title:
+          challenge?.ownResult?.kind === 'not-found'
+            ? 'We found no way to break your program'
+            : "The challenge can't use your program",
+        caption: challenge?.ownResult ? describeFailedSearch(challenge.ownResult) : '',
+        choices: [
+          {
+            label: 'Play the challenge on the reference solution',
+            intent: { kind: 'play-picker', picker: undefined },
+          },
+          { label: 'Leave', intent: { kind: 'back' } },
+        ],
+      }
+    case 'leave':
+      return {
+        title: `Leave the ${challenge ? 'challenge' : 'playground'}?`,
+        caption: "Your actions aren't saved.",
+        choices: [
+          { label: 'Leave', intent: { kind: 'back' } },
+          { label: 'Save the plan first', intent: { kind: 'playground-save', play } },
+        ],
+      }
+    case 'request':
+      return {
+        title: `Send a request to ${node}`,
+        choices: listDefaultRequests(play).flatMap((body): PickerChoice[] => [
+          { label: `Send ${formatBody(body)}`, intent: { kind: 'play-send', body } },
+          ...unlessChallenge({
+            label: '  Edit its JSON first',
+            intent: { kind: 'play-picker', picker: openEditor(body) },
+          }),
+        ]),
+      }
+    case 'message':
+      return {
+        title: 'Messages in flight',
+        choices: listMessages(play)
+          .flatMap(({ message, src, dest, body }) => {
+            const text = `${src} to ${dest}  ${formatBody(body)}`
+            return [
+              {
+                label: `${challenge ? 'Drop' : 'Drop      '} ${text}`,
+                intent: toIntent({ kind: 'drop-message', message }),
+              },
+              ...unlessChallenge({
+                label: `Duplicate  ${text}`,
+                intent: toIntent({ kind: 'duplicate-message', message }),
+              }),
+            ]
+          })
+          .concat({ label: 'Wait for the next message', intent: { kind: 'play-next-message' } }),
+      }
+    case 'link': {
+      const neighbors = play.plan.topology?.[node] ?? []
+      const others = nodes.filter((other) => other !== node && !neighbors.includes(other))
+      return {
+        title: `Cut a link of ${node}`,
+        choices: [...neighbors, ...others].flatMap((other) =>
+          listPartitions([node], [other], nodes).map(({ label, intent }) => ({
+            label: label + (neighbors.includes(other) ? ' (neighbor)' : ''),
+            intent,
+          })),
+        ),
+      }
+    }
+    case 'partition': {
+      const side = nodes.filter((other) => picker.side.includes(other))
+      const rest = nodes.filter((other) => !side.includes(other))
+      const toggles = nodes.map((other): PickerChoice => {
+        const isInside = side.includes(other)
+        const toggled = isInside ? side.filter((member) => member !== other) : [...side, other]
+        return {
+          label: `[${isInside ? 'x' : ' '}] ${other}`,
+          intent: { kind: 'play-picker', picker: { ...picker, side: toggled } },
+        }
+      })
+      return {
+        title: 'Partition the network',
+        caption: 'Choosing a node moves it to the other side.',
+        choices: [...listPartitions(side, rest, nodes), ...toggles],
+      }
+    }
+    case 'loss':
+      return {
+        title: 'Message loss on every link',
+        choices: lossProbabilities.map((probability) => ({
+          label: probability === 0 ? 'None' : formatPercent(probability),
+          intent: toIntent({ kind: 'loss', probability }),
+        })),
+      }
+    case 'latency':
+      return {
+        title: 'Latency on every link',
+        choices: [
+          ...latencies
+            .filter((latency) => !isDeepStrictEqual(latency, play.plan.latency))
+            .map((latency) => ({
+              label: formatLatency(latency),
+              intent: toIntent({ kind: 'latency', latency }),
+            })),
+          {
+            label: `Normal (${formatLatency(play.plan.latency)})`,
+            intent: toIntent({ kind: 'latency', latency: play.plan.latency }),
+          },
+        ],
+      }
+    case 'skew':
+      return {
+        title: `Skew the clock of ${node}`,
+        choices: clockStepsMs.map((stepMs) => ({
+          label: describeClockStep(stepMs, getFaults(play).clockOffsets[node] ?? 0),
+          intent: toIntent({ kind: 'clock-step', node, stepMs }),
+        })),
+      }
+  }
+}
+
+function describeClockStep(stepMs: number, offsetMs: number): string {
+  const step = `${stepMs > 0 ? 'Forward' : 'Back'} by ${formatDuration(Math.abs(stepMs))}`
+  if (offsetMs === 0) return step
+  return `${step}, to ${offsetMs + stepMs === 0 ? 'the correct time' : formatOffset(offsetMs + stepMs)}`
+}
+
+/** Both ways first, then each single direction. */
+function listPartitions(side: string[], other: string[], nodes: string[]): PickerChoice[] {
+  const actions: LiveAction[] = [
+    { kind: 'partition', from: side, to: other, isOneWay: false },
+    { kind: 'partition', from: side, to: other, isOneWay: true },
+    { kind: 'partition', from: other, to: side, isOneWay: true },
+  ]
+  return actions.map((action) => ({ label: describeAction(action, nodes), intent: toIntent(action) }))
+}

@@ -1,0 +1,193 @@
+import type { Task } from '../../../course/track/task.ts'
+import { finishAttack } from '../../../playground/challenges/search.ts'
+import { truncatePlan } from '../../../rules/scenarios/live-plan.ts'
+import type { Bundle } from '../../../runtime/program/source-location.ts'
+import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { TuiServices } from '../../terminal/effects/services.ts'
+import { type AppStore, createEffect, formatError } from '../../terminal/effects/store.ts'
+import { findScreen, getScreen } from '../../terminal/state/app.ts'
+import type { AppAction } from '../../terminal/state/reduce.ts'
+import {
+  getActionsKey,
+  getProgramFile,
+  isClockRunning,
+  isTraceCurrent,
+  type PlayState,
+} from './state/play.ts'
+
+const tickMs = 100
+
+/**
+ * Keeps the playground's trace in sync with its plan and its program. At most one simulation is in progress, and the
+ * next one takes the newest plan, so work never queues up. `redraw` skips the wait for the next background frame.
+ */
+export function createPlayDriver(services: TuiServices, store: AppStore, redraw: () => void) {
+  /** The resources of the open playground. A result that arrives for an earlier one is discarded. */
+  let session: { run?: LiveRun | undefined; revision: number; isBusy: boolean; unwatch(): void } | undefined
+  let challengeBundle: Bundle | undefined
+  let stopTicking: (() => void) | undefined
+  const getPlay = () => findScreen(store.getState(), 'play')
+
+  function sync(): void {
+    const state = store.getState()
+    const play = getPlay()
+    if (!play) {
+      close()
+      return
+    }
+    // One challenge can lead straight to another.
+    if (play.challenge?.bundle !== challengeBundle) close()
+    challengeBundle = play.challenge?.bundle
+    setTicking(isClockRunning(play) && !state.isScreenReader && getScreen(state) === play)
+    session ??= { revision: -1, isBusy: false, unwatch: watch(play) }
+    if (!session.isBusy && !play.error && !isTraceCurrent(play)) void simulate(session, play)
+  }
+
+  function watch({ ownFile, challenge }: PlayState): () => void {
+    if (ownFile === undefined || challenge) return () => {}
+    return services.watch(ownFile, () => {
+      if (getPlay()?.isReference)
+        store.notify('Your file changed, but the reference solution is running. Type :switch to run yours.')
+      else store.dispatch({ kind: 'play-reload' })
+    })
+  }
+
+  async function simulate(current: NonNullable<typeof session>, play: PlayState): Promise<void> {
+    const { plan, revision } = play
+    const fail = (error: PlayState['error']) => {
+      if (session === current && getPlay()?.revision === revision)
+        store.dispatch({ kind: 'play-error', error })
+    }
+    current.isBusy = true
+    try {
+      if (current.revision !== revision) {
+        const built = play.challenge
+          ? { run: services.playground.start(play.challenge.bundle) }
+          : await services.playground.build(getProgramFile(play))
+        if ('error' in built) return fail(built.error)
+        if (session !== current) return built.run.close()
+        current.run?.close()
+        Object.assign(current, { run: built.run, revision })
+      }
+      const trace = await current.run?.runTo(plan)
+      if (trace && session === current) store.dispatch({ kind: 'play-trace', trace, plan, revision })
+    } catch (error) {
+      fail({ message: formatError(error) })
+    } finally {
+      current.isBusy = false
+      if (session === current) {
+        redraw()
+        sync()
+      }
+    }
+  }
+
+  function setTicking(on: boolean): void {
+    const { clock } = services
+    if (on) stopTicking ??= clock.every(tickMs, () => store.dispatch({ kind: 'play-tick', now: clock.now() }))
+    else {
+      stopTicking?.()
+      stopTicking = undefined
+    }
+  }
+
+  function close(): void {
+    setTicking(false)
+    session?.unwatch()
+    session?.run?.close()
+    session = undefined
+  }
+
+  return { sync, close }
+}
+
+/**
+ * Records each win of a challenge. It judges the learner's actions as they're made, and again as time passes, so a win is
+ * saved and announced even if they never ask for the verdict.
+ */
+export function createWinRecorders({ playground }: TuiServices, store: AppStore, onRecorded: () => void) {
+  const getPlay = () => {
+    const play = findScreen(store.getState(), 'play')
+    return play?.challenge && !play.challenge.isDemo ? { play, challenge: play.challenge } : undefined
+  }
+  function record({ task, challenge }: PlayState, plan: Plan): void {
+    if (challenge === undefined) return
+    playground.recordWin(task, challenge.spec.slug, plan)
+    onRecorded()
+  }
+  const notifyError = (error: unknown) => store.notify(formatError(error))
+  const onVerdict = createEffect(
+    () => getPlay()?.challenge.result,
+    ({ verdict }) => {
+      const { play } = getPlay() ?? {}
+      try {
+        if (play && verdict.kind === 'won') record(play, play.plan)
+      } catch (error) {
+        notifyError(error)
+      }
+    },
+  )
+  const onAction = createEffect(
+    () => {
+      const { play, challenge } = getPlay() ?? {}
+      if (!play || play.history.length === 0 || challenge?.isJudging || challenge?.result) return undefined
+      const time = isClockRunning(play) ? Math.floor(play.plan.until / 1000) : play.plan.until
+      return `${time} ${getActionsKey(play)}`
+    },
+    async (_, signal) => {
+      const { play, challenge } = getPlay() ?? {}
+      if (!play || !challenge) return
+      const simulate = (plan: Plan) => playground.simulate(challenge.bundle, plan)
+      try {
+        const { plan, verdict } = await finishAttack(
+          { grader: play.grader, challenge: challenge.spec, simulate },
+          play.plan,
+        )
+        const isWon = verdict.kind === 'won'
+        // The learner may have moved on in the meantime, but the win still counts.
+        if (isWon) record(play, plan)
+        const isSameChallenge = getPlay()?.challenge.bundle === challenge.bundle
+        if (!signal.aborted) store.dispatch({ kind: 'play-foreseen', actions: getActionsKey(play), isWon })
+        else if (isWon && !isSameChallenge)
+          store.notify(`Your last moves won "${challenge.spec.title}". The win is saved.`)
+      } catch (error) {
+        if (!signal.aborted) notifyError(error)
+      }
+    },
+  )
+  return [onVerdict, onAction]
+}
+
+/** Opens a new cluster, or else a point in a run. */
+export async function loadPlayground(
+  { task, run }: { task: Task; run?: { trace: Trace; at: number } | undefined },
+  services: TuiServices,
+): Promise<AppAction> {
+  const setup = await services.playground.load(task, run && { plan: trimIdleTime(run.trace), at: run.at })
+  return { kind: 'playground-opened', setup }
+}
+
+export async function savePlan(play: PlayState, services: TuiServices, store: AppStore): Promise<void> {
+  const { task, isReference, plan, reached } = play
+  try {
+    const saved = await services.playground.save({
+      task,
+      plan: reached < plan.until ? truncatePlan(plan, Math.floor(reached) + 1) : plan,
+      file: getProgramFile(play),
+      // Only `replay` judges a challenge, whichever program it ran on.
+      isReference: isReference && !play.challenge,
+    })
+    store.dispatch({ kind: 'play-feedback', feedback: { kind: 'saved', ...saved } })
+  } catch (error) {
+    store.dispatch({ kind: 'play-feedback', feedback: { kind: 'rejected', message: formatError(error) } })
+  }
+}
+
+/** A graded plan allows far more time than most runs need, and the run screen doesn't show the rest. */
+function trimIdleTime({ plan, end }: Trace): Plan {
+  return end.kind === 'finished' && end.at + 1 < plan.until
+    ? truncatePlan(plan, Math.floor(end.at) + 1)
+    : plan
+}

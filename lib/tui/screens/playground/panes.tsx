@@ -1,0 +1,127 @@
+import { Text, useIsScreenReaderEnabled } from 'ink'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { hardWrap } from '../../../render/format/text.ts'
+import { renderExplanation } from '../../../render/pictures/explanation/explanation.ts'
+import { hasNetworkPicture } from '../../../render/pictures/network/picture.ts'
+import { renderListing } from '../../../render/print/program-listing.ts'
+import { hasTable } from '../../../render/viewer/table-view.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import { Pane } from '../../terminal/components/pane.tsx'
+import { ScrollText } from '../../terminal/components/scroll-view.tsx'
+import { Lines, Paragraph } from '../../terminal/components/text.tsx'
+import { useTheme } from '../../terminal/hooks/use-theme.ts'
+import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
+import { LogsPane, MessagesPane } from '../../terminal/panes/messages.tsx'
+import { NetworkPane } from '../../terminal/panes/network.tsx'
+import { formatNodeHeading, renderSelectedNode } from '../../terminal/panes/node-details.ts'
+import { TablePane } from '../../terminal/panes/table.tsx'
+import { listActionLines } from './action-log.ts'
+import type { PlayState } from './state/play.ts'
+
+export const minSideBySideColumns = 72
+
+export const measureSideNetwork = (columns: number) => Math.round(columns * 0.4)
+
+export function TabPanes({ play }: { play: PlayState }) {
+  const { columns } = useWindowSize()
+  const isScreenReader = useIsScreenReaderEnabled()
+  const { viewer, tab } = play
+  if (!viewer) return <Pane>{!play.error && <Text>Starting the cluster.</Text>}</Pane>
+  switch (tab) {
+    case 'Program': {
+      const listing = play.challenge?.listing
+      return (
+        <Pane title="The program, without its comments" isFocused>
+          <ScrollText render={(style) => (listing ? renderListing(listing, style) : [])} />
+        </Pane>
+      )
+    }
+    case 'Why': {
+      const explanation = play.challenge?.result?.explanation
+      return (
+        <Pane title="What happened" isFocused>
+          <ScrollText
+            render={(style) =>
+              explanation ? renderExplanation(explanation, style, { hasHeadline: false }) : []
+            }
+          />
+        </Pane>
+      )
+    }
+    case 'Cluster':
+      return (
+        <>
+          <StatePane viewer={viewer} />
+          {columns >= minSideBySideColumns && !isScreenReader && hasNetworkPicture(viewer) && (
+            <NetworkPane viewer={viewer} width={measureSideNetwork(columns)} />
+          )}
+        </>
+      )
+    case 'Table':
+      return <StatePane viewer={viewer} />
+    case 'Chart':
+      return <TablePane viewer={viewer} mode="chart" />
+    case 'Network':
+      return (
+        <>
+          <NetworkPane viewer={viewer} isFocused width={columns - measureSideNetwork(columns)} />
+          <NodePane viewer={viewer} />
+        </>
+      )
+    case 'Node':
+      return <NodePane viewer={viewer} />
+    case 'Messages':
+      return <MessagesPane viewer={viewer} />
+    case 'Logs':
+      return <LogsPane viewer={viewer} />
+    case 'Actions':
+      return <ActionsPane play={play} />
+  }
+}
+
+function StatePane({ viewer }: { viewer: RunViewerState }) {
+  if (hasTable(viewer)) return <TablePane viewer={viewer} mode="overview" />
+  if (!viewer.network.trace.plan.replicas) return <MessagesPane viewer={viewer} />
+  return (
+    <Pane title="Propagation table" isFocused>
+      <Paragraph>No node has stored anything yet. Each value appears here.</Paragraph>
+    </Pane>
+  )
+}
+
+function NodePane({ viewer }: { viewer: RunViewerState }) {
+  const { paint } = useTheme()
+  // The heading goes in the border.
+  const render = (style: RenderOptions) =>
+    renderSelectedNode(viewer, style)
+      .slice(1)
+      .flatMap((line) => hardWrap(line, style.width))
+  return (
+    <Pane title={`Node ${formatNodeHeading(viewer, paint)}`} isFocused>
+      <ScrollText render={render} hasMarkerInBorder />
+    </Pane>
+  )
+}
+
+export function RecentActions({ play }: { play: PlayState }) {
+  const theme = useTheme()
+  const count = useWindowSize().rows >= 32 ? 5 : 2
+  const lines = listActionLines(play, theme, count)
+  return (
+    <Pane title="Your actions" height={count + 2}>
+      <Lines lines={lines.length > 0 ? lines : [theme.paint('quiet', 'None yet.')]} />
+    </Pane>
+  )
+}
+
+function ActionsPane({ play }: { play: PlayState }) {
+  const render = (style: RenderOptions) =>
+    listActionLines(play, style)
+      .reverse()
+      .flatMap((line) => hardWrap(line, style.width))
+  return (
+    <Pane title="Actions and replies, newest first" isFocused>
+      <ScrollText render={render} scrollKeys={{ up: 'PgUp', down: 'PgDn' }} />
+    </Pane>
+  )
+}

@@ -1,0 +1,65 @@
+import { Text } from 'ink'
+import { measureWidth, sanitize, truncate } from '../../../render/format/text.ts'
+import { hasPlaygroundPicture } from '../../../render/pictures/network/picture.ts'
+import { Pane } from '../../terminal/components/pane.tsx'
+import { ScrollView } from '../../terminal/components/scroll-view.tsx'
+import { ChoiceList } from '../../terminal/components/select-list.tsx'
+import { Paragraph } from '../../terminal/components/text.tsx'
+import { useTheme } from '../../terminal/hooks/use-theme.ts'
+import { NetworkPane } from '../../terminal/panes/network.tsx'
+import type { AppState } from '../../terminal/state/app.ts'
+import { getPickerContent } from './choices.ts'
+import { measureSideNetwork, minSideBySideColumns } from './panes.tsx'
+import { getSelectedNode, type PlayState } from './state/play.ts'
+import type { Picker, RequestEditor } from './state/play-picker.ts'
+
+type PickerPaneProps = { state: AppState; play: PlayState; picker: Picker }
+
+/** The pane's border and padding, and the pointer. */
+const listMargin = 6
+
+/** If the list clips the selected choice, it's repeated below, because two messages may differ only at the end. */
+export function PickerPane({ state, play, picker }: PickerPaneProps) {
+  const { symbols } = useTheme()
+  if (picker.kind === 'editor') return <EditorPane editor={picker} node={getSelectedNode(play)} />
+  const { title, caption, choices } = getPickerContent(play, picker)
+  const isAboutLinks =
+    picker.kind === 'link' ||
+    picker.kind === 'partition' ||
+    (picker.kind === 'message' && play.challenge !== undefined)
+  const showsNetwork =
+    isAboutLinks &&
+    hasPlaygroundPicture(play.plan) &&
+    state.size.columns >= minSideBySideColumns &&
+    !state.isScreenReader
+  const selected = sanitize(choices[picker.index]?.label ?? '')
+  const labelWidth =
+    state.size.columns - (showsNetwork ? measureSideNetwork(state.size.columns) : 0) - listMargin
+  const isClipped = measureWidth(selected) > labelWidth && !state.isScreenReader
+  return (
+    <>
+      <Pane title={title} isFocused>
+        {caption && <Paragraph>{caption}</Paragraph>}
+        <ChoiceList items={choices.map(({ label }) => sanitize(label))} selected={picker.index} />
+        {isClipped && <Paragraph>{truncate(selected, 3 * labelWidth, symbols.ellipsis)}</Paragraph>}
+      </Pane>
+      {showsNetwork && play.viewer && (
+        <NetworkPane viewer={play.viewer} width={measureSideNetwork(state.size.columns)} />
+      )}
+    </>
+  )
+}
+
+function EditorPane({ editor: { characters, cursor }, node }: { editor: RequestEditor; node: string }) {
+  const { paint, symbols } = useTheme()
+  const [before, after] = [characters.slice(0, cursor), characters.slice(cursor)].map((part) =>
+    sanitize(part.join('')),
+  )
+  return (
+    <Pane title={`Edit the request for ${node}`} isFocused>
+      <ScrollView>
+        <Text>{before + paint('title', symbols.axis.vertical) + after}</Text>
+      </ScrollView>
+    </Pane>
+  )
+}

@@ -1,0 +1,86 @@
+import { Box, Text } from 'ink'
+import { formatExactTime } from '../../../common/format.ts'
+import { measureWidth } from '../../../render/format/text.ts'
+import { buildTimeline } from '../../../render/viewer/timeline.ts'
+import { Footer } from '../../terminal/components/footer.tsx'
+import { Screen, StatusLine, Tabs } from '../../terminal/components/screen.tsx'
+import { type Theme, useTheme } from '../../terminal/hooks/use-theme.ts'
+import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
+import { listOffered } from '../../terminal/keys/keymap.ts'
+import { TimeAxis } from '../../terminal/panes/playback-bar.tsx'
+import type { ScreenProps } from '../../terminal/state/app.ts'
+import { ChallengeBrief, ChallengeLog, formatChallengeTitle, formatScore } from './challenge.tsx'
+import { getPlayKeymap } from './keys.ts'
+import { ErrorPane, Feedback } from './messages.tsx'
+import { RecentActions, TabPanes } from './panes.tsx'
+import { PickerPane } from './picker-pane.tsx'
+import { getClock, getVerdict, hasError, isClockRunning, listPlayTabs, type PlayState } from './state/play.ts'
+import { getShownViewer } from './state/play-challenge.ts'
+import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.ts'
+
+const minRowsForHistory = 22
+const minRoomyChallengeRows = 32
+
+export function PlayScreen({ screen: play, state }: ScreenProps<'play'>) {
+  const theme = useTheme()
+  const { columns, rows } = useWindowSize()
+  const { isScreenReader } = state
+  const { paint, symbols } = theme
+  const { task, viewer, picker, isReference, challenge } = play
+  const name =
+    columns < 60 ? `Play ${task.number}` : `Playground${symbols.separator}${task.number} ${task.title}`
+  const title = challenge ? formatChallengeTitle({ play, challenge }, theme) : name
+  const score = challenge ? formatScore({ play, challenge }, theme) + symbols.separator : ''
+  const hasWon = getVerdict(play)?.kind === 'won'
+  const faults = listFaultLabels(play)
+  const noFaults = challenge ? 'No active faults' : 'No faults'
+  const clusterStatus = viewer ? formatClusterStatus(viewer, theme, columns < 70) : ''
+  // The status line's padding and gap take 4 columns.
+  const faultList = formatFaultList(faults, columns - 4 - measureWidth(clusterStatus), symbols.separator)
+  // A challenge needs rows for its goal, and its table shows the same faults.
+  const isRoomy = rows >= (challenge ? minRoomyChallengeRows : minRowsForHistory)
+  const showsActions = !picker && play.tab === 'Cluster' && !hasError(play)
+  return (
+    <Screen title={title} status={score + formatClock(play, theme)}>
+      {challenge && <ChallengeBrief play={play} challenge={challenge} />}
+      <Box height={1} flexShrink={0} justifyContent="space-between" paddingRight={1} overflowY="hidden">
+        <Tabs names={listPlayTabs(play)} selected={play.tab} />
+        {!challenge && (columns >= 80 || isScreenReader) && (
+          <Text>{paint('quiet', isReference ? 'reference solution' : 'your program')}</Text>
+        )}
+      </Box>
+      <Box flexGrow={1} flexBasis={0} overflowY="hidden">
+        {picker ? (
+          <PickerPane state={state} play={play} picker={picker} />
+        ) : (
+          <TabPanes play={{ ...play, viewer: getShownViewer(play) }} />
+        )}
+      </Box>
+      {!picker && <ErrorPane play={play} />}
+      {showsActions && (isRoomy ? <RecentActions play={play} /> : challenge && <ChallengeLog play={play} />)}
+      {viewer && (!challenge || isRoomy || isScreenReader) && (
+        <StatusLine left={faults.length === 0 ? noFaults : paint('warn', faultList)} right={clusterStatus} />
+      )}
+      {viewer && isRoomy && <TimeAxis viewer={{ ...viewer, timeline: buildTimeline([0, play.reached]) }} />}
+      {state.notice === '' && <Feedback play={play} isScreenReader={isScreenReader} />}
+      {!picker && !hasWon && rows >= 16 && (
+        <Footer bindings={listOffered(getPlayKeymap(play, state), 'above-footer')} />
+      )}
+    </Screen>
+  )
+}
+
+function formatClock(play: PlayState, { paint, symbols }: Theme): string {
+  const { speed, hasTraffic, isBehind, reached } = play
+  const at = getClock(play)
+  const isRunning = isClockRunning(play)
+  const time = formatExactTime(at) + (at < reached - 1 ? ` of ${formatExactTime(reached)}` : '')
+  return [
+    hasTraffic && 'traffic on',
+    isRunning && isBehind && paint('warn', 'slowed'),
+    speed !== 1 && (speed < 1 ? `1/${1 / speed}x` : `${speed}x`),
+    paint('strong', `${isRunning ? symbols.play : 'paused at'} ${time}`),
+  ]
+    .filter(Boolean)
+    .join(symbols.separator)
+}

@@ -1,0 +1,125 @@
+import { Box, Text } from 'ink'
+import { useMemo } from 'react'
+import { formatSnapshot } from '../../../analysis/explain/variable-edits.ts'
+import { describeCall } from '../../../analysis/explain/wording.ts'
+import { formatJson } from '../../../common/format.ts'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { truncate, wrapPlain } from '../../../render/format/text.ts'
+import { scrollBlocks } from '../../../render/pictures/explanation/explanation.ts'
+import { renderCallListing } from '../../../render/pictures/explanation/listing.ts'
+import { renderRule, toOneLine } from '../../../render/pictures/explanation/row.ts'
+import { renderTimeline } from '../../../render/pictures/explanation/timeline.ts'
+import { Screen } from '../../terminal/components/screen.tsx'
+import { ScrollText } from '../../terminal/components/scroll-view.tsx'
+import { Lines } from '../../terminal/components/text.tsx'
+import { useTheme } from '../../terminal/hooks/use-theme.ts'
+import type { ScreenProps } from '../../terminal/state/app.ts'
+import {
+  getCalls,
+  getFocusLine,
+  getMessage,
+  listNames,
+  messageName,
+  type StepperState,
+} from './state/stepper.ts'
+
+/** Every event of a run, with the selected one's code and variables. */
+export function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: ScreenProps<'stepper'>) {
+  const theme = useTheme()
+  const { entries, index, source, code, variable } = stepper
+  const style = useMemo(() => ({ ...theme, width: size.columns }), [theme, size.columns])
+  const calls = getCalls(stepper)
+  const call = entries[index]?.call
+  const focus = getFocusLine(stepper)
+  const listing = useMemo(
+    () => call && calls && renderCallListing(call, focus, calls, style),
+    [call, focus, calls, style],
+  )
+  const eventRows = isScreenReader
+    ? 1
+    : Math.max(2, Math.floor(size.rows * (code.kind === 'absent' ? 0.55 : 0.18)))
+  const first = Math.max(0, index - eventRows)
+  const { header, blocks } = renderTimeline(entries.slice(first, index + eventRows), source, style, {
+    selected: index - first,
+    calls,
+  })
+  const events = isScreenReader
+    ? (blocks[index - first] ?? [])
+    : scrollBlocks(blocks, index - first, eventRows).rows
+  const status = {
+    loading: `Loading the code${theme.symbols.ellipsis}`,
+    absent: code.kind === 'absent' ? code.reason : '',
+    recorded: 'No code ran.',
+  }
+  const names = listNames(stepper)
+  const isExpanded = variable !== undefined && names.includes(variable)
+  const variableRows = Math.floor(size.rows / 7)
+  return (
+    <Screen
+      title={stepper.title}
+      status={`event ${Math.min(index + 1, entries.length)} of ${entries.length}`}
+    >
+      <Lines lines={[...header, ...events]} />
+      <Lines
+        lines={[
+          renderRule(
+            theme.paint('strong', toOneLine(call && calls ? describeCall(call, calls) : status[code.kind])),
+            '',
+            style,
+          ),
+        ]}
+      />
+      {code.kind !== 'absent' && (
+        <>
+          <ScrollText
+            render={() => listing?.rows ?? []}
+            focusRow={listing?.focusRow}
+            focusHeight={Math.floor(size.rows / 6)}
+            resetKey={String(index)}
+            isActive={!isExpanded}
+            scrollKeys={pageKeys}
+          />
+          <Lines
+            lines={[
+              renderRule(
+                isExpanded ? '' : 'After this event',
+                !isExpanded && names.length > variableRows ? `${names.length - variableRows} more (v)` : '',
+                style,
+              ),
+            ]}
+          />
+        </>
+      )}
+      {isExpanded || code.kind === 'absent' ? (
+        <ScrollText
+          render={() =>
+            names
+              .filter((name) => name === (variable ?? messageName))
+              .flatMap((name) => wrapPlain(formatVariable(name, stepper), style.width))
+          }
+          resetKey={`${index} ${variable}`}
+          scrollKeys={pageKeys}
+        />
+      ) : (
+        <Box height={variableRows} flexShrink={0} flexDirection="column">
+          <Text>{renderVariables(names.slice(0, variableRows), stepper, style)}</Text>
+        </Box>
+      )}
+    </Screen>
+  )
+}
+
+const pageKeys = { up: 'PgUp', down: 'PgDn' }
+
+function renderVariables(names: string[], stepper: StepperState, { width, symbols }: RenderOptions): string {
+  return names
+    .map((name) => truncate(formatVariable(name, stepper).slice(0, 2 * width), width, symbols.ellipsis))
+    .join('\n')
+}
+
+function formatVariable(name: string, stepper: StepperState): string {
+  if (name === messageName) return toOneLine(` ${name}: ${formatJson(getMessage(stepper)?.body)}`)
+  const call = stepper.entries[stepper.index]?.call
+  const value = call && getCalls(stepper)?.stateOf(call).variables.parts.get(name)
+  return toOneLine(` ${name} = ${value ? formatSnapshot(value) : 'undefined'}`)
+}

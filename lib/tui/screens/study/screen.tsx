@@ -1,0 +1,170 @@
+import { Box, Text } from 'ink'
+import { useCallback } from 'react'
+import type { Comparison } from '../../../demos/compare/comparison.ts'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { hardWrap, sanitize, wrap } from '../../../render/format/text.ts'
+import {
+  formatComparisonProgress,
+  renderComparison,
+  renderComparisonIntro,
+} from '../../../render/pictures/comparison/comparison-text.ts'
+import { renderCauseAndFix, renderMistake } from '../../../render/study/mistake-text.ts'
+import {
+  renderConcept,
+  renderPrerequisite,
+  renderQuestion,
+  renderQuestionWithAnswer,
+  renderReading,
+  type StudyRenderOptions,
+} from '../../../render/study/study-entries.ts'
+import { renderTaskOrder } from '../../../render/study/task-order-text.ts'
+import { Pane } from '../../terminal/components/pane.tsx'
+import { Screen, Tabs } from '../../terminal/components/screen.tsx'
+import { ScrollText } from '../../terminal/components/scroll-view.tsx'
+import { SearchField, SelectList } from '../../terminal/components/select-list.tsx'
+import { useMarkdown } from '../../terminal/hooks/use-markdown.ts'
+import { useTheme } from '../../terminal/hooks/use-theme.ts'
+import type { ScreenProps } from '../../terminal/state/app.ts'
+import { getStudyList, type Measurement, studyTabs } from './state/study.ts'
+import { getTitle, isComparison, isTopMistake, type StudyItem } from './state/study-items.ts'
+
+const labels = {
+  interview: { list: 'Interview', item: 'Question' },
+  mistakes: { list: 'Mistakes', item: 'Mistake' },
+  concepts: { list: 'Concepts', item: 'Concept' },
+  comparisons: { list: 'Comparisons', item: 'Comparison' },
+  reading: { list: 'Reading', item: 'Source' },
+  prerequisites: { list: 'Prerequisites', item: 'Topic' },
+}
+
+/** Replaces the preview of a mistake's cause, which would give its challenge away. */
+const challengeOffer =
+  'Press a to read a program with this mistake, and make it fail yourself. Or press enter for the cause and the fix.'
+
+export function StudyScreen({ screen: study, state }: ScreenProps<'study'>) {
+  const { size, isScreenReader } = state
+  const { tab, focus, query, task, measurement } = study
+  const { items, index } = getStudyList(study)
+  const item = items[index]
+  const isOpen = focus === 'reader'
+  // Questions are long, so their list gets the full width.
+  const isQuiz = tab === 'interview'
+  const isSideBySide = size.columns >= 110 && !isQuiz && !isScreenReader
+  // The tables of a comparison get the whole screen.
+  const isExpanded = isOpen && (tab === 'comparisons' || isScreenReader || (!isSideBySide && size.rows < 36))
+  const isPreviewShort = !isOpen && !isSideBySide && !isScreenReader && size.rows < 36
+  return (
+    <Screen title="Study" status={task === undefined ? 'all tasks' : `task ${task} only`}>
+      <Tabs names={studyTabs.map((name) => labels[name].list)} selected={labels[tab].list} />
+      <Box flexGrow={1} flexDirection={isSideBySide ? 'row' : 'column'}>
+        {!isExpanded && (
+          <Pane
+            title={labels[tab].list}
+            isFocused={!isOpen}
+            {...(isSideBySide && item && { width: '45%' })}
+            {...(!isSideBySide && isOpen && { height: 9 })}
+          >
+            {(focus === 'search' || query !== '') && (
+              <SearchField query={query} isFocused={focus === 'search'} />
+            )}
+            {!item && (
+              <Text>{query ? 'No matches. Press esc to clear the search.' : `Task ${task} has none.`}</Text>
+            )}
+            {!isScreenReader && <ItemList items={items} index={index} />}
+          </Pane>
+        )}
+        {item && (isOpen || isScreenReader || size.rows >= 20) && (
+          <Pane
+            title={`${labels[tab].item} ${index + 1} of ${items.length}`}
+            isFocused={isOpen}
+            {...(isQuiz && !isOpen && { height: 8 })}
+          >
+            {'fix' in item && (isPreviewShort || (item.hasChallenge && !isOpen)) ? (
+              <ScrollText
+                render={(style) =>
+                  item.hasChallenge ? wrap(challengeOffer, style.width) : renderCauseAndFix(item, style)
+                }
+              />
+            ) : (
+              <Reader item={item} isOpen={isOpen} measurement={measurement} />
+            )}
+          </Pane>
+        )}
+      </Box>
+    </Screen>
+  )
+}
+
+/** Headings set the top mistakes apart from the rest. */
+function ItemList({ items, index }: { items: StudyItem[]; index: number }) {
+  const { paint } = useTheme()
+  const titles = items.map((item) => ` ${getTitle(item)}`)
+  const topCount = items.filter(isTopMistake).length
+  if (topCount === 0) return <SelectList items={titles} selected={index} />
+  const others = titles.slice(topCount)
+  const rows = [
+    paint('strong', 'Top five'),
+    ...titles.slice(0, topCount),
+    ...(others.length === 0 ? [] : [paint('strong', 'Other mistakes'), ...others]),
+  ]
+  return <SelectList items={rows} selected={index + (index < topCount ? 1 : 2)} />
+}
+
+type ReaderProps = {
+  item: StudyItem
+  isOpen: boolean
+  measurement: Measurement | undefined
+}
+
+function Reader({ item, isOpen, measurement }: ReaderProps) {
+  const render = useMarkdown()
+  const renderLines = useCallback(
+    (options: RenderOptions) => {
+      const style = { ...options, render, hideCommandHints: true }
+      const lines = isComparison(item)
+        ? renderComparisonItem(item, { isOpen, measurement }, style)
+        : renderItem(item, isOpen, style)
+      return lines.flatMap((line) => hardWrap(line, style.width))
+    },
+    [item, isOpen, measurement, render],
+  )
+  return <ScrollText render={renderLines} resetKey={`${getTitle(item)} ${isOpen}`} />
+}
+
+function renderItem(
+  item: Exclude<StudyItem, Comparison>,
+  isOpen: boolean,
+  style: StudyRenderOptions,
+): string[] {
+  if ('slug' in item) return renderMistake(item, style)
+  if ('term' in item) return renderConcept(item, style)
+  if ('by' in item) return renderReading(item, style)
+  if ('order' in item) return renderTaskOrder(item.order, style)
+  if (!('question' in item)) return renderPrerequisite(item, style)
+  if (isOpen) return renderQuestionWithAnswer(item, style)
+  return [...renderQuestion(item, style), '', 'Answer aloud, then press enter to see the model answer.']
+}
+
+type ComparisonView = { isOpen: boolean; measurement: Measurement | undefined }
+
+/** Describes a comparison until it has run, and then shows its results. */
+function renderComparisonItem(
+  item: Comparison,
+  { isOpen, measurement }: ComparisonView,
+  style: RenderOptions,
+): string[] {
+  const { width, paint, symbols } = style
+  const intro = renderComparisonIntro(item, style)
+  const renderStatus = (text: string) => [...intro, '', ...wrap(text, width)]
+  if (!isOpen) return intro
+  switch (measurement?.kind) {
+    case undefined:
+      return renderStatus(`Running the programs${symbols.ellipsis} Press esc to cancel.`)
+    case 'running':
+      return renderStatus(`${formatComparisonProgress(measurement.progress)} Press esc to cancel.`)
+    case 'error':
+      return renderStatus(paint('bad', sanitize(measurement.message)))
+    case 'designs':
+      return renderComparison(measurement.result, style)
+  }
+}

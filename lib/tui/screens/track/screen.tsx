@@ -1,0 +1,166 @@
+import { Box, Text } from 'ink'
+import { useContext, useMemo } from 'react'
+import type { Task } from '../../../course/track/task.ts'
+import { measureWidth, pluralize, truncate } from '../../../render/format/text.ts'
+import {
+  excludeOptionalTasks,
+  formatTrackSummary,
+  getStatusBadge,
+  type TrackEntry,
+} from '../../../render/print/track-text.ts'
+import { Pane } from '../../terminal/components/pane.tsx'
+import { Screen } from '../../terminal/components/screen.tsx'
+import { ScrollView } from '../../terminal/components/scroll-view.tsx'
+import { SearchField, SelectList } from '../../terminal/components/select-list.tsx'
+import { Paragraph } from '../../terminal/components/text.tsx'
+import { useMarkdown } from '../../terminal/hooks/use-markdown.ts'
+import { SessionContext } from '../../terminal/hooks/use-session.ts'
+import { type Theme, useTheme } from '../../terminal/hooks/use-theme.ts'
+import { CheckList } from '../../terminal/panes/task-checks.tsx'
+import type { ScreenProps } from '../../terminal/state/app.ts'
+import { getSelectedEntry, listVisibleEntries, type TrackState } from './state/track.ts'
+
+/** Fits the longest task title. */
+const listWidth = 74
+/** The pane's border and padding, and the pointer. */
+const listMargin = 5
+
+export function TrackScreen({ screen: track, state: { size, isScreenReader } }: ScreenProps<'track'>) {
+  const theme = useTheme()
+  const entry = getSelectedEntry(track)
+  const isWide = size.columns >= 116 && !isScreenReader
+  const progress = isScreenReader
+    ? formatTrackSummary(track.entries)
+    : formatProgress(track.entries, size.columns >= 64, theme)
+  const title = track.query === '' ? 'Tasks' : `${pluralize(listVisibleEntries(track).length, 'task')} found`
+  return (
+    <Screen title="Gossip Workbench" status={progress}>
+      <Box flexGrow={1} flexDirection={isWide ? 'row' : 'column'}>
+        <Pane title={title} isFocused {...(isWide && entry && { width: listWidth })}>
+          {(track.searching || track.query !== '') && (
+            <SearchField query={track.query} isFocused={track.searching} />
+          )}
+          {!entry && <Text>No task's number, title or level matches. Press esc to clear the search.</Text>}
+          {entry &&
+            (isScreenReader ? (
+              <Text>{describeEntry(entry, theme)}</Text>
+            ) : (
+              <TaskList
+                track={track}
+                width={(isWide ? listWidth : size.columns) - listMargin}
+                isSpaced={isWide && size.rows >= 40}
+              />
+            ))}
+        </Pane>
+        {entry && !isWide && size.rows >= 20 && <TaskPreview task={entry.task} isCompact />}
+        {entry && isWide && (
+          <Box flexDirection="column" flexGrow={1} flexBasis={0}>
+            <TaskPreview task={entry.task} isCompact={false} />
+            {size.rows >= 36 && <SubtrackProgress track={track} />}
+          </Box>
+        )}
+      </Box>
+    </Screen>
+  )
+}
+
+function TaskList({ track, width, isSpaced }: { track: TrackState; width: number; isSpaced: boolean }) {
+  const theme = useTheme()
+  const { paint } = theme
+  const rows = listVisibleEntries(track).flatMap((entry, index, entries) => {
+    const { task } = entry
+    const row = { number: task.number, text: formatEntry(entry, width, theme) }
+    if (entries[index - 1]?.task.subtrack.number === task.subtrack.number) return [row]
+    const heading = paint('title', task.subtrack.title)
+    const headings = isSpaced && index > 0 ? ['', heading] : [heading]
+    return [...headings.map((text) => ({ number: '', text })), row]
+  })
+  const selected = rows.findIndex(({ number }) => number === track.selected)
+  return <SelectList items={rows.map(({ text }) => text)} selected={selected} />
+}
+
+/** Shortens the title rather than the status, because "passed, then failed" must not end at "passed". */
+function formatEntry(entry: TrackEntry, width: number, { paint, symbols }: Theme): string {
+  const { task, status, setback, isPartial, stars, challenges = [] } = entry
+  const { glyph, label, tone } = getStatusBadge(entry, symbols)
+  const starBadge = stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : ''
+  const statusBadge = status === 'started' || setback || isPartial ? ` ${paint(tone, label)}` : ''
+  const challengeBadge =
+    challenges.length > 0 ? ` ${paint('accent', symbols.challenge.repeat(challenges.length))}` : ''
+  const badges = starBadge + challengeBadge + statusBadge
+  const name = `${paint(tone, glyph)} ${task.number} ${task.title}`
+  return truncate(name, width - measureWidth(badges), symbols.ellipsis) + badges
+}
+
+function SubtrackProgress({ track: { subtracks, entries } }: { track: TrackState }) {
+  const { paint } = useTheme()
+  return (
+    <Pane title="Tasks passed in each part" height={subtracks.length + 2}>
+      {subtracks.map(({ number, title }) => {
+        const tasks = entries.filter(({ task }) => task.subtrack.number === number)
+        const passed = tasks.filter(({ status }) => status === 'passed')
+        return (
+          <Box key={number} justifyContent="space-between">
+            <Text wrap="truncate">{title}</Text>
+            <Text>
+              {paint(passed.length === tasks.length ? 'good' : 'strong', `${passed.length}/${tasks.length}`)}
+            </Text>
+          </Box>
+        )
+      })}
+    </Pane>
+  )
+}
+
+/** Screen readers announce only the selection, instead of repeating the list after every key. */
+function describeEntry(entry: TrackEntry, { symbols }: Theme): string {
+  const { task, stars, challenges } = entry
+  const solved = challenges ? `, ${pluralize(challenges.length, 'challenge')} solved` : ''
+  const { label } = getStatusBadge(entry, symbols)
+  return `${task.number} ${task.title}, ${label}${stars > 0 ? `, ${pluralize(stars, 'star')}` : ''}${solved}; in ${task.subtrack.title}`
+}
+
+function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols }: Theme): string {
+  const required = excludeOptionalTasks(entries)
+  const passed = required.filter(({ status }) => status === 'passed').length
+  const stars = required.reduce((sum, entry) => sum + entry.stars, 0)
+  const bar =
+    paint('good', symbols.bar.done.repeat(passed)) +
+    paint('quiet', symbols.bar.left.repeat(required.length - passed))
+  const starCount = stars > 0 && paint('star', `${symbols.star} ${stars}`)
+  return [hasBar && bar, `${passed} of ${required.length} passed`, starCount].filter(Boolean).join(' ')
+}
+
+/** The selected task's problem and, unless it's compact, its goal and checks. */
+function TaskPreview({ task, isCompact }: { task: Task; isCompact: boolean }) {
+  const theme = useTheme()
+  const session = useContext(SessionContext)
+  const text = useMemo(() => session?.previewTask(task), [session, task])
+  // Starts the import now, so that it's done by the time a task is opened.
+  useMarkdown()
+  if (!text) return null
+  const tags = [task.number, task.level, task.builds.length > 0 && `builds on ${task.builds.join(', ')}`]
+  return (
+    <Pane title={tags.filter(Boolean).join(theme.symbols.separator)} {...(isCompact && { height: 6 })}>
+      <ScrollView isActive={false}>
+        {isCompact ? (
+          <FirstParagraph markdown={text.problem} />
+        ) : (
+          <Box flexDirection="column" rowGap={1}>
+            <Text>{theme.paint('title', task.title)}</Text>
+            <FirstParagraph markdown={text.problem} />
+            <FirstParagraph markdown={`${theme.paint('strong', 'Goal:')} ${text.goal}`} />
+            <Text>{theme.paint('strong', 'Checks')}</Text>
+            <CheckList checks={text.checks} />
+          </Box>
+        )}
+      </ScrollView>
+    </Pane>
+  )
+}
+
+/** Plain text, so that the first frame doesn't wait for the Markdown renderer. */
+function FirstParagraph({ markdown }: { markdown: string }) {
+  const [paragraph = ''] = markdown.split('\n\n')
+  return <Paragraph>{paragraph.replaceAll('\n', ' ').replace(/`|\*\*|\b_|_\b/g, '')}</Paragraph>
+}

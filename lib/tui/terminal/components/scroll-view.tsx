@@ -1,0 +1,91 @@
+import { Box, Text } from 'ink'
+import { type ReactNode, useMemo } from 'react'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { useBoxSize } from '../hooks/use-box-size.ts'
+import { type ScrollOptions, useScroll } from '../hooks/use-scroll.ts'
+import { useTheme } from '../hooks/use-theme.ts'
+import { Lines } from './text.tsx'
+
+type ScrollViewProps = ScrollOptions & { children: ReactNode }
+
+/** Fills the remaining space, and scrolls its children if they're taller. Change its `key` to return to the top. */
+export function ScrollView({ children, ...options }: ScrollViewProps) {
+  const [ref, { height }] = useBoxSize()
+  const [contentRef, content] = useBoxSize()
+  const visibleRows = countVisibleRows(content.height, height)
+  const first = useScroll(content.height, visibleRows, options)
+  return (
+    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
+      <Box flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
+        <Box ref={contentRef} flexDirection="column" flexShrink={0} minHeight="100%" marginTop={-first}>
+          {children}
+        </Box>
+      </Box>
+      {/* A screen reader gets all of the content. */}
+      <Box aria-hidden flexDirection="column" flexShrink={0}>
+        <OverflowMarker above={first} below={content.height - first - visibleRows} />
+      </Box>
+    </Box>
+  )
+}
+
+/** An array of rows, or an object that renders rows on demand. */
+type RowSource = { length: number; slice(start: number, end: number): string[] }
+
+type ScrollKeys = { up: string; down: string }
+
+type ScrollTextProps = ScrollOptions & {
+  render: (style: RenderOptions) => RowSource
+  /** The keys that reveal hidden rows, if the arrow keys don't. */
+  scrollKeys?: ScrollKeys | undefined
+  /** Saves a row by drawing the overflow marker over the bottom border of the surrounding pane. */
+  hasMarkerInBorder?: boolean
+}
+
+/** A `ScrollView` for long text and lists, which lays out only the visible rows. Memoize `render` if it's slow. */
+export function ScrollText({ render, scrollKeys, hasMarkerInBorder = false, ...options }: ScrollTextProps) {
+  const theme = useTheme()
+  const [ref, { width, height }] = useBoxSize()
+  const lines = useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])
+  const visibleRows = hasMarkerInBorder ? Math.max(0, height - 1) : countVisibleRows(lines.length, height)
+  const first = useScroll(lines.length, visibleRows, options)
+  return (
+    <Box
+      ref={ref}
+      flexDirection="column"
+      flexGrow={1}
+      flexBasis={0}
+      overflowY="hidden"
+      marginBottom={hasMarkerInBorder ? -1 : 0}
+    >
+      <Lines lines={lines.slice(first, first + visibleRows)} />
+      <OverflowMarker above={first} below={lines.length - first - visibleRows} keys={scrollKeys} />
+    </Box>
+  )
+}
+
+function OverflowMarker({
+  above,
+  below,
+  keys,
+}: {
+  above: number
+  below: number
+  keys?: ScrollKeys | undefined
+}) {
+  const { paint, symbols } = useTheme()
+  const parts = [
+    above > 0 && (keys ? `${above} above (${keys.up})` : `${symbols.arrows.up} ${above} more`),
+    below > 0 && (keys ? `${below} more (${keys.down})` : `${symbols.arrows.down} ${below} more`),
+  ].filter(Boolean)
+  if (parts.length === 0) return null
+  return (
+    <Box justifyContent="flex-end" flexShrink={0}>
+      <Text wrap="truncate">{paint('accent', parts.join('  '))}</Text>
+    </Box>
+  )
+}
+
+/** The overflow marker takes one row. */
+const countVisibleRows = (rowCount: number, height: number) =>
+  rowCount > height ? Math.max(1, height - 1) : height

@@ -1,0 +1,46 @@
+import { Box, Text, Transform } from 'ink'
+import type { ReactNode } from 'react'
+import { formatTable, type TableData } from '../../../render/format/table.ts'
+import { useTheme } from '../hooks/use-theme.ts'
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI styles start with ESC
+const leadingSpace = /^((?:\u001b\[[\d;]*m)*) /
+
+/** Wrapped prose. A plain `<Text>` starts a row with a space if the previous row is exactly full. */
+export function Paragraph({ children }: { children: ReactNode }) {
+  return <Transform transform={(row) => row.replace(leadingSpace, '$1')}>{children}</Transform>
+}
+
+type FieldProps = { label: string; labelWidth?: number; children: string }
+
+/** Wrapped text with a hanging label. */
+export function Field({ label, labelWidth = 1, children }: FieldProps) {
+  return (
+    <Box columnGap={1} flexShrink={0}>
+      <Box minWidth={labelWidth} flexShrink={0}>
+        <Text>{label}</Text>
+      </Box>
+      <Box flexGrow={1} flexBasis={0}>
+        <Paragraph>{children}</Paragraph>
+      </Box>
+    </Box>
+  )
+}
+
+/** Rows from a plot or text renderer. Each gets one `<Text>`, and an ellipsis if it's too wide. */
+export function Lines({ lines }: { lines: readonly string[] }) {
+  return (
+    <Box flexDirection="column" flexShrink={0}>
+      {Array.from(lines.entries(), ([row, line]) => (
+        <Text key={row} wrap="truncate">
+          {line || ' '}
+        </Text>
+      ))}
+    </Box>
+  )
+}
+
+/** Aligned columns under a bold header. A row is one `<Text>`, because a `<Box>` per cell is too slow to animate. */
+export function Table(table: TableData) {
+  return <Lines lines={formatTable(table, useTheme())} />
+}

@@ -1,0 +1,135 @@
+import { describeAbsence } from '../../../analysis/propagation/absence.ts'
+import { hasReplicaState, type NetworkView } from '../../../analysis/propagation/network-view.ts'
+import { formatValueLabel, healthAt, presenceAt } from '../../../analysis/propagation/propagation.ts'
+import { findLongestWait, findPath } from '../../../analysis/propagation/route.ts'
+import type { ValueFlow } from '../../../analysis/propagation/value-flow.ts'
+import { compareReplicas } from '../../../analysis/replicas/compare.ts'
+import type { ComparedItem, Replica } from '../../../analysis/replicas/model.ts'
+import { formatExactTime, formatJson } from '../../../common/format.ts'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../../render/format/text.ts'
+import { listLogs } from '../../../render/viewer/logs.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
+import type { Operation } from '../../../simulator/trace/trace-index.ts'
+
+/** What a node has at time `at`, how that differs from the expected state, and its latest log line. */
+export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions): string[] {
+  const { network, flow, node, at, focus } = viewer
+  const { width, paint, symbols } = style
+  const comparison = hasReplicaState(network) ? compareReplicas(network, at, focus) : undefined
+  const position = comparison?.running.indexOf(node) ?? -1
+  // Only a value that a client wrote can be followed through messages.
+  const selected = flow.value?.written && flow.value
+  // The selected value comes first, because a short pane shows only a few lines.
+  const rank = ({ entries }: ComparedItem) => Number(!entries.some((entry) => entry === selected))
+  const replicas = (comparison?.items ?? [])
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap((item) => item.replicas.slice(position, position + 1).map((replica) => ({ item, replica })))
+  const held = replicas.filter(({ replica }) => replica.state !== 'absent')
+  const behind = replicas.filter(({ item, replica }) => !replica.isExpected && item.expected !== '')
+  const lacksSelected =
+    selected && !presenceAt(selected, node, at) && behind.some(({ item }) => rank(item) === 0)
+  const fields: [name: string, text: string][] = [
+    [
+      'lacks',
+      lacksSelected ? `${formatValueLabel(selected)}: ${describeAbsence(network, selected, node, at)}` : '',
+    ],
+    ['route', formatRoute(flow, node, at, comparison?.model.isWriteOnce === true, style)],
+    // Only reads are observed, so the node may hold more, such as tombstones. A crashed node can't be read.
+    [
+      'reads',
+      position === -1
+        ? ''
+        : joinTruncated(held, ({ item, replica }) => describeReplica(item, replica, node, at)) || 'no values',
+    ],
+    ['behind', joinTruncated(behind, ({ item }) => `${item.label} should be ${item.expected}`)],
+    ...(selected ? [] : describeLastRequest(network.index.operations, node, at)),
+    ['logs', formatLastLog(network, node, at)],
+  ]
+  return [
+    formatNodeHeading(viewer, paint),
+    ...fields.flatMap(([name, text]) => {
+      const short =
+        name === 'client' || name === 'reply'
+          ? truncate(text, maxMessageLines * (width - 9), symbols.ellipsis)
+          : text
+      return text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, short, width)
+    }),
+  ]
+}
+
+export function formatNodeHeading(
+  { network, node, at }: Pick<RunViewerState, 'network' | 'node' | 'at'>,
+  paint: RenderOptions['paint'],
+): string {
+  const state = healthAt(network.propagation, node, at)
+  return `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` is ${state}`)}`
+}
+
+/** For example, "n1 → n2 → n5 · 2 hops". Empty unless the node got the value from another node. */
+function formatRoute(
+  flow: ValueFlow,
+  node: string,
+  at: number,
+  isTimed: boolean,
+  { symbols }: RenderOptions,
+): string {
+  const { value } = flow
+  const presence = value && presenceAt(value, node, at)
+  if (!presence?.hops) return ''
+  const path = findPath(value, node, at)
+  const parts = [path.join(` ${symbols.arrows.right} `), pluralize(presence.hops, 'hop')]
+  if (isTimed && value?.written)
+    parts.push(`${formatExactTime(presence.from - value.written.at)} after the write`)
+  const wait = isTimed && findLongestWait(flow, path)
+  if (wait) parts.push(`waited ${formatExactTime(wait.ms)} at ${wait.node}`)
+  return parts.join(symbols.separator)
+}
+
+/** The node's latest client request and its reply, as [label, text] pairs. */
+function describeLastRequest(operations: Operation[], node: string, at: number): [string, string][] {
+  const last = operations.findLast(
+    (operation) => operation.node === node && (operation.sent.deliveries[0]?.at ?? at + 1) <= at,
+  )
+  if (last === undefined) return []
+  const reply = last.sent.reply?.event
+  const formatBody = (body: Body) => {
+    const { type, ...fields } = withoutIds(body)
+    return `${type} ${Object.keys(fields).length === 0 ? '' : formatJson(fields as Body, 1).replace(/\n */g, ' ')}`
+  }
+  const replyFields: [string, string][] =
+    reply === undefined || reply.at > at ? [] : [['reply', sanitize(formatBody(reply.body))]]
+  return [
+    ['client', `${sanitize(formatBody(last.request))} (${last.client}, ${formatExactTime(last.invokedAt)})`],
+    ...replyFields,
+  ]
+}
+
+/** For example, `"x" = 3 (from n2, 120 ms)`. */
+function describeReplica(
+  { label, entries }: ComparedItem,
+  { state, text, detail }: Replica,
+  node: string,
+  at: number,
+): string {
+  const arrival = entries.map((entry) => presenceAt(entry, node, at)).findLast(Boolean)
+  const source =
+    arrival && `(${arrival.source ? `from ${arrival.source}` : 'local'}, ${formatExactTime(arrival.from)})`
+  return [label, text && `= ${text}`, state === 'suspect' && 'suspected', detail, source]
+    .filter(Boolean)
+    .join(' ')
+}
+
+function formatLastLog(network: NetworkView, node: string, at: number): string {
+  const logged = listLogs(network).findLast((event) => event.node === node && event.at <= at)
+  return logged === undefined ? '' : sanitize(logged.text).replaceAll('\n', ' ')
+}
+
+function joinTruncated<Item>(items: Item[], describe: (item: Item) => string): string {
+  const joined = items.slice(0, maxValuesShown).map(describe).join(', ')
+  return items.length <= maxValuesShown ? joined : `${joined} and ${items.length - maxValuesShown} more`
+}
+
+const maxValuesShown = 4
+const maxMessageLines = 3

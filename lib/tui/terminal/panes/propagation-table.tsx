@@ -1,0 +1,38 @@
+import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { buildTableFrame } from '../../../analysis/table/build-frame.ts'
+import { describeFrame } from '../../../render/pictures/table/frame-text.ts'
+import { renderRunTable } from '../../../render/pictures/table/run-table.ts'
+import { buildViewerFrame, getFrameOptions, type TableMode } from '../../../render/viewer/table-view.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import { Lines } from '../components/text.tsx'
+import { useBoxSize } from '../hooks/use-box-size.ts'
+import { useTheme } from '../hooks/use-theme.ts'
+
+/** Fills its parent with a headline, the table at the viewer's clock, and a legend. */
+export function PropagationTable({
+  viewer,
+  mode = 'overview',
+}: {
+  viewer: RunViewerState
+  mode?: TableMode
+}) {
+  const theme = useTheme()
+  const [ref, size] = useBoxSize()
+  if (useIsScreenReaderEnabled()) {
+    // A whole overview takes too long to read out, so it has only the selected item.
+    const frame =
+      mode === 'overview'
+        ? buildTableFrame(viewer.network, viewer.at, {
+            ...getFrameOptions(viewer),
+            rows: 'items',
+            maxRows: 1,
+          })
+        : buildViewerFrame(viewer, mode, Infinity)
+    return <Text>{describeFrame(frame)}</Text>
+  }
+  return (
+    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
+      {size.width > 0 && <Lines lines={renderRunTable(viewer, mode, { ...theme, ...size })} />}
+    </Box>
+  )
+}

@@ -1,0 +1,47 @@
+import { Box } from 'ink'
+import { describeCuts } from '../../../analysis/propagation/active-faults.ts'
+import { hasReplicaState } from '../../../analysis/propagation/network-view.ts'
+import { formatExactTime } from '../../../common/format.ts'
+import type { RunChart } from '../../../render/chart/chart-model.ts'
+import { renderRunChart } from '../../../render/chart/task-chart.ts'
+import type { Canvas } from '../../../render/format/render-options.ts'
+import type { TableMode } from '../../../render/viewer/table-view.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import { Pane } from '../components/pane.tsx'
+import { Plot } from '../components/plot.tsx'
+import { Paragraph } from '../components/text.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import { PropagationTable } from './propagation-table.tsx'
+
+/** The replica table. A run without replica state shows the task's chart in every mode. */
+export function TablePane({ viewer, mode }: { viewer: RunViewerState; mode: TableMode }) {
+  const { network, chart } = viewer
+  if (chart && (mode === 'chart' || !hasReplicaState(network)))
+    return <ChartPane viewer={viewer} chart={chart} />
+  return (
+    <Pane title="Propagation table" isFocused>
+      {hasReplicaState(network) ? (
+        <PropagationTable viewer={viewer} mode={mode} />
+      ) : (
+        <Paragraph>This run has no replica state.</Paragraph>
+      )}
+    </Pane>
+  )
+}
+
+function ChartPane({ viewer: { network, node, at }, chart }: { viewer: RunViewerState; chart: RunChart }) {
+  const { symbols } = useTheme()
+  const clauses = [`at ${formatExactTime(at)}`, chart.summary(at, node), describeCuts(network, at)]
+  const draw = (canvas: Canvas) => {
+    const lines = renderRunChart(chart, at, node, canvas)
+    return lines.length > 0 ? lines : ['Enlarge the window to see the chart.']
+  }
+  return (
+    <Pane title={chart.plot(node).title} isFocused>
+      <Paragraph>{clauses.filter(Boolean).join(symbols.separator)}</Paragraph>
+      <Box flexGrow={1} flexBasis={0} aria-hidden>
+        <Plot draw={draw} />
+      </Box>
+    </Pane>
+  )
+}

@@ -1,0 +1,123 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { assert, describe, expect, it } from 'vitest'
+import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
+import { grade } from '../../../lib/grading/grade/grade.ts'
+import type { Explanation } from '../../../lib/report/explanation.ts'
+import { failedChecks } from '../../../lib/report/report.ts'
+import { Run } from '../../../lib/rules/checks/run.ts'
+import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { findUnfounded } from './find-unfounded.ts'
+
+const harness = await setUpHarness()
+
+/** A program's name starts with its task's number. */
+async function explain(name: string) {
+  const source = readFileSync(path.join(import.meta.dirname, 'programs', `${name}.txt`), 'utf8')
+  const { report, featuredRun, bundle } = await grade(
+    await harness.createGradeOptions(name.slice(0, 3), source),
+  )
+  const [check] = failedChecks(report)
+  assert(report.explanation && check && featuredRun && bundle)
+  async function record(maxEvents = Infinity) {
+    assert(featuredRun && bundle)
+    const recording = await recordCode(harness.sandbox, bundle, featuredRun, {
+      auditsWrites: true,
+      maxEvents,
+    })
+    assert(recording.kind === 'recorded')
+    return recording
+  }
+  return { explanation: report.explanation, check, run: new Run(featuredRun), record }
+}
+
+const findOpeningLine = ({ events, opensOn }: Explanation) =>
+  events[opensOn]?.code?.lines.find(({ rank }) => rank === 0)
+
+describe('an ack that clears the whole outbox', async () => {
+  const { explanation, check, run, record } = await explain('1.5-ack-clears-outbox')
+  const { events, picture } = explanation
+
+  it('opens on the line that clears it', () => {
+    expect(findOpeningLine(explanation)).toMatchObject({
+      text: expect.stringContaining('box.clear()'),
+      hasRun: true,
+    })
+  })
+
+  it('splits the message that races with a new value, and no other', () => {
+    expect(events.flatMap(({ arrow }) => (arrow ? [[arrow.from, arrow.to, arrow.outcome]] : []))).toEqual([
+      ['n2', 'n3', 'in-flight'],
+      ['n1', 'n2', 'delivered'],
+      ['n2', 'n3', 'delivered'],
+      ['n3', 'n2', 'delivered'],
+    ])
+  })
+
+  it('is a sequence that ends with the node that lacks the value', () => {
+    expect(picture).toMatchObject({
+      kind: 'sequence',
+      nodes: ['n1', 'n2', 'n3'],
+      outcome: { states: [{ isWrong: false }, { isWrong: false }, { node: 'n3', isWrong: true }] },
+    })
+  })
+
+  it('has the same picture, but no code or variables, without a recording', () => {
+    const plain = explainFailure(check, run)
+    expect(plain.picture).toEqual(picture)
+    expect(
+      plain.events.filter(({ code, changes }) => code || changes.some(({ isVariable }) => isVariable)),
+    ).toEqual([])
+    expect(findUnfounded(plain, run, [])).toEqual([])
+  })
+
+  it('marks only the earlier code as run with a partial recording', async () => {
+    const recording = await record(events.find(({ arrow }) => arrow?.from === 'n1')?.eventId)
+    const partial = explainFailure(check, run, { recording })
+    const times = partial.events.flatMap(({ code }) =>
+      code?.lines.some(({ hasRun }) => hasRun) ? code.at : [],
+    )
+    expect(times).not.toEqual([])
+    expect(Math.max(...times)).toBeLessThan(Number(recording.until))
+    expect(partial.events.at(-1)?.kind).toBe('missing')
+    expect(findUnfounded(partial, run, recording.steps)).toEqual([])
+  })
+
+  it("is rejected by the sweep's check if a node, value or time is changed", async () => {
+    const { steps } = await record()
+    const json = JSON.stringify(explanation)
+    const check = (text: string) => findUnfounded(JSON.parse(text), run, steps)
+    expect(check(json)).toEqual([])
+    for (const [from, to] of [
+      ['"headline":"', '"headline":"n4 '],
+      ['"from":"n2"', '"from":"n1"'],
+      ['"label":"sync [', '"label":"sync [9'],
+      ['"outcome":"delivered"', '"outcome":"dropped"'],
+      ['"stores ', '"stores 9'],
+      ['"outbox.n3 = [', '"outbox.n3 = [9'],
+      ['"lacks ', '"has '],
+      [`"at":${events[0]?.at}`, '"at":1'],
+    ] as const)
+      expect(check(json.replace(from, to)), to).not.toEqual([])
+  })
+})
+
+it('opens on the line where an ack deletes a newer entry', async () => {
+  const { explanation } = await explain('4.2-ack-deletes-newer-entry')
+  expect(findOpeningLine(explanation)?.text).toContain('pending.delete(element)')
+})
+
+it('shows a flag that stays set, and the timeout that should have cleared it', async () => {
+  const { explanation, run } = await explain('3.3-busy-flag-never-cleared')
+  const { events, opensOn } = explanation
+  const index = events.findIndex(({ changes }) => changes.some(({ text }) => text === 'busy = true'))
+  const setting = events[index]
+  assert(setting)
+  expect(run.messages({ from: setting.node ?? '', type: 'swap' }).at(-1)?.event.at).toBe(setting.at)
+  expect(events[index + 1]).toMatchObject({ kind: 'timer', node: setting.node, at: setting.at + 250 })
+  expect(events[opensOn]?.code?.lines.find(({ text }) => text.includes('if (busy'))).toMatchObject({
+    hasRun: true,
+    notes: ['busy = true'],
+  })
+})

@@ -1,0 +1,99 @@
+import { expect, it } from 'vitest'
+import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
+import type { CheckResult } from '../../../lib/report/report.ts'
+import { step } from '../../../lib/rules/checks/steps.ts'
+import type { ProgramMain } from '../../support/in-process-program.ts'
+import { broadcast, simulateProgram } from '../../support/run.ts'
+import { findUnfounded } from './find-unfounded.ts'
+
+/** Passes 7 from n1 to n2 twice, and from n2 to n3 once. It never reaches n4. */
+const relay: ProgramMain = (node) => {
+  const seen = new Set<number>()
+  const receivers: Record<string, string[]> = { n1: ['n2', 'n2'], n2: ['n3'] }
+  function accept() {
+    if (seen.has(7)) return
+    seen.add(7)
+    for (const peer of receivers[node.id] ?? []) node.send(peer, { type: 'gossip', message: 7 })
+  }
+  node.on('broadcast', () => {
+    accept()
+    return { type: 'broadcast_ok' }
+  })
+  node.on('gossip', accept)
+  node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
+}
+
+const run = simulateProgram(relay, {
+  nodes: ['n1', 'n2', 'n3', 'n4'],
+  operations: [broadcast(100, 'n1', 7)],
+  observe: { request: { type: 'read' }, reply: 'read_ok', field: 'messages' },
+})
+const [first = 0, second, third] = run.events('learn').map(({ at }) => at)
+
+function draw(fields: Partial<CheckResult>) {
+  const steps = [step.neverSent(500, 'n1', 'n4', 7)]
+  const check: CheckResult = {
+    id: '',
+    name: '',
+    status: 'failed',
+    required: true,
+    message: '',
+    value: 7,
+    steps,
+    ...fields,
+  }
+  const explanation = explainFailure(check, run)
+  expect(findUnfounded(explanation, run, [])).toEqual([])
+  return explanation.picture
+}
+
+it('draws a spread, with the nodes that were late or never got the value', () => {
+  expect(draw({ picture: 'spread', at: Number(second) })).toMatchObject({
+    kind: 'spread',
+    from: first,
+    limitAt: second,
+    rows: [
+      { nodes: ['n1'], arrivesAt: first, isWrong: false },
+      { nodes: ['n2', 'n3'], arrivesAt: third, isWrong: true },
+      { nodes: ['n4'], isWrong: true },
+    ],
+  })
+})
+
+it('tallies messages by sender, largest first', () => {
+  expect(draw({ picture: 'tally' })).toMatchObject({
+    unit: 'messages',
+    rows: [
+      { nodes: ['n1'], count: 2 },
+      { nodes: ['n2'], count: 1 },
+    ],
+  })
+})
+
+it('tallies bytes', () => {
+  const size = JSON.stringify(run.messages()[0]?.event.body).length
+  expect(draw({ picture: 'bytes' })).toMatchObject({
+    unit: 'bytes',
+    rows: [{ count: 2 * size }, { count: size }],
+  })
+})
+
+it('tallies the peers of the node at fault, including those that it never picked', () => {
+  expect(draw({ picture: 'peers' })).toMatchObject({
+    rows: [
+      { nodes: ['n2'], count: 2 },
+      { nodes: ['n3', 'n4'], count: 0 },
+    ],
+  })
+})
+
+it("draws the tree of a value's first deliveries", () => {
+  expect(draw({ picture: 'tree' })).toMatchObject({ kind: 'tree', rows: [{ path: ['n1', 'n2', 'n3'] }] })
+})
+
+it.each(['spread', 'tally', 'tree'] as const)(
+  'draws a sequence if the run has nothing for a %s',
+  (picture) => {
+    expect(draw({ picture, value: 8 }).kind).toBe('sequence')
+  },
+)

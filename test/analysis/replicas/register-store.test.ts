@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest'
+import { buildNetworkView, toPlaygroundView } from '../../../lib/analysis/propagation/network-view.ts'
+import { getAgreement } from '../../../lib/analysis/replicas/agreement.ts'
+import { buildTableFrame } from '../../../lib/analysis/table/build-frame.ts'
+import { findCell } from '../../support/frames.ts'
+import { kvMerge, partitionUntil, runLwwStore } from '../../support/lww-store.ts'
+
+describe('a write that arrives last and correctly loses a tie', () => {
+  const simulate = (loserNode: string) => {
+    const requests = [
+      kvMerge(10, 'n1', { value: 'winner', ts: 5, node: 'n8' }),
+      kvMerge(20, loserNode, { value: 'loser', ts: 5, node: 'n7' }),
+    ]
+    return buildNetworkView(runLwwStore({}, requests, { faults: partitionUntil(1000) }).trace)
+  }
+
+  it.each(['n1', 'n2'])("isn't an error or a lost write, if it was sent to %s", (node) => {
+    const frame = buildTableFrame(toPlaygroundView(simulate(node)), 2000)
+    expect(frame.marks).toEqual([])
+    for (const id of ['n1', 'n2'])
+      expect(findCell(frame, id, '"x"')).toMatchObject({
+        status: 'correct',
+        text: '"winner"',
+        detail: undefined,
+      })
+  })
+
+  it("doesn't make the winner's node look behind", () => {
+    const network = simulate('n2')
+    const frame = buildTableFrame(network, 500)
+    expect(['n1', 'n2'].map((node) => findCell(frame, node, '"x"').state)).toEqual(['origin', 'stale'])
+    expect(getAgreement(network, 500)).toEqual({ kind: 'differ', nodes: ['n2'] })
+  })
+})

@@ -1,0 +1,108 @@
+import { createHash } from 'node:crypto'
+import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { readRoster } from '../../../lib/classroom/intake/roster.ts'
+import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
+import { readStub } from '../../../lib/course/track/stubs.ts'
+import { addFiles } from '../../course/track/exercises.ts'
+import { expectUsageError, runWorkbench } from '../in-process.ts'
+import { createTempDir } from '../workbench.ts'
+import { failing, gradeClass, passing, readCsv } from './class-fixtures.ts'
+
+const listStudents = (cwd: string) => readCsv(cwd, 'class-report/gradebook.csv').map(({ Student }) => Student)
+
+it("flags only the tasks that an unplaced program might answer, and not a workspace's own files", async () => {
+  const cwd = createTempDir()
+  await runWorkbench('start', { cwd })
+  renameSync(join(cwd, 'gossip-workspace'), join(cwd, 'workspace'))
+  addFiles(cwd, {
+    'backup/0.1.ts.backup-1': passing,
+    'comment/1.2.ts': "// import './node.js'",
+    'comment/node.js': passing,
+    'config/node.config.js': passing,
+    'go/1.2/main.go': 'func main() {}',
+    'go/lib/set.go': 'package lib',
+    'module/1.2.ts': "import type { Id } from './lib/types.js'",
+    'module/lib/types.ts': 'export type Id = string',
+    'packages/node_modules/0.1.ts': passing,
+    'renamed/1.1 (2).ts': passing,
+    'repair/repairs/1.1-flood.ts': passing,
+  })
+  await runWorkbench('class . --task 0.1 1.1 --report out', { cwd })
+  const rows = readCsv(cwd, 'out/grades.csv')
+  expect(rows).toHaveLength(18)
+  expect(
+    rows.filter(({ verdict }) => verdict !== 'missing').map(({ learner, task }) => [learner, task].join(' ')),
+  ).toEqual([
+    'backup 0.1',
+    'comment 0.1',
+    'comment 1.1',
+    'config 0.1',
+    'config 1.1',
+    'packages 0.1',
+    'renamed 1.1',
+    'repair 1.1',
+  ])
+  expect(readCsv(cwd, 'out/skipped.csv').filter(({ reason }) => reason === 'unplaced')).toHaveLength(6)
+})
+
+it('withholds zeros until --map places the other program', async () => {
+  const cwd = createTempDir({
+    'in/ada/0.1.ts': failing,
+    'in/ada/x.ts': passing,
+    'map.csv': 'ada,1.2,ada/x.ts',
+  })
+  const grade = async (...options: string[]) =>
+    (await gradeClass(cwd, ['--task', '0.1', '1.1', ...options])).rows.map(({ verdict }) => verdict)
+  expect(await grade()).toEqual(['refused', 'refused'])
+  expect(await grade('--map', 'map.csv')).toEqual(['violated', 'missing'])
+})
+
+it.each([
+  ['canvas', 1, ['ada_1_8_a.ts', 'ada_1_9_a-1.ts', 'index.html']],
+  ['plain', 2, ['lab_1_8_a.ts', 'lab_1_9_a.ts']],
+  ['plain', 3, ['team_1_2_final.ts', 'ada.ts', 'bob.ts']],
+])('uses %s names to find %i learners in %j', (scheme, length, names) => {
+  const folder = createTempDir(Object.fromEntries(names.map((name) => [name, ''])))
+  expect(readRoster(folder, '')).toMatchObject({ scheme, learners: { length } })
+})
+
+it('stops at an export that only mostly fits a platform, unless the report has its learners', async () => {
+  const cwd = createTempDir({ 'in/ada_1_8_a.ts': '', 'in/bob_2_9_a.ts': '', 'late/cy.ts': '' })
+  await runWorkbench('class in --task 0.1', { cwd })
+  addFiles(cwd, { 'in/cy.ts': '' })
+  await expectUsageError('class in --task 0.1', 'mixed-export', cwd)
+  for (const folder of ['late', 'in'])
+    expect((await runWorkbench(['class', folder, '--task', '0.1'], { cwd })).code).toBe(0)
+  expect(listStudents(cwd)).toEqual(['ada', 'bob', 'cy'])
+})
+
+it("doesn't take one late numbered file for a Canvas export", async () => {
+  const cwd = createTempDir({ 'in/lab_1_7_a.ts': '', 'in/lab_1_8_a.ts': '', 'late/lab_1_9_a.ts': '' })
+  for (const folder of ['in', 'late']) await runWorkbench(['class', folder, '--task', '0.1'], { cwd })
+  expect(listStudents(cwd)).toEqual(['lab_1_7_a', 'lab_1_8_a', 'lab_1_9_a'])
+})
+
+it('matches Classroom learners in any folder, in a report from 1.0.0 too', async () => {
+  const cwd = createTempDir({
+    'hw1-submissions/hw1-ada/a.ts': '',
+    'late/hw1-ada/a.ts': '',
+    'next/hw2-ada/a.ts': '',
+  })
+  await runWorkbench('class hw1-submissions --task 0.1', { cwd })
+  const manifest = join(cwd, 'class-report/class.json')
+  writeFileSync(manifest, readFileSync(manifest, 'utf8').replace('"prefix":"hw1-",', ''))
+  expect((await runWorkbench('class late --task 0.1', { cwd })).code).toBe(0)
+  await expectUsageError('class next --task 1.1', 'ambiguous-learner', cwd)
+  expect((await runWorkbench('class next --task 1.1 --assignment hw2', { cwd })).code).toBe(0)
+  expect(listStudents(cwd)).toEqual(['ada'])
+})
+
+// Workspaces keep their old stubs. Before you change one, make `isUntouchedStub` recognize its released text too.
+it('still has the stubs of 1.0.0', () => {
+  const stubs = allTasks(loadTrack()).map(readStub).join('').replace(/\s/g, '')
+  expect(createHash('sha256').update(stubs).digest('hex')).toBe(
+    'e4af145c7526768147b6a6ee6024389c9f8bf6771931b735b51c00ed8db1c6c8',
+  )
+})

@@ -1,0 +1,170 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { calculateFanout, type FanoutQuery } from '../../../lib/demos/fanout/calculate.ts'
+import { calculateInWorker } from '../../../lib/demos/fanout/calculate-in-worker.ts'
+import { getMemberlistDefaults } from '../../../lib/demos/fanout/memberlist.ts'
+import { computeDelivery } from '../../../lib/theory/delivery.ts'
+import { estimateQuantile } from '../../../lib/theory/statistics/quantile-interval.ts'
+import { enumerateLimited } from '../../theory/enumeration.ts'
+
+const defaults = {
+  solve: 'probability',
+  nodes: 99,
+  fanout: 3,
+  rounds: 'inf',
+  loss: 0,
+  crashed: 0,
+  target: 0.99,
+  model: 'forever',
+  showsFormulas: false,
+} as const
+
+const calculate = (changes: Partial<FanoutQuery>) =>
+  calculateFanout({ ...defaults, ...changes } as FanoutQuery)
+
+function measure(changes: Partial<FanoutQuery>) {
+  const { time, reach } = calculate(changes)
+  if (time?.kind !== 'measured') throw new Error(`Expected a time, but got ${time?.kind}`)
+  return { ...time, pAll: reach.pAll }
+}
+
+describe('a send limit', () => {
+  it.each([
+    [30, 8, 0, 0.9935302535614],
+    [99, 8, 0, 0.9710649550263],
+    [100, 12, 0, 0.9994948594632],
+    [99, 8, 0.1, 0.9353075599178],
+  ])('matches an independent implementation: %i nodes, %i sends, loss %f', (nodes, maxSends, loss, pAll) => {
+    expect(calculate({ nodes, maxSends, loss })).toMatchObject({
+      method: 'exact',
+      reach: { pAll: expect.closeTo(pAll, 11) },
+    })
+  })
+
+  const tiny = [
+    { nodes: 4, fanout: 2, maxSends: 3, loss: 0.25, crashed: 0 },
+    { nodes: 5, fanout: 1, maxSends: 2, loss: 0.25, crashed: 2 },
+    { nodes: 4, fanout: 3, maxSends: 2, loss: 0, crashed: 0 },
+  ]
+
+  it.each(tiny)('matches brute force to extinction: %o', (params) => {
+    const { pAll, missed, messages } = enumerateLimited(params, params.maxSends, 10)
+    const { reach, delivery } = calculate(params)
+    expect([reach.pAll, reach.pMiss, reach.missed, delivery.messages]).toEqual(
+      [pAll, 1 - pAll, missed, messages].map((value) => expect.closeTo(value, 10)),
+    )
+  })
+
+  it.each(tiny)('matches brute force within sampling error for two rounds: %o', (params) => {
+    const { pAll, missed, messages } = enumerateLimited(params, params.maxSends, 2)
+    const { reach, delivery } = calculate({ ...params, rounds: 2 })
+    const { low = 0, high = 1 } = reach.interval ?? {}
+    expect(low).toBeLessThan(pAll)
+    expect(high).toBeGreaterThan(pAll - 1e-12)
+    expect(high - low).toBeLessThan(0.03)
+    expect(Math.abs(reach.pAll - pAll)).toBeLessThan(0.015)
+    expect([reach.missed, delivery.messages]).toEqual([
+      expect.closeTo(missed, 1),
+      expect.closeTo(messages, 1),
+    ])
+  })
+
+  it('stays within the error bounds of the hybrid solver', () => {
+    const params = { nodes: 2000, fanout: 3, maxSends: 11, loss: 0.1, crashed: 100 }
+    const exact = calculate(params)
+    const { reach } = computeDelivery(params, 'forever', 'inf', 'hybrid')
+    expect(exact.method).toBe('exact')
+    expect(Math.abs(reach.pAll - exact.reach.pAll)).toBeLessThan(5 / 2000)
+    expect(Math.abs(reach.pMiss / exact.reach.pMiss - 1)).toBeLessThan(15 / 2000)
+  })
+
+  it("gives the known minimums when it doesn't bind", () => {
+    const loose = { nodes: 25, maxSends: 30, trials: 500, target: 0.9 }
+    // With K = 2, P(all) is 0.734 after five rounds and 0.961 after six.
+    expect(calculate({ ...loose, solve: 'rounds', fanout: 2 })).toMatchObject({
+      rounds: 6,
+      isTooClose: false,
+    })
+    expect(calculate({ ...loose, solve: 'fanout', rounds: 5 })).toMatchObject({
+      fanout: 3,
+      isTooClose: false,
+    })
+    expect(calculate({ ...loose, fanout: 2, rounds: 5, target: 0.734 }).isTooClose).toBe(true)
+  })
+})
+
+// Forward-once gossip on 100 nodes needs a fanout of 9 for 0.99, so no way of spending 8 sends is enough.
+it.each<[Partial<FanoutQuery>, string | undefined]>([
+  [{ maxSends: 8 }, 'sends'],
+  [{ maxSends: 8, solve: 'fanout' }, 'sends'],
+  [{ maxSends: 8, solve: 'rounds', trials: 5 }, 'sends'],
+  [{ maxSends: 12, target: 1, solve: 'fanout' }, 'sends'],
+  [{ maxSends: 12 }, undefined],
+  [{ model: 'once' }, 'fanout'],
+  [{ rounds: 2 }, 'rounds'],
+  [{ rounds: 2, loss: 1 }, 'network'],
+  [{ nodes: 5, solve: 'rounds', target: 1 }, 'fanout'],
+  // 0.9999^R ≤ 0.01 takes 46,050 rounds, which is beyond the search.
+  [{ nodes: 2, solve: 'rounds', fanout: 1, loss: 0.9999 }, 'rounds'],
+])('names what falls short in %o: %s', (changes, shortfall) => {
+  expect(calculate({ nodes: 100, ...changes }).shortfall).toBe(shortfall)
+})
+
+describe('the time to reach every node', () => {
+  it.each<[string, Partial<FanoutQuery>, number, number]>([
+    ['one uniform wait', { nodes: 2, rounds: 1 }, 0.5, 0.99],
+    ['two independent uniform waits', { nodes: 3, model: 'once' }, 1, 2 - Math.sqrt(0.02)],
+    // 80% of the runs end in the first interval, 16% in the second, and 3.2% in the third.
+    ['retries after loss', { nodes: 2, rounds: 1, loss: 0.2 }, 0.5 / 0.8, 2 + 0.03 / 0.032],
+    // Of the runs that succeed, 2/3 do so on the first send.
+    ['two tries beside a crashed node', { nodes: 3, crashed: 1, maxSends: 2 }, 0.75, 1.97],
+  ])('matches the closed form for %s', (_, changes, median, p99) => {
+    const time = measure({ fanout: 1, intervalMs: 50, trials: 40_000, ...changes } as Partial<FanoutQuery>)
+    for (const [{ value, low, high }, intervals] of [
+      [time.median, median],
+      [time.p99, p99],
+    ] as const) {
+      expect(value / (50 * intervals)).toBeCloseTo(1, 1)
+      expect(low).toBeLessThan(50 * intervals)
+      expect(high).toBeGreaterThan(50 * intervals)
+    }
+    if (!('rounds' in changes)) expect(time.delivered / time.trials).toBeCloseTo(time.pAll, 1)
+  })
+
+  it('uses the tabulated ranks, 40 and 61 of 100, for the 95% interval of a median', () => {
+    const ranks = Array.from({ length: 100 }, (_, index) => index + 1)
+    expect(estimateQuantile(ranks, 0.5, 0.05)).toEqual({ value: 50, low: 40, high: 61 })
+    expect(estimateQuantile(ranks, 0.99, 0.05)).toMatchObject({ value: 99, high: null })
+  })
+
+  it.each<[Partial<FanoutQuery>, string]>([
+    [{ maxSends: 1 }, 'too-rare'],
+    [{ rounds: 5, loss: 1 }, 'too-rare'],
+    [{ rounds: 5, trials: 99 }, 'too-few'],
+    [{ rounds: 5, loss: 0.999999 }, 'too-costly'],
+    [{ rounds: 5, nodes: 1e9 }, 'too-costly'],
+  ])('is withheld for %o: %s', (changes, kind) => {
+    expect(calculate({ intervalMs: 200, ...changes }).time?.kind).toBe(kind)
+  })
+
+  it.each([
+    [30, 8, 440],
+    [99, 8, 629],
+    [100, 12, 651],
+  ])('is within 15%% of real memberlist on %i nodes, as the guide shows', (nodes, sends, realMs) => {
+    const { median, pAll } = measure({ nodes, ...getMemberlistDefaults(nodes) })
+    const error = median.value / realMs - 1
+    expect(Math.abs(error)).toBeLessThan(0.15)
+    const guide = readFileSync(new URL('../../../docs/experiments.md', import.meta.url), 'utf8')
+    expect(guide.split('\n').find((line) => line.startsWith(`| ${nodes} | ${sends} |`))).toContain(
+      `| ${(100 * pAll).toFixed(2)}% | ${realMs} ms | ${Math.round(median.value)} ms (+${Math.round(100 * error)}%) |`,
+    )
+  })
+})
+
+it('cancels a calculation that would take hours', async () => {
+  const controller = new AbortController()
+  const results = calculateInWorker({ ...defaults, nodes: 1e5, rounds: 20, trials: 1e7 }, controller.signal)
+  controller.abort('canceled')
+  await expect(results).rejects.toBe('canceled')
+})

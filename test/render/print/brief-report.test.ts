@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+import { renderBriefReport } from '../../../lib/render/print/brief-report.ts'
+import type { Report } from '../../../lib/report/report.ts'
+import { findOverflowingLines } from '../overflow.ts'
+import { brokenReport, createCheck, explainedReport, passedReport, violatedReport } from '../reports.ts'
+import { plainStyle } from '../style.ts'
+
+const render = (report: Report, width = 80) =>
+  renderBriefReport(report, { ...plainStyle(width), base: '/home/ada' })
+
+it('explains the first failure and only names the others', () => {
+  const second = createCheck('second', 'Second check', { status: 'failed', message: 'Hidden.' })
+  const lines = render({ ...explainedReport, checks: [...violatedReport.checks, second] })
+  expect(lines.join('\n')).toMatchInlineSnapshot(`
+    "✗ 1.1 Not yet: 2 of 4 required checks failed. (412 ms)
+    gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts
+
+    ✗ Traffic stops when idle
+      A client broadcast 42 at n1. Once every node knew it, at 30 ms, no more
+      messages were expected; instead n2 sent the 50,000th at 812 ms, and the run
+      was ended there.
+                n1                                   n2
+         0 ms   ◆ c1 broadcast 42 to n1.             │
+    ▸   10 ms   │◀ gossip 42 ────────────────────────│
+    ─ n2 handles gossip from n1 ───────────────────────────────────── lib/peers.ts ─
+      11▌ seen.add(value)
+      12▌ forward(value)
+    Likely cause: Missing deduplication. Keep a Set of the values seen, and forward
+    a value only when it is not in it.
+
+    Replay: npx workbench replay 1.1-ring-of-6-3
+    Get a hint: npx workbench hint 1.1
+
+    ☆ Exactly 2E−(n−1) forwards per value (no star)
+    ✗ Second check
+    1 check passed. 1 check skipped. Add --verbose for details."
+  `)
+})
+
+it('states a failure that has no explanation', () => {
+  expect(render(violatedReport).join('\n')).toContain('A client broadcast 42')
+})
+
+it('shows the code frame of a fatal error', () => {
+  expect(render(brokenReport)).toContain('> 7 |   seen.add(message)')
+})
+
+it.each([40, 80])('fits %i columns', (width) => {
+  const lines = [passedReport, explainedReport, brokenReport].flatMap((report) => render(report, width))
+  expect(findOverflowingLines(lines, width)).toEqual([])
+})

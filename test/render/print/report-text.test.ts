@@ -1,0 +1,188 @@
+import { stripVTControlCharacters } from 'node:util'
+import { describe, expect, it } from 'vitest'
+import { paintAnsi, paintPlain } from '../../../lib/render/format/paint.ts'
+import { asciiSymbols } from '../../../lib/render/format/symbols.ts'
+import { formatPath } from '../../../lib/render/format/text.ts'
+import { renderReport } from '../../../lib/render/print/report-text.ts'
+import { describeVerdict } from '../../../lib/render/wording/verdict-wording.ts'
+import type { Report, Verdict } from '../../../lib/report/report.ts'
+import { findOverflowingLines } from '../overflow.ts'
+import { brokenReport, explainedReport, passedReport, violatedReport } from '../reports.ts'
+import { plainStyle } from '../style.ts'
+
+const createStyle = (width: number) => ({ ...plainStyle(width), base: '/home/ada' })
+const render = (report: Report, width = 80) => renderReport(report, createStyle(width)).join('\n')
+
+describe('a passing report', () => {
+  it.each<[NonNullable<Report['search']>, RegExp]>([
+    [
+      { kind: 'exhaustive', schedules: 1200, nodes: 2, values: 1, faults: 1, messagesPerLink: 1 },
+      /no counterexample in 1,200 schedules: 2 nodes, 1 request and at most 1 fault/,
+    ],
+    [{ kind: 'too-many-schedules' }, /^The schedule search didn't finish/m],
+    [{ kind: 'crashed', detail: 'it hung' }, /^Note: The schedule search didn't finish, because it hung/m],
+  ])('says what the schedule search covered: %j', (search, sentence) => {
+    expect(render({ ...passedReport, search }, 200)).toMatch(sentence)
+  })
+
+  it('starts with the verdict, stars and file', () => {
+    expect(render(passedReport).split('\n').slice(0, 2)).toEqual([
+      '✓ 1.1 Passed: all 3 checks hold. (412 ms) ★',
+      'gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts',
+    ])
+  })
+
+  it("names the faults that weren't injected", () => {
+    const text = render({ ...passedReport, realTime: { scenarios: 1, of: 2, uninjectedFaults: ['pause'] } })
+    expect(text).toContain("Pauses weren't injected")
+    expect(text).not.toContain('Clock skew')
+  })
+
+  it('puts a check and its message on one line if they fit', () => {
+    const check = '✓ passed  Every value reaches every node and stays'
+    const measured = '20 values on 25 nodes, each within 80 ms.'
+    expect(render(passedReport, 100)).toContain(`${check}  ${measured}`)
+    expect(render(passedReport, 80)).toContain(`${check}\n          ${measured}`)
+  })
+
+  it('marks stars with a glyph and a label', () => {
+    expect(render(passedReport)).toContain('★ star    Exactly 2E−(n−1) forwards per value')
+  })
+
+  it('ends with a table of metrics', () => {
+    expect(render(passedReport).split('\n').slice(-4)).toEqual([
+      'Measured',
+      '  server messages  1,204',
+      '  msgs per op       30.1',
+      '  max propagation  80 ms',
+    ])
+  })
+})
+
+describe('a failing report', () => {
+  it.each([
+    ['the number of required checks that failed', '✗ 1.1 Not yet: 1 of 3 required checks failed.'],
+    ['the first step and its time', '1. 0.00 s  c1 broadcast 42 to n1.\n'],
+    ['the next step and its time', '2. 0.01 s  n1 sent 42 to n2.\n'],
+    ['an unshrunk run without calling it the smallest', 'Failing run: ring-of-6, seed 3; fails at 40 ms.'],
+    ['the replay command', 'Replay it: npx workbench replay 1.1-ring-of-6-3'],
+    ['the mistake', 'Likely cause: Missing deduplication. Keep a Set'],
+    ['its evidence', '  Observed  n2 sent 42 to n1 at 10 ms and again at 30 ms.'],
+    ['its cause', '  Why       The handler does not check whether the value is new.'],
+  ])('shows %s', (_, text) => {
+    expect(render(violatedReport)).toContain(text)
+  })
+
+  it('lists failures and diagnoses before the other checks', () => {
+    const order = [
+      '✗ Traffic stops',
+      'Likely cause',
+      'Observed',
+      'Replay it',
+      '✓ passed',
+      'no star',
+      'skipped',
+      'Measured',
+    ]
+    const offsets = order.map((word) => render(explainedReport).indexOf(word))
+    expect(offsets).toEqual([...offsets].sort((a, b) => a - b))
+    expect(offsets).not.toContain(-1)
+  })
+
+  it('tells an explained failure once', () => {
+    const parts = ['Traffic stops', 'A client broadcast', 'c1 broadcast 42', 'forward(value)', 'Keep a Set']
+    for (const part of parts) expect(render(explainedReport).split(part)).toHaveLength(2)
+  })
+
+  it("quotes a failed check's rule above its message", () => {
+    const rule = 'After the last request no message goes between nodes.'
+    const checks = violatedReport.checks.map((check) => ({ ...check, rule }))
+    expect(render({ ...violatedReport, checks })).toContain(
+      `✗ FAILED  Traffic stops when idle\n          Rule: ${rule}\n          A client broadcast 42`,
+    )
+    expect(render(violatedReport)).not.toContain('Rule:')
+  })
+
+  it('renders a failed check that has no steps', () => {
+    const checks = violatedReport.checks.map(({ steps: _, ...check }) => check)
+    expect(render({ ...violatedReport, checks })).toContain('A client broadcast 42')
+  })
+
+  it('prints a shared skip message once', () => {
+    const skipped = { status: 'skipped' as const, required: true, message: 'Not checked.' }
+    const checks = ['one', 'two'].map((name) => ({ ...skipped, id: name, name }))
+    expect(render({ ...violatedReport, checks })).toContain(
+      '– skipped one\n– skipped two\n          Not checked.',
+    )
+  })
+})
+
+describe('a report with a fatal error', () => {
+  it('shows the error and a code frame', () => {
+    expect(render(brokenReport)).toMatch(/seen is\s+not defined\./)
+    expect(render(brokenReport)).toContain('> 7 |   seen.add(message)\n    |   ^')
+  })
+
+  it.each([
+    ['build-error', 'The program does not build.'],
+    ['threw', 'The program failed with an error.'],
+    ['stuck', 'The program got stuck.'],
+    ['out-of-memory', 'The program ran out of memory.'],
+    ['budget-exceeded', 'The program exceeded a resource limit.'],
+  ] satisfies [Verdict, string][])('describes %s as "%s"', (verdict, sentence) => {
+    expect(describeVerdict({ ...brokenReport, verdict })).toBe(sentence)
+  })
+
+  it('strips terminal escape sequences', () => {
+    const fatalError = 'threw \u001b[2J\u001b]0;owned\u0007here'
+    const lines = renderReport(
+      { ...brokenReport, fatalError, frame: '\u001b[31m> 1 |\tbad' },
+      createStyle(80),
+    )
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: asserts their absence
+    expect(lines.join('\n')).not.toMatch(/[\u0000-\u0009\u000b-\u001f]/)
+  })
+})
+
+describe('wrapping', () => {
+  it.each([40, 80, 120])('fits %i columns without losing text', (width) => {
+    for (const report of [passedReport, violatedReport, explainedReport, brokenReport]) {
+      for (const paint of [paintPlain, paintAnsi]) {
+        const lines = renderReport(report, { ...createStyle(width), paint })
+        expect(findOverflowingLines(lines, width)).toEqual([])
+      }
+    }
+    const words = render(violatedReport, width).replace(/\s+/g, ' ')
+    expect(words).toContain('instead n2 sent the 50,000th at 812 ms, and the run was ended there.')
+    expect(words).toContain('and forward a value only when it is not in it.')
+  })
+})
+
+describe('the replay command', () => {
+  const fileArg = 'solutions/1-naive-broadcast/1-basic-broadcast/mistakes/no-dedup.ts'
+
+  it('moves to its own line instead of wrapping, so that it can be copied', () => {
+    const lines = renderReport(violatedReport, { ...createStyle(60), fileArg }).map((line) => line.trim())
+    const labelIndex = lines.indexOf('Replay it:')
+    expect(lines[labelIndex + 1]).toBe(`npx workbench replay 1.1-ring-of-6-3 --file ${fileArg}`)
+  })
+
+  it('follows its label if it fits', () => {
+    expect(render(violatedReport, 60)).toContain('  Replay it: npx workbench replay 1.1-ring-of-6-3\n')
+  })
+})
+
+describe('color', () => {
+  it('does not change the text', () => {
+    const options = { ...createStyle(80), symbols: asciiSymbols }
+    const painted = renderReport(violatedReport, { ...options, paint: paintAnsi })
+    expect(painted.map(stripVTControlCharacters)).toEqual(renderReport(violatedReport, options))
+  })
+})
+
+describe('formatPath', () => {
+  it('is relative inside the base directory and absolute outside it', () => {
+    expect(formatPath('/home/ada/a/b.ts', '/home/ada')).toBe('a/b.ts')
+    expect(formatPath('/tmp/b.ts', '/home/ada')).toBe('/tmp/b.ts')
+  })
+})

@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest'
+import { renderRerunResult } from '../../../lib/render/print/result-lines.ts'
+import type { GradeEvent } from '../../../lib/report/grade-event.ts'
+import { broadcast, floodTrace, ring } from '../flood.ts'
+import { violatedReport } from '../reports.ts'
+import { plainStyle } from '../style.ts'
+
+const trace = floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed: 3 })
+const render = (event: Partial<GradeEvent & { kind: 'rerun' }>) =>
+  renderRerunResult(
+    { kind: 'rerun', id: '1.1-ring-of-6-s3', trace, outcome: 'holds', failed: [], ...event },
+    plainStyle(500),
+  ).join('\n')
+
+describe('renderRerunResult', () => {
+  it('reports a pass if only stars fail', () => {
+    const failed = violatedReport.checks.filter(({ status, required }) => status === 'failed' && !required)
+    expect(failed).not.toEqual([])
+    expect(render({ failed })).toBe('✓ The run 1.1-ring-of-6-s3 passes now.')
+  })
+
+  it('shows the message of a check that still fails', () => {
+    const failed = violatedReport.checks.filter(({ status }) => status === 'failed')
+    expect(render({ failed })).toMatch(
+      /^✗ The run 1\.1-ring-of-6-s3 still fails\. A client broadcast 42 .* ended there\.$/,
+    )
+  })
+
+  it('reports a fatal error as a failure', () => {
+    const end = { kind: 'no-program' as const, at: 0, detail: 'must export a function' }
+    expect(render({ trace: { ...trace, end }, outcome: 'fatal' })).toBe(
+      '✗ The run 1.1-ring-of-6-s3 now ends with an error.',
+    )
+  })
+
+  it("doesn't call a run that is too heavy a failure", () => {
+    expect(render({ outcome: 'inconclusive' })).toBe('? The run 1.1-ring-of-6-s3 is too heavy to finish.')
+  })
+})

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest'
+import { renderComparison } from '../../../lib/render/pictures/explanation/comparison.ts'
+import { compareKey } from '../../../lib/rules/checks/state-comparison.ts'
+import { plainStyle } from '../style.ts'
+
+it('lists siblings under one label, and marks only the wrong state', () => {
+  const bread = { value: 'bread', vc: { c2: 1 } }
+  const milk = { value: 'milk', vc: { c1: 1 } }
+  const states = { had: [bread], received: [milk], expected: [bread, milk], has: [bread] }
+  expect(renderComparison(compareKey('n1', 'cart', states), plainStyle(70))).toEqual([
+    '  "cart" at n1  value    version',
+    '  had           "bread"  {c2:1}',
+    '  received      "milk"   {c1:1}   concurrent: neither dominates',
+    '  expected      "bread"  {c2:1}',
+    '                "milk"   {c1:1}',
+    '✗ has           "bread"  {c2:1}',
+  ])
+})
+
+it('shortens values and moves notes to keep the deciding field in a narrow pane', () => {
+  const loser = { value: 'a value that takes up a lot of room', ts: 7, node: 'n10' }
+  const winner = { value: 'b', ts: 7, node: 'n2' }
+  const states = { had: [winner], received: [loser], has: [] }
+  expect(renderComparison(compareKey('n1', 'x', states), plainStyle(39))).toEqual([
+    '  "x" at n1  value             ts  node',
+    '  had        "b"               7   n2',
+    '  received   "a value that t…  7   n10',
+    '             loses the tie by node ID',
+    '✗ has        no value',
+  ])
+})

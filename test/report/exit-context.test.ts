@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest'
+import { describeExitContext } from '../../lib/report/exit-context.ts'
+import { getHandlerLabel, type RunEnd, timerLabel } from '../../lib/simulator/trace/event.ts'
+import type { Plan } from '../../lib/simulator/trace/plan.ts'
+import { storeOnlyProgram } from '../support/programs.ts'
+import { broadcast, simulateProgram } from '../support/run.ts'
+
+/** Describes a run as if n2 had thrown at the end of it. */
+function describeThrow(plan: Partial<Plan>, during = timerLabel) {
+  const { trace } = simulateProgram(storeOnlyProgram, {
+    operations: [broadcast(100, 'n2', 7)],
+    until: 150,
+    ...plan,
+  })
+  const end: RunEnd = {
+    kind: 'threw',
+    at: trace.end.at,
+    node: 'n2',
+    while: during,
+    error: 'Error',
+    stack: '',
+  }
+  return describeExitContext({ ...trace, end })
+}
+
+it('notes that the node has no neighbors', () => {
+  expect(describeThrow({ topology: { n1: [], n2: [] } })).toEqual([expect.stringContaining('n2')])
+})
+
+it('notes when the node restarted', () => {
+  const notes = describeThrow({ faults: [{ kind: 'crash', node: 'n2', at: 20, restartAt: 50 }] })
+  expect(notes).toEqual([expect.stringMatching(/n2.*50 ms/)])
+})
+
+it('quotes the message only if its handler threw', () => {
+  expect(describeThrow({}, getHandlerLabel('broadcast'))).toEqual([expect.stringMatching(/"message":7.*c1/)])
+  expect(describeThrow({})).toEqual([])
+})

@@ -1,0 +1,135 @@
+import { expect, it } from 'vitest'
+import { buildSeededPlan } from '../../../lib/rules/grader/planned-runs.ts'
+import type { FaultModel } from '../../../lib/rules/scenarios/fault-model.ts'
+import { generatedScenario } from '../../../lib/rules/scenarios/generated.ts'
+import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
+import { broadcast, createPlan } from '../../support/run.ts'
+
+const baseModel: FaultModel = {
+  nodes: { min: 3, max: 6 },
+  latency: { kind: 'constant', ms: 10 },
+  startMs: { min: 500, max: 1000 },
+  partitions: { durationMs: { min: 200, max: 60_000 } },
+}
+
+const fullModel: FaultModel = {
+  ...baseModel,
+  pauses: { durationMs: { min: 100, max: 4000 } },
+  crashes: { maxCount: 1 },
+  loss: 0.2,
+  duplicate: 0.1,
+  clockSkewMs: { min: -1000, max: 1000 },
+}
+
+function drawPlans(faultModel: FaultModel, count = 200, firstSeed = 1): Plan[] {
+  const scenario = generatedScenario({
+    seeds: 1,
+    faultModel,
+    workload: (_, schedule) =>
+      createPlan({
+        nodes: schedule.nodes,
+        until: schedule.endsAt + 5000,
+        operations: schedule.slots.map(({ at, node, item }) => broadcast(at, node, item)),
+      }),
+  })
+  return Array.from({ length: count }, (_, index) => buildSeededPlan(scenario, firstSeed + index))
+}
+
+const getFaults = <Kind extends Fault['kind']>({ faults }: Plan, kind: Kind) =>
+  faults.filter((fault): fault is Extract<Fault, { kind: Kind }> => fault.kind === kind)
+
+const getPartitionMs = (plan: Plan) => getFaults(plan, 'partition').map(({ from, to }) => to - from)
+
+it('draws only the faults in the model, within its bounds', () => {
+  const plans = drawPlans(baseModel)
+  expect(new Set(plans.flatMap(({ faults }) => faults.map(({ kind }) => kind)))).toEqual(
+    new Set(['partition']),
+  )
+  expect(plans.filter(({ duplicate, reorder, skew }) => duplicate ?? reorder ?? skew)).toEqual([])
+  expect(plans.flatMap(getPartitionMs).filter((ms) => ms < 200 || ms > 60_000)).toEqual([])
+  expect(new Set(plans.map(({ nodes }) => nodes.length))).toEqual(new Set([3, 4, 5, 6]))
+})
+
+it('draws durations on a log scale', () => {
+  // Larger runs have shorter faults, and one tiny run always has a long one.
+  const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 4, 5, 7, 8].includes((index + 1) % 10))
+  const durations = tiny.flatMap(getPartitionMs)
+  const belowGeometricMean = durations.filter((ms) => ms < Math.sqrt(200 * 60_000))
+  expect(belowGeometricMean.length / durations.length).toBeCloseTo(0.5, 1)
+})
+
+it('includes a long partition in every ten consecutive seeds', () => {
+  for (let seed = 1; seed <= 50; seed++)
+    expect(Math.max(...drawPlans(baseModel, 10, seed * 1000 + 1).flatMap(getPartitionMs))).toBeGreaterThan(
+      20_000,
+    )
+})
+
+it.each<[string, (plan: Plan) => boolean]>([
+  [
+    'two partitions in a row',
+    (plan) => getFaults(plan, 'partition').some(({ to }, index, all) => all[index + 1]?.from === to),
+  ],
+  [
+    'the same node pausing twice',
+    (plan) => getFaults(plan, 'pause').some(({ node }, index, all) => all[index + 1]?.node === node),
+  ],
+  [
+    'three concurrent writers',
+    ({ operations }) => operations.some(({ at }, index) => operations[index + 2]?.at === at),
+  ],
+  [
+    'a repeated value',
+    ({ operations }) => new Set(operations.map(({ body }) => body.message)).size < operations.length,
+  ],
+  ['a single request', ({ operations }) => operations.length === 1],
+  [
+    'a request after 10 s without requests or faults',
+    (plan) =>
+      getFaults(plan, 'partition').some(({ to }) => {
+        const next = plan.operations.find(({ at }) => at >= to)
+        const isQuiet = plan.faults.every((fault) => !('from' in fault) || fault.from < to)
+        return isQuiet && next !== undefined && next.at - to > 10_000
+      }),
+  ],
+  ['loss', (plan) => getFaults(plan, 'loss').length > 0],
+  ['duplication', ({ duplicate }) => duplicate !== undefined],
+  ['clock skew', ({ skew }) => skew !== undefined],
+])('has %s in some runs but not in all', (_, hasFeature) => {
+  expect(new Set(drawPlans(fullModel).map(hasFeature))).toEqual(new Set([true, false]))
+})
+
+it('sends no request to a node that is paused or down, and limits crashes', () => {
+  for (const plan of drawPlans(fullModel)) {
+    const crashes = getFaults(plan, 'crash')
+    const outages = [
+      ...getFaults(plan, 'pause'),
+      ...crashes.map(({ node, at }) => ({ node, from: at, to: plan.until })),
+    ]
+    expect(crashes.length).toBeLessThanOrEqual(1)
+    for (const { node, from, to } of outages)
+      expect(
+        plan.operations.filter((request) => request.node === node && from <= request.at && request.at < to),
+      ).toEqual([])
+  }
+})
+
+it('has one run with many nodes and one with hundreds of requests in every ten, and keeps most tiny', () => {
+  for (let seed = 1; seed <= 20; seed++) {
+    const plans = drawPlans({ ...baseModel, nodes: { min: 2, max: 25 } }, 10, seed * 1000 + 1)
+    expect([
+      plans.filter(({ nodes }) => nodes.length >= 10).length,
+      plans.filter(({ operations }) => operations.length > 300).length,
+      plans.filter(({ nodes, operations }) => nodes.length <= 4 && operations.length <= 12).length >= 6,
+    ]).toEqual([1, 1, true])
+  }
+})
+
+it('keeps one node busy through a fault and its recovery in a steady run', () => {
+  const [plan] = drawPlans(baseModel, 1, 1007) as [Plan]
+  const times = plan.operations.map(({ at }) => at)
+  const [{ from, to } = { from: 0, to: Infinity }] = getFaults(plan, 'partition')
+  expect(new Set(plan.operations.map(({ node }) => node)).size).toBe(1)
+  expect(Math.max(...times.map((at, index) => at - (times[index - 1] ?? from)))).toBeLessThan(200)
+  expect(times.at(-1)).toBeGreaterThan(to + 2000)
+})

@@ -1,0 +1,255 @@
+import { isDeepStrictEqual } from 'node:util'
+import fc from 'fast-check'
+import { afterAll, assert, beforeAll, expect, it } from 'vitest'
+import { keyTable } from '../../../lib/tui/terminal/keys/key-table.ts'
+import { toKeys } from '../start-session.ts'
+import { observe } from './observe.ts'
+import { createWorlds, type World } from './world.ts'
+
+/** What the learner has achieved, which the UI must never lose, and what's on screen now. */
+type Model = {
+  passed: Set<string>
+  /** As "1.1 2" and "1.1 no-dedup". */
+  hints: Set<string>
+  wins: Set<string>
+  view: ReturnType<typeof observe>
+}
+
+type Command = fc.AsyncCommand<Model, World>
+/** Returns what was pressed, if the command's name doesn't say. */
+type Steps = (model: Model, world: World) => Promise<unknown>
+
+async function press(world: World, ...keys: string[]): Promise<void> {
+  for (const key of keys) {
+    for (const part of toKeys(key)) world.session.press(part === ' ' ? 'space' : part)
+    await world.settle()
+  }
+}
+
+/** Whether a key changed the screen, scrolled it, started grading or left the UI. A notice alone doesn't count. */
+async function hasEffect(world: World, key: string): Promise<boolean> {
+  const snapshot = () => [
+    { ...world.session.state, notice: '', closed: {} },
+    world.leaveRequests.length,
+    world.countGradings(),
+  ]
+  const before = snapshot()
+  let hasScrolled = false
+  const onScroll = () => {
+    hasScrolled = true
+  }
+  world.session.events.on('scroll', onScroll)
+  await press(world, key)
+  world.session.events.off('scroll', onScroll)
+  return hasScrolled || !isDeepStrictEqual(before, snapshot())
+}
+
+/** Every command ends by checking that nothing was lost, either on the track or on disk. */
+function command(name: string, isPossible: (view: Model['view']) => unknown, steps: Steps): Command {
+  let detail: unknown
+  return {
+    check: ({ view }) => Boolean(isPossible(view)),
+    async run(model, world) {
+      detail = await steps(model, world)
+      const view = observe(world.session)
+      model.view = view
+      if (view.hint) model.hints.add(`${view.task?.number} ${view.hint}`)
+      if (view.challenge?.isWon) model.wins.add(`${view.challenge.task.number} ${view.challenge.slug}`)
+      expect(view.notice).not.toMatch(/Internal error/)
+      expect(new Set(view.passed)).toEqual(model.passed)
+      const saved = world.tasks.flatMap((task) => {
+        const { status, hints, challenges = [] } = world.getProgress(task)
+        return [status, ...hints, ...challenges].map((item) => `${task.number} ${item}`)
+      })
+      const passes = [...model.passed].map((number) => `${number} passed`)
+      expect(saved).toEqual(expect.arrayContaining([...passes, ...model.hints, ...model.wins]))
+    },
+    toString: () => (typeof detail === 'string' ? `${name} ${detail}` : name),
+  }
+}
+
+const offers = (key: string) => (view: Model['view']) => view.footer.flat().includes(key)
+const pick = <Item>(items: Item[], index: number) => items[index % items.length] as Item
+
+/** One key of a pair may be at the end of its range. */
+async function expectEffect(world: World, keys: string[]): Promise<string> {
+  for (const key of keys.toReversed()) if (await hasEffect(world, key)) return key
+  const { screen, notice } = observe(world.session)
+  assert.fail(`${keys.join(' and ')} did nothing on the ${screen} screen. ${notice}`)
+}
+
+async function finishGrading(model: Model, world: World): Promise<void> {
+  const task = world.getGrading()?.task
+  await world.finishGrading()
+  if (task && world.getProgress(task).status === 'passed') model.passed.add(task.number)
+}
+
+async function startGrading(world: World): Promise<void> {
+  const { task } = observe(world.session)
+  const count = world.countGradings()
+  await press(world, 'g')
+  expect(world.countGradings(), 'g starts grading').toBe(count + 1)
+  expect([observe(world.session).screen, world.getGrading()?.task]).toEqual(['result', task])
+}
+
+async function escapeToTrack(world: World): Promise<void> {
+  for (let count = 0; count < 20; count++) {
+    const { screen, isLeaving, isTyping } = observe(world.session)
+    if (screen === 'track' && !isTyping) break
+    await press(world, isLeaving ? 'enter' : 'esc')
+  }
+  expect(observe(world.session).screen, 'esc leads to the track').toBe('track')
+  expect(
+    [world.getGrading(), world.countWatchers(), world.clock.timerCount],
+    'work ends with its screen',
+  ).toEqual([undefined, 0, 0])
+}
+
+const canGrade = ({ screen }: Model['view']) => ['task', 'result', 'hints', 'solution'].includes(screen)
+const isInChallenge = ({ screen, challenge, hasPicker }: Model['view']) =>
+  screen === 'play' && challenge && !hasPicker
+
+/** What a learner presses to win a challenge. */
+const attacks: Record<string, string[]> = {
+  'split-tree': [':retry', 'down', 'x', 'up', 'enter', 'enter', 'g'],
+  'no-dedup': [':retry', 'enter', 'down', 'down', 'enter', 'enter', 'enter', 'g'],
+}
+
+async function playOut(world: World): Promise<void> {
+  for (let count = 0; count < 100 && world.clock.timerCount > 0; count++) {
+    world.clock.advance(400)
+    await world.settle()
+  }
+}
+
+const index = fc.nat(40)
+const everyKey = Object.values(keyTable).flatMap(({ keys }) => keys)
+const pressFooterKey = index.map((choice) =>
+  command(
+    'footer',
+    ({ footer }) => footer.length > 0,
+    ({ view }, world) => expectEffect(world, pick(view.footer, choice)),
+  ),
+)
+const follow = (key: string, name: string) =>
+  fc.constant(command(name, offers(key), (_, world) => expectEffect(world, [key])))
+const gradeToTheEnd = fc.constant(
+  command('grade', canGrade, async (model, world) => {
+    await startGrading(world)
+    await finishGrading(model, world)
+    await playOut(world)
+    expect(observe(world.session).verdict).toBeDefined()
+  }),
+)
+
+/** The steps of an ordinary sitting appear several times, because random keys alone rarely get far. */
+const commands: fc.Arbitrary<Command>[] = [
+  pressFooterKey,
+  pressFooterKey,
+  pressFooterKey,
+  index.map((choice) =>
+    command(
+      'action',
+      ({ actions }) => actions.length > 0,
+      async ({ view }, world) => {
+        const action = `:${pick(view.actions, choice)}`
+        await press(world, action)
+        return action
+      },
+    ),
+  ),
+  fc.constantFrom(...everyKey).map((key) =>
+    command(
+      `key ${key}`,
+      () => true,
+      (_, world) => press(world, key),
+    ),
+  ),
+  gradeToTheEnd,
+  gradeToTheEnd,
+  fc.constant(command('start grading', canGrade, (_, world) => startGrading(world))),
+  fc.constant(command('finish grading', () => true, finishGrading)),
+  fc.constant(
+    command(
+      'open a task',
+      ({ screen }) => screen === 'track',
+      (_, world) => press(world, 'enter'),
+    ),
+  ),
+  follow('a', 'challenge'),
+  follow('a', 'challenge'),
+  follow('n', 'next task'),
+  follow('n', 'next task'),
+  fc.constant(
+    command('win or :show', isInChallenge, async ({ view }, world) => {
+      await press(world, ...(attacks[view.challenge?.slug ?? ''] ?? [':show']))
+      await playOut(world)
+    }),
+  ),
+  fc.boolean().map((isCorrect) =>
+    command(
+      `save a ${isCorrect ? 'correct' : 'buggy'} program`,
+      ({ task }) => task,
+      async ({ view }, world) => {
+        const count = world.countGradings()
+        assert(view.task)
+        await world.save(view.task, isCorrect)
+        if (view.isWatching && canGrade(view))
+          expect(world.countGradings(), 'watch mode grades').toBe(count + 1)
+      },
+    ),
+  ),
+  fc.constant(
+    command(
+      'wait',
+      () => true,
+      async (_, world) => {
+        world.clock.advance(500)
+        await world.settle()
+      },
+    ),
+  ),
+]
+
+let worlds: Awaited<ReturnType<typeof createWorlds>>
+beforeAll(async () => {
+  worlds = await createWorlds()
+})
+afterAll(() => worlds.close())
+
+/** `UI_JOURNEYS=2000 UI_SEED=7` searches further. */
+const numRuns = Number(process.env.UI_JOURNEYS ?? 100)
+const seed = Number(process.env.UI_SEED ?? 1)
+
+it('has no dead key, no dead end and no lost progress, after any journey', {
+  timeout: numRuns * 3000,
+}, async () => {
+  const property = fc.asyncProperty(
+    fc.commands(commands, { maxCommands: 60, size: 'max' }),
+    async (journey) => {
+      const world = await worlds.open()
+      const model: Model = {
+        passed: new Set(),
+        hints: new Set(),
+        wins: new Set(),
+        view: observe(world.session),
+      }
+      const gradeAgain = command(
+        'grade from the track',
+        () => true,
+        async () => {
+          await escapeToTrack(world)
+          await press(world, 'esc', 'enter')
+          await startGrading(world)
+          await finishGrading(model, world)
+        },
+      )
+      try {
+        await fc.asyncModelRun(() => ({ model, real: world }), [...journey, gradeAgain])
+      } finally {
+        await world.session.close()
+      }
+    },
+  )
+  await fc.assert(property, { numRuns, seed, includeErrorInReport: true })
+})

@@ -1,0 +1,40 @@
+import { getVerdict } from '../../../lib/tui/screens/playground/state/play.ts'
+import { getReport } from '../../../lib/tui/screens/result/state/run.ts'
+import { getKeymap } from '../../../lib/tui/terminal/current-keymap.ts'
+import { listActions } from '../../../lib/tui/terminal/keys/actions.ts'
+import { getKeys, listOffered } from '../../../lib/tui/terminal/keys/keymap.ts'
+import type { TuiSession } from '../../../lib/tui/terminal/session.ts'
+import { inspect } from '../start-session.ts'
+
+/** What a learner can tell from the screen. This is all that the model knows about the UI's state. */
+export function observe(session: TuiSession) {
+  const keymap = getKeymap(session.state)
+  const { screen, task, play, run, track, hints, notice } = inspect(session)
+  return {
+    screen: screen as string,
+    notice,
+    task: task?.task,
+    isWatching: task?.watching === true,
+    isTyping: keymap.typed !== undefined,
+    hasPicker: play?.picker !== undefined,
+    isLeaving: screen === 'play' && play?.picker?.kind === 'leave',
+    verdict: screen === 'result' ? getReport(run)?.verdict : undefined,
+    hint: hints && task?.progress.hints.includes(hints.level) ? hints.level : undefined,
+    challenge: play?.challenge && {
+      task: play.task,
+      slug: play.challenge.spec.slug,
+      isWon: getVerdict(play)?.kind === 'won' && !play.challenge.isDemo,
+    },
+    passed: track?.entries.filter(({ status }) => status === 'passed').map((entry) => entry.task.number),
+    /** The keys of each entry in the footer and the row above it. */
+    footer: [...listOffered(keymap), ...listOffered(keymap, 'above-footer')].map((binding) =>
+      binding.meaning ? getKeys(binding) : [`:${binding.label}`],
+    ),
+    /** The available actions, by their description. */
+    actions: keymap.bindings.some(({ meaning }) => meaning === 'actions')
+      ? listActions(keymap, '').flatMap(({ description = '', isUnavailable }) =>
+          isUnavailable ? [] : description,
+        )
+      : [],
+  }
+}

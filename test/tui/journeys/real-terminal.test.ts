@@ -1,0 +1,80 @@
+import { copyFileSync } from 'node:fs'
+import path from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { requireTask } from '../../../lib/course/track/resolve-task.ts'
+import { taskFilePath } from '../../../lib/course/workspace/workspace.ts'
+import { runJson } from '../../cli/in-process.ts'
+import {
+  createCleanEnv,
+  createDirWithWorkspace,
+  executable,
+  programPath,
+  track,
+} from '../../cli/workbench.ts'
+import { keys } from '../harness/keys.ts'
+import { killAllTerminals, startInTerminal } from '../harness/terminal.ts'
+
+afterAll(killAllTerminals)
+
+/** Starts the built CLI on a workspace with these programs, and opens 1.1. */
+async function start(programs: Record<string, string>) {
+  const cwd = await createDirWithWorkspace()
+  const save = (task: string, program: string) =>
+    copyFileSync(
+      programPath(task, program),
+      taskFilePath({ folder: path.join(cwd, 'gossip-workspace') }, requireTask(track, task, cwd)),
+    )
+  for (const [task, program] of Object.entries(programs)) save(task, program)
+  const terminal = startInTerminal(
+    process.execPath,
+    [executable, 'start'],
+    { columns: 80, rows: 24 },
+    createCleanEnv(),
+    cwd,
+  )
+  await terminal.waitForText('0 of 19 passed')
+  await terminal.pressAndWait(`/1.1${keys.enter}`, 'g grade')
+  return { ...terminal, cwd, save }
+}
+
+describe.concurrent('in a real terminal', () => {
+  it('grades the next task after a challenge', async () => {
+    const { pressAndWait, cwd } = await start({ '1.1': 'solution.ts', '1.2': 'solution.ts' })
+    await pressAndWait('g', 'a challenge')
+    await pressAndWait('a', 'break your 1.1')
+    await pressAndWait(`:show${keys.enter}`, 'n next task')
+    await pressAndWait('n', /1\.2 .*g grade/s)
+    await pressAndWait('g', /1\.2 .*n next task/s)
+    expect(await runJson('list', { cwd })).toContainEqual(
+      expect.objectContaining({ task: '1.2', status: 'passed' }),
+    )
+  })
+
+  it('fails, takes a hint, passes in watch mode, and returns to the track', async () => {
+    const { pressAndWait, waitForText, save } = await start({ '1.1': 'mistakes/never-forwards.ts' })
+    await pressAndWait(`:grade${keys.enter}`, /failed.*h hint/s)
+    await pressAndWait('h', 'Hint 1 of')
+    await pressAndWait(`:watch${keys.enter}`, 'No action is selected')
+    await pressAndWait(keys.esc, 'Hint 1 of')
+    await pressAndWait(keys.esc, '[Why]')
+    await pressAndWait(`:watch${keys.enter}`, 'Watch mode is on')
+    save('1.1', 'solution.ts')
+    await waitForText('n next task')
+    await pressAndWait(keys.esc, 'enter result')
+    await pressAndWait(keys.esc, '1 of 19 passed')
+  })
+
+  it('grades after a visit to the playground and the study material', async () => {
+    const { pressAndWait } = await start({ '1.1': 'mistakes/never-forwards.ts' })
+    await pressAndWait('p', 'Playground')
+    await pressAndWait(keys.esc, 'g grade')
+    await pressAndWait('g', /failed.*\[Why].*Likely cause/s)
+    await pressAndWait('s', 'watch it fail')
+    await pressAndWait(keys.enter, /Example.*failed/)
+    await pressAndWait('?', 'Keys and symbols')
+    await pressAndWait(keys.esc, 'Example')
+    await pressAndWait(keys.esc, 'watch it fail')
+    await pressAndWait(keys.esc, '[Why]')
+    await pressAndWait('g', 'The last failing run still fails')
+  })
+})

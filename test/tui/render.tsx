@@ -1,0 +1,68 @@
+import { stripVTControlCharacters } from 'node:util'
+import { Text } from 'ink'
+import { render } from 'ink-testing-library'
+import { act, type ReactElement } from 'react'
+import { onTestFinished, vi } from 'vitest'
+import { paintPlain } from '../../lib/render/format/paint.ts'
+import { screenReaderSymbols, unicodeSymbols } from '../../lib/render/format/symbols.ts'
+import { App } from '../../lib/tui/terminal/app.tsx'
+import type { TuiServices } from '../../lib/tui/terminal/effects/services.ts'
+import { preloadMarkdown } from '../../lib/tui/terminal/hooks/use-markdown.ts'
+import { createSession, type LeaveRequest } from '../../lib/tui/terminal/session.ts'
+import { fakeServices } from './fakes.ts'
+import { toKeys } from './start-session.ts'
+
+const defaultSize = { columns: 80, rows: 24 }
+
+/** Runs `action`, and waits until React has rendered its effects. */
+async function settle(action: () => void): Promise<void> {
+  Reflect.set(globalThis, 'IS_REACT_ACT_ENVIRONMENT', true)
+  await act(async () => {
+    action()
+    // Queued after the timer that batches key presses.
+    await new Promise((resolve) => setTimeout(resolve))
+  })
+  Reflect.set(globalThis, 'IS_REACT_ACT_ENVIRONMENT', false)
+}
+
+/** Renders with ink-testing-library, in a window of the given size. */
+export async function renderAt(element: ReactElement, { columns, rows } = defaultSize) {
+  const ink = render(<Text />)
+  Object.defineProperties(ink.stdout, { columns: { value: columns }, rows: { value: rows } })
+  onTestFinished(ink.unmount)
+  await settle(() => ink.rerender(element))
+  return { ...ink, text: () => stripVTControlCharacters(ink.lastFrame() ?? '') }
+}
+
+/** Renders the whole UI. `press` takes key names or actions (see `toKeys`), and resolves to the frame that shows the latest state. */
+export async function renderApp(
+  changes: Partial<TuiServices> = {},
+  size = defaultSize,
+  isScreenReader = false,
+) {
+  await preloadMarkdown()
+  const services = fakeServices(changes)
+  const leaveRequests: LeaveRequest[] = []
+  const session = createSession(services, {
+    size,
+    isScreenReader,
+    onLeave: (request) => leaveRequests.push(request),
+  })
+  // ink-testing-library has no option for this.
+  vi.stubEnv('INK_SCREEN_READER', String(isScreenReader))
+  onTestFinished(() => void vi.unstubAllEnvs())
+  onTestFinished(session.close)
+  const ink = await renderAt(
+    <App
+      session={session}
+      theme={{ paint: paintPlain, symbols: isScreenReader ? screenReaderSymbols : unicodeSymbols }}
+    />,
+    size,
+  )
+  const press = async (...keys: string[]) => {
+    for (const key of keys.flatMap(toKeys)) await settle(() => session.press(key))
+    await settle(() => session.events.emit('input'))
+    return ink.text()
+  }
+  return { ...ink, session, services, press, leaveRequests }
+}

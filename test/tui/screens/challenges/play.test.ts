@@ -1,0 +1,326 @@
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { assert, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { createServices } from '../../../../lib/cli/tui-services/services.ts'
+import { loadTrack } from '../../../../lib/course/track/load.ts'
+import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
+import { findPackageRoot } from '../../../../lib/course/track/root.ts'
+import { solutionFile, solutionsFolder } from '../../../../lib/course/track/solutions.ts'
+import { getTaskProgress, readProgress } from '../../../../lib/course/workspace/progress.ts'
+import { recordAttempt } from '../../../../lib/course/workspace/record.ts'
+import { taskFilePath } from '../../../../lib/course/workspace/workspace.ts'
+import {
+  getSelectedNode,
+  getVerdict,
+  isTraceCurrent,
+  type PlayState,
+} from '../../../../lib/tui/screens/playground/state/play.ts'
+import { listMessages } from '../../../../lib/tui/screens/playground/state/play-clock.ts'
+import { isChecking } from '../../../../lib/tui/screens/repair/state/repair.ts'
+import { getKeymap } from '../../../../lib/tui/terminal/current-keymap.ts'
+import { getKeys } from '../../../../lib/tui/terminal/keys/keymap.ts'
+import { createCapturingContext } from '../../../cli/harness/context.ts'
+import { runWorkbench } from '../../../cli/in-process.ts'
+import { collapseWhitespace, createDirWithWorkspace } from '../../../cli/workbench.ts'
+import { shippedChallenges } from '../../../playground/challenges/shipped.ts'
+import { manualClock } from '../../fakes.ts'
+import { renderApp } from '../../render.tsx'
+import { inspect, toKeys } from '../../start-session.ts'
+
+/**
+ * What a person would press. `n2` selects a node, `send:1` and `clock:1` choose from a list, `wait:3` is in seconds, and
+ * `drop:n4` waits for a message to n4. Anything else is a key.
+ */
+const solutions: Record<string, string> = {
+  '1.1 one-left-out': 'send:0 drop:n6 drop:n6',
+  '1.1 no-dedup': 'tab send:2 send:0',
+  '1.2 split-tree': 'n2 x n1 send:0',
+  '1.3 no-neighbors': 'n2 x n6 x n1 send:0',
+  '1.4 lost-buffer': 'send:0 wait:3 n2 x',
+  '1.5 split-brain': 'b enter send:0 n2 send:0 wait:4 send:1 n1 send:1',
+  '1.5 fire-and-forget': 'tab b enter send:0 b send:0',
+  '2.3 read-goes-back': 'send:0 wait:1 send:1 x x send:1 wait:3 send:1',
+  '2.4 only-copy': 'b enter send:0 wait:4 x',
+  '2.4 always-full-state': 'tab send:0 send:1 send:2',
+  '3.1 one-message': 'n7 send:0 m enter',
+  '3.2 lost-twice': 'send:0 drop:n3 drop:n3',
+  '3.2 premature-ack': 'tab n2 x n3 send:0 right n1 x',
+  '3.3 beyond-repair': 'n7 send:0 m enter x',
+  '4.2 late-tombstone': 'b enter send:0 send:1 wait:4 n2 send:0',
+  '4.2 zombie': 'tab send:0 wait:1 b enter send:1 wait:6',
+  '4.3 older-wins': 'clock:0 b enter send:0 wait:4 n2 send:0',
+  '4.3 unwritable-key': 'tab clock:0 send:0 clock:7 send:0',
+  '4.3 no-tie-breaker': 'tab send:0 n2 send:2',
+  '5.5 reused-identity': 'tab send:0 wait:1 x x send:1',
+}
+
+/** Opens a challenge from the task list, in a real workspace in which `program` has passed. */
+async function openChallenge(name: string, { isScreenReader = false, program = 'solution.ts' } = {}) {
+  const shipped = shippedChallenges.find((other) => other.name === name)
+  assert(shipped)
+  const { task, challenge } = shipped
+  const cwd = await createDirWithWorkspace()
+  const workspace = { folder: path.join(cwd, 'gossip-workspace') }
+  copyFileSync(path.join(solutionsFolder(task), program), taskFilePath(workspace, task))
+  recordAttempt(workspace, { task: task.number, at: '', verdict: 'passed', stars: 0, seed: 1 })
+  const clock = manualClock()
+  const { context } = createCapturingContext(cwd, { EDITOR: 'true' }, onTestFinished)
+  const app = await renderApp(
+    { ...createServices(context, loadTrack(), workspace), clock },
+    undefined,
+    isScreenReader,
+  )
+  const getPlay = () => inspect(app.session).play as PlayState
+  const waitUntil = (isDone: () => unknown) => vi.waitUntil(isDone, { timeout: 60_000, interval: 2 })
+  const settle = () => waitUntil(() => isTraceCurrent(getPlay()) && !getPlay().pendingStep)
+
+  async function press(...keys: string[]): Promise<void> {
+    for (const key of keys) {
+      for (const part of toKeys(key)) app.session.press(part)
+      await settle()
+    }
+  }
+  const choose = (index: number) => press(...Array<string>(index).fill('down'), 'enter')
+
+  async function dropMessageTo(node: string): Promise<void> {
+    const findIndex = () =>
+      listMessages(getPlay()).findIndex(({ dest, body }) => dest === node && 'message' in body)
+    await press('m')
+    while (getPlay().picker && findIndex() === -1) await press('end', 'enter')
+    await choose(findIndex())
+  }
+
+  /** Resolves to the screen, once the clock has stopped. */
+  async function perform(script: string): Promise<string> {
+    for (const word of script.split(' ')) {
+      const [command, argument = ''] = word.split(':')
+      if (/^n\d$/.test(word)) while (getSelectedNode(getPlay()) !== word) await press('down')
+      else if (command === 'send' || command === 'clock') {
+        await press(command === 'send' ? 'enter' : 'k')
+        await choose(Number(argument))
+      } else if (command === 'wait') await press(...Array<string>(Number(argument)).fill(':advance'))
+      else if (command === 'drop') await dropMessageTo(argument)
+      else await press(word)
+    }
+    while (getPlay().isPlaying) {
+      clock.advance(400)
+      await settle()
+    }
+    return collapseWhitespace(await app.press())
+  }
+
+  await app.press('a')
+  await waitUntil(() => inspect(app.session).challenges)
+  const index = inspect(app.session).challenges?.challenges.findIndex(
+    ({ spec }) => spec.slug === challenge.slug,
+  )
+  await app.press('home', ...Array<string>(index ?? 0).fill('down'), 'enter')
+  await waitUntil(getPlay)
+  await settle()
+  const listSolved = () => getTaskProgress(readProgress(workspace), task).challenges
+  return { ...app, cwd, workspace, task, getPlay, perform, listSolved, waitUntil }
+}
+
+describe.each(shippedChallenges)('$name', ({ name, challenge }) => {
+  it.each([false, true])('is won at par with the keyboard (screen reader: %s)', async (isScreenReader) => {
+    const { getPlay, perform, press, listSolved, session } = await openChallenge(name, { isScreenReader })
+    expect(getPlay()).toMatchObject({
+      isPlaying: false,
+      hasTraffic: false,
+      isReference: 'program' in challenge,
+    })
+    const opening = collapseWhitespace(await press())
+    expect(opening).toContain(challenge.goal)
+    expect(opening).not.toContain('Bug:')
+
+    await perform(solutions[name] ?? '')
+    expect(getVerdict(getPlay())).toBeUndefined()
+    const keys = getKeymap(session.state).bindings.flatMap(getKeys)
+    expect(keys).toEqual([...new Set(keys)].slice(0, 20))
+
+    const screen = await perform('g')
+    expect(getVerdict(getPlay()), screen).toMatchObject({ kind: 'won', moves: getPlay().challenge?.par })
+    expect(screen).toContain(challenge.lesson)
+    expect(listSolved()).toEqual([challenge.slug])
+  })
+})
+
+it('offers only the allowed faults, and only as many', async () => {
+  const { getPlay, perform } = await openChallenge('1.2 split-tree')
+  await perform('b m k t x n2 x')
+  expect(getPlay()).toMatchObject({
+    hasTraffic: false,
+    plan: { faults: [{ kind: 'crash', node: 'n1' }] },
+    feedback: { kind: 'illegal' },
+  })
+})
+
+it.each([
+  ['1.4 lost-buffer', 'send:0 x', 'survived'],
+  ['2.4 always-full-state', 'tab send:0 send:0 send:0', 'survived'],
+  ['5.5 reused-identity', 'tab send:0 wait:1 send:1 x x send:0', 'won'],
+  ['5.5 reused-identity', 'tab send:0 x x', 'survived'],
+  ['5.5 reused-identity', 'tab send:0 wait:1 n2 send:1 n3 send:1 n1 x x send:0', 'won'],
+])('judges %s after "%s" as %s', async (name, script, kind) => {
+  const { getPlay, perform } = await openChallenge(name)
+  await perform(`${script} g`)
+  expect(getVerdict(getPlay())?.kind).toBe(kind)
+})
+
+it('marks the write that lost, although its timestamp was older', async () => {
+  const { perform } = await openChallenge('4.3 older-wins')
+  await perform(`${solutions['4.3 older-wins']} g`)
+  expect(await perform('tab')).toContain('"x" = 2 was lost on every node')
+})
+
+it('shows every line of the example in the README', async () => {
+  const [, example] =
+    /```txt\n(.+?)\n```/s.exec(readFileSync(path.join(findPackageRoot(), 'README.md'), 'utf8')) ?? []
+  assert(example)
+  const { perform } = await openChallenge('3.1 one-message')
+  const screens = [await perform('n5 send:0'), await perform('m enter'), await perform('g')].join()
+  for (const line of example.split('\n')) expect(screens).toContain(collapseWhitespace(line).trim())
+})
+
+it('shows a program healing, and lets the learner go on', async () => {
+  const { getPlay, perform } = await openChallenge('3.2 lost-twice')
+  expect(await perform('send:0 drop:n3 g')).toMatch(/1 of 1 value on all nodes.*Goal not met/)
+  await perform('send:0 drop:n3 drop:n3 g')
+  expect(getVerdict(getPlay())).toMatchObject({ kind: 'won', moves: 3 })
+})
+
+it("plays a solution on request, which doesn't count until the learner repeats it", async () => {
+  const { getPlay, perform, listSolved } = await openChallenge('1.2 split-tree')
+  await perform(':show')
+  expect([getVerdict(getPlay())?.kind, listSolved()]).toEqual(['won', undefined])
+  await perform(':retry n2 x n1 send:0 g')
+  expect(listSolved()).toEqual(['split-tree'])
+})
+
+it("says that it can't break a program, and offers our solution", async () => {
+  const { getPlay, press, perform } = await openChallenge('3.1 one-message', {
+    program: 'variants/async-rpc.ts',
+  })
+  expect(await press()).toContain('We found no way')
+  await perform('enter n7 send:0 m enter g')
+  expect([getPlay().isReference, getVerdict(getPlay())?.kind]).toEqual([true, 'won'])
+})
+
+it('saves an attack that `replay` judges, and shows the win in the task list', async () => {
+  const { cwd, getPlay, perform, waitUntil } = await openChallenge('1.5 fire-and-forget')
+  await perform('tab b enter send:0 b send:0 :save')
+  await waitUntil(() => getPlay().feedback?.kind === 'saved')
+  const replay = (...args: string[]) => runWorkbench(['replay', 'play-1.5-1.plan.json', ...args], { cwd })
+  expect(await replay()).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('meets the goal in 1 move'),
+  })
+  const fixed = await replay('--file', 'gossip-workspace/1-naive-broadcast/5-partition-healing.ts')
+  expect(fixed).toMatchObject({ code: 0, stdout: expect.stringContaining("doesn't meet the goal") })
+  await perform('g')
+  expect(JSON.parse((await runWorkbench(['list', '--json'], { cwd })).stdout)).toContainEqual(
+    expect.objectContaining({ task: '1.5', solvedChallenges: ['fire-and-forget'] }),
+  )
+  expect((await runWorkbench(['list'], { cwd })).stdout).toMatch(/1\.5 .*\n?.*passed ⚑/)
+})
+
+it('announces and saves a win before the learner asks, so that `a` discards nothing', async () => {
+  const { perform, press, getPlay, listSolved, waitUntil } = await openChallenge('4.2 zombie')
+  await perform(solutions['4.2 zombie'] ?? '')
+  await waitUntil(() => getPlay().challenge?.winningActions)
+  expect(collapseWhitespace(await press())).toContain('Your moves meet the goal')
+  expect(listSolved()).toEqual(['zombie'])
+})
+
+it('saves a win that is still being judged when the learner leaves', async () => {
+  const { perform, session, listSolved, waitUntil } = await openChallenge('1.5 fire-and-forget')
+  await perform('tab b enter send:0 b')
+  for (const key of ['enter', 'enter', 'a']) session.press(key)
+  await waitUntil(listSolved)
+  expect(listSolved()).toEqual(['fire-and-forget'])
+})
+
+it('repairs an outage: checks each save, shows the new attack, and records the repair', async () => {
+  const { perform, press, session, workspace, task, getPlay, waitUntil } = await openChallenge('4.2 zombie')
+  const ownProgram = readFileSync(taskFilePath(workspace, task), 'utf8')
+  await perform(`${solutions['4.2 zombie']} g`)
+  await press('e')
+  const getRepair = () => inspect(session).repair
+  const check = async (source?: string) => {
+    const { revision = 0, repair } = getRepair() ?? {}
+    if (source && repair) writeFileSync(repair.file, source)
+    await waitUntil(() => {
+      const open = getRepair()
+      return open && (source === undefined || open.revision > revision) && !isChecking(open)
+    })
+    return collapseWhitespace(await press())
+  }
+  const readShipped = (name: string) =>
+    readFileSync(path.join(solutionsFolder(task), 'repairs', name), 'utf8')
+
+  expect(await check()).toContain('Your attack still breaks your copy')
+  expect(await check('export default (')).toContain("Your copy doesn't build")
+  expect(await check(readShipped('zombie.half.ts'))).toMatch(
+    /survives your attack.*passes task 4.2.*search broke it in 2 moves/,
+  )
+  expect(await perform('w')).toContain('The attack wins in 2 moves')
+  expect(getPlay().challenge?.program.kind).toBe('repair')
+  // Saving closes the attack, which ran the old code.
+  expect(await check(readShipped('zombie.ts'))).toMatch(/isn't a proof.*Repaired.*Trade-off/)
+  expect(await press('esc')).toMatch(/The deleted element returns +repaired/)
+  await press('e')
+  await check()
+  await check(readShipped('zombie.half.ts'))
+  // The learner's own attack may have been saved, so leaving it checks the copy again. Only watching doesn't.
+  const revision = getRepair()?.revision ?? 0
+  await perform('w')
+  await press('esc')
+  expect(getRepair()?.revision).toBe(revision)
+  await perform('w')
+  await press(':retry', 'esc')
+  expect(getRepair()?.revision).toBe(revision + 1)
+  expect(await press('esc')).toMatch(/The deleted element returns +broken/)
+  expect(readFileSync(taskFilePath(workspace, task), 'utf8')).toBe(ownProgram)
+})
+
+it("replays the learner's attack in the debrief of the task that answers it", async () => {
+  const { perform, cwd, workspace } = await openChallenge('1.2 split-tree')
+  const next = resolveTask('1.3', { cwd })
+  copyFileSync(solutionFile(next), taskFilePath(workspace, next))
+  await perform(`${solutions['1.2 split-tree']} g`)
+  const { stdout } = await runWorkbench(['grade', '1.3'], { cwd })
+  expect(collapseWhitespace(stdout)).toContain('Your attack on 1.2 now fails. Every live node got every')
+})
+
+it('repairs on the command line, and never replaces the copy', async () => {
+  const { perform, cwd, workspace, task } = await openChallenge('1.5 fire-and-forget')
+  const repair = () => runWorkbench(['repair', 'fire-and-forget'], { cwd })
+  expect(await repair()).toMatchObject({ code: 2, stderr: expect.stringContaining('Break the program') })
+  await perform(`${solutions['1.5 fire-and-forget']} g`)
+  expect(await repair()).toMatchObject({ code: 1, stdout: expect.stringContaining('still breaks') })
+
+  const copy = path.join(workspace.folder, 'repairs', '1.5-fire-and-forget.ts')
+  const install = (name: string) => copyFileSync(path.join(solutionsFolder(task), 'repairs', name), copy)
+  install('fire-and-forget.half.ts')
+  const [, suggested = ''] = /npx workbench (replay .+)/.exec((await repair()).stdout) ?? []
+  expect(await runWorkbench(suggested.split(' '), { cwd })).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('meets the goal'),
+  })
+  install('fire-and-forget.ts')
+  expect((await repair()).code).toBe(0)
+  expect(JSON.parse((await runWorkbench(['list', '--challenges', '--json'], { cwd })).stdout)).toContainEqual(
+    expect.objectContaining({ slug: 'fire-and-forget', status: 'repaired' }),
+  )
+})
+
+it.each([
+  [['--challenge'], 'must follow a task'],
+  [['2.2', '--challenge'], 'has no challenge'],
+  [['4.2', '--challenge', 'ghost'], 'late-tombstone and zombie'],
+  [['4.2', '--challenge', '--nodes', '3'], '--nodes'],
+  [['4.2', '--challenge'], 'interactive terminal'],
+])('`play` rejects %j', async (args, text) => {
+  const { code, stderr } = await runWorkbench(['play', ...args], { cwd: await createDirWithWorkspace() })
+  expect([code, collapseWhitespace(stderr)]).toEqual([2, expect.stringContaining(text)])
+})
