@@ -14,7 +14,7 @@ import {
   waitForExit,
 } from '../cli/workbench.ts'
 
-// For a longer run: KILLS=200 npx vitest run test/e2e/killed-grading.test.ts
+// For a longer run: KILLS=200 npx vitest run test/e2e/killed-grading.slow.test.ts
 const kills = Number(process.env.KILLS ?? 5)
 const cwd = createTempDir()
 const workspace = path.join(cwd, 'gossip-workspace')
