@@ -70,10 +70,18 @@ it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...guides])(
   },
 )
 
-it('the source paths in CONTRIBUTING.md exist', () => {
-  const paths = readDoc('CONTRIBUTING.md').match(/(?<=`)(lib|test|exercises)\/[\w./-]+(?=`)/g)
+it.each(['CONTRIBUTING.md', 'docs/writing-tasks.md'])('the source paths in %s exist', (file) => {
+  const paths = readDoc(file).match(/(?<=`)(lib|test|exercises)\/[\w./-]+(?=`)/g)
   expect(paths?.filter((path) => !existsSync(join(repository, path)))).toEqual([])
 })
+
+it.each(readdirSync(join(repository, 'lib')).filter((name) => !name.startsWith('.')))(
+  'lib/%s has an introduction whose paths exist',
+  (name) => {
+    const paths = readDoc(`lib/${name}/README.md`).match(/(?<=`)[\w./-]+(\/|\.tsx?)(?=`)/g)
+    expect(paths?.filter((path) => !existsSync(join(repository, 'lib', name, path)))).toEqual([])
+  },
+)
 
 /** The anchors that GitHub generates for a file's headings. */
 function listAnchors(file: string): string[] {

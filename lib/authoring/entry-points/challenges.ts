@@ -1,4 +1,4 @@
-// `#challenges`, the entry point for a task's challenges.ts. CONTRIBUTING.md has an example.
+// `#challenges`, the entry point for a task's challenges.ts. docs/writing-tasks.md has an example.
 
 export { attack, listPairs } from '../../playground/challenges/attack-steps.ts'
 export { leavesGap, notMet } from '../../playground/challenges/goals.ts'
