@@ -75,10 +75,10 @@ export function describeTime({ time, query, fanout, rounds }: FanoutResults): st
       const { median, p99, delivered, trials } = time
       const runs = `${delivered < trials ? `the ${formatMetric(delivered)} successes in ` : ''}${pluralize(trials, 'simulated run')}`
       return [
-        `Time to reach ${nameEveryNode(query)}:`,
+        `Time to reach ${nameEveryNode(query)}${rounds === 'inf' ? '' : ', with no round limit'}:`,
         `median ${formatQuantile(median)}`,
         `p99 ${formatQuantile(p99)}`,
-        `The ranges are 99% confidence intervals from ${runs}, with K = ${fanout}, on independent ${formatMetric(query.intervalMs ?? 0)} ms timers${rounds === 'inf' ? '' : ' with no round limit'}.`,
+        `The ranges are 99% confidence intervals from ${runs}, with K = ${fanout}, on independent ${formatMetric(query.intervalMs ?? 0)} ms timers.`,
       ].join('\n')
     }
   }
