@@ -10,7 +10,7 @@ import { copySubmission } from '../runtime/isolation/private-copy.ts'
 import type { SubmittedFile } from './intake/inventory.ts'
 import { type ClassSubmission, listUnusedFiles } from './intake/submissions.ts'
 import type { PlannedLearner } from './plan-class.ts'
-import { type AttemptFiles, identifyFiles, isGradeOf } from './records/attempt-files.ts'
+import { type AttemptFiles, identifyFiles, isGradeOf, recallLoadedFiles } from './records/attempt-files.ts'
 import type { ClassAttempt, ClassManifest } from './records/records.ts'
 import { type SkippedFile, shortenPath } from './records/skipped.ts'
 import type { ReportFolder } from './report-folder.ts'
@@ -82,12 +82,12 @@ async function gradeAndSave(
 ): Promise<Result> {
   const { seed, version, isolation, sectionFormat } = job.manifest
   const { number: task, title } = submission.task
-  const earlier = job.report.readAttempts({ learner: id, task, source })
+  const earlier = job.report.readAttempts({ learner: id, task })
   const result = await gradeSubmission(submission, earlier, job).catch(describeFailure)
   // Ctrl-C kills the workers, which must not count against the learner.
   job.signal.throwIfAborted()
-  const { inputs, outcome, filesHash = outcome.kind, submissionHash, loadedFiles } = result
-  const files = { filesHash, submissionHash, loadedFiles, intake: submission.intake }
+  const { inputs, outcome, filesHash = outcome.kind, submissionHash, loadedFiles, contentHashes } = result
+  const files = { filesHash, submissionHash, loadedFiles, contentHashes, intake: submission.intake }
   const run = { source, seed, version, isolation, sectionFormat }
   job.report.addAttempt({ learner: id, task, title, ...run, isLate, ...files, inputs, outcome })
   job.onProgress()
@@ -147,7 +147,7 @@ async function gradeSubmission(
           describeRefusal(result, path),
         ),
         // The worker didn't say what the program loads, but an earlier one may have.
-        ...identifyFiles(digest, program.path, grades.find(({ loadedFiles }) => loadedFiles)?.loadedFiles),
+        ...identifyFiles(digest, program.path, recallLoadedFiles(earlier, digest, file)),
       }
     const loaded = new Set([file, ...result.inputs])
     const isInput = (other: SubmittedFile) =>
@@ -197,6 +197,8 @@ function describeRefusal(result: Exclude<WorkerResult, { kind: 'graded' }>, path
         : `Grading ${path} exceeded its ${result.resource} limit of ${result.limit} MB.`
     case 'missing-modules':
       return `${path} needs Go modules that aren't on this machine. Run \`go mod download ${result.modules.map((name) => quoteForShell(name)).join(' ')}\` and grade again.`
+    case 'missing-file':
+      return `${path} needs a file that may not have been uploaded${path.endsWith('.go') ? ', such as go.mod or go.sum' : ''}: ${result.detail}`
     case 'needs-go':
       return `${path} needs Go, which doesn't work on this machine: ${result.detail}`
     case 'failed':

@@ -8,7 +8,9 @@ import { withDiskErrors } from '../course/workspace/disk-error.ts'
 import { isWithin } from '../runtime/isolation/files.ts'
 import { extendManifest } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook/gradebook.ts'
+import type { NamingChoice } from './intake/export-names.ts'
 import { LearnerOpener } from './intake/learner-files.ts'
+import { checkNewNames } from './intake/learners.ts'
 import type { MappingRow } from './intake/mapping.ts'
 import { type FolderLayout, type Roster, readRoster } from './intake/roster.ts'
 import { findSubmittedTasks, type Intake, selectSubmissions } from './intake/submissions.ts'
@@ -23,6 +25,7 @@ export type ClassOptions = Pick<
   /** The real path of the class folder. */
   folder: string
   layout?: FolderLayout
+  naming?: NamingChoice | undefined
   report: ReportFolder
   tempFolder: string
   track: Track
@@ -54,7 +57,7 @@ export async function planClass(
   checkFolders(folder, report)
   if (shard !== undefined) checkShardOptions(options)
   const previous = report.readManifest()
-  const roster = readRoster(folder, report.path, options.layout, previous?.entries)
+  const roster = readRoster(folder, report.path, options.layout, previous?.entries, options.naming)
   addMappedLearners(roster, options.mapping)
   const opener = new LearnerOpener(roster, options.mapping, folder, tempFolder)
   if (roster.learners.length === 0)
@@ -69,9 +72,14 @@ export async function planClass(
   if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
   const learners = roster.learners.filter(({ id }) => shard === undefined || isInShard(shard, id))
   const manifest = extendManifest(previous, describeRun(roster, learners, tasks, options))
+  if (options.naming !== 'plain') {
+    const { entries } = describeRun(roster, roster.learners, tasks, options)
+    checkNewNames({ ...manifest, entries }, previous?.entries ?? [])
+  }
   if (options.isDefaultSeed) checkSeed(tasks, previous, options.seed)
   // Inferred tasks depend on classmates' files, so they must not decide which program is graded.
   const acceptsAnyName = options.tasks !== undefined && tasks.length === 1
+  const reportTasks = manifest.tasks.map(({ task }) => task)
   return {
     roster,
     manifest: applyPoints(manifest, options.points),
@@ -80,7 +88,8 @@ export async function planClass(
       source: basename(folder),
       isLate: learner.uploads.some(({ isLate }) => isLate),
       taskCount: tasks.length,
-      open: async () => selectSubmissions(await opener.open(learner), tasks, track, { acceptsAnyName }),
+      open: async () =>
+        selectSubmissions(await opener.open(learner), tasks, track, { acceptsAnyName, reportTasks }),
     })),
   }
 }

@@ -7,6 +7,7 @@ import { ensureFolder } from '../course/workspace/paths.ts'
 import { readBounded } from '../runtime/isolation/files.ts'
 import { type AttemptHistory, withholdZero } from './gradebook/policy.ts'
 import { type ClassLearner, listLearners } from './intake/learners.ts'
+import { hasSameContents } from './records/attempt-files.ts'
 import {
   attemptFileName,
   attemptSchema,
@@ -125,25 +126,24 @@ export class ReportFolder {
     return history
   }
 
-  /** A learner's intact attempts at one task from one class folder. */
-  readAttempts({ learner, task, source }: Pick<ClassAttempt, 'learner' | 'task' | 'source'>): ClassAttempt[] {
+  /** A learner's intact attempts at one task. */
+  readAttempts({ learner, task }: Pick<ClassAttempt, 'learner' | 'task'>): ClassAttempt[] {
     return this.listAttempts(learner)
       .filter((name) => name.startsWith(`${task}_`))
       .flatMap((name) => this.readAttempt(learner, name) ?? [])
-      .filter((attempt) => attempt.source === source)
   }
 
   /** Saves an attempt as the latest from its folder. A grade is never replaced by a failure to grade the same files. */
   addAttempt(attempt: Omit<ClassAttempt, 'revision'>): void {
-    const { learner, filesHash } = attempt
+    const { learner, source } = attempt
     const name = getAttemptName(attempt)
     const earlier = this.readAttempts(attempt)
     const saved = earlier.find((other) => getAttemptName(other) === name)
-    const revisions = earlier.filter((other) => other !== saved).map(({ revision }) => revision + 1)
-    // A late upload of another file doesn't make the program late.
-    const wasOnTime = earlier.some(
-      (other) => other.loadedFiles && other.filesHash === filesHash && !other.isLate,
-    )
+    const revisions = earlier
+      .filter((other) => other !== saved && other.source === source)
+      .map(({ revision }) => revision + 1)
+    // A late upload of another file, or of the same program, doesn't make the program late.
+    const wasOnTime = earlier.some((other) => hasSameContents(other, attempt) && !other.isLate)
     const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
     const json = JSON.stringify({
       ...kept,

@@ -25,6 +25,7 @@ const replySchema = z.discriminatedUnion('kind', [
     // The teacher is invited to paste these into a shell.
     modules: z.array(z.string().regex(/^\w[\w.~/-]{0,200}@v[\w.+-]{1,100}$/)).max(200),
   }),
+  z.object({ kind: z.literal('missing-file'), detail: z.string().max(500) }),
   z.object({ kind: z.literal('disk-full') }),
   z.object({ kind: z.literal('failed'), detail: z.string().max(500) }),
 ])

@@ -1,5 +1,6 @@
 import { compareNaturally } from '../../common/collections.ts'
 import type { Report } from '../../report/report.ts'
+import { defaultSeed } from '../../submission/grade-submission.ts'
 import type { ShippedMatch } from '../copies/shipped-match.ts'
 import type { ClassManifest, ClassOutcome, ClassRecord } from '../records/records.ts'
 import type { Shard } from '../records/shard.ts'
@@ -14,6 +15,8 @@ export type ClassOverview = {
   stuck: { task: string; firstFailure: string; learners: string[] }[]
   /** Learners whose program closely matches a shipped one, grouped by task and by that program. */
   matches: { task: string; file: string; isShort: boolean; learners: string[] }[]
+  /** The learners who have a grade that counts and came from the practice seed. */
+  practiceSeedLearners: string[]
   skipped: SkippedFile[]
   isolation: ClassManifest['isolation']
   /** Set if the overview covers only part of the class. */
@@ -78,12 +81,14 @@ export function summarizeClass(
     const firstFailure = standing.report.failedCheck ?? describeVerdict(standing.report)
     addToGroup(stuck, `${task} ${firstFailure}`, { task, firstFailure }, learner)
   }
+  const practiced = sorted.filter(({ seed, outcome }) => seed === defaultSeed && outcome.kind === 'graded')
   return {
     tasks: [...tasks.values()].sort((a, b) => compareNaturally(a.task, b.task)),
     learners: [...learners].map(([learner, standings]) => ({ learner, standings })),
     mistakes: sortBySize(mistakes),
     stuck: sortBySize(stuck),
     matches: groupMatches(sorted),
+    practiceSeedLearners: [...new Set(practiced.map(({ learner }) => learner))],
     skipped: listSkipped(records, manifest),
     isolation: records.some(({ isolation }) => isolation === 'processes') ? 'processes' : manifest.isolation,
     shard: manifest.shard,

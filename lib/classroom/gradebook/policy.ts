@@ -1,4 +1,5 @@
 import { compareNaturally } from '../../common/collections.ts'
+import { defaultSeed } from '../../submission/grade-submission.ts'
 import type { ClassLearner } from '../intake/learners.ts'
 import { isSameProgram } from '../records/attempt-files.ts'
 import type { ClassAttempt, ClassRecord, ClassTask } from '../records/records.ts'
@@ -21,8 +22,9 @@ export function selectResult(
     title,
     outcome: { kind, why },
   })
-  const candidates: ClassRecord[] = attempts
-    .filter((attempt) => !attempts.some((other) => supersedes(other, attempt)))
+  const current = attempts.filter((attempt) => !attempts.some((other) => supersedes(other, attempt)))
+  const candidates: ClassRecord[] = current
+    .filter((attempt) => !current.some((other) => replacesPractice(other, attempt)))
     .sort((a, b) => compareNaturally(a.source, b.source) || b.revision - a.revision)
   // An attempt that we can't see may be a pass, so a failure must not count in its place.
   if (history.damagedTasks.includes(task))
@@ -53,6 +55,18 @@ function supersedes(later: ClassAttempt, earlier: ClassAttempt): boolean {
     later.revision > earlier.revision &&
     (later.outcome.kind !== 'missing' || placesFile(later, earlier)) &&
     (earlier.outcome.kind !== 'graded' || (isRegrade && isSameProgram(earlier, later)))
+  )
+}
+
+/** A program may be tuned to the practice seed, so its result with a private seed counts instead, from any folder. */
+function replacesPractice(other: ClassAttempt, practice: ClassAttempt): boolean {
+  return (
+    practice.seed === defaultSeed &&
+    practice.outcome.kind === 'graded' &&
+    other.seed !== defaultSeed &&
+    // A report from 1.0.0 keeps its grades until the program is graded again.
+    other.submissionHash !== undefined &&
+    isSameProgram(practice, other)
   )
 }
 

@@ -1,5 +1,4 @@
 import { isUtf8 } from 'node:buffer'
-import { groupBy } from '../../common/collections.ts'
 import { UserError } from '../../common/user-error.ts'
 import type { ClassEntry } from '../records/records.ts'
 
@@ -20,11 +19,20 @@ export type ExportName = {
 /** How an export's entries are named. `mixed` is for an export whose learners the report already has. */
 export type NamingScheme = 'moodle' | 'canvas' | 'classroom' | 'plain' | 'mixed'
 
+/** The teacher's answer, with `--naming`, when the names alone don't say who is who. */
+export type NamingChoice = Extract<NamingScheme, 'canvas' | 'plain'>
+
 /**
  * A platform's scheme applies only if every name fits it. Throws a UserError if most names fit but some don't, because
- * plain names would then turn each of a learner's files into a learner.
+ * plain names would then turn each of a learner's files into a learner. `source` is the class folder's name.
  */
-export function detectScheme(names: string[], known: ClassEntry[]): NamingScheme {
+export function detectScheme(
+  names: string[],
+  source: string,
+  known: ClassEntry[],
+  naming?: NamingChoice,
+): NamingScheme {
+  if (naming === 'plain') return naming
   const knownIds = new Set(known.map(({ id }) => id))
   const isInReport = (name: string) => {
     const parsed = parseExportName(name)
@@ -34,33 +42,63 @@ export function detectScheme(names: string[], known: ClassEntry[]): NamingScheme
   }
   const inMoodle = names.filter((name) => moodle.test(name))
   if (inMoodle.length === names.length) return 'moodle'
-  const inCanvas = imitatesCanvas(names, known) ? [] : names.filter((name) => canvas.test(name))
+  const inCanvas = names.filter((name) => canvas.test(name))
+  if (!naming && inMoodle.length === 0 && wereReadAsPlain(inCanvas, known)) return 'plain'
   const fitting = new Set(inCanvas.length > inMoodle.length ? inCanvas : inMoodle)
   const misfit = names.find((name) => !fitting.has(name))
-  if (misfit === undefined) return 'canvas'
+  if (misfit === undefined) {
+    if (!naming) checkCanvas(names, source, known)
+    return 'canvas'
+  }
   if (fitting.size > 0 && names.every(isInReport)) return 'mixed'
   if (fitting.size <= names.length / 2 && ![...fitting].some(isInReport)) return 'plain'
   throw new UserError(
     'mixed-export',
-    `Can't tell who submitted what, so nothing was graded. ${[...fitting][0]} is named like a ${inCanvas.length > inMoodle.length ? 'Canvas' : 'Moodle'} download, but ${misfit} isn't. Move the entries that don't fit to another folder, and grade both folders into the same report.`,
+    `Can't tell who submitted what, so nothing was graded. ${[...fitting][0]} is named like a ${inCanvas.length > inMoodle.length ? 'Canvas' : 'Moodle'} download, but ${misfit} isn't. Move the entries that don't fit to another folder, and grade both folders into the same report. If each entry is a different learner, pass --naming plain.`,
   )
 }
 
-/** Canvas renames a user's second upload of a file, so repeats like `lab_1_<student number>_echo.ts` aren't from Canvas. */
-function imitatesCanvas(names: string[], known: ClassEntry[]): boolean {
-  const uploads = names.map((name) => canvas.exec(name)?.groups ?? {}).filter(({ upload }) => upload)
-  const byName = [...groupBy(uploads, ({ learner }) => learner).values()]
-  const repeating = byName.filter(
-    (own) => new Set(own.map(({ userId, upload }) => `${userId} ${upload}`)).size < own.length,
-  )
-  // One late file has no repeats, but the report may have its classmates.
-  const plain = new Set(
-    known.filter(({ id }) => id.startsWith('name:')).map(({ name }) => canvas.exec(name)?.groups?.learner),
-  )
-  return (
-    (uploads.length > 0 && uploads.every(({ learner }) => plain.has(learner))) ||
-    repeating.length > byName.length / 2
-  )
+/** Whether the report already has plain learners whose names start like each of these. */
+function wereReadAsPlain(names: string[], known: ClassEntry[]): boolean {
+  const getStart = (name: string) => parseExportName(name)?.learner
+  const starts = new Set(known.filter(({ id }) => id.startsWith('name:')).map(({ name }) => getStart(name)))
+  return names.every((name) => starts.has(getStart(name)))
+}
+
+/**
+ * `lab_1_<student number>_echo.ts` fits Canvas's scheme too. Throws a UserError if that scheme would give several
+ * submissions to one learner, without evidence that they came from Canvas.
+ */
+function checkCanvas(names: string[], source: string, known: ClassEntry[]): void {
+  const uploads = names.flatMap((name) => parseExportName(name, true) ?? [])
+  const ids = uploads.map((upload) => identifyLearner(upload).id)
+  const earlier = known.filter(({ account }) => account?.platform === 'canvas')
+  const varies = (values: string[]) => new Set(values).size > 1
+  const hasEvidence =
+    uploads.some(({ isLate }) => isLate) ||
+    (varies(ids) && varies(uploads.map(({ learner }) => learner.toLowerCase()))) ||
+    (varies(earlier.map(({ name }) => name)) && earlier.some(({ id }) => ids.includes(id)))
+  // Canvas renames a user's second upload of a file.
+  const hasRepeats =
+    new Set(uploads.map(({ userId, uploadName }) => `${userId} ${uploadName}`)).size < names.length
+  if (hasEvidence && !hasRepeats) return
+  const seen = new Set(earlier.filter((entry) => entry.source !== source).map(({ id }) => id))
+  for (const [index, id] of ids.entries()) {
+    if (seen.has(id))
+      throw new UserError(
+        'ambiguous-naming',
+        `Can't tell who submitted what, so nothing was graded. If ${names[index]} is one of several Canvas uploads by "${uploads[index]?.learner}", pass --naming canvas. If each entry is a different learner, pass --naming plain.`,
+      )
+    seen.add(id)
+  }
+}
+
+/** A platform's learners whose files the report also has under plain names, because two runs read them differently. */
+export function listPhantoms(entries: ClassEntry[]): string[] {
+  const plain = entries.filter(({ id }) => id.startsWith('name:'))
+  const uploads = plain.flatMap(({ name }) => parseExportName(name) ?? [])
+  const namesById = new Map(uploads.map((upload) => [identifyLearner(upload).id, upload.learner]))
+  return [...new Set(entries.flatMap(({ id, name }) => (namesById.get(id) === name ? name : [])))]
 }
 
 /** Recognizes Moodle and Canvas names. A learner can make a name fit both, and `prefersCanvas` then decides. */

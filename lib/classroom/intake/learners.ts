@@ -1,4 +1,5 @@
 import { compareNaturally, groupBy } from '../../common/collections.ts'
+import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { UserError } from '../../common/user-error.ts'
 import type { ClassEntry, ClassManifest } from '../records/records.ts'
 import { findClassroomPrefix } from './export-names.ts'
@@ -103,6 +104,32 @@ function checkAssignments(learners: ClassLearner[]): void {
           b[0],
           'If they are, list the assignments that their names start with, as in --assignment hw1 hw2. Otherwise, give the new submission another name.',
         )
+}
+
+/** Throws a UserError if `run` adds a learner to the `known` entries whose plain name looks like another learner's. */
+export function checkNewNames(run: ClassManifest, known: ClassEntry[]): void {
+  const knownIds = new Set(known.map(({ id }) => id))
+  const runIds = new Set(run.entries.map(({ id }) => id))
+  const learners = groupEntries({ ...run, entries: [...known, ...run.entries].filter(hasPlainName) })
+  const haveBoth = (ids: Set<string>, pair: ClassLearner[]) =>
+    pair.every(({ entries }) => entries.some(({ id }) => ids.has(id)))
+  const ask = (a: ClassLearner, b: ClassLearner, fix: string) => {
+    if (!haveBoth(knownIds, [a, b]))
+      throw describeAmbiguity(
+        a.entries[0],
+        b.entries[0],
+        `If they are, ${fix}. Otherwise, pass --naming plain.`,
+      )
+  }
+  // A browser numbers a second download, and Blackboard dates each attempt.
+  const byName = groupBy(learners, ({ name }) => name.replace(/ ?\(\d+\)$|_attempt_\d{4}-.*/, ''))
+  for (const [name, [first, ...others]] of byName) {
+    for (const other of others) ask(first, other, `put their files in one folder named ${name}`)
+    for (const { index } of name.matchAll(/-/g))
+      for (const other of byName.get(name.slice(index + 1)) ?? [])
+        if (!haveBoth(runIds, [first, other]))
+          ask(first, other, `pass --assignment ${quoteForShell(name.slice(0, index))}`)
+  }
 }
 
 export function describeAmbiguity(a: Omit<ClassEntry, 'tasks'>, b: typeof a, advice: string): UserError {

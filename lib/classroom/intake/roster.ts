@@ -10,6 +10,7 @@ import {
   type ExportName,
   findClassroomPrefix,
   identifyLearner,
+  type NamingChoice,
   type NamingScheme,
   parseExportName,
   stripResubmissionSuffix,
@@ -49,6 +50,7 @@ export function readRoster(
   reportFolder: string,
   layout: FolderLayout = 'class',
   known: ClassEntry[] = [],
+  naming?: NamingChoice,
 ): Roster {
   const skipped: SkippedFile[] = []
   const entries = withDiskErrors(folder, () =>
@@ -68,7 +70,9 @@ export function readRoster(
   const prefix = findClassroomPrefix(basename(folder), folderNames)
   const scheme = detectScheme(
     entries.map(({ path }) => path),
+    basename(folder),
     known,
+    naming,
   )
 
   const learners = new Map<string, RosterEntry>()

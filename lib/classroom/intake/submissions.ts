@@ -41,13 +41,13 @@ export function findSubmittedTasks(learner: LearnerFiles, track: Track): Set<Tas
 
 /**
  * Picks one learner's program for each task, and accounts for the other files. With `acceptsAnyName`, a program needn't
- * be named after its task.
+ * be named after its task. `reportTasks` are the numbers of the tasks that this run or an earlier one grades.
  */
 export function selectSubmissions(
   learner: LearnerFiles,
   tasks: Task[],
   track: Track,
-  { acceptsAnyName }: { acceptsAnyName: boolean },
+  { acceptsAnyName, reportTasks }: { acceptsAnyName: boolean; reportTasks: string[] },
 ): Intake {
   const reader = new SourceReader()
   const selections = placePrograms(learner, acceptsAnyName ? tasks : [], track, reader)
@@ -60,11 +60,21 @@ export function selectSubmissions(
   const placed = [...listFiles('placed'), ...listFiles('module')]
     .slice(0, maxRecordedHashes)
     .flatMap((file) => reader.inspect(file).hash ?? [])
+  // A name like 1.2/main.ts may be a mistake or a version number, unless the teacher expects that task.
+  const isUnexpected = (task: Task) => !reportTasks.includes(task.number) && !learner.mapped?.has(task)
+  const [misnamed] = [
+    ...listPlaced(new Map([...selections].filter(([task]) => isUnexpected(task)))),
+    ...unplaced.filter(({ named }) => named.every(isUnexpected)),
+  ]
   const submissions = tasks.map((task): ClassSubmission => {
     const selection = selections.get(task)
     if (selection && learner.mapped?.has(task)) return { learner, task, ...selection }
     const named = unplaced.find((file) => file.named.includes(task))
-    const rival = named ?? unplaced.find((file) => file.named.length === 0)
+    const stub = stubs.find(
+      (file) => file.named.includes(task) || (acceptsAnyName && file.named.length === 0),
+    )
+    const unnamed = unplaced.find((file) => file.named.length === 0)
+    const rival = named ?? unnamed ?? (selection || stub ? undefined : misnamed)
     const unread = learner.skipped.find((file) =>
       mayHideProgram(file, { hasProgram: selection !== undefined }),
     )
@@ -80,9 +90,6 @@ export function selectSubmissions(
         why: doubt,
         intake: { unplaced: rival && reader.inspect(rival).hash },
       }
-    const stub = stubs.find(
-      (file) => file.named.includes(task) || (acceptsAnyName && file.named.length === 0),
-    )
     const reason = stub
       ? `${shortenPath(stub.path)} is the unchanged stub`
       : 'no file is a program for this task'

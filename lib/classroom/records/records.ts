@@ -32,6 +32,8 @@ export const attemptSchema = z.object({
   submissionHash: z.string().optional(),
   /** The files that a successful build loaded, relative to the submission. */
   loadedFiles: z.array(z.string()).optional(),
+  /** The sorted hashes of those files, which identify the program under any name. */
+  contentHashes: z.array(z.string()).optional(),
   seed: z.int(),
   /** Orders the attempts that have the same learner, task and source. */
   revision: z.int(),
@@ -117,7 +119,7 @@ export const manifestSchema = z.object({
 export type ClassAttempt = z.infer<typeof attemptSchema>
 /** The result that counts for one learner and task. In the report's files, `learner` is a name. */
 export type ClassRecord = Pick<ClassAttempt, 'learner' | 'task' | 'title' | 'inputs' | 'outcome'> &
-  Partial<Pick<ClassAttempt, 'isLate' | 'isolation' | 'sectionFormat'>>
+  Partial<Pick<ClassAttempt, 'seed' | 'isLate' | 'isolation' | 'sectionFormat'>>
 export type ClassOutcome = ClassRecord['outcome']
 /** A learner's appearance in one class folder. */
 export type ClassEntry = z.infer<typeof entrySchema>

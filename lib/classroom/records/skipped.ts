@@ -36,6 +36,10 @@ export function mayHideProgram(
   return ['unreadable', 'too-large', 'bad-archive'].includes(reason)
 }
 
+/** Whether the file needs no attention, like a workspace's stubs, tests and configuration. */
+export const isRoutine = ({ reason }: SkippedFile) =>
+  skipReasons.indexOf(reason) >= skipReasons.indexOf('unused')
+
 const maxListedFiles = 30
 const maxShownPathLength = 200
 

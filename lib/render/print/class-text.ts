@@ -1,4 +1,5 @@
 import type { ClassOverview, Standing } from '../../classroom/gradebook/overview.ts'
+import { isRoutine } from '../../classroom/records/skipped.ts'
 import { maxLearnersPerPage } from '../../classroom/report-folder.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../format/text.ts'
@@ -16,7 +17,7 @@ import {
 
 /** The teacher's overview: a progress grid, common mistakes, and where learners are stuck. */
 export function renderClassOverview(
-  { tasks, learners, mistakes, stuck, matches, skipped, isolation }: ClassOverview,
+  { tasks, learners, mistakes, stuck, matches, skipped, isolation, practiceSeedLearners }: ClassOverview,
   style: RenderOptions,
 ): string[] {
   const { paint, width, symbols } = style
@@ -63,7 +64,14 @@ export function renderClassOverview(
     '',
     ...wrapIndented('', copyDetectionNote, width),
     ...wrapIndented('', isolationText[isolation], width),
+    ...renderSeedWarning(practiceSeedLearners, width),
   ]
+}
+
+function renderSeedWarning(learners: string[], width: number): string[] {
+  if (learners.length === 0) return []
+  const warning = `Grades for ${formatLearners(learners)} came from the seed that learners practice with (see attempts.csv). Choose your own with --seed.`
+  return ['', ...wrapIndented('', warning, width)]
 }
 
 function renderTaskTotals(
@@ -97,9 +105,10 @@ function renderUngraded(learners: ClassOverview['learners'], width: number): str
 
 function renderSkipped(skipped: ClassOverview['skipped'], width: number): string[] {
   const lines = skipped
+    .filter((file) => !isRoutine(file))
     .slice(0, maxSkippedShown)
     .map(({ path, reason }) => `${sanitize(path)}: ${skipReasonText[reason]}`)
-  if (skipped.length > maxSkippedShown) lines.push(`See skipped.csv for all ${skipped.length}.`)
+  if (skipped.length > lines.length) lines.push(`See skipped.csv for the full list.`)
   return lines.flatMap((line) => wrapIndented('  ', line, width))
 }
 

@@ -19,13 +19,14 @@ import {
   readGoSettings,
   toBundleResult,
 } from '../build/go-build.ts'
-import type { BundleResult } from '../program/source-location.ts'
+import type { BuildError, BundleResult } from '../program/source-location.ts'
 import { isWithin } from './files.ts'
 
 export type GoBuildResult =
   | BundleResult
   /** The build has no network, and these modules, as in "example.com/lib@v1.0.0", aren't in the module cache. */
   | { kind: 'missing-modules'; modules: string[] }
+  | { kind: 'missing-file'; error: BuildError }
   | { kind: 'disk-full' }
 
 /** The submission's path in the binary and its stack traces, on every machine. */
@@ -33,6 +34,10 @@ const virtualRoot = '/submission'
 
 /** A killed compiler or an unreadable toolchain must not become a grade. */
 const machineFailure = /: (permission denied|read-only file system|signal: killed)$/m
+
+/** What Go says if go.mod, go.sum, a local package or an embedded file is absent. */
+const missingFile =
+  /: (no required module provides|missing go\.sum entry|package \S+ is not in (std|GOROOT)|replacement directory \S+ does not exist|no matching files found)/
 
 class SubmissionError extends Error {}
 
@@ -110,7 +115,7 @@ async function buildIn(
   const error = await parseGoErrors(normalizeErrors(errors, copy, folder), file, (source) =>
     isWithin(root, source),
   )
-  return { kind: 'build-error', error }
+  return { kind: missingFile.test(errors) ? 'missing-file' : 'build-error', error }
 }
 
 /** Go announces the download of a module's source, but not of a go.mod that it needs for the module graph. */

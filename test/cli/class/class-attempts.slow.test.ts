@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs'
+import { renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { identifyFiles } from '../../../lib/classroom/records/attempt-files.ts'
@@ -29,10 +29,19 @@ it('identifies an attempt by the files that the program loads', async () => {
   expect((await gradeEcho(cwd, '--seed', '7')).verdicts).toEqual({ ada: 'threw', bob: 'passed' })
 })
 
+it('replaces a practice-seed pass under any name, and warns about those that still count', async () => {
+  const cwd = createTempDir({ 'in/ada/0.1.js': tuned, 'in/bob/0.1.js': tuned, 'again/ada/echo.js': tuned })
+  await gradeEcho(cwd)
+  const { stdout } = await runWorkbench('class again --task 0.1 --seed 7 --report out', { cwd })
+  expect(readGrades(cwd).verdicts).toEqual({ ada: 'threw', bob: 'passed' })
+  expect(stdout).toContain('Grades for bob came')
+})
+
 it('replaces a practice-seed pass if the regrade exceeds a limit', async () => {
   const cwd = createTempDir({ 'in/ada/0.1.js': tuned.replace('throw', 'for (;;)') })
   expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'passed' })
   addFiles(cwd, unloaded)
+  renameSync(join(cwd, 'in/ada/0.1.js'), join(cwd, 'in/ada/echo.js'))
   expect((await gradeEcho(cwd, '--seed', '7', '--cpu-limit', '1')).verdicts.ada).toMatch(/refused|stuck/)
 })
 

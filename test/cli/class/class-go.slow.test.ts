@@ -37,7 +37,9 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
     for (const name of attacks)
       expect(JSON.stringify(await buildGo(join(cwd, 'in', name, 'main.go'))), name).toContain('SECRET')
     const { rows } = await gradeClass(cwd, ['--task', '0.1'], env)
-    expect(rows.map(({ verdict }) => verdict)).toEqual(attacks.map(() => 'build-error'))
+    expect(rows.map(({ verdict }) => verdict)).toEqual(
+      attacks.toSorted().map((name) => (name === 'work' ? 'refused' : 'build-error')),
+    )
     expect(readTree(join(cwd, 'out')).join()).not.toMatch(/SECRET|workbench-go-/)
   })
 
@@ -65,6 +67,9 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
       'in/graph/go.mod': 'module app\ngo 1.16\nrequire x.test/lib v1.0.0\n',
       'in/graph/go.sum': `x.test/lib v1.0.0 ${hash}\nx.test/lib v1.0.0/go.mod ${hash}\n`,
       'in/unlisted/main.go': usesLib,
+      'in/nosum/main.go': usesLib,
+      'in/nosum/go.mod': goMod('require x.test/lib v1.0.0'),
+      'in/local/main.go': main('import _ "app/lib"'),
       'in/typo/main.go': main('', 'x()'),
     })
     execFileSync('mkfifo', [join(cwd, 'in/clutter/pipe.go')])
@@ -75,12 +80,14 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
       module: 'threw',
       remote: 'needs-go',
       graph: 'needs-go',
-      unlisted: 'build-error',
+      unlisted: 'refused',
+      nosum: 'refused',
+      local: 'refused',
       typo: 'build-error',
     })
     const report = new ReportFolder(join(cwd, 'out'))
     const listLoaded = (name: string) =>
-      report.readAttempts({ learner: `name:${name}`, task: '0.1', source: 'in' })[0]?.loadedFiles
+      report.readAttempts({ learner: `name:${name}`, task: '0.1' })[0]?.loadedFiles
     expect(listLoaded('module')).toEqual(['main.go', 'x.txt', 'lib/x.go'])
     expect(listLoaded('flat')).toEqual(['0.1.go', 'help.go'])
     expect(listLoaded('clutter')).toEqual(['0.1.go'])

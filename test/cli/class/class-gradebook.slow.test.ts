@@ -133,7 +133,7 @@ it.each([
 })
 
 it.each([
-  ['one ID with two names', { 'in/eve_1_8_a.ts': '' }, '', 'ambiguous-learner'],
+  ['one ID with two names', { 'in/eve_1_8_a.ts': '' }, '--naming canvas', 'ambiguous-learner'],
   [
     'a shared name in --map',
     { 'in/ada_2_8_a.ts': '', 'x.csv': 'ada,0.1,ada_2_8_a.ts' },

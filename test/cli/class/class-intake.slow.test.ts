@@ -8,7 +8,7 @@ import { readStub } from '../../../lib/course/track/stubs.ts'
 import { addFiles } from '../../course/track/exercises.ts'
 import { expectUsageError, runWorkbench } from '../in-process.ts'
 import { createTempDir } from '../workbench.ts'
-import { failing, gradeClass, passing, readCsv } from './class-fixtures.ts'
+import { failing, gradeClass, gradeEcho, passing, readCsv } from './class-fixtures.ts'
 
 const listStudents = (cwd: string) => readCsv(cwd, 'class-report/gradebook.csv').map(({ Student }) => Student)
 
@@ -27,6 +27,7 @@ it("flags only the tasks that an unplaced program might answer, and not a worksp
     'module/lib/types.ts': 'export type Id = string',
     'packages/node_modules/0.1.ts': passing,
     'renamed/1.1 (2).ts': passing,
+    'workspace/1.2.ts': passing,
     'repair/repairs/1.1-flood.ts': passing,
   })
   await runWorkbench('class . --task 0.1 1.1 --report out', { cwd })
@@ -40,6 +41,10 @@ it("flags only the tasks that an unplaced program might answer, and not a worksp
     'comment 1.1',
     'config 0.1',
     'config 1.1',
+    'go 0.1',
+    'go 1.1',
+    'module 0.1',
+    'module 1.1',
     'packages 0.1',
     'renamed 1.1',
     'repair 1.1',
@@ -60,8 +65,8 @@ it('withholds zeros until --map places the other program', async () => {
 })
 
 it.each([
-  ['canvas', 1, ['ada_1_8_a.ts', 'ada_1_9_a-1.ts', 'index.html']],
-  ['plain', 2, ['lab_1_8_a.ts', 'lab_1_9_a.ts']],
+  ['canvas', 1, ['ada_1_8_a.ts', 'ada_LATE_1_9_a-1.ts', 'index.html']],
+  ['canvas', 2, ['ada_1_7_a.ts', 'ada_1_8_b.ts', 'bob_2_9_a.ts']],
   ['plain', 3, ['team_1_2_final.ts', 'ada.ts', 'bob.ts']],
 ])('uses %s names to find %i learners in %j', (scheme, length, names) => {
   const folder = createTempDir(Object.fromEntries(names.map((name) => [name, ''])))
@@ -80,8 +85,39 @@ it('stops at an export that only mostly fits a platform, unless the report has i
 
 it("doesn't take one late numbered file for a Canvas export", async () => {
   const cwd = createTempDir({ 'in/lab_1_7_a.ts': '', 'in/lab_1_8_a.ts': '', 'late/lab_1_9_a.ts': '' })
-  for (const folder of ['in', 'late']) await runWorkbench(['class', folder, '--task', '0.1'], { cwd })
+  for (const args of ['in --naming plain', 'late']) await runWorkbench(`class ${args} --task 0.1`, { cwd })
   expect(listStudents(cwd)).toEqual(['lab_1_7_a', 'lab_1_8_a', 'lab_1_9_a'])
+})
+
+it.each([
+  ['in/lab_1_7_a.ts', 'in/lab_1_8_b.ts', 'ambiguous-naming', '--naming plain', 2],
+  ['in/ada_1_7_a.ts', 'in/ada_1_8_b.ts', 'ambiguous-naming', '--naming canvas', 1],
+  ['old/ada_1_7_a.ts', 'in/ada_1_8_b.ts', 'ambiguous-naming', '--naming canvas', 1],
+  ['in/bob.ts', 'in/bob (1).ts', 'ambiguous-learner', '--naming plain', 2],
+  ['old/hw1-ada/a.ts', 'in/ada/a.ts', 'ambiguous-learner', '--assignment hw1', 1],
+  ['old/ann/a.ts', 'in/mary-ann/a.ts', 'ambiguous-learner', '--naming plain', 2],
+])('asks whether %s and %s are one learner', async (first, second, errorCode, answer, count) => {
+  const cwd = createTempDir({ [first]: '', [second]: '' })
+  if (first.startsWith('old')) await runWorkbench('class old --task 0.1', { cwd })
+  await expectUsageError('class in --task 0.1', errorCode, cwd)
+  expect((await runWorkbench(`class in --task 0.1 ${answer}`, { cwd })).code).toBe(0)
+  expect(listStudents(cwd)).toHaveLength(count)
+})
+
+it("doesn't trust a lone Canvas learner in the report, and warns once it's a phantom", async () => {
+  const cwd = createTempDir({ 'in/lab_1_7_a.ts': '', 'in/lab_1_8_b.ts': '' })
+  expect((await gradeEcho(cwd, '--naming', 'canvas')).stderr).not.toContain('"lab"')
+  expect((await gradeEcho(cwd)).errorCode).toBe('ambiguous-naming')
+  expect((await gradeEcho(cwd, '--naming', 'plain')).stderr).toContain('"lab"')
+})
+
+it("withholds a zero until the report grades the task that a learner's only program is named after", async () => {
+  const cwd = createTempDir({ 'in/ada/1.1.ts': '', 'in/ada/vitest.config.mjs': '' })
+  const { verdicts, stdout } = await gradeEcho(cwd)
+  expect(verdicts).toEqual({ ada: 'refused' })
+  expect(stdout).not.toContain('vitest.config.mjs')
+  await gradeClass(cwd, ['--task', '1.1'])
+  expect((await gradeEcho(cwd)).rows[0]).toMatchObject({ task: '0.1', verdict: 'missing' })
 })
 
 it('matches Classroom learners in any folder, in a report from 1.0.0 too', async () => {

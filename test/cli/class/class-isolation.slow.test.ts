@@ -117,7 +117,8 @@ it("allows imports of a learner's helpers and packages, but not of other submiss
   const learnersWith = (verdict: string) =>
     rows.filter((row) => row.verdict === verdict).map((row) => row.learner)
   expect(learnersWith('passed')).toEqual(['ada', 'grace', 'joan', 'shared'])
-  expect(learnersWith('build-error')).toEqual(['ad', 'flat', 'installed', 'mapped', 'ours'])
+  expect(learnersWith('refused')).toEqual(['ad', 'flat', 'installed', 'mapped'])
+  expect(learnersWith('build-error')).toEqual(['ours'])
 })
 
 it.runIf(process.platform === 'linux')('keeps grading after a submission exhausts the bundler', async () => {

@@ -15,7 +15,7 @@ const workspace = {
   [taskFile]: echoStub,
   '1-naive-broadcast/1-basic-broadcast.ts': broadcastStub,
 }
-const strays = { '.DS_Store': 'x', 'notes.md': passing, 'node_modules/x/echo.js': passing, '1.2.ts': failing }
+const strays = { '.DS_Store': 'x', 'notes.md': passing, 'node_modules/x/echo.js': passing }
 const places = [
   '0.1 (1).ts',
   '0-warm-up/1-echo (1).ts',
@@ -53,5 +53,7 @@ export function layOut(
     // The test's machine can't run Go or Python, so any text stands for a correct program.
     misplaced: { ...(hasDraft && { [file]: failing }), [place]: /\.(go|py)$/.test(place) ? 'junk' : passing },
   }[program]
-  return { ...(isWorkspace && workspace), ...(hasStrays && strays), ...work }
+  // Without a program for 0.1, this one could be a misnamed answer.
+  const otherTask = hasStrays && program !== 'notes' && { '1.2.ts': failing }
+  return { ...otherTask, ...(isWorkspace && workspace), ...(hasStrays && strays), ...work }
 }

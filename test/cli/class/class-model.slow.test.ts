@@ -6,7 +6,6 @@ import fc from 'fast-check'
 import { zipSync } from 'fflate'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { WorkerLauncher, type WorkerResult } from '../../../lib/classroom/worker-launcher.ts'
-import { addFiles } from '../../course/track/exercises.ts'
 import { run } from '../harness/main.ts'
 import { createTempDir } from '../workbench.ts'
 import { readCsv } from './class-fixtures.ts'
@@ -45,13 +44,11 @@ type Options = { points: number | undefined; stopAt: number | undefined }
 const listSubmissions = ({ folder, work }: Export) => work.map(([id, program]) => ({ id, program, folder }))
 
 const folderNames = { 'on-time': 'hw-submissions', late: 'late' }
-/** One numbered file alone can't be told from a Canvas export. */
-const classmate = 'lab_1_999_work.zip'
+const namingOptions = { moodle: '', classroom: '', canvas: ' --naming canvas', numbered: ' --naming plain' }
 
 function writeExport(model: Model, { cwd, platform }: Real, next: Export): void {
   const folder = join(cwd, folderNames[next.folder])
   rmSync(folder, { recursive: true, force: true })
-  if (platform === 'numbered') addFiles(folder, { [classmate]: '' })
   for (const [id, program, layout] of next.work) {
     const prefix = {
       moodle: `${names[id]}_${id}_assignsubmission_file/`,
@@ -95,8 +92,8 @@ async function runClass({ cwd }: Real, args: string, { points, stopAt }: Options
   return true
 }
 
-const gradeArgs = (folder: Folder, { tasks }: Real) =>
-  `${folderNames[folder]} --task ${tasks} --seed 7 --jobs 1`
+const gradeArgs = (folder: Folder, { tasks, platform }: Real) =>
+  `${folderNames[folder]} --task ${tasks} --seed 7 --jobs 1${namingOptions[platform]}`
 
 async function grade(model: Model, real: Real, graded: Export, options: Options): Promise<void> {
   const isFinished = await runClass(real, `${gradeArgs(graded.folder, real)} --report out`, options)
@@ -125,7 +122,7 @@ function listAllowedCells({ reported, uncertain, points = 1 }: Model, id: Id): s
 }
 
 function checkGradebook(model: Model, { cwd, platform }: Real): void {
-  const rows = readCsv(cwd, 'out/gradebook.csv').filter(({ Student }) => `${Student}.zip` !== classmate)
+  const rows = readCsv(cwd, 'out/gradebook.csv')
   const ids = rows.map(({ ID, Student }) => Number(ID || Student?.match(/\d{3}/)?.[0]) as Id)
   expect(ids).toEqual(expect.arrayContaining(model.reported.map(({ id }) => id)))
   expect(new Set(ids).size).toBe(ids.length)
@@ -244,8 +241,7 @@ const merge = anyOptions.map((options) =>
     async (model, real) => {
       const isFinished = await runClass(real, 'merge s1 s2 --report out', options)
       // A merge verifies each learner's attempts before it writes anything.
-      const learnerCount =
-        new Set(model.sharded.map(({ id }) => id)).size + Number(real.platform === 'numbered')
+      const learnerCount = new Set(model.sharded.map(({ id }) => id)).size
       if (!isFinished && (options.stopAt as number) <= learnerCount) return
       model.points = options.points ?? model.shardRun?.points ?? model.points ?? model.shardPoints
       const merged = model.sharded.map((one) => ({

@@ -24,6 +24,11 @@ export const classCommand = {
       flags: '--map <csv>',
       help: '"learner,task,file" rows for files that can\'t be identified by name',
     },
+    naming: {
+      flags: '--naming <scheme>',
+      help: 'how to read ambiguous names',
+      choices: ['canvas', 'plain'],
+    },
     worksheets: {
       flags: '--worksheet <csv...>',
       help: "Moodle's grading worksheets, to match learners across assignments",

@@ -41,6 +41,7 @@ export async function gradeIntoReport(
     mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
     emails: readWorksheets(worksheets.map((file) => resolve(cwd, file))),
     assignments: options.assignments,
+    naming: options.naming,
     points: parsePoints(points, findTask),
     shard: shard === undefined ? undefined : parseShard(shard),
     cpuSeconds: cpuLimit,

@@ -1,6 +1,7 @@
 import { join, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { parsePoints } from '../../../classroom/gradebook/gradebook.ts'
+import { listPhantoms } from '../../../classroom/intake/export-names.ts'
 import { readWorksheets } from '../../../classroom/intake/worksheet.ts'
 import { mergeShards } from '../../../classroom/merge.ts'
 import type { ClassManifest } from '../../../classroom/records/records.ts'
@@ -45,8 +46,6 @@ async function gradeFolder(invocation: ClassInvocation): Promise<number> {
   const report = await openReport(context, options.report)
   const { manifest, hasBroken } = await gradeIntoReport(invocation, report, 'class')
   const exitCode = await publish(report, manifest, context)
-  if (options.seed === undefined)
-    context.print('This run used the seed that learners practice with. Choose your own with --seed.')
   // The recipes skip the merge if a shard fails, so a gap that an earlier run left doesn't fail one.
   return manifest.shard && !hasBroken ? 0 : exitCode
 }
@@ -74,6 +73,10 @@ async function publish(report: ReportFolder, manifest: ClassManifest, context: C
   if (goCount > 0)
     context.notify(
       `Warning: the gradebook is blank for ${pluralize(goCount, 'Go submission')}, because the grading machine lacks a working Go (https://go.dev/dl) or a module. The report says which. Install it and grade again.`,
+    )
+  for (const name of listPhantoms(manifest.entries))
+    context.notify(
+      `Warning: "${name}" may not be a learner, because the report also has a row for each of that name's files. To remove the wrong rows, grade each export into a new report folder.`,
     )
   return kinds.includes('broke') ? 3 : 0
 }

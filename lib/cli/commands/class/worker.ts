@@ -11,6 +11,7 @@ import { renderReportSection } from '../../../render/html/report-section.tsx'
 import { loadGrader } from '../../../rules/grader/load-grader.ts'
 import { bundleProgram } from '../../../runtime/build/bundle.ts'
 import { confineImports } from '../../../runtime/isolation/confine-imports.ts'
+import type { BuildError } from '../../../runtime/program/source-location.ts'
 import { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
 
 async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> {
@@ -22,6 +23,8 @@ async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> 
     ? await (await import('../../../runtime/isolation/go-build.ts')).buildSubmittedGo(file, root, onRead)
     : await bundleProgram(file, confineImports(root, onRead))
   if (bundled.kind === 'missing-modules' || bundled.kind === 'disk-full') return bundled
+  if (bundled.kind === 'missing-file' || (bundled.kind === 'build-error' && lacksImport(bundled.error)))
+    return { kind: 'missing-file', detail: toDetail(bundled.error) }
   const task = allTasks(loadTrack()).find(({ number }) => number === job.task)
   if (task === undefined) throw new Error(`there is no task ${job.task}`)
   const grader = await loadGrader(findPackageRoot(), task)
@@ -41,11 +44,17 @@ async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> 
   return { kind: 'graded', report, section, match, inputs: [...inputs] }
 }
 
+/** Whether another upload could supply the import: it's a relative path or a package, not a URL or an absolute path. */
+const lacksImport = ({ unresolvedImport, isUnsupported }: BuildError) =>
+  unresolvedImport !== undefined && !isUnsupported && !/^(\w+:|\/)/.test(unresolvedImport)
+
+const toDetail = ({ message }: { message: string }) => message.trim().replace(/\s+/g, ' ').slice(0, 500)
+
 const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1, { isolatesNodes: true })
 const reply = await gradeJob(JSON.parse(process.argv[2] ?? ''), sandbox).catch(
   (error: Error): WorkerReply => ({
     kind: 'failed',
-    detail: error.message.trim().replace(/\s+/g, ' ').slice(0, 500),
+    detail: toDetail(error),
   }),
 )
 sandbox.close()
