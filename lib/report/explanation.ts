@@ -1,108 +1,131 @@
-import type { StateComparison } from '../rules/checks/state-comparison.ts'
-import type { Value } from '../simulator/protocol/message.ts'
+import { z } from 'zod'
+import { comparison } from './rule-schemas.ts'
+import { count, flag, string, strings, time, value } from './schema-fields.ts'
 
 /**
  * One failure, ready to draw. Everything in it comes from one run. The terminal, print and HTML renderers lay it out,
  * and never select, rank or reword. Times are in simulated ms.
  */
-export type Explanation = {
-  /** The failed check's name, and what went wrong. */
-  title: string
-  headline: string
-  /** Set if the check is a star, which doesn't fail the task. */
-  isStar: boolean
-  picture: Picture
-  /** In time order. There's at least one. */
-  events: ExplainedEvent[]
-  /** The index of the event whose code is the most likely to hold the bug. */
-  opensOn: number
-  cause?: { title: string; fix: string; observed: string } | undefined
-}
-
-export type Picture =
-  /** The events themselves, on a lifeline for each of `nodes`. `outcome` is what they had when the check failed. */
-  | { kind: 'sequence'; nodes: string[]; outcome?: { at: number; states: NodeOutcome[] } | undefined }
-  /** When `value`, written at `from`, reached each node. */
-  | {
-      kind: 'spread'
-      value: Value
-      from: number
-      to: number
-      limitAt?: number | undefined
-      rows: SpreadRow[]
-      partitions: { from: number; to: number }[]
-    }
-  /** `caption` says exactly which messages were counted. */
-  | { kind: 'tally'; caption: string; unit: 'messages' | 'bytes'; rows: TallyRow[] }
-  | { kind: 'tree'; caption: string; rows: TreeRow[] }
-
-export type NodeOutcome = { node: string; text: string; isWrong: boolean }
-
+export type Explanation = z.infer<typeof explanationSchema>
+export type Picture = z.infer<typeof picture>
+export type NodeOutcome = z.infer<typeof nodeOutcome>
 /** A row for several nodes has the time of the last arrival. Without `arrivesAt`, the value never arrived. */
-export type SpreadRow = {
-  label: string
-  nodes: string[]
-  arrivesAt?: number | undefined
-  note: string
-  isWrong: boolean
-}
-
-export type TallyRow = { label: string; nodes: string[]; count: number; note: string }
-
+export type SpreadRow = z.infer<typeof spreadRow>
+export type TallyRow = z.infer<typeof tallyRow>
 /** A root or a node that has children. `path` continues through each only child, and `children` are its last node's. */
-export type TreeRow = { path: string[]; depth: number; children: string[]; note: string; isWrong: boolean }
-
-export type ExplainedEvent = {
-  at: number
-  /** The node that acted, or should have. */
-  node?: string | undefined
-  /** An index into `Trace.events`. A timer that sent nothing has none, and neither has something that didn't happen. */
-  eventId?: number | undefined
-  /** `missing` should have happened, and `note` is context. */
-  kind: 'message' | 'client' | 'timer' | 'fault' | 'missing' | 'note'
-  /** The event in a sentence or two. */
-  text: string
-  /** For a message between nodes. It takes the place of `text` on a diagram. */
-  arrow?: Arrow | undefined
-  changes: NodeChange[]
-  comparison?: StateComparison | undefined
-  /** Absent for a program that can't be instrumented, and until the instrumented rerun has finished. */
-  code?: CodeExcerpt | undefined
-}
-
+export type TreeRow = z.infer<typeof treeRow>
+export type ExplainedEvent = z.infer<typeof explainedEvent>
 /** A message that is `in-flight` arrives at a later event. `remark` is what the text says beyond the arrow. */
-export type Arrow = {
-  from: string
-  to: string
-  label: string
-  outcome: 'delivered' | 'in-flight' | 'dropped'
-  dropReason?: string | undefined
-  /** Set on the arrival of a message that an earlier event shows in flight. */
-  sentAt?: number | undefined
-  remark?: string | undefined
-}
-
+export type Arrow = z.infer<typeof arrow>
 /** A change to what a node's reads return, or to one of the program's variables. */
-export type NodeChange = { node: string; text: string; isVariable: boolean }
-
+export type NodeChange = z.infer<typeof nodeChange>
 /** One call into the program: at `node`, at time `at`, and triggered by `eventId`. `lines` are in source order. */
-export type CodeExcerpt = {
-  title: string
-  node: string
-  at: number
-  eventId?: number | undefined
-  lines: ExcerptLine[]
-}
+export type CodeExcerpt = z.infer<typeof codeExcerpt>
+export type ExcerptLine = z.infer<typeof excerptLine>
 
-export type ExcerptLine = {
+const interval = z.object({ from: time, to: time })
+const nodeOutcome = z.object({ node: string, text: string, isWrong: flag })
+const spreadRow = z.object({
+  label: string,
+  nodes: strings,
+  arrivesAt: time.optional(),
+  note: string,
+  isWrong: flag,
+})
+const tallyRow = z.object({ label: string, nodes: strings, count, note: string })
+const treeRow = z.object({ path: strings, depth: count, children: strings, note: string, isWrong: flag })
+
+const picture = z.discriminatedUnion('kind', [
+  /** The events themselves, on a lifeline for each of `nodes`. `outcome` is what they had when the check failed. */
+  z.object({
+    kind: z.literal('sequence'),
+    nodes: strings,
+    outcome: z.object({ at: time, states: z.array(nodeOutcome) }).optional(),
+  }),
+  /** When `value`, written at `from`, reached each node. */
+  interval.extend({
+    kind: z.literal('spread'),
+    value,
+    limitAt: time.optional(),
+    partitions: z.array(interval),
+    rows: z.array(spreadRow),
+  }),
+  /** `caption` says exactly which messages were counted. */
+  z.object({
+    kind: z.literal('tally'),
+    caption: string,
+    unit: z.enum(['messages', 'bytes']),
+    rows: z.array(tallyRow),
+  }),
+  z.object({
+    kind: z.literal('tree'),
+    caption: string,
+    rows: z.array(treeRow),
+  }),
+])
+
+const arrow = z.object({
+  from: string,
+  to: string,
+  label: string,
+  outcome: z.enum(['delivered', 'in-flight', 'dropped']),
+  dropReason: string.optional(),
+  /** Set on the arrival of a message that an earlier event shows in flight. */
+  sentAt: time.optional(),
+  remark: string.optional(),
+})
+
+const nodeChange = z.object({ node: string, text: string, isVariable: flag })
+
+const excerptLine = z.object({
   /** Relative to the graded file's folder. */
-  file: string
-  line: number
-  text: string
+  file: string,
+  line: count,
+  text: string,
   /** Whether the call executed this line. The others are there because the call depends on them. */
-  hasRun: boolean
+  hasRun: flag,
   /** What the line did or read, such as "removed 7 from outbox". */
-  notes: string[]
+  notes: strings,
   /** A view with room for n lines shows the ranks below n. Rank 0 is the line to open an editor at. */
-  rank: number
-}
+  rank: count,
+})
+
+const codeExcerpt = z.object({
+  title: string,
+  node: string,
+  at: time,
+  eventId: count.optional(),
+  lines: z.array(excerptLine),
+})
+
+const explainedEvent = z.object({
+  at: time,
+  /** The node that acted, or should have. */
+  node: string.optional(),
+  /** An index into `Trace.events`. A timer that sent nothing has none, and neither has something that didn't happen. */
+  eventId: count.optional(),
+  /** `missing` should have happened, and `note` is context. */
+  kind: z.enum(['message', 'client', 'timer', 'fault', 'missing', 'note']),
+  /** The event in a sentence or two. */
+  text: string,
+  /** For a message between nodes. It takes the place of `text` on a diagram. */
+  arrow: arrow.optional(),
+  changes: z.array(nodeChange),
+  comparison: comparison.optional(),
+  /** Absent for a program that can't be instrumented, and until the instrumented rerun has finished. */
+  code: codeExcerpt.optional(),
+})
+
+export const explanationSchema = z.object({
+  /** The failed check's name, and what went wrong. */
+  title: string,
+  headline: string,
+  /** Set if the check is a star, which doesn't fail the task. */
+  isStar: flag,
+  picture,
+  /** In time order. There's at least one. */
+  events: z.array(explainedEvent).min(1),
+  /** The index of the event whose code is the most likely to hold the bug. */
+  opensOn: count,
+  cause: z.object({ title: string, fix: string, observed: string }).optional(),
+})

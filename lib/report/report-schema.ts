@@ -1,193 +1,70 @@
+// The definition of a report. Loading zod is slow, so code that doesn't read a saved report uses the types in report.ts.
+
 import { z } from 'zod'
+import { schemaFor } from '../common/schema-for.ts'
 import { maxStars } from '../course/workspace/journal.ts'
 import { pictureKinds } from '../rules/checks/finding.ts'
-import { type StateRow, stateReasons } from '../rules/checks/state-comparison.ts'
-import type { Step } from '../rules/checks/steps.ts'
-import type { Debrief } from '../rules/grader/lesson.ts'
-import { maxMs } from '../rules/scenarios/live-plan.ts'
-import type { ExplainedEvent, Explanation } from './explanation.ts'
-import type { CheckResult, Diagnosis, Report } from './report.ts'
+import type { UnsupportedFault } from '../runtime/process/unsupported-faults.ts'
+import type { RunSize } from '../simulator/trace/plan.ts'
+import { explanationSchema } from './explanation.ts'
+import { debrief, differences, step } from './rule-schemas.ts'
+import { count, string, strings, taskNumberSchema, time, value } from './schema-fields.ts'
 
-/** Makes a new field of the type a compile error until the schema has it too. */
-type Fields<Type> = Record<keyof Type, z.ZodType>
-
-const string = z.string()
-const strings = z.array(string)
-const count = z.int().min(0)
-const exerciseCost = z.object({ msgsPerOp: z.number(), medianMs: z.number(), maxMs: z.number() })
-const time = z.number().min(0).max(maxMs)
-const value = z.union([string, z.number()])
 const run = { scenario: string, seed: count }
-const runSize = z.object({ nodes: count, requests: count, faults: count, messages: count })
-
-export const taskNumberSchema = string.regex(/^\d{1,3}\.\d{1,3}$/)
-
-const stateRow = z.object({
-  role: z.enum(['had', 'received', 'expected', 'has', 'assigned']),
-  value: z.json().optional(),
-  vc: z.record(string, z.number()).optional(),
-  ts: z.number().optional(),
-  tsAbove: z.number().optional(),
-  clock: z.number().optional(),
-  node: string.optional(),
-  element: z.enum(['present', 'absent', 'add', 'remove']).optional(),
-  tag: z.object({ node: string, at: time }).optional(),
-  reason: z.enum(stateReasons).optional(),
-} satisfies Fields<StateRow>)
-
-const comparison = z.object({ node: string, subject: value, rows: z.array(stateRow) })
-
-const step = z.object({
-  kind: string,
-  text: string,
-  at: time,
-  eventId: count.optional(),
-  node: string.optional(),
-  link: z.object({ from: string, to: string }).optional(),
-  value: value.optional(),
-  isCause: z.literal(true).optional(),
-  comparison: comparison.optional(),
-  passesIf: z.enum(['delivered', 'lost', 'removed']).optional(),
-} satisfies Fields<Step>)
+const runSize = schemaFor<RunSize>()(
+  z.object({ nodes: count, requests: count, faults: count, messages: count }),
+)
 
 const check = z.object({
   id: string,
   name: string,
   status: z.enum(['passed', 'failed', 'skipped']),
+  /** False for a star, which never fails the task. */
   required: z.boolean(),
+  /** Set on a skipped check that never applies to this kind of program, and so doesn't prevent a pass. */
   notApplicable: z.literal(true).optional(),
+  /** The rule that a failed check enforces, quoted from the task description. */
   rule: string.optional(),
   message: string,
+  /** From a failed check's `Violation`. */
   reason: string.optional(),
   value: value.optional(),
   nodes: z.array(string).optional(),
   replyField: string.optional(),
   winners: z.array(value).optional(),
   steps: z.array(step).optional(),
+  /** From a failed check's definition. */
   picture: z.enum(pictureKinds).optional(),
+  /** Set if the failed check is a traffic rule. A rule that counts something has both numbers. */
   traffic: z.object({ measured: z.number().optional(), limit: z.number().optional() }).optional(),
+  /** The smallest failing run. */
   scenario: string.optional(),
   seed: count.optional(),
+  /** The run's size before shrinking, if it was shrunk. */
   shrunkFrom: runSize.optional(),
+  /** Set if a limit run failed. Durations are in seconds. */
   threshold: z.object({ quantity: string, failsWith: count, passesWith: count.optional() }).optional(),
   size: runSize.optional(),
+  /** The ID to pass to `workbench replay`. */
   replay: string.optional(),
+  /** When the run first broke the rule, in simulated ms. */
   at: time.optional(),
-} satisfies Fields<CheckResult>)
-
-const [flag, interval] = [z.boolean(), z.object({ from: time, to: time })]
-
-const picture = z.discriminatedUnion('kind', [
-  z.object({
-    kind: z.literal('sequence'),
-    nodes: strings,
-    outcome: z
-      .object({ at: time, states: z.array(z.object({ node: string, text: string, isWrong: flag })) })
-      .optional(),
-  }),
-  interval.extend({
-    kind: z.literal('spread'),
-    value,
-    limitAt: time.optional(),
-    partitions: z.array(interval),
-    rows: z.array(
-      z.object({ label: string, nodes: strings, arrivesAt: time.optional(), note: string, isWrong: flag }),
-    ),
-  }),
-  z.object({
-    kind: z.literal('tally'),
-    caption: string,
-    unit: z.enum(['messages', 'bytes']),
-    rows: z.array(z.object({ label: string, nodes: strings, count, note: string })),
-  }),
-  z.object({
-    kind: z.literal('tree'),
-    caption: string,
-    rows: z.array(z.object({ path: strings, depth: count, children: strings, note: string, isWrong: flag })),
-  }),
-])
-
-const explainedEvent = z.object({
-  at: time,
-  node: string.optional(),
-  eventId: count.optional(),
-  kind: z.enum(['message', 'client', 'timer', 'fault', 'missing', 'note']),
-  text: string,
-  arrow: z
-    .object({
-      from: string,
-      to: string,
-      label: string,
-      outcome: z.enum(['delivered', 'in-flight', 'dropped']),
-      dropReason: string.optional(),
-      sentAt: time.optional(),
-      remark: string.optional(),
-    })
-    .optional(),
-  changes: z.array(z.object({ node: string, text: string, isVariable: flag })),
-  comparison: comparison.optional(),
-  code: z
-    .object({
-      title: string,
-      node: string,
-      at: time,
-      eventId: count.optional(),
-      lines: z.array(
-        z.object({ file: string, line: count, text: string, hasRun: flag, notes: strings, rank: count }),
-      ),
-    })
-    .optional(),
-} satisfies Fields<ExplainedEvent>)
-
-const explanation = z.object({
-  title: string,
-  headline: string,
-  isStar: flag,
-  picture,
-  events: z.array(explainedEvent).min(1),
-  opensOn: count,
-  cause: z.object({ title: string, fix: string, observed: string }).optional(),
-} satisfies Fields<Explanation>)
+})
 
 const diagnosis = z.object({
   slug: string,
   title: string,
+  /** What was observed, and the trace events that show it. */
   evidence: string,
   eventIds: z.array(count).optional(),
   cause: string,
   fix: string,
+  /** The ID of the failed check that it explains. Absent if it explains a fatal error. */
   check: string.optional(),
+  /** The run of that failure. */
   ...run,
   size: runSize,
-} satisfies Fields<Diagnosis>)
-
-const table = z.object({
-  columns: z.array(z.object({ heading: string, unit: z.enum(['ms', 'bytes', 'fraction']).optional() })),
-  rows: z.array(z.array(value.nullable())),
 })
-
-const axis = z.object({ column: count, limit: z.number().positive() })
-const plot = z.object({ x: axis, y: axis }).optional()
-
-const debrief = z.object({
-  findings: z.discriminatedUnion('kind', [
-    z.object({
-      kind: z.literal('measured'),
-      summary: string,
-      table,
-      plot,
-      limitation: string,
-      demo: z.literal('lost-write').optional(),
-    }),
-    z.object({ kind: z.literal('unmeasured'), reason: string }),
-  ]),
-  question: string,
-  challenge: string.optional(),
-  rematch: z.object({ task: taskNumberSchema, isBroken: flag, outcome: string }).optional(),
-  isComparable: z.boolean(),
-  completesTrack: z.boolean(),
-  next: z.object({ number: taskNumberSchema, title: string }).optional(),
-} satisfies Fields<Debrief>)
 
 const search = z.discriminatedUnion('kind', [
   z.object({
@@ -199,17 +76,24 @@ const search = z.discriminatedUnion('kind', [
     messagesPerLink: count,
   }),
   z.object({ kind: z.literal('too-many-schedules') }),
+  /** One schedule hit a limit before any check had failed. */
   z.object({ kind: z.literal('too-heavy') }),
+  /** The search hung, ran out of memory or met an unhandled rejection, in an unknown schedule. */
   z.object({ kind: z.literal('crashed'), detail: string }),
 ])
 
-const uninjectedFaults = z.array(z.enum(['pause', 'clock-skew', 'crash-after-sending']))
+const uninjectedFaults = schemaFor<UnsupportedFault[]>()(
+  z.array(z.enum(['pause', 'clock-skew', 'crash-after-sending'])),
+)
 
 /** Every renderer can handle a report that this accepts. It doesn't limit the length of strings or arrays. */
 export const reportSchema = z.object({
+  /** Task number, such as "1.1". */
   task: taskNumberSchema,
   slug: string,
+  /** Absolute path of the graded file. */
   file: string.regex(/^[^\0]*$/),
+  /** Detects whether the program has changed since it was graded; see `hashBundle`. */
   programHash: string,
   verdict: z.enum([
     'passed',
@@ -219,46 +103,44 @@ export const reportSchema = z.object({
     'stuck',
     'out-of-memory',
     'budget-exceeded',
+    /** No required check failed, but a run was too heavy to finish. */
     'inconclusive',
   ]),
+  /** The build error or fatal error, with its location, or the limit that left no verdict. Empty for "passed" and "violated". */
   fatalError: string,
+  /** The error's line number in `file`, the code on that line, and a code frame around it. */
   line: count.optional(),
   sourceLine: string.optional(),
   frame: string.optional(),
+  /** The run with the fatal error. `circumstances` comes from `describeExitContext`. */
   endedIn: z.object({ ...run, replay: string.optional(), circumstances: strings }).optional(),
+  /** Set if the fatal error is a limit of the sandbox, so that the program may be correct. */
   isUnsupported: z.literal(true).optional(),
   stars: count.max(maxStars),
+  /** Set if only one run was graded, so that a pass says nothing about the task. */
   isReplay: z.literal(true).optional(),
+  /** Set if the file is the unedited stub, so that its failures mean only that the task isn't started. */
   isStub: z.literal(true).optional(),
+  /** Set for a stub if the learner has passed the task in another language, with this Go file or `--bin` command. */
   passedWith: z.string().optional(),
+  /** 0 if timing was omitted to keep the report reproducible. */
   durationMs: time,
+  /** Set for real-time grading: how many of the task's scenarios ran. These runs can't be replayed. */
   realTime: z.object({ scenarios: count, of: count, uninjectedFaults }).optional(),
+  /** In declaration order. */
   checks: z.array(check),
-  explanation: explanation.optional(),
+  /** Explains the first failed check, unless there's a fatal error. */
+  explanation: explanationSchema.optional(),
+  /** At most one: the likely cause of the fatal error or, without one, of the first failed check. */
   mistakes: z.array(diagnosis),
-  differences: z
-    .object({
-      exercise: string,
-      rules: z.array(z.object({ id: string, message: string })),
-      isCorrect: z.boolean(),
-      budgets: z.array(exerciseCost.extend({ name: string })).optional(),
-      cost: exerciseCost.optional(),
-      failedNemesis: string.optional(),
-      otherFailure: string.optional(),
-      test: z.object({
-        workload: string,
-        nodeCount: count.optional(),
-        timeLimit: count,
-        rate: count,
-        latency: count.optional(),
-        nemesis: string.optional(),
-      }),
-      commandLine: strings.optional(),
-    })
+  /** Set for a stdin/stdout node whose first failure breaks a rule that the original Maelstrom exercise doesn't have. */
+  differences: differences
     .optional()
     // A grade that an earlier version saved must stay readable, and it doesn't depend on this.
     .catch(undefined),
+  /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every run that a pass takes. */
   overBudget: z.object({ isCorrect: z.boolean() }).optional(),
+  /** Observations that don't affect the verdict. */
   notes: z
     .array(
       z.object({
@@ -275,8 +157,11 @@ export const reportSchema = z.object({
       }),
     )
     .optional(),
+  /** Set if the schedule search ran and found no counterexample. */
   search: search.optional(),
   metrics: z.record(string, z.number()),
+  /** The run that `metrics` describes. */
   measured: z.object(run).optional(),
+  /** Set after a pass, if the caller asked for one. */
   debrief: debrief.optional(),
-} satisfies Fields<Report>) as z.ZodType<Report>
+})

@@ -2,54 +2,23 @@
 // wait for zod to load.
 
 import { statSync } from 'node:fs'
-import { z } from 'zod'
+import type { z } from 'zod'
 import type { Task } from '../course/track/task.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import { readRun } from '../course/workspace/runs.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import { statePath, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
-import { planSchema } from '../playground/play/plan-schema.ts'
-import type { Report } from '../report/report.ts'
-import { reportSchema } from '../report/report-schema.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { runBundle } from '../rules/grader/run-plans.ts'
 import { bundleProgram } from '../runtime/build/bundle.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
-import {
-  findWorkspaceForRuns,
-  getResultKey,
-  getRunKey,
-  hashBuild,
-  hashTrace,
-  type SavedFeaturedRun,
-} from './saved-runs.ts'
+import { type SavedRun, savedResultSchema, savedRunSchema } from './saved-run-schemas.ts'
+import { findWorkspaceForRuns, getResultKey, getRunKey, hashBuild, hashTrace } from './saved-runs.ts'
 
 /** `run` is undefined if the program didn't build. */
-export type SavedResult = { report: Report; run?: SavedFeaturedRun | undefined }
-
-const [string, strings] = [z.string(), z.array(z.string())]
-const sourceMapSchema = z.object({
-  sources: strings,
-  sourcesContent: strings,
-  names: strings,
-  mappings: string,
-})
-const savedRunSchema = z.object({ plan: planSchema, programHash: string })
-const savedResultSchema = z.object({
-  report: reportSchema,
-  run: z
-    .object({
-      plan: planSchema,
-      traceHash: string,
-      buildHash: string,
-      build: z.object({ code: string, sourceMap: sourceMapSchema }).optional(),
-    })
-    .optional(),
-})
-
-type SavedRun = z.infer<typeof savedRunSchema>
+export type SavedResult = z.infer<typeof savedResultSchema>
 
 export function loadSavedRun(
   submission: TaskSubmission,
@@ -64,9 +33,7 @@ export function loadSavedRun(
 
 /** Loads the task's latest report. */
 export function loadLastResult(task: Task, workspace: Workspace): SavedResult | undefined {
-  const saved = validate(savedResultSchema, readRun(workspace, getResultKey(task.number))) as
-    | SavedResult
-    | undefined
+  const saved = validate(savedResultSchema, readRun(workspace, getResultKey(task.number)))
   if (saved?.report.task !== task.number) return undefined
   // The saved path is stale if the workspace has moved.
   return { ...saved, report: { ...saved.report, file: taskFilePath(workspace, task) } }

@@ -1,6 +1,7 @@
 // Runs are deterministic, and a trace can take 100 MB, so this saves only what reproduces a run.
 
 import { createHash } from 'node:crypto'
+import type { z } from 'zod'
 import { UserError } from '../common/user-error.ts'
 import { locateWorkspace } from '../course/workspace/find.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
@@ -10,17 +11,8 @@ import type { Workspace } from '../course/workspace/workspace.ts'
 import type { GradeResult } from '../grading/grade/result.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
-import type { Plan } from '../simulator/trace/plan.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
-
-/** The run that a saved report displays. The hashes tell whether a later run is the same one. */
-export type SavedFeaturedRun = {
-  plan: Plan
-  traceHash: string
-  buildHash: string
-  /** Omitted if imported packages make it large. The run then lasts only until the learner edits the program. */
-  build?: Build | undefined
-}
+import type { SavedFeaturedRun, SavedRun, savedResultSchema } from './saved-run-schemas.ts'
 
 /** Has no path, so it stays valid if the workspace moves. */
 type Build = Omit<Bundle, 'file'>
@@ -45,10 +37,13 @@ export function saveRuns(submission: TaskSubmission, result: GradeResult, sessio
   if (featuredRun) plans.set(runIdForPlan(report.task, featuredRun.plan), featuredRun.plan)
   try {
     for (const [id, plan] of plans)
-      saveRun(workspace, getRunKey(id, submission), { plan, programHash: report.programHash })
+      saveRun(workspace, getRunKey(id, submission), {
+        plan,
+        programHash: report.programHash,
+      } satisfies SavedRun)
     if (submission.workspace === undefined) return
     const run = featuredRun && bundle && toSavedFeaturedRun(featuredRun, bundle)
-    saveRun(workspace, getResultKey(report.task), { report, run })
+    saveRun(workspace, getResultKey(report.task), { report, run } satisfies z.infer<typeof savedResultSchema>)
   } catch (error) {
     // A failed save doesn't invalidate the verdict.
     if (!(error instanceof UserError)) throw error

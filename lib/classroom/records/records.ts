@@ -1,5 +1,6 @@
 import { z } from 'zod'
-import { reportSchema, taskNumberSchema } from '../../report/report-schema.ts'
+import { reportSchema } from '../../report/report-schema.ts'
+import { taskNumberSchema } from '../../report/schema-fields.ts'
 import { shippedMatchSchema } from '../copies/shipped-match.ts'
 import { skipReasons } from './skipped.ts'
 

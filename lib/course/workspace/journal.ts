@@ -24,15 +24,15 @@ export type GradingAttempt = {
   stars: number
   seed: number
   /** The Go file or the `--bin` command, for display. Absent for the task's workspace file. */
-  program?: string
+  program?: string | undefined
   /** Whether grading left out some runs or checks for that program. */
-  isPartial?: boolean
+  isPartial?: boolean | undefined
 }
 
 export type HintSeen = { task: string; at: string; level: number }
 
 /** A `challenge` entry without `isWin` may be a failed repair, so it cancels an earlier `repair` entry. */
-export type ChallengeSolved = { task: string; at: string; slug: string; isWin?: boolean }
+export type ChallengeSolved = { task: string; at: string; slug: string; isWin?: boolean | undefined }
 
 export type SolutionSeen = { task: string; at: string }
 
@@ -84,8 +84,7 @@ export function findJournalDamage(workspace: Workspace): JournalDamage | undefin
 function isDamaged(line: string): boolean {
   if (line.trim() === '') return false
   const { kind } = parseFields(line)
-  const isFromNewerVersion =
-    typeof kind === 'string' && !['attempt', 'hint', 'solution', 'challenge', 'repair'].includes(kind)
+  const isFromNewerVersion = typeof kind === 'string' && !isKnownKind(kind)
   return !isFromNewerVersion && parseEntry(line) === undefined
 }
 
@@ -112,14 +111,30 @@ function endsMidLine(file: number): boolean {
   return last.toString() !== '\n'
 }
 
+const knownKinds: Record<JournalEntry['kind'], true> = {
+  attempt: true,
+  hint: true,
+  solution: true,
+  challenge: true,
+  repair: true,
+}
+
+const isKnownKind = (kind: unknown): kind is JournalEntry['kind'] =>
+  typeof kind === 'string' && Object.hasOwn(knownKinds, kind)
+
+/** Makes a new optional field a compile error until it's parsed. Most commands read the journal, and zod is slow to load. */
+type WithEveryField<Entry> = Entry extends unknown ? Entry & Record<keyof Entry, unknown> : never
+
 /** Returns undefined for a malformed line or an unknown kind of entry. */
-function parseEntry(line: string): JournalEntry | undefined {
+function parseEntry(line: string): WithEveryField<JournalEntry> | undefined {
   const { kind, task, at, verdict, stars, seed, level, slug, isWin, program, isPartial } = parseFields(line)
   if (typeof task !== 'string' || !/^\d+\.\d+$/.test(task) || typeof at !== 'string') return undefined
+  if (!isKnownKind(kind)) return undefined
   switch (kind) {
     case 'attempt':
       if (typeof verdict !== 'string' || !isStarCount(stars) || typeof seed !== 'number') return undefined
-      if (typeof program !== 'string') return { kind, task, at, verdict, stars, seed }
+      if (typeof program !== 'string')
+        return { kind, task, at, verdict, stars, seed, program: undefined, isPartial: undefined }
       return { kind, task, at, verdict, stars, seed, program, isPartial: isPartial === true }
     case 'hint':
       return isNonNegativeInteger(level) ? { kind, task, at, level } : undefined
@@ -129,7 +144,7 @@ function parseEntry(line: string): JournalEntry | undefined {
     case 'solution':
       return { kind, task, at }
     default:
-      return undefined
+      return kind satisfies never
   }
 }
 

@@ -68,7 +68,10 @@ export async function gradeInRealTime(
   }
 }
 
-function omitReplayId<Run extends { replay?: string }>({ replay: _, ...run }: Run): Omit<Run, 'replay'> {
+function omitReplayId<Run extends { replay?: string | undefined }>({
+  replay: _,
+  ...run
+}: Run): Omit<Run, 'replay'> {
   return run
 }
 

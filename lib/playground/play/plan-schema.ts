@@ -3,6 +3,7 @@
 
 import { z } from 'zod'
 import { formatValue } from '../../common/format.ts'
+import { schemaFor } from '../../common/schema-for.ts'
 import { quantities } from '../../course/track/limits.ts'
 import { maxMs } from '../../rules/scenarios/live-plan.ts'
 import { fieldKindNames } from '../../simulator/protocol/contract.ts'
@@ -132,7 +133,7 @@ const replicaRules = z.object({
   convergeWithinMs: time,
   convergesByEnd: z.boolean(),
   latency: z.strictObject({ maxMs: time, medianMs: time.optional(), from: time.optional() }),
-} satisfies Record<keyof NonNullable<Plan['expects']>, z.ZodType>)
+})
 
 function createPlanSchema(nodes: string[]) {
   const known = new Set(nodes)
@@ -150,8 +151,7 @@ function createPlanSchema(nodes: string[]) {
     isTraffic: z.boolean().optional(),
   })
   const poll = z.strictObject({ from: time, everyMs: time.min(1), rounds: z.array(z.array(body)).min(1) })
-  // `satisfies` makes a new field of Plan a type error here.
-  return z.strictObject({
+  const plan = z.strictObject({
     scenario: z.string().regex(/^[a-z0-9-]{1,80}$/, 'expected a name such as "playground"'),
     seed: count,
     limit: z.strictObject({ quantity: z.enum(Object.keys(quantities)), amount: z.int().min(1) }).optional(),
@@ -185,7 +185,9 @@ function createPlanSchema(nodes: string[]) {
     expects: replicaRules.partial().optional(),
     contract: z.record(label, z.record(label, z.enum(fieldKindNames))),
     caps: caps.partial().optional(),
-  } satisfies Record<keyof Plan, z.ZodType>)
+  })
+  // Both kinds of observer share one schema, in which `keys` is optional, so that an error can name its field.
+  return schemaFor<Plan | { observe: { keys: undefined } }>()(plan)
 }
 
 export const planSchema = z.custom<Plan>((plan) => findPlanIssue(plan) === undefined)
