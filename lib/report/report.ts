@@ -29,8 +29,7 @@ export type RunOutcome =
 
 /** The failure that every view leads with, and that `explanation` is about. There's none after a fatal error. */
 export function findLeadingCheck(report: Report): CheckResult | undefined {
-  const failed = report.fatalError === '' ? failedChecks(report) : []
-  return failed.find(({ name }) => name === report.explanation?.title) ?? failed[0]
+  return report.fatalError === '' ? failedChecks(report)[0] : undefined
 }
 
 /** Excludes stars, which can't fail a task. Traffic rules come last, because correctness matters more. */

@@ -38,6 +38,7 @@ export const step = schemaFor<Step>()(
     isCause: z.literal(true).optional(),
     comparison: comparison.optional(),
     passesIf: z.enum(['delivered', 'lost', 'removed']).optional(),
+    restatesMessage: z.object({ value: value.optional() }).optional(),
   }),
 )
 

@@ -64,9 +64,13 @@ async function tryRematch(workspace: Workspace, grader: Grader, bundle: Bundle, 
     import('../playground/challenges/saved-attacks.ts'),
     import('../playground/challenges/search.ts'),
   ])
-  return playRematch(grader, createSimulator(sandbox, bundle), (id) => loadAttack(workspace, id)).catch(
-    () => undefined,
-  )
+  const rematch = await playRematch(grader, createSimulator(sandbox, bundle), (id) =>
+    loadAttack(workspace, id),
+  ).catch(() => undefined)
+  if (rematch === undefined) return undefined
+  const { task, verdict } = rematch
+  const isBroken = verdict.kind === 'won'
+  return { task, isBroken, outcome: isBroken ? verdict.symptom.message : verdict.reason }
 }
 
 /** Saves the failing runs and, for an edited workspace file or Go program, records the attempt. Throws a UserError if recording fails. */

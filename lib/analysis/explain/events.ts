@@ -29,7 +29,7 @@ const dropLabels: Record<EventOf<'drop'>['reason'], string> = {
 
 /** One of a check's steps as an event. `value` is what the failure is about. */
 export function describeStep(cited: Step, run: Run, value?: Value): ExplainedEvent {
-  const { at, eventId, comparison, passesIf } = cited
+  const { at, eventId, comparison, passesIf, restatesMessage } = cited
   const event = run.trace.events[eventId ?? -1]
   const text = passesIf ? `${cited.text} ${counterfactuals[passesIf]}` : cited.text
   const base = { at, node: cited.node, eventId, text, changes: [], comparison }
@@ -38,15 +38,9 @@ export function describeStep(cited: Step, run: Run, value?: Value): ExplainedEve
   if (!('message' in event)) return { ...base, kind: isFault(event) ? 'fault' : 'note' }
   if (isClient(event.src) || isClient(event.dest)) return { ...base, kind: 'client' }
   const message = run.index.sent[event.message] as SentMessage
-  // The arrow can stand in for a standard sentence, but not for a check's own words.
-  const standard = [
-    step.sent(message, cited.value),
-    step.received(message, cited.value),
-    event.kind === 'deliver' && step.delivered(event, message.event.body),
-  ]
-  const remark = standard.some((other) => other && other.text === cited.text)
-    ? passesIf && counterfactuals[passesIf]
-    : text
+  // The arrow can't stand in for a check's own words, or for a quote of something other than the step's value.
+  const isRedundant = restatesMessage !== undefined && restatesMessage.value === cited.value
+  const remark = isRedundant ? passesIf && counterfactuals[passesIf] : text
   const node = event.kind === 'deliver' ? event.dest : event.src
   return {
     ...base,

@@ -1,6 +1,6 @@
 // The stages that add to a report after its verdict is known.
 
-import { failedChecks } from '../../report/report.ts'
+import { findLeadingCheck } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { extraRequests, noServices, renamedReadField } from '../../rules/original-exercise/differences.ts'
@@ -18,9 +18,8 @@ export async function addExplanation(
   result: GradeResult,
 ): Promise<GradeResult> {
   const { report, bundle, featuredRun: trace } = result
-  if (trace === undefined || report.fatalError !== '') return result
-  const check = failedChecks(report).find(({ replay }) => replay === runIdForPlan(task.number, trace.plan))
-  if (check === undefined) return result
+  const check = findLeadingCheck(report)
+  if (trace === undefined || check?.replay !== runIdForPlan(task.number, trace.plan)) return result
   const { explainFailure, maxRecordedEvents } = await import('../../analysis/explain/explain.ts')
   const recorded =
     bundle &&

@@ -3,7 +3,7 @@ import type { Task } from '../../course/track/task.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import { type Execution, selectExecution } from '../../rules/grader/execution.ts'
 import type { Grader, Scenario } from '../../rules/grader/grader.ts'
-import type { PassedPrograms, Rematch } from '../../rules/grader/lesson.ts'
+import type { Debrief, PassedPrograms } from '../../rules/grader/lesson.ts'
 import type { PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { isLimitRun } from '../../rules/grader/planned-runs.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
@@ -46,7 +46,7 @@ export type GradeOptions = {
   /** If set, a pass gets a debrief, which may run these programs too. */
   passed?: PassedPrograms
   /** Replays the learner's attack on an earlier task, for the debrief. */
-  playRematch?: ((bundle: Bundle) => Promise<Rematch | undefined>) | undefined
+  playRematch?: ((bundle: Bundle) => Promise<Debrief['rematch']>) | undefined
 }
 
 /** What every stage of a grading shares. `grader` and `runs` are adapted to the way that the program runs. */

@@ -2,13 +2,16 @@ import { loadTrack } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
-import type { Rematch } from '../../rules/grader/lesson.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import type { ChallengeVerdict } from './judge.ts'
 import { requireChallenge } from './prepare.ts'
 import { getRecoveryMs } from './rules.ts'
 import type { ChallengeId } from './saved-attacks.ts'
 import { type ChallengeTarget, replayAttack } from './search.ts'
+
+/** What the learner's winning attack on the earlier `task` does to this program. */
+export type Rematch = { task: string; verdict: Extract<ChallengeVerdict, { kind: 'won' | 'survived' }> }
 
 /**
  * Replays the learner's attack on the first challenge in `grader.answers` that they've won. Returns undefined if there's none,
@@ -31,8 +34,7 @@ export async function playRematch(
       recoveryMs: Math.max(...[spec, ...(grader.challenges ?? [])].map(getRecoveryMs)),
     }
     const { verdict } = (await replayAttack({ grader, challenge, simulate }, saved)) ?? {}
-    if (verdict?.kind === 'won') return { task: id.task, isBroken: true, outcome: verdict.symptom.message }
-    if (verdict?.kind === 'survived') return { task: id.task, isBroken: false, outcome: verdict.reason }
+    if (verdict?.kind === 'won' || verdict?.kind === 'survived') return { task: id.task, verdict }
   }
   return undefined
 }

@@ -1,3 +1,4 @@
+import type { CheckResult } from '../../report/report.ts'
 import { Run } from '../../rules/checks/run.ts'
 import type { Attack, AttackStep, Challenge, MoveKind } from '../../rules/grader/challenge.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
@@ -39,8 +40,7 @@ export function createSimulator(
 export type PlayedAttack = { plan: Plan; verdict: ChallengeVerdict }
 
 export type ChallengeSearch =
-  /** `symptom` is a sentence. */
-  | { kind: 'found'; plan: Plan; par: number; symptom: string }
+  | { kind: 'found'; plan: Plan; par: number; symptom: CheckResult }
   /** This proves only that the attacks fail. `faults` are the kinds that they injected, and `longestMs` is simulated time. */
   | { kind: 'not-found'; attempts: number; faults: MoveKind[]; longestMs: number }
   /** The program threw, hung or hit a limit under an attack. */
@@ -52,14 +52,14 @@ export async function searchChallenge(
   attacks = target.challenge.attacks(createChallengePlan(target.grader, target.challenge).nodes),
 ): Promise<ChallengeSearch> {
   const tried: Plan[] = []
-  let best: { attack: Attack; plan: Plan; symptom: string } | undefined
+  let best: { attack: Attack; plan: Plan; symptom: CheckResult } | undefined
   for (const attack of attacks) {
     const { plan, verdict } = await playAttack(target, attack)
     tried.push(plan)
     // Each run of a program that hangs takes seconds.
     if (verdict.kind === 'stopped' && !best) return { kind: 'stopped', plan }
     if (verdict.kind === 'won' && (!best || verdict.moves < countMoves(best.plan)))
-      best = { attack, plan, symptom: verdict.symptom.message }
+      best = { attack, plan, symptom: verdict.symptom }
     if (best && (countMoves(best.plan) <= 1 || verdict.kind === 'stopped')) break
   }
   if (best === undefined) {
@@ -78,7 +78,7 @@ export async function searchChallenge(
     const attack: Attack = best.attack.filter((other) => other !== step)
     const { plan, verdict } = await playAttack(target, attack)
     if (verdict.kind === 'won' && verdict.moves <= countMoves(best.plan))
-      best = { attack, plan, symptom: verdict.symptom.message }
+      best = { attack, plan, symptom: verdict.symptom }
   }
   return { kind: 'found', plan: best.plan, par: countMoves(best.plan), symptom: best.symptom }
 }

@@ -127,12 +127,11 @@ function LikelyCause({
   return (
     <div className="cause">
       <h3>{`Likely cause: ${title}`}</h3>
-      {Object.entries({ Fix: fix, Observed: observed }).map(([label, text]) => (
-        <p key={label} className={label === 'Fix' ? undefined : 'aside'}>
-          <strong>{`${label}: `}</strong>
-          <Text>{text}</Text>
-        </p>
-      ))}
+      <Remark label="Fix" text={fix} />
+      <p className="aside">
+        <strong>Observed: </strong>
+        <Text>{observed}</Text>
+      </p>
       {slug && <Command label="More" command={formatMistakeCommand(slug)} />}
     </div>
   )

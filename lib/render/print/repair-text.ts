@@ -89,7 +89,7 @@ function describeSearch(search: ChallengeSearch | undefined): StepLine {
       return {
         status: 'failed',
         title: `Our search broke it ${describeMoveCount(search.par)}`,
-        detail: search.symptom,
+        detail: search.symptom.message,
       }
     case 'stopped':
       return { status: 'failed', title: 'It stopped with an error or hit a limit under one of our attacks' }

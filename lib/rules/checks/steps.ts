@@ -27,6 +27,11 @@ export type Step = {
   comparison?: StateComparison
   /** The run passes with this one change to the step's message or fault; see `addCounterfactual`. */
   passesIf?: 'delivered' | 'lost' | 'removed'
+  /**
+   * Set if `text` only says that a message, or this `value` in it, was sent or received, so that an arrow can replace it.
+   * Clear it if you change `text`. It's saved, but left out of `--json`.
+   */
+  restatesMessage?: { value?: Value | undefined } | undefined
 }
 
 type Subject = Pick<Step, 'node' | 'link' | 'value'>
@@ -105,15 +110,19 @@ export const step = {
       ({ reason }) => deliveries.length === 0 || reason === 'filter' || reason === 'unhandled',
     )
     const outcome = drop === undefined ? '' : ` ${describeDrop(drop, event.body)}`
-    return step.event(event, `${event.src} sent ${payload} to ${event.dest}.${outcome}`, value)
+    return restateMessage(event, `${event.src} sent ${payload} to ${event.dest}.${outcome}`, value)
   },
 
   /** A message's first delivery. Falls back to `sent` if it never arrived. A long message is quoted around `focus`. */
   received(message: SentMessage, value?: Value, focus?: ExcerptFocus): Step {
     const [delivery] = message.deliveries
     if (delivery === undefined) return step.sent(message, value)
-    const payload = value === undefined ? formatBody(message.event.body, focus) : formatValue(value)
-    return step.event(delivery, `${delivery.dest} received ${payload} from ${delivery.src}.`, value)
+    const { body } = message.event
+    const payload = value === undefined ? formatBody(body, focus) : formatValue(value)
+    // An arrow's label wouldn't show the part that `focus` brought into the quote.
+    const createStep =
+      value === undefined && focus && payload !== formatBody(body) ? step.event : restateMessage
+    return createStep(delivery, `${delivery.dest} received ${payload} from ${delivery.src}.`, value)
   },
 
   /** Like `received`, but doesn't quote the message, because a replica's serialized state is unreadable in a sentence. */
@@ -122,7 +131,7 @@ export const step = {
     // A store's comparison shows the key and the value.
     const action = isClient(src) && body.key === undefined && describeRequest(body)
     const message = action ? `${src}'s request to ${action}` : `${src}'s "${body.type}" message`
-    return step.event(delivery, `${dest} received ${message}.`, value)
+    return restateMessage(delivery, `${dest} received ${message}.`, value)
   },
 
   /** `at` is when `from` could first have sent it. */
@@ -144,6 +153,10 @@ export const step = {
   fault(event: FaultEvent): Step {
     return step.event(event, describeFault(event))
   },
+}
+
+function restateMessage(event: TraceEvent, text: string, value?: Value): Step {
+  return { ...step.event(event, text, value), restatesMessage: { value } }
 }
 
 type FaultEvent = EventOf<'crash' | 'start' | 'pause' | 'resume' | 'clock' | 'partition' | 'heal'>

@@ -74,7 +74,8 @@ export type Debrief = {
   question: string
   /** The slug of the task's first challenge, if it has one. */
   challenge?: string
-  rematch?: Rematch | undefined
+  /** A `Rematch`, as `--json` prints it. `outcome` is the challenge's own message, and is only displayed. */
+  rematch?: { task: string; isBroken: boolean; outcome: string } | undefined
   /** Whether `compare --mine` has a row for this task. */
   isComparable: boolean
   /** Whether this pass is the first of the last required task that was left. */
@@ -82,9 +83,6 @@ export type Debrief = {
   /** The next task that the learner hasn't passed. */
   next?: { number: string; title: string } | undefined
 }
-
-/** What the learner's winning attack on the earlier `task` does to this program. `outcome` is a sentence. */
-export type Rematch = { task: string; isBroken: boolean; outcome: string }
 
 /** The tasks that the learner has passed, by number: with the workspace file, or only in another language. */
 export type PassedPrograms = ReadonlyMap<string, string | { passedWith: string }>

@@ -35,11 +35,11 @@ describe.each(pairs.flat())('an attack on $id.slug, in $number', ({ task, grader
   }
 
   it("fails against the task's solution", async () => {
-    expect(await rematch(solutionFile(task))).toMatchObject({ task: id.task, isBroken: false })
+    expect(await rematch(solutionFile(task))).toMatchObject({ task: id.task, verdict: { kind: 'survived' } })
   })
 
   it('still breaks the program that it was made for', async () => {
     const result = await rematch(solutionFile(earlier.task), { ...earlier.grader, answers: [id] })
-    expect(result).toMatchObject({ task: id.task, isBroken: true })
+    expect(result).toMatchObject({ task: id.task, verdict: { kind: 'won', symptom: { id: id.slug } } })
   })
 })

@@ -33,7 +33,7 @@ export function checkNoEchoes(run: Run, workload: SetWorkload): Finding {
     actual: echoes.length,
     steps: [
       write && step.requested(write, value),
-      step.event(arrival, `${src} received ${label} from ${dest}.`, value),
+      step.received({ ...run.messageOf(arrival), deliveries: [arrival] }, value),
       step.cause(step.event(outgoing, `${src} sent ${label} back to ${dest}.`, value)),
       suggestReply(run, first),
     ],

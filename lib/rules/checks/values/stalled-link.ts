@@ -177,6 +177,7 @@ function describeLastAttempt(attempts: SentMessage[], value: Value): Step {
   const earlier = pluralize(attempts.length - 1, 'earlier copy', 'earlier copies')
   return {
     ...last,
+    restatesMessage: undefined,
     text: `${last.text} ${earlier}, ${attempts.length > 2 ? 'the first ' : ''}sent at ${formatTime(first.event.at)}, didn't get through either.`,
   }
 }

@@ -47,6 +47,9 @@ export function reduceWhy(run: RunState, action: WhyAction): RunState {
 /** The code adds events, and may suggest a better one to open on. An event that the learner chose stays selected. */
 function keepSelection({ explanation, selected }: WhyState, { events, opensOn }: Explanation): number {
   const chosen = selected === explanation.opensOn ? undefined : explanation.events[selected]
-  const index = events.findIndex(({ at, text }) => at === chosen?.at && text === chosen.text)
-  return index === -1 ? opensOn : index
+  const isAlike = ({ at, kind, eventId }: Explanation['events'][number]) =>
+    at === chosen?.at && kind === chosen.kind && eventId === chosen.eventId
+  // Notes have no event ID, so only their order tells simultaneous ones apart.
+  const match = events.filter(isAlike)[explanation.events.slice(0, selected).filter(isAlike).length]
+  return match ? events.indexOf(match) : opensOn
 }
