@@ -6,14 +6,17 @@ import type { z } from 'zod'
  * it ignores an optional field that only one side has.
  */
 export function schemaFor<Type>() {
-  return <Schema extends z.ZodType>(
-    schema: Schema & NoInfer<Drift<Leaves<Type>, Leaves<z.output<Schema>>>>,
-  ) => schema as z.ZodType as z.ZodType<Type>
+  return <Schema extends z.ZodType>(schema: SchemaOrDrift<Schema, Leaves<Type>>) => schema as z.ZodType<Type>
 }
 
-type Drift<InType, InSchema> = [InType, InSchema] extends [InSchema, InType]
-  ? unknown
-  : { onlyInType: Exclude<InType, InSchema>; onlyInSchema: Exclude<InSchema, InType> }
+type SchemaOrDrift<Schema, InType, InSchema = Leaves<z.output<Schema>>> = [InType, InSchema] extends [
+  InSchema,
+  InType,
+]
+  ? Schema
+  :
+      | `Only in the type: ${Exclude<InType, InSchema> & string}`
+      | `Only in the schema: ${Exclude<InSchema, InType> & string}`
 
 /** A string for each value that each field can hold, such as ".faults[](crash).restartAt: undefined". */
 type Leaves<Type, Path extends string = ''> = string | number | boolean | null extends Type

@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest'
+import { assert, expect, it } from 'vitest'
+import { describeStep } from '../../../lib/analysis/explain/events.ts'
 import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
 import type { CheckResult } from '../../../lib/report/report.ts'
-import { step } from '../../../lib/rules/checks/steps.ts'
+import { type Step, step } from '../../../lib/rules/checks/steps.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { broadcast, simulateProgram } from '../../support/run.ts'
 import { findUnfounded } from './find-unfounded.ts'
@@ -97,3 +98,14 @@ it.each(['spread', 'tally', 'tree'] as const)(
     expect(draw({ picture, value: 8 }).kind).toBe('sequence')
   },
 )
+
+it("lets an arrow replace a step's text only if that restates the message, however it's worded", () => {
+  const [message] = run.index.serverMessages
+  assert(message)
+  const hasRemark = (cited: Step) => describeStep(cited, run).arrow?.remark !== undefined
+  const sent = step.sent(message)
+  expect(hasRemark(JSON.parse(JSON.stringify(sent)))).toBe(false)
+  expect(hasRemark(step.received(message, 7))).toBe(false)
+  expect(hasRemark(step.event(message.event, sent.text))).toBe(true)
+  expect(hasRemark({ ...sent, value: 7 })).toBe(true)
+})
