@@ -1,4 +1,4 @@
-import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
+import { Command, CommanderError, InvalidArgumentError, Option, type OptionValues } from 'commander'
 import { UserError } from '../common/user-error.ts'
 import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
 import { commands, devCommands, helpGroups } from './commands.ts'
@@ -44,13 +44,14 @@ export async function runCommandLine(argv: string[], version: string, context: C
       .summary(definition.summary)
       .description(localizeCommands(definition.description))
     if (definition.arguments) command.arguments(definition.arguments)
-    for (const [name, spec] of Object.entries(definition.options)) command.addOption(createOption(name, spec))
+    const readOptions = addOptions(command, definition.options)
     configureHelp(command, definition.examples, context)
     command.action(async () => {
-      rejectEmptyArguments(command, definition)
+      const options = readOptions()
+      rejectEmptyArguments(command.args, options, definition)
       if (definition.runsPrograms) (await import('./programs/open-sandbox.ts')).prewarmSandbox(context)
       const { run } = await definition.load()
-      exitCode = await run({ args: command.args, options: command.opts(), context })
+      exitCode = await run({ args: command.args, options, context })
     })
   }
 
@@ -78,14 +79,13 @@ export async function runCommandLine(argv: string[], version: string, context: C
 }
 
 /** An empty string usually comes from an unset shell variable, and as a path it would mean the current folder. */
-function rejectEmptyArguments(command: Command, definition: CliCommand): void {
-  const options = command.opts()
+function rejectEmptyArguments(args: string[], options: OptionValues, definition: CliCommand): void {
   const emptyOption = Object.entries(definition.options).find(([name, spec]) => {
     if (name === 'nemesis' || spec.ignoredBecause) return false
     return name === 'bin' ? options.bin?.[0] === '' : [options[name]].flat().includes('')
   })
   // With --bin, the remaining arguments belong to the learner's program.
-  if (emptyOption === undefined && (options.bin !== undefined || !command.args.includes(''))) return
+  if (emptyOption === undefined && (options.bin !== undefined || !args.includes(''))) return
   const subject = emptyOption ? `The value of ${emptyOption[1].flags}` : 'An argument'
   throw new UserError('empty-argument', `${subject} is an empty string. Check for an unset shell variable.`)
 }
@@ -97,13 +97,31 @@ function configureHelp(command: Command, examples: CliCommand['examples'], { not
     .configureOutput({ outputError: (text) => notify(formatUsageError(text, command)) })
 }
 
-function createOption(name: string, spec: OptionSpec): Option {
-  const { flags, help, integer, decimal, choices, unsupported, repeatable, conflicts = [] } = spec
-  const option = new Option(flags, help).conflicts([...conflicts]).hideHelp(help === undefined)
-  // Commander derives the name from the flag, but a command may choose another, such as `tasks` for --task.
-  option.attributeName = () => name
-  // Commander would treat --no-ssh as the negation of an option that is on by default.
-  option.negate = false
+/**
+ * Returns a function that reads the options that the user gave. Commander names each value after its flag, but a
+ * command may choose another key, such as `tasks` for --task.
+ */
+function addOptions(command: Command, specs: CliCommand['options']): () => OptionValues {
+  const entries = Object.entries(specs).map(([key, spec]) => {
+    const option = createOption(spec)
+    return { key, spec, option, name: option.attributeName() }
+  })
+  for (const { spec, option } of entries) {
+    const conflicting = entries.filter(({ key }) => spec.conflicts?.includes(key))
+    command.addOption(option.conflicts(conflicting.map(({ name }) => name)))
+  }
+  return () =>
+    Object.fromEntries(
+      entries
+        .filter(({ name }) => command.getOptionValueSource(name) === 'cli')
+        // Commander stores false for a flag such as --no-ssh.
+        .map(({ key, option, name }) => [key, option.negate || command.getOptionValue(name)]),
+    )
+}
+
+function createOption(spec: OptionSpec): Option {
+  const { flags, help, integer, decimal, choices, unsupported, repeatable } = spec
+  const option = new Option(flags, help).hideHelp(help === undefined)
   if (choices !== undefined) {
     const { parseArg: parseChoice } = option.choices(choices)
     return option.argParser((text) => {
