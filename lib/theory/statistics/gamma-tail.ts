@@ -10,6 +10,7 @@ const tiny = 1e-300
 /**
  * The regularized upper incomplete gamma function Q(a, x) = Γ(a, x) / Γ(a). Uses a power series for x < a + 1, and
  * otherwise a continued fraction, which stays accurate for tiny Q (NIST DLMF 8.7.1 and 8.9.2; Numerical Recipes 6.2).
+ * stdlib's `gammainc` 0.3.1 can't replace this: it's off by 2% at Q(1000, 1010).
  */
 export function gammaTail(a: number, x: number): number {
   if (!(a > 0) || !(x >= 0)) throw new RangeError(`Q(${a}, ${x}) is undefined: expected a > 0 and x ≥ 0`)

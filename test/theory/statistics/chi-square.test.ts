@@ -30,6 +30,16 @@ describe('Q(a, x)', () => {
     }
   })
 
+  // From mpmath's `gammainc`, with 40 digits.
+  it.each([
+    [0.5, 600, 6.09956881481e-263],
+    [287.5, 575, 1.13486756533e-40],
+    [1000, 1010, 3.72321055263e-1],
+    [5000, 7500, 5.91586882905e-208],
+  ])('is accurate for a large a or a far tail: Q(%d, %d)', (a, x, expected) => {
+    expect(relativeError(gammaTail(a, x), expected)).toBeLessThan(1e-9)
+  })
+
   it('is continuous where the series gives way to the continued fraction', () => {
     for (const a of [0.5, 5, 287.5]) {
       const [below, above] = [gammaTail(a, a + 1 - 1e-9), gammaTail(a, a + 1 + 1e-9)]
