@@ -1,6 +1,7 @@
 import { sum } from '../../common/collections.ts'
 import type { Paint } from './paint.ts'
 import { wrapSimple } from './simple-line.ts'
+import { columnGap, formatTable } from './table.ts'
 
 /**
  * The first column names the rows. Columns are right-aligned by default. Assumes one terminal column per character
@@ -8,9 +9,7 @@ import { wrapSimple } from './simple-line.ts'
  */
 type SimpleTable = { head: string[]; rows: string[][]; align?: readonly ('left' | 'right')[] }
 
-type Column = { heading: string[]; cells: string[]; width: number; isLeftAligned: boolean }
-
-const gap = '  '
+type Column = { heading: string[]; cells: string[]; width: number; align: 'left' | 'right' }
 
 /**
  * If the table is too wide, puts its headings on two lines, and then splits it into tables that repeat the row names.
@@ -37,7 +36,7 @@ export function measureUnsplitWidth(table: SimpleTable): number {
   return measureColumns(buildColumns(table, breakHeading))
 }
 
-const measureColumns = (columns: Column[]) => sum(columns.map(({ width }) => width + gap.length))
+const measureColumns = (columns: Column[]) => sum(columns.map(({ width }) => width + columnGap.length))
 
 function buildColumns(
   { head, rows, align = [] }: SimpleTable,
@@ -47,7 +46,7 @@ function buildColumns(
     const heading = toLines(text)
     const cells = rows.map((row) => row[index] ?? '')
     const width = Math.max(...[...heading, ...cells].map(({ length }) => length))
-    return { heading, cells, width, isLeftAligned: align[index] === 'left' }
+    return { heading, cells, width, align: align[index] ?? 'right' }
   })
 }
 
@@ -57,7 +56,7 @@ function splitColumns([first, ...others]: Column[], maxWidth: number): Column[][
     ...column,
     width: Math.max(1, Math.min(column.width, limit)),
   })
-  const room = maxWidth - 2 * gap.length
+  const room = maxWidth - 2 * columnGap.length
   const widest = Math.max(0, ...others.map(({ width }) => width))
   const names = narrow(first, Math.max(room - widest, Math.floor(room / 2)))
   const parts = [[names]]
@@ -71,19 +70,12 @@ function splitColumns([first, ...others]: Column[], maxWidth: number): Column[][
 }
 
 function renderRow(columns: Column[], getCell: (column: Column) => string | undefined): string[] {
-  const cells = columns.map((column) => {
-    const text = getCell(column) ?? ''
-    return text.length <= column.width ? [text] : wrapSimple(text, column.width)
-  })
-  return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
-    columns
-      .map(({ width, isLeftAligned }, index) => {
-        const text = cells[index]?.[line] ?? ''
-        return gap + (isLeftAligned ? text.padEnd(width) : text.padStart(width))
-      })
-      .join('')
-      .trimEnd(),
-  )
+  return formatTable([columns.map((column) => getCell(column) ?? '')], {
+    measure: ({ length }) => length,
+    wrap: wrapSimple,
+    widths: columns.map(({ width }) => width),
+    align: columns.map(({ align }) => align),
+  }).map((line) => (columnGap + line).trimEnd())
 }
 
 /** Breaks at the space or slash that is nearest to the middle. */

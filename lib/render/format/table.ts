@@ -1,27 +1,35 @@
-import type { RenderOptions } from './render-options.ts'
-import { measureWidth, padEnd, padStart } from './text.ts'
+// The caller supplies the text functions, so that quick commands needn't load text.ts (see simple-line.ts).
+type TableLayout = {
+  measure: (text: string) => number
+  /** Without it, a cell that is wider than its column overflows. */
+  wrap?: (text: string, width: number) => string[]
+  /** By default, a column is as wide as its widest cell. */
+  widths?: readonly (number | undefined)[]
+  /** By default, a column is left-aligned. */
+  align?: readonly (string | null)[]
+}
 
-/** Give a column a `width` if its cells change over time, so that the table doesn't shift. */
-export type TableColumn = { heading: string; width?: number; align?: 'left' | 'right' }
+export const columnGap = '  '
 
-export type TableData = { columns: TableColumn[]; rows: string[][]; gap?: number }
+/** The width of each column's widest cell. The first row decides the number of columns. */
+export function measureCells(rows: string[][], measure: TableLayout['measure']): number[] {
+  return (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => measure(row[column] ?? ''))))
+}
 
-/** The header and the rows, as lines of equal width. */
-export function formatTable(
-  { columns, rows, gap = 2 }: TableData,
-  { paint }: Pick<RenderOptions, 'paint'>,
-): string[] {
-  const headings = columns.map(({ heading }) => paint('strong', heading))
-  const cellRows = [headings, ...rows]
-  const widths = columns.map(
-    ({ width }, index) => width ?? Math.max(...cellRows.map((row) => measureWidth(row[index] ?? ''))),
-  )
-
-  const formatCells = (cells: string[]) =>
-    widths
-      .map((width, index) =>
-        (columns[index]?.align === 'right' ? padStart : padEnd)(cells[index] ?? '', width),
-      )
-      .join(' '.repeat(gap))
-  return cellRows.map(formatCells)
+/** Lays out rows of cells as lines of equal width. */
+export function formatTable(rows: string[][], { measure, wrap, widths, align }: TableLayout): string[] {
+  const columnWidths = measureCells(rows, measure).map((widest, column) => widths?.[column] ?? widest)
+  const pad = (text: string, column: number) => {
+    const padding = ' '.repeat(Math.max(0, (columnWidths[column] ?? 0) - measure(text)))
+    return align?.[column] === 'right' ? padding + text : text + padding
+  }
+  return rows.flatMap((row) => {
+    const cells = columnWidths.map((width, column) => {
+      const text = row[column] ?? ''
+      return wrap && measure(text) > width ? wrap(text, width) : [text]
+    })
+    return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
+      cells.map((lines, column) => pad(lines[line] ?? '', column)).join(columnGap),
+    )
+  })
 }

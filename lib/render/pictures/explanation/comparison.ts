@@ -1,6 +1,6 @@
 import type { StateComparison } from '../../../rules/checks/state-comparison.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { formatTable } from '../../format/table.ts'
+import { formatTable, measureCells } from '../../format/table.ts'
 import { measureWidth, truncate, wrapIndented } from '../../format/text.ts'
 import { tabulateComparison } from '../../wording/state-comparison.ts'
 
@@ -10,17 +10,15 @@ const minValueWidth = 12
 export function renderComparison(comparison: StateComparison, style: RenderOptions): string[] {
   const { paint, symbols, width } = style
   const { head, rows } = tabulateComparison(comparison)
-  const widths = head.map((heading, column) =>
-    Math.max(measureWidth(heading), ...rows.map(({ cells }) => measureWidth(cells[column] ?? ''))),
-  )
+  const widths = measureCells([head, ...rows.map(({ cells }) => cells)], measureWidth)
   const excess = widths.reduce((sum, column) => sum + column + 2, 0) - width
   const valueWidth = Math.max(minValueWidth, (widths[1] ?? 0) - excess)
   const [header = '', ...lines] = formatTable(
-    {
-      columns: head.map((heading) => ({ heading })),
-      rows: rows.map(({ cells }) => cells.with(1, truncate(cells[1] ?? '', valueWidth, symbols.ellipsis))),
-    },
-    style,
+    [
+      head.map((heading) => paint('strong', heading)),
+      ...rows.map(({ cells }) => cells.with(1, truncate(cells[1] ?? '', valueWidth, symbols.ellipsis))),
+    ],
+    { measure: measureWidth },
   )
   const body = rows.flatMap(({ note, isWrong }, index) => {
     const line = isWrong ? paint('bad', `${symbols.failed} ${lines[index]}`) : `  ${lines[index]}`
