@@ -2,7 +2,6 @@ import { loadTrack, type Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
-import { loadMarkdownRenderer } from '../../render/format/markdown.ts'
 import type { StudyRenderOptions } from '../../render/study/study-entries.ts'
 import type { CliContext } from '../process/context.ts'
 import type { Invocation } from '../process/definition.ts'
@@ -25,7 +24,8 @@ export function filterByTask<Entry extends { tasks: string[] }>(
 }
 
 export async function loadStudyStyle({ style }: Pick<CliContext, 'style'>): Promise<StudyRenderOptions> {
-  return { ...style, render: await loadMarkdownRenderer() }
+  const { renderMarkdown } = await import('../../render/format/markdown.ts')
+  return { ...style, render: renderMarkdown }
 }
 
 /** Prints entries as JSON, or as text separated by horizontal rules. */

@@ -1,77 +1,60 @@
-import type { Paint, Tone } from './paint.ts'
+import { lexer, type MarkedToken, type Token, type Tokens } from 'marked'
+import { sum } from '../../common/collections.ts'
+import { highlightTypeScript } from './highlight.ts'
+import type { Paint } from './paint.ts'
 import type { RenderOptions } from './render-options.ts'
-import type { Symbols } from './symbols.ts'
-import {
-  formatInlineCommand,
-  makeNonBreaking,
-  measureWidth,
-  padEnd,
-  padStart,
-  wrap,
-  wrapIndented,
-} from './text.ts'
+import { columnGap, formatTable, measureCells } from './table.ts'
+import { formatInlineCommand, makeNonBreaking, measureWidth, wrap, wrapIndented } from './text.ts'
 
 export type MarkdownRenderer = (markdown: string, style: RenderOptions) => string[]
 
-/** The Markdown packages are slow to import, so they load on demand. */
-export async function loadMarkdownRenderer(): Promise<MarkdownRenderer> {
-  const [{ Marked }, { markedTerminal }] = await Promise.all([import('marked'), import('marked-terminal')])
-  return (markdown, { width, paint, symbols }) => {
-    const terminal = markedTerminal(createStyles(paint, width), { theme: createTheme(paint) })
-    const highlight = terminal.renderer?.code
-    const marked = new Marked(terminal, {
-      renderer: {
-        /** marked-terminal 7.3 doesn't render inline tokens inside list items. */
-        text(token) {
-          if ('tokens' in token && token.tokens !== undefined) return this.parser.parseInline(token.tokens)
-          return token.text.replaceAll('\n', ' ')
-        },
-        /** Tags code lines so that they aren't reflowed as prose. */
-        code(token) {
-          const text = token.lang === 'ts' && hasColor(paint) && highlight?.call(this, token)
-          return `${tagCodeLines(text || `  ${token.text.replaceAll('\n', '\n  ')}`)}\n\n`
-        },
-        table(token) {
-          const cells = (row: typeof token.header) =>
-            row.map((cell) => this.parser.parseInline(cell.tokens).replaceAll(escapedColon, ':'))
-          const rows = token.rows.map(cells)
-          return `${tagCodeLines(renderMarkdownTable({ head: cells(token.header), rows, align: token.align }, width, paint))}\n\n`
-        },
-      },
-    })
-    return reflow(marked.parse(markdown, { async: false }), width, symbols)
+/** Renders the course's own Markdown. Without color, headings and code spans keep their punctuation. */
+export const renderMarkdown: MarkdownRenderer = (markdown, style) => renderBlocks(lexer(markdown), style)
+
+const margin = '  '
+
+function renderBlocks(tokens: Token[], style: RenderOptions): string[] {
+  return tokens
+    .map((token) => renderBlock(token as MarkedToken, style))
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]))
+}
+
+function renderBlock(token: MarkedToken, style: RenderOptions): string[] {
+  const { width, paint } = style
+  switch (token.type) {
+    case 'space':
+    case 'def':
+      return []
+    case 'heading': {
+      const prefix = hasColor(paint) ? '' : `${'#'.repeat(token.depth)} `
+      return wrap(paint('title', prefix + renderInline(token.tokens, paint)), width)
+    }
+    case 'code': {
+      const code =
+        token.lang === 'ts' && hasColor(paint) ? highlightTypeScript(token.text, paint) : token.text
+      return code.split('\n').flatMap((line) => wrapCode(margin + line, width))
+    }
+    case 'blockquote':
+      return renderBlocks(token.tokens, { ...style, width: width - margin.length }).map(
+        (line) => line && margin + paint('quiet', line),
+      )
+    case 'list':
+      return renderList(token, style)
+    case 'table':
+      return renderMarkdownTable(token, style)
+    default:
+      return wrap(renderSpan(token, paint), width)
   }
 }
 
-const codeTag = '\uE000'
-/** marked-terminal 7.3 escapes colons in code spans like this, and doesn't restore them in custom tables. */
-const escapedColon = '*#COLON|*'
-
-function tagCodeLines(text: string): string {
-  return text
-    .trimEnd()
-    .split('\n')
-    .map((line) => codeTag + line)
-    .join('\n')
-}
-
-/** Wraps lines with a hanging indent and collapses consecutive blank lines. */
-function reflow(text: string, width: number, { bullet }: Symbols): string[] {
-  const lines: string[] = []
-  for (const line of text.split('\n')) {
-    const blank = line.trim() === ''
-    if (blank && (lines.length === 0 || lines.at(-1) === '')) continue
-    if (blank) lines.push('')
-    else if (line.includes(codeTag)) lines.push(...wrapCode(line.replace(codeTag, ''), width))
-    else lines.push(...wrapProse(line, width, bullet))
-  }
-  while (lines.at(-1) === '') lines.pop()
-  return lines
-}
-
-function wrapProse(line: string, width: number, bullet: string): string[] {
-  const [start = '', indent = '', listMarker = ''] = /^(\s*)(\* |\d+\. )?/.exec(line) ?? []
-  return wrapIndented(indent + listMarker.replace('*', bullet), line.slice(start.length), width)
+function renderList({ items, ordered, start }: Tokens.List, style: RenderOptions): string[] {
+  return items.flatMap(({ tokens }, index) => {
+    const marker = `${margin}${ordered ? `${Number(start) + index}.` : style.symbols.bullet} `
+    return tokens
+      .flatMap((token) => renderBlock(token as MarkedToken, { ...style, width: style.width - marker.length }))
+      .map((line, row) => ((row === 0 ? marker : ' '.repeat(marker.length)) + line).trimEnd())
+  })
 }
 
 /** Caps the indent of an overflowing line at half the width. */
@@ -82,99 +65,70 @@ function wrapCode(line: string, width: number): string[] {
   return wrapIndented(isTooDeep ? indent.slice(0, width / 2) : indent, text, width)
 }
 
-/** Without color, headings and code spans keep their Markdown punctuation. */
-function createStyles(paint: Paint, width: number) {
-  const useColor = hasColor(paint)
-  const style = (tone: Tone) => (text: string) => paint(tone, text)
-  const identity = (text: string) => text
-  return {
-    code: style('code'),
-    codespan: (text: string) => codespan(text, useColor ? style('code') : addBackticks),
-    html: style('quiet'),
-    del: style('quiet'),
-    firstHeading: style('title'),
-    heading: style('title'),
-    strong: style('strong'),
-    em: style('strong'),
-    blockquote: style('quiet'),
-    hr: style('quiet'),
-    link: identity,
-    href: style('accent'),
-    listitem: identity,
-    paragraph: identity,
-    table: identity,
-    width,
-    tab: 2,
-    showSectionPrefix: !useColor,
-    reflowText: false,
-    emoji: false,
+function renderInline(tokens: Token[], paint: Paint): string {
+  return tokens.map((token) => renderSpan(token as MarkedToken, paint)).join('')
+}
+
+/** Markup with no terminal form, such as HTML or an image, appears as written. */
+function renderSpan(token: MarkedToken, paint: Paint): string {
+  switch (token.type) {
+    case 'paragraph':
+    case 'text':
+      return token.tokens
+        ? renderInline(token.tokens, paint)
+        : decodeEntities(token.text).replaceAll('\n', ' ')
+    case 'escape':
+      return token.text
+    case 'br':
+      return '\n'
+    case 'strong':
+    case 'em':
+      return paint('strong', renderInline(token.tokens, paint))
+    case 'codespan':
+      return hasColor(paint) ? paint('code', protectCode(token.text)) : `\`${protectCode(token.text)}\``
+    case 'link': {
+      const url = paint('accent', token.href)
+      return token.text === token.href ? url : `${renderInline(token.tokens, paint)} (${url})`
+    }
+    default:
+      return paint('quiet', token.raw)
   }
 }
 
+const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" }
+
+const decodeEntities = (text: string) => text.replace(/&(#?\w+);/g, (raw, name) => entities[name] ?? raw)
+
 /** Commands and short code spans never wrap. */
-function codespan(text: string, style: (text: string) => string): string {
-  if (text.startsWith('npx ')) return style(formatInlineCommand(text))
-  return style(text.length <= maxUnbrokenLength ? makeNonBreaking(text) : text)
+function protectCode(text: string): string {
+  if (text.startsWith('npx ')) return formatInlineCommand(text)
+  return text.length <= maxUnbrokenLength ? makeNonBreaking(text) : text
 }
 
 const maxUnbrokenLength = 30
-
-const addBackticks = (text: string) => `\`${text}\``
 
 function hasColor(paint: Paint): boolean {
   return paint('code', 'x') !== 'x'
 }
 
-function createTheme(paint: Paint) {
-  const style = (tone: Tone) => (text: string) => paint(tone, text)
-  return {
-    keyword: style('accent'),
-    literal: style('accent'),
-    built_in: style('accent'),
-    type: style('accent'),
-    string: style('good'),
-    number: style('star'),
-    regexp: style('good'),
-    comment: style('quiet'),
-    attr: (text: string) => text,
-    title: style('strong'),
-    function: (text: string) => text,
-    default: (text: string) => text,
-  }
-}
-
-/** Cells may contain ANSI styles. */
-type MarkdownTable = { head: string[]; rows: string[][]; align: (string | null)[] }
-
 /** Wraps the widest column to fit `width`. If that makes it too narrow, prints "heading: cell" pairs instead. */
-function renderMarkdownTable({ head, rows, align }: MarkdownTable, width: number, paint: Paint): string {
-  const widths = head.map((heading, column) =>
-    Math.max(measureWidth(heading), ...rows.map((row) => measureWidth(row[column] ?? ''))),
-  )
-  const needed = widths.reduce((sum, columnWidth) => sum + columnWidth + gap.length, 0)
-  const widest = widths.indexOf(Math.max(...widths))
-  if (needed > width) widths[widest] = (widths[widest] ?? 0) - (needed - width)
-  if (needed > width && (widths[widest] ?? 0) < minColumnWidth) return renderAsList(head, rows, width, paint)
-  const renderLine = (cells: string[]) =>
-    cells
-      .map((cell, column) => {
-        const pad = align[column] === 'right' ? padStart : padEnd
-        return gap + pad(cell, widths[column] ?? 0)
-      })
-      .join('')
-      .trimEnd()
-  const renderRow = (row: string[]) =>
-    wrap(row[widest] ?? '', widths[widest] ?? 0).map((part, index) =>
-      renderLine(row.map((cell, column) => (column === widest ? part : index === 0 ? cell : ''))),
+function renderMarkdownTable(table: Tokens.Table, { width, paint }: RenderOptions): string[] {
+  const head = table.header.map(({ tokens }) => paint('strong', renderInline(tokens, paint)))
+  const rows = table.rows.map((row) => row.map(({ tokens }) => renderInline(tokens, paint)))
+  const widths = measureCells([head, ...rows], measureWidth)
+  const widest = Math.max(...widths)
+  const excess = Math.max(0, sum(widths) + widths.length * columnGap.length - width)
+  if (excess > 0 && widest - excess < minColumnWidth) {
+    return rows.flatMap((row) =>
+      wrapIndented(margin, row.map((cell, column) => `${head[column]}: ${cell}`).join(', '), width),
     )
-  return [head.map((heading) => paint('strong', heading)), ...rows].flatMap(renderRow).join('\n')
+  }
+  return formatTable([head, ...rows], {
+    measure: measureWidth,
+    wrap,
+    widths: widths.with(widths.indexOf(widest), widest - excess),
+    align: table.align,
+  }).flatMap((line) => wrapCode((margin + line).trimEnd(), width))
 }
 
-function renderAsList(head: string[], rows: string[][], width: number, paint: Paint): string {
-  const cells = (row: string[]) =>
-    row.map((cell, column) => `${paint('strong', head[column] ?? '')}: ${cell}`)
-  return rows.flatMap((row) => wrapIndented(gap, cells(row).join(', '), width)).join('\n')
-}
-
-const gap = '  '
 const minColumnWidth = 16

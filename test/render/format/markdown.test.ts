@@ -3,13 +3,12 @@ import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { readTaskHints, readTaskText } from '../../../lib/course/track/task-text.ts'
-import { loadMarkdownRenderer } from '../../../lib/render/format/markdown.ts'
+import { renderMarkdown as render } from '../../../lib/render/format/markdown.ts'
 import { paintAnsi, paintPlain } from '../../../lib/render/format/paint.ts'
 import { asciiSymbols } from '../../../lib/render/format/symbols.ts'
 import { findOverflowingLines } from '../overflow.ts'
 import { plainStyle } from '../style.ts'
 
-const render = await loadMarkdownRenderer()
 const lines = (markdown: string, width = 60) => render(markdown, plainStyle(width))
 
 describe('prose', () => {
@@ -23,6 +22,14 @@ describe('prose', () => {
       paintAnsi('title', 'Why'),
       '',
       `Return ${paintAnsi('code', 'x')}.`,
+    ])
+  })
+
+  it('shows link targets, quotes and escaped punctuation', () => {
+    expect(lines('[SWIM](https://a.org) https://b.org\n\n> 2 \\* 3')).toEqual([
+      'SWIM (https://a.org) https://b.org',
+      '',
+      '  2 * 3',
     ])
   })
 
@@ -40,6 +47,10 @@ describe('lists', () => {
     ])
   })
 
+  it('nest', () => {
+    expect(lines('1. one\n   - inner\n2. two')).toEqual(['  1. one', '       • inner', '  2. two'])
+  })
+
   it('support numbers and ASCII bullets', () => {
     expect(lines('1. one\n2. two')).toEqual(['  1. one', '  2. two'])
     expect(render('- one', { ...plainStyle(60), symbols: asciiSymbols })).toEqual(['  * one'])
@@ -49,6 +60,13 @@ describe('lists', () => {
 describe('code', () => {
   it('keeps its lines and spaces', () => {
     expect(lines('```\nn1 ── n2\n │    │\n```')).toEqual(['  n1 ── n2', '   │    │'])
+  })
+
+  it('is highlighted if it is TypeScript', () => {
+    const style = { ...plainStyle(99), paint: (tone: string, text: string) => `${tone}[${text}]` }
+    expect(render("```ts\nfunction f() { g(a < 1, 'b') } // c\n```", style)).toEqual([
+      "  accent[function] strong[f]() { g(a < star[1], good['b']) } quiet[// c]",
+    ])
   })
 
   it('keeps a star that looks like a bullet', () => {
@@ -99,7 +117,7 @@ describe('task descriptions and hints', () => {
       for (const text of [readTaskText(task), ...readTaskHints(task).map((hint) => hint.text)]) {
         const rendered = render(text, { ...plainStyle(width), paint: paintAnsi })
         expect(findOverflowingLines(rendered, width)).toEqual([])
-        expect(rendered.join('\n')).not.toMatch(/\*\*|^#|[\uE000\uE001]|&lt;|\*#COLON/m)
+        expect(rendered.join('\n')).not.toMatch(/\*\*|^#|\uE001|&lt;/m)
       }
     }
   })

@@ -5,7 +5,7 @@ import { loadPrerequisites, type Prerequisite } from '../../../lib/course/study/
 import { loadReadingList } from '../../../lib/course/study/reading.ts'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { loadMarkdownRenderer } from '../../../lib/render/format/markdown.ts'
+import { renderMarkdown as render } from '../../../lib/render/format/markdown.ts'
 import { paintAnsi } from '../../../lib/render/format/paint.ts'
 import { renderMistake, renderMistakeOverview } from '../../../lib/render/study/mistake-text.ts'
 import {
@@ -26,7 +26,6 @@ import { plainStyle } from '../style.ts'
 const root = findPackageRoot()
 const track = loadTrack(root)
 const tasks = allTasks(track)
-const render = await loadMarkdownRenderer()
 const studyStyle = (width: number): StudyRenderOptions => ({ ...plainStyle(width), render })
 
 const question: InterviewQuestion = {

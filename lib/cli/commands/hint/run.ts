@@ -6,7 +6,7 @@ import { type Hint, readTaskHints } from '../../../course/track/task-text.ts'
 import { findLearner, type Learner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { recordHint } from '../../../course/workspace/record.ts'
-import { loadMarkdownRenderer } from '../../../render/format/markdown.ts'
+import { renderMarkdown } from '../../../render/format/markdown.ts'
 import { wrap, wrapIndented } from '../../../render/format/text.ts'
 import type { CheckResult } from '../../../report/report.ts'
 import { loadLastResult } from '../../../submission/load-runs.ts'
@@ -30,7 +30,7 @@ export async function run({ args: [name = ''], options, context }: HintInvocatio
     // Without a workspace there's no reading order to number the hints by.
     const number = learner ? orderHints(hints, nowSeen, failed).indexOf(hint) + 1 : level
     const heading = `Hint ${number} of ${hints.length} for ${task.number} ${task.title}`
-    await printHint(heading, hint, relatedCheck, context)
+    printHint(heading, hint, relatedCheck, context)
     const isLast = hints.every(({ level }) => nowSeen.includes(level))
     const levelOption = learner ? '' : ` --level ${pickNextHint(hints, nowSeen, failed)?.level}`
     const nextCommand = `npx workbench hint ${task.number}${levelOption}`
@@ -47,15 +47,14 @@ function loadFailedChecks(task: Task, learner: Learner | undefined): CheckResult
   return last?.report.checks.filter(({ status }) => status === 'failed') ?? []
 }
 
-async function printHint(
+function printHint(
   heading: string,
   { text }: Hint,
   relatedCheck: CheckResult | undefined,
   { style, print }: CliContext,
-): Promise<void> {
-  const render = await loadMarkdownRenderer()
+): void {
   print(...wrap(style.paint('title', heading), style.width))
   if (relatedCheck !== undefined)
     print(...wrapIndented(`For ${style.symbols.failed} `, relatedCheck.name, style.width))
-  print('', ...render(text, style))
+  print('', ...renderMarkdown(text, style))
 }

@@ -3,7 +3,7 @@ import { requireTask } from '../../../course/track/resolve-task.ts'
 import { readTaskSections } from '../../../course/track/task-sections.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { findStartingPoint } from '../../../course/workspace/reset.ts'
-import { loadMarkdownRenderer } from '../../../render/format/markdown.ts'
+import { renderMarkdown } from '../../../render/format/markdown.ts'
 import { renderSuggestedCommand } from '../../../render/format/suggested-command.ts'
 import { wrap } from '../../../render/format/text.ts'
 import {
@@ -22,26 +22,23 @@ export async function run({ args: [name = ''], options, context }: ShowInvocatio
   const task = requireTask(track, name, context.cwd)
   const sections = readTaskSections(task)
   const workspace = locateWorkspace(context.cwd)
-  const [render, problem] = await Promise.all([
-    loadMarkdownRenderer(),
-    // The task must stay readable on a machine that can't run programs. `replay` reports the error.
-    loadProblem(task, workspace, openSandbox(context)).catch(() => undefined),
-  ])
+  // The task must stay readable on a machine that can't run programs. `replay` reports the error.
+  const problem = await loadProblem(task, workspace, openSandbox(context)).catch(() => undefined)
   const legend = sections.checks.some(({ isStar }) => isStar)
     ? ` (${style.symbols.noStar} is an optional star)`
     : ''
   print(
     ...wrap(style.paint('title', `${task.number} ${task.title} (${task.level})`), style.width),
     renderTaskHeading('Problem', style),
-    ...render(sections.problem, style),
+    ...renderMarkdown(sections.problem, style),
     ...(problem ? renderProblemOutcome(problem, style) : []),
     ...renderSuggestedCommand('  Watch it:', `npx workbench replay ${task.number}-problem`, style),
     renderTaskHeading('Goal', style),
-    ...render(sections.goal, style),
+    ...renderMarkdown(sections.goal, style),
     renderTaskHeading(`Checks${legend}`, style),
     ...renderCheckNames(sections.checks, style),
   )
-  if (options.all) print('', ...render(markStarHeadings(sections.details, style.symbols), style))
+  if (options.all) print('', ...renderMarkdown(markStarHeadings(sections.details, style.symbols), style))
   else notify(`\nDetails and background: npx workbench show ${task.number} --all`)
   const from = workspace && findStartingPoint(workspace, task, allTasks(track))
   if (from) notify(`Start from your own code: npx workbench reset ${task.number} --from ${from.number}`)

@@ -7,8 +7,8 @@ const loadDelayMs = 100
 let loaded: MarkdownRenderer | undefined
 
 export async function preloadMarkdown(): Promise<void> {
-  const { loadMarkdownRenderer } = await import('../../../render/format/markdown.ts')
-  loaded ??= await loadMarkdownRenderer()
+  const { renderMarkdown } = await import('../../../render/format/markdown.ts')
+  loaded = renderMarkdown
 }
 
 /** The Markdown packages are slow to import, so they load after the first frame. A placeholder shows until then. */

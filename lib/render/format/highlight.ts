@@ -1,0 +1,40 @@
+import { refractor } from 'refractor/core'
+import jsExtras from 'refractor/js-extras'
+import typescript from 'refractor/typescript'
+import type { Paint, Tone } from './paint.ts'
+
+// The extras recognize built-ins such as Math. They go first, because TypeScript copies JavaScript's grammar.
+refractor.register(jsExtras)
+refractor.register(typescript)
+
+type HighlightedNode = ReturnType<typeof refractor.highlight>['children'][number]
+
+/** Keyed by Prism's token type. */
+const tones: Record<string, Tone> = {
+  keyword: 'accent',
+  boolean: 'accent',
+  builtin: 'accent',
+  'known-class-name': 'accent',
+  string: 'good',
+  'template-string': 'good',
+  regex: 'good',
+  number: 'star',
+  comment: 'quiet',
+}
+
+export function highlightTypeScript(code: string, paint: Paint): string {
+  let offset = 0
+  const paintNode = (node: HighlightedNode): string => {
+    if (node.type === 'text') {
+      offset += node.value.length
+      return node.value
+    }
+    if (node.type !== 'element') return ''
+    const [, type = ''] = node.properties.className as string[]
+    // A declared name has the same type as a call, which stays plain.
+    const tone = type === 'function' && code.endsWith('function ', offset) ? 'strong' : tones[type]
+    const text = node.children.map(paintNode).join('')
+    return tone ? paint(tone, text) : text
+  }
+  return refractor.highlight(code, 'typescript').children.map(paintNode).join('')
+}
