@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { availableParallelism, totalmem } from 'node:os'
 import { basename, dirname, join, relative } from 'node:path'
+import pMap from 'p-map'
 import { quoteForShell } from '../common/quote-for-shell.ts'
 import { solutionFile } from '../course/track/solutions.ts'
 import { isUntouchedStub } from '../course/track/stubs.ts'
@@ -66,11 +67,7 @@ export async function gradeClass(learners: PlannedLearner[], job: ClassJob): Pro
         }
     }
   }
-  const steps = listSteps()
-  const gradeRemaining = async () => {
-    for (const step of steps) await step()
-  }
-  await Promise.all(Array.from({ length: job.jobs ?? countWorkers() }, gradeRemaining))
+  await pMap(listSteps(), (step) => step(), { concurrency: job.jobs ?? countWorkers() })
   const files = learners.flatMap(({ id }) => skipped.get(id)?.map((file) => ({ ...file, learner: id })) ?? [])
   return { manifest: { ...job.manifest, files: [...job.manifest.files, ...files] }, hasBroken }
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { mapInOrder } from '../../common/map-in-order.ts'
+import { pMapIterable } from 'p-map'
 import { allTasks, loadTrack } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { runProgram } from '../../grading/lesson/programs.ts'
@@ -37,7 +37,7 @@ export type OwnComparisonOptions = {
 }
 
 /** One program alone has too few runs at a time to keep the sandbox busy. */
-const concurrentPrograms = 3
+const concurrentPrograms = 4
 
 /** Measures the current program for each broadcast and CRDT task that the learner has passed. */
 export async function compareOwnPrograms(
@@ -67,7 +67,7 @@ export async function compareOwnPrograms(
     else if ('buy' in contract) addJob(comparison.escrow, (run) => measureEscrowProgram(run, contract, seed))
   }
   let finished = 0
-  for await (const addRow of mapInOrder(jobs, concurrentPrograms, (job) => job())) {
+  for await (const addRow of pMapIterable(jobs, (job) => job(), { concurrency: concurrentPrograms })) {
     addRow()
     onProgress?.({ finished: ++finished, total: jobs.length })
   }

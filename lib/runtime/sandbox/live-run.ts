@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import PQueue from 'p-queue'
 import { type Micros, toMicros } from '../../simulator/cluster/event-queue.ts'
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import { type Fault, faultTimeFields, type Plan } from '../../simulator/trace/plan.ts'
@@ -26,7 +27,7 @@ export function createLiveRun(bundle: Bundle, acquireRunner: (watch?: WatchMode)
   let runner: RunnerProcess | undefined
   /** The trace of the simulation that `runner` keeps open. */
   let open: Trace | undefined
-  let queue: Promise<unknown> = Promise.resolve()
+  const queue = new PQueue({ concurrency: 1 })
   let isClosed = false
 
   function requireOpen(): void {
@@ -77,11 +78,7 @@ export function createLiveRun(bundle: Bundle, acquireRunner: (watch?: WatchMode)
   }
 
   return {
-    runTo(plan) {
-      const trace = queue.then(() => runTo(plan))
-      queue = trace.catch(() => {})
-      return trace
-    },
+    runTo: (plan) => queue.add(() => runTo(plan)),
     close() {
       isClosed = true
       killRunners()

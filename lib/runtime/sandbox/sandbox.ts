@@ -1,4 +1,5 @@
 import path from 'node:path'
+import PQueue from 'p-queue'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Bundle } from '../program/source-location.ts'
@@ -6,7 +7,6 @@ import { type AttemptResult, runAttempt } from './attempt.ts'
 import type { ProgramSettings, WatchMode } from './ipc.ts'
 import { stuckAfterMs } from './limits.ts'
 import { createLiveRun, type LiveRun } from './live-run.ts'
-import { PrioritySemaphore } from './priority-semaphore.ts'
 import { Reaper } from './reaper.ts'
 import { type BatchOptions, runBatch } from './run-batch.ts'
 import { RunnerProcess } from './runner-process.ts'
@@ -30,8 +30,9 @@ export class Sandbox {
   readonly #settings: ProgramSettings
   readonly #idle: RunnerProcess[] = []
   readonly #runners = new Set<RunnerProcess>()
-  readonly #semaphore: PrioritySemaphore
-  #reservations = 0
+  readonly #queue: PQueue
+  /** Counts down, because the queue runs the highest priority first. */
+  #nextPriority = 0
   readonly #reaper = new Reaper(process.platform)
   #closed = false
 
@@ -39,13 +40,13 @@ export class Sandbox {
   constructor(distFolder: string, size: number, settings: ProgramSettings = {}) {
     this.#settings = { ...settings, env: { ...settings.env } }
     this.#runnerFile = path.join(distFolder, 'runner.cjs')
-    this.#semaphore = new PrioritySemaphore(size)
+    this.#queue = new PQueue({ concurrency: size })
     for (let index = 0; index < size; index++) this.#idle.push(this.#createRunner())
   }
 
   /** Returns a runner whose calls all take priority over those of later reservations. */
   reserve(): ProgramRunner {
-    const priority = this.#reservations++
+    const priority = this.#nextPriority--
     return {
       run: (...args) => this.#run(priority, ...args),
       search: (...args) => this.search(...args),
@@ -77,7 +78,7 @@ export class Sandbox {
       await runBatch({
         ...options,
         size: plans.length,
-        schedule: (run) => this.#semaphore.run(priority, run),
+        schedule: (run) => this.#queue.add(run, { priority }),
         runTrial: (index, listeners) =>
           this.#runTrial(bundle, index, plans[index] as Plan, { ...options, ...listeners }),
         onTrace,
@@ -112,7 +113,7 @@ export class Sandbox {
 
   /** Runs instrumented code once, ahead of all queued runs. See `recordCode`. */
   record(code: string, plan: Plan): Promise<AttemptResult> {
-    return this.#semaphore.run(-1, () => this.#record(code, plan))
+    return this.#queue.add(() => this.#record(code, plan), { priority: 1 })
   }
 
   async #record(code: string, plan: Plan): Promise<AttemptResult> {

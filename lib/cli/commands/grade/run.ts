@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { setFlagsFromString } from 'node:v8'
-import { mapInOrder } from '../../../common/map-in-order.ts'
+import { pMapIterable } from 'p-map'
 import { UserError } from '../../../common/user-error.ts'
 import { loadTrack, type Track } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
@@ -44,7 +44,7 @@ export async function run(invocation: GradeInvocation): Promise<number> {
   const recordErrors: unknown[] = []
   const progress = await showProgress(context, { silent: reporter !== undefined })
   const unreported = reportOnInterrupt(invocation)
-  const results = mapInOrder(submissions, taskLookahead, async (submission) => {
+  const gradeTask = async (submission: TaskSubmission) => {
     const onEvent = (event: GradeEvent) => {
       unreported.record(submission.task.number, event)
       // Show progress only for the task that will be printed next.
@@ -58,7 +58,8 @@ export async function run(invocation: GradeInvocation): Promise<number> {
     })
     context.signal.throwIfAborted()
     return { submission, result }
-  })
+  }
+  const results = pMapIterable(submissions, gradeTask, { concurrency: concurrentTasks })
   for await (const { submission, result } of results) {
     const { recordError, completesTrack } = recordResult(submission, result, seed, context)
     if (recordError !== undefined) recordErrors.push(recordError)
@@ -134,7 +135,7 @@ function createPassKeeper(
 }
 
 /** Starting the next tasks early keeps all cores busy during a task's slowest run. */
-const taskLookahead = 2
+const concurrentTasks = 3
 
 /**
  * Regrades on every save until the user quits or stdout closes. A UserError doesn't stop it, since the next save may
