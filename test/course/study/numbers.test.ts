@@ -11,6 +11,7 @@ import { computeReachDistribution } from '../../../lib/theory/forward-once.ts'
 import { findSingleSenderFanout } from '../../../lib/theory/independent-fanout.ts'
 import { findMinFanout } from '../../../lib/theory/minimum-fanout.ts'
 import { computeExpectedRounds } from '../../support/expected-rounds.ts'
+import { containsQuote, matchQuote } from '../../support/quotes.ts'
 
 const root = findPackageRoot()
 const track = loadTrack(root)
@@ -137,6 +138,11 @@ const ignoredPatterns = [
   /95th percentile/g,
 ]
 
+it('a quoted number matches only the whole number', () => {
+  const texts = ['500', '25', '0.5', '5.5', '5,000', '5_000', '5e3', 'n5', 'about 5.', 'f(5, 6)']
+  expect(texts.filter((text) => containsQuote(text, '5'))).toEqual(['about 5.', 'f(5, 6)'])
+})
+
 describe('numbers in interview answers', () => {
   const questions = loadInterviewQuestions(root, track).map(
     ({ answer, weakAnswerMisses, followUp, sources }) => ({
@@ -144,7 +150,7 @@ describe('numbers in interview answers', () => {
       sources,
     }),
   )
-  const findQuestions = (sentence: string) => questions.filter(({ text }) => text.includes(sentence))
+  const findQuestions = (sentence: string) => questions.filter(({ text }) => containsQuote(text, sentence))
 
   it.each(claims.computed)('match the computed value: %s', (sentence) => {
     expect(findQuestions(sentence)).not.toEqual([])
@@ -182,7 +188,7 @@ describe('numbers in the glossary and key mistakes', () => {
   ]
 
   it.each(known)('still include: %s', (sentence) => {
-    expect(texts.filter((text) => text.includes(sentence))).not.toEqual([])
+    expect(texts.filter((text) => containsQuote(text, sentence))).not.toEqual([])
   })
 
   it('are all listed in this file', () => {
@@ -197,8 +203,8 @@ describe("numbers in a compared program's description appear in its source", asy
     '%s: %s',
     (_, description, program) => {
       const source = readFileSync(join(root, program), 'utf8')
-      const digits = description.replace('5×5 grid', '').match(/\bn?\d+\b/g) ?? []
-      expect(digits.filter((digit) => !source.includes(digit))).toEqual([])
+      const numbers = description.replace('5×5 grid', '').match(/\bn?\d+(?:\.\d+)?/g) ?? []
+      expect(numbers.filter((number) => !containsQuote(source, number))).toEqual([])
     },
   )
 })
@@ -213,7 +219,7 @@ function findUnverified(texts: string[], known: readonly string[]): string[] {
 function stripVerified(text: string, sentences: readonly string[]): string {
   const stripped = [...sentences]
     .sort((a, b) => b.length - a.length)
-    .reduce((rest, sentence) => rest.replaceAll(sentence, ' '), text)
+    .reduce((rest, sentence) => rest.replaceAll(matchQuote(sentence), ' '), text)
   return ignoredPatterns.reduce((rest, pattern) => rest.replace(pattern, ' '), stripped)
 }
 

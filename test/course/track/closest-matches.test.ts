@@ -22,7 +22,6 @@ describe('editDistance', () => {
         expect(editDistance(a, b)).toBe(editDistance(b, a))
         expect(editDistance(a, b)).toBeLessThanOrEqual(Math.max(a.length, b.length))
       }),
-      { seed: 1 },
     )
   })
 })

@@ -3,6 +3,7 @@ import { loadTrack } from '../../../lib/course/track/load.ts'
 import { readTaskText } from '../../../lib/course/track/task-text.ts'
 import { findMinRounds } from '../../../lib/theory/minimum-rounds.ts'
 import { computeExpectedRounds } from '../../support/expected-rounds.ts'
+import { matchQuote } from '../../support/quotes.ts'
 
 // Verifies the explanatory numbers quoted from task.md files. Grading limits are tested with each grader.
 
@@ -37,5 +38,5 @@ const sentences: [task: string, sentence: string][] = [
 
 it.each(sentences)('task %s contains: %s', (number, sentence) => {
   const task = tasks.find((task) => task.number === number)
-  expect(task && readTaskText(task).split(/\s+/).join(' ')).toContain(sentence)
+  expect(task && readTaskText(task).split(/\s+/).join(' ')).toMatch(matchQuote(sentence))
 })
