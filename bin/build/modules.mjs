@@ -1,6 +1,5 @@
 // @ts-check
 import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
@@ -59,19 +58,11 @@ export async function bundlePackages() {
   return JSON.stringify(Object.fromEntries(await Promise.all(sources)))
 }
 
-/** Lists what Node's own modules export, so that the sandbox can name an export that it lacks. */
-function listNodeJsExports() {
-  const names = `assert buffer console crypto events fs fs/promises os path perf_hooks process readline stream timers
-    timers/promises tty url util`
-  const entries = names.split(/\s+/).map((name) => {
-    const exports = createRequire(import.meta.url)(`node:${name}`)
-    const keys = Object.keys(exports).filter((key) => !key.startsWith('_') && exports[key] !== undefined)
-    const functions = keys.filter((key) => typeof exports[key] === 'function')
-    const values = keys.filter((key) => !functions.includes(key))
-    return [name, { functions: functions.join(' '), values: values.join(' ') }]
-  })
-  return JSON.stringify(Object.fromEntries(entries))
-}
+/**
+ * The exports of Node.js 20.20's modules, so that the sandbox can name an export that it lacks. Asking the running
+ * Node.js would make the build depend on its version.
+ */
+const readNodeJsExports = () => readFileSync(path.join(root, 'bin/build/node-js-exports.json'), 'utf8')
 
 /** Plugins that let the runner import the realm scripts as strings. */
 export function createRealmPlugins() {
@@ -86,7 +77,7 @@ const realmSources = new Map([
     () =>
       bundleForRealm('lib/runtime/node-js/main.ts', '__nodeJs', {
         mainFields: ['main'],
-        define: { nodeJsExports: listNodeJsExports() },
+        define: { nodeJsExports: readNodeJsExports() },
       }),
   ],
   [
