@@ -2,9 +2,10 @@ import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { defaultExclude, defineConfig } from 'vitest/config'
 import { root, virtualSources } from './bin/build/modules.mjs'
+import { sourceFiles, sourceFolders } from './bin/build/source-digest.mjs'
 import { v8Flags } from './test/support/v8-flags.ts'
 
-/** bin/test.mjs sets TEST_SUITE. Without it, vitest finds every test. A file that takes over 5 s is slow. */
+/** bin/test.mjs sets TEST_SUITE. Without it, vitest finds every test. A file that takes over 10 s is slow. */
 const otherSuite =
   { fast: ['**/*.slow.test.*'], slow: ['**/!(*.slow).test.*'] }[process.env.TEST_SUITE ?? ''] ?? []
 
@@ -13,6 +14,9 @@ const isolatedTests = ['test/runtime/sandbox/attacks.slow.test.ts']
 
 /** These tests share a process to reuse the warm runners in test/cli/in-process.ts. */
 const harnessTests = ['test/{cli,tui}/**/*.test.{ts,tsx}']
+
+/** Vitest can't see what dist/ and the harnesses import, so a change to any of these reruns every selected test. */
+const bundledFiles = [...sourceFiles, `{${sourceFolders}}/**`, 'test/**/!(*.test.ts|*.test.tsx)']
 
 export default defineConfig({
   define: { distFolder: JSON.stringify(path.join(root, 'dist')) },
@@ -42,7 +46,11 @@ export default defineConfig({
       NODE_EXTRA_CA_CERTS: '',
       REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '',
     },
-    globalSetup: ['test/support/folders.ts'],
+    globalSetup: ['test/support/current-build.ts', 'test/support/folders.ts'],
+    setupFiles: ['test/support/before-each-file.ts'],
+    forceRerunTriggers: bundledFiles.map((glob) => path.join(root, glob).replaceAll(path.sep, '/')),
+    // Node.js loads the built graders itself, so Vite can't serve a cached copy after a rebuild.
+    server: { deps: { external: [/\/dist\/.*\.js$/] } },
     // Projects run in alphabetical order. The library's many short files come last, so no core idles at the end.
     projects: [
       { extends: true, test: { name: 'attacks', include: isolatedTests } },

@@ -1,16 +1,25 @@
 #!/usr/bin/env node
 // @ts-check
-// Builds dist/. Runs as the "prepare" script and as part of `npm test`.
+// Builds dist/. The "prepare" script (`npm ci`, `npm pack`) passes --release, which omits the source maps.
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
+import { parseArgs } from 'node:util'
 import { buildCommandLine, buildInspector, buildRunner } from './build/bundles.mjs'
 import { buildDeclarations } from './build/declarations.mjs'
 import { buildFingerprints } from './build/fingerprints.mjs'
 import { collectThirdPartyLicenses } from './build/licenses.mjs'
 import { bundlePackages, root, scriptMetafiles } from './build/modules.mjs'
+import { computeSourceDigest, digestFile } from './build/source-digest.mjs'
 import { buildTestingDeclarations } from './build/testing-declarations.mjs'
 
+// npm 10 runs "prepare" despite `npm pack --ignore-scripts`, which would replace dist/ under the running tests.
+if (process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts === 'true') process.exit()
+
+const { values } = parseArgs({ options: { release: { type: 'boolean' } } })
+const sourcemap = !values.release
 const dist = path.join(root, 'dist')
+// Computed first, so that an edit during the build leaves dist/ stale.
+const digest = computeSourceDigest(root)
 
 /** Writes the new files before removing stale ones, so running processes never find a file missing. */
 async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files) {
@@ -25,9 +34,9 @@ async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files
 }
 
 const [commandLine, runner, inspector, types, packages, fingerprints] = await Promise.all([
-  buildCommandLine(),
-  buildRunner(),
-  buildInspector(),
+  buildCommandLine({ sourcemap }),
+  buildRunner({ sourcemap }),
+  buildInspector({ sourcemap }),
   buildDeclarations(),
   bundlePackages(),
   buildFingerprints(),
@@ -51,4 +60,6 @@ files.set(
   await collectThirdPartyLicenses([commandLine.metafile, runner.metafile, ...scriptMetafiles]),
 )
 for (const [file, text] of await buildTestingDeclarations()) files.set(path.join(dist, 'types', file), text)
+await rm(path.join(root, digestFile), { force: true })
 await replaceDist(files)
+await writeFile(path.join(root, digestFile), digest)

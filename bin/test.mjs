@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // @ts-check
-// Runs the checks and prints the totals. Usage: node bin/test.mjs [fast|slow|all] [--no-build]
+// Runs the checks and prints the totals. Usage: node bin/test.mjs [fast|slow|all]
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -9,16 +9,14 @@ import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { parseArgs } from 'node:util'
 import { resolvePackageBin, root } from './build/modules.mjs'
+import { isDistCurrent } from './build/source-digest.mjs'
 import { clearProgress } from './test-progress.mjs'
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Tally */
 
 /** @typedef {{ title: string, suite?: 'fast' | 'slow', run: () => Promise<Tally> }} Step */
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: { 'no-build': { type: 'boolean' } },
-})
+const { positionals } = parseArgs({ allowPositionals: true })
 const [suite = 'fast'] = positionals
 if (positionals.length > 1 || !['fast', 'slow', 'all'].includes(suite)) {
   console.error(
@@ -45,7 +43,7 @@ const groups = [
       run: () => runCommand(resolvePackageBin('typescript', 'tsc'), '-p', '.'),
     },
     { title: 'dead code', suite: 'fast', run: () => runCommand(resolvePackageBin('knip'), '--no-progress') },
-    ...(values['no-build'] ? [] : [{ title: 'build', run: () => runCommand('bin/build.mjs') }]),
+    ...(isDistCurrent(root) ? [] : [{ title: 'build', run: () => runCommand('bin/build.mjs') }]),
   ],
   [
     { title: 'tests', run: runTests },

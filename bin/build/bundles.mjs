@@ -17,6 +17,8 @@ const sharedOptions = /** @satisfies {import('esbuild').BuildOptions} */ ({
   minifyWhitespace: true,
   minifySyntax: true,
   legalComments: 'none',
+  // Source maps never leave the repository, so they can point to its files.
+  sourcesContent: false,
   define: { 'process.env.NODE_ENV': '"production"' },
   // Bundled CommonJS packages call `require` for Node's own modules.
   banner: {
@@ -35,9 +37,10 @@ export const commandLineOptions = {
 }
 
 /** The CLI, graders and comparisons share chunks, most of which load lazily. */
-export async function buildCommandLine() {
+export async function buildCommandLine({ sourcemap = false } = {}) {
   return build({
     ...commandLineOptions,
+    sourcemap,
     entryPoints: [
       { in: 'bin/workbench.ts', out: 'workbench' },
       { in: 'lib/cli/commands/class/worker.ts', out: 'class-worker' },
@@ -49,14 +52,15 @@ export async function buildCommandLine() {
 }
 
 /** The runner must be a single file, because its process has no permission to read other scripts. */
-export const buildRunner = () => buildRealmHost('runner')
+export const buildRunner = ({ sourcemap = false } = {}) => buildRealmHost('runner', sourcemap)
 
 /** The process behind `replay --inspect`. */
-export const buildInspector = () => buildRealmHost('inspector')
+export const buildInspector = ({ sourcemap = false } = {}) => buildRealmHost('inspector', sourcemap)
 
-async function buildRealmHost(/** @type {string} */ name) {
+async function buildRealmHost(/** @type {string} */ name, /** @type {boolean} */ sourcemap) {
   return build({
     ...sharedOptions,
+    sourcemap,
     entryPoints: [{ in: `lib/runtime/${name}/main.ts`, out: name }],
     // Node starts CommonJS about 20 ms faster.
     format: 'cjs',

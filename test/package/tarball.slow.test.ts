@@ -1,11 +1,11 @@
 import { execFile } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { mkdir, readdir, symlink } from 'node:fs/promises'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { workspaceFiles } from '../../lib/course/workspace/templates.ts'
-import { createTempDir, executable, programPath, version } from '../cli/workbench.ts'
+import { createTempDir, programPath, version } from '../cli/workbench.ts'
 import { addFiles } from '../course/track/exercises.ts'
 import { isWindows } from '../support/platform.ts'
 import { readCodeBlock } from './docs.ts'
@@ -18,7 +18,6 @@ const folder = createTempDir({ 'package.json': '{ "private": true, "type": "modu
 const packagePath = (...parts: string[]) => path.join(folder, 'node_modules', 'gossip-workbench', ...parts)
 
 beforeAll(async () => {
-  if (!existsSync(executable)) throw new Error('Run `npm run build` first.')
   // Skip the prepare script: rebuilding dist/ would disrupt tests running in parallel.
   const { stdout } = await npm(repository, 'pack', '--json', '--ignore-scripts', '--pack-destination', folder)
   const tarball = `./${JSON.parse(stdout)[0].filename}`
@@ -46,6 +45,11 @@ describe('the installed package', () => {
     expect(exercise.sort()).toEqual(['hints.md', 'stub.ts', 'task.md'])
     expect(await readdir(packagePath('solutions', task))).toContain('solution.ts')
     expect(await readdir(packagePath('dist', 'exercises', task))).toEqual(['grader.js'])
+  })
+
+  it('includes no source maps', async () => {
+    const files = await readdir(packagePath(), { recursive: true })
+    expect(files.filter((file) => file.endsWith('.map'))).toEqual([])
   })
 
   it('includes the study material', async () => {

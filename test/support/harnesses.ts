@@ -12,16 +12,26 @@ declare module 'vitest' {
   }
 }
 
-/** Bundles the CLI and terminal UI harnesses once, with the production build options. */
+/** Bundles the CLI and terminal UI harnesses before each run, with the CLI's build options. */
 export default async function setup(project: TestProject): Promise<() => void> {
   // The output must be inside the repository to resolve the package root and esbuild.
   const cache = join(root, 'node_modules', '.cache')
   mkdirSync(cache, { recursive: true })
   const outdir = mkdtempSync(join(cache, 'harnesses-'))
+  const remove = () => rmSync(outdir, { recursive: true, force: true })
+  await bundleHarnesses(outdir)
+  project.provide('harnesses', outdir)
+  // Throwing would end watch mode. esbuild has printed the error, and tests fail without their harness.
+  project.onTestsRerun(() => bundleHarnesses(outdir).catch(remove))
+  return remove
+}
+
+async function bundleHarnesses(outdir: string): Promise<void> {
   await build({
     ...commandLineOptions,
     outdir,
     write: true,
+    sourcemap: true,
     outExtension: { '.js': '.mjs' },
     entryPoints: {
       cli: 'test/cli/harness/main.ts',
@@ -30,8 +40,6 @@ export default async function setup(project: TestProject): Promise<() => void> {
     },
     plugins: [...commandLineOptions.plugins, sharedSandbox],
   })
-  project.provide('harnesses', outdir)
-  return () => rmSync(outdir, { recursive: true, force: true })
 }
 
 const sharedSandbox: Plugin = {
