@@ -69,7 +69,7 @@ describe.each([
       expect(computeDigest([...set.toReversed(), ...set])).toBe(computeDigest(set))
       expect(computeDigest(values.slice(0, -1))).not.toBe(computeDigest(set))
     })
-    fc.assert(property, { seed: 1 })
+    fc.assert(property)
   })
 
   // Random values rarely expose a weak hash. Similar ones do, because their hashes partly cancel out.

@@ -27,7 +27,7 @@ describe('a run ID', () => {
       fc.property(runs, (run) => {
         expect(parseRunId(formatRunId(run))).toEqual(run)
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     )
   })
 

@@ -103,7 +103,7 @@ describe('faults', () => {
       latencyMs: { min: 0, max: 30 },
       duplicate: 0.2,
     })
-    const steps = fc.sample(fc.tuple(fc.constantFrom(...calls), node, fc.nat(2000)), { seed: 1, numRuns: 80 })
+    const steps = fc.sample(fc.tuple(fc.constantFrom(...calls), node, fc.nat(2000)), { numRuns: 80 })
     for (const [call, node, n] of steps) {
       const before = cluster.trace
       await call(cluster, node, n).catch(({ code }) => expect([0, 'wrong-node-state']).toContain(code))

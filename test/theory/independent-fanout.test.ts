@@ -46,7 +46,7 @@ describe('the one-sender bound', () => {
         if (fanout > 1)
           expect(computeSingleSenderMiss({ nodes, rounds }, fanout - 1)).toBeGreaterThan(1 - target - 1e-14)
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     )
   })
 })

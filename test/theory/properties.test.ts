@@ -5,7 +5,6 @@ import type { GossipParams } from '../../lib/theory/exact/gossip-params.ts'
 import { enumerate } from './enumeration.ts'
 import { solveExact } from './solve-exact.ts'
 
-const seed = 20_260_101
 const epsilon = 1e-12
 
 /** Small clusters keep the solvers fast. */
@@ -26,7 +25,7 @@ function assertProperty(
   property: (params: GossipParams, rounds: number, model: 'forever' | 'once') => void,
   numRuns = 150,
 ) {
-  fc.assert(fc.property(clusters, roundCounts, models, property), { seed, numRuns })
+  fc.assert(fc.property(clusters, roundCounts, models, property), { numRuns })
 }
 
 describe('pAll', () => {

@@ -6,9 +6,11 @@ import { renderApp } from './render.tsx'
 
 const anyKey = fc.constantFrom('enter', 'esc', 'tab', 'down', 'right', 'end', ...'ghs/?:')
 
+const keySequences = fc.sample(fc.array(anyKey, { minLength: 25, maxLength: 25 }), sizes.length)
+
 it.each(sizes)('stays within $columns × $rows after random keys', async (size) => {
   const { press } = await renderApp({}, size)
-  for (const key of ['enter', 'h', ...fc.sample(anyKey, { seed: size.rows, numRuns: 25 })]) {
+  for (const key of ['enter', 'h', ...(keySequences[sizes.indexOf(size)] as string[])]) {
     const lines = (await press(key)).split('\n')
     expect(lines).toHaveLength(size.rows - 1)
     expect(lines.filter((line) => stringWidth(line) > size.columns)).toEqual([])

@@ -1,5 +1,5 @@
 // Runs random sequences of `class` commands, and compares the gradebook with a model that is only a set of submissions.
-// Set CLASS_RUNS=1000 to try more sequences, and CLASS_SEED to try others.
+// Set CLASS_RUNS=1000 to try more sequences, and TEST_SEED to try others.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import fc from 'fast-check'
@@ -297,8 +297,5 @@ it("counts each learner's best attempt after any sequence of runs", {
       rmSync(cwd, { recursive: true })
     },
   )
-  await fc.assert(property, {
-    seed: Number(process.env.CLASS_SEED ?? 67),
-    numRuns,
-  })
+  await fc.assert(property, { numRuns })
 })

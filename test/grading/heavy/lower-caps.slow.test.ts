@@ -47,7 +47,7 @@ async function createGrading(task: string, program: string) {
 }
 
 const unchanged = { plan: {}, max: {} }
-const parameters = { numRuns: 25, seed: 53 }
+const parameters = { numRuns: 25 }
 
 it.each([
   ['1.1', 'mistakes/evicts-seen-values.ts'],

@@ -45,7 +45,6 @@ it('a lazy body reads like the original', () => {
       expect(inspect(lazy)).toBe(inspect(bodies))
       expect(lazy.map(getContentKey)).toEqual(bodies.map(getContentKey))
     }),
-    { seed: 53 },
   )
 })
 

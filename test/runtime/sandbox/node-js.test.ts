@@ -173,7 +173,7 @@ it.each([
   ['URL and path', urls, 200],
   ['EventTarget and AbortController', targets, 100],
 ])('%s: the sandbox agrees with Node.js', async (_name, snippets, numRuns) => {
-  const samples = fc.sample(snippets, { seed: 46, numRuns })
+  const samples = fc.sample(snippets, { numRuns })
   // Error messages differ between versions of Node.js, so only the names are compared.
   const runAll = `async (report) => {
     ${prelude}

@@ -12,7 +12,7 @@ describe('the event queue', () => {
         const expected = entries.toSorted((a, b) => a.at - b.at || a.order - b.order)
         expect(entries.map(() => queue.next())).toEqual(expected)
       }),
-      { seed: 1, numRuns: 200 },
+      { numRuns: 200 },
     )
   })
 

@@ -12,7 +12,7 @@ describe('copyBody', () => {
         const body = JSON.parse(JSON.stringify({ ...fields, type: 'any' }))
         expect(copy(body)).toEqual(body)
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     )
   })
 
@@ -22,7 +22,7 @@ describe('copyBody', () => {
         const body = { type: 'any', value, omitted: undefined }
         expect(JSON.stringify(copy(body))).toBe(JSON.stringify(body))
       }),
-      { seed: 2, numRuns: 300 },
+      { numRuns: 300 },
     )
   })
 

@@ -16,6 +16,6 @@ it('valueKey is equal exactly when the values are equal', () => {
     fc.property(value, value, (a, b) => {
       expect(valueKey(a) === valueKey(b)).toBe(a === b)
     }),
-    { seed: 1, numRuns: 500 },
+    { numRuns: 500 },
   )
 })

@@ -217,9 +217,8 @@ beforeAll(async () => {
 })
 afterAll(() => worlds.close())
 
-/** `UI_JOURNEYS=2000 UI_SEED=7` searches further. */
+/** `UI_JOURNEYS=2000 TEST_SEED=7` searches further. */
 const numRuns = Number(process.env.UI_JOURNEYS ?? 100)
-const seed = Number(process.env.UI_SEED ?? 1)
 
 it('has no dead key, no dead end and no lost progress, after any journey', {
   timeout: numRuns * 3000,
@@ -251,5 +250,5 @@ it('has no dead key, no dead end and no lost progress, after any journey', {
       }
     },
   )
-  await fc.assert(property, { numRuns, seed, includeErrorInReport: true })
+  await fc.assert(property, { numRuns, includeErrorInReport: true })
 })

@@ -39,7 +39,7 @@ describe('four updates in every order, with duplicates', () => {
 })
 
 describe('arbitrary updates in every order, with duplicates', () => {
-  const settings = { numRuns: 40, seed: 20_261_123 }
+  const settings = { numRuns: 40 }
 
   it.each(Object.entries(correctReplicas))('never fail for %s', (_, main) => {
     fc.assert(
