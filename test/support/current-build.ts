@@ -20,11 +20,14 @@ export default async function setup(project: TestProject): Promise<void> {
   const { vitest } = project
   // Vitest reruns nothing when a file is deleted.
   if (vitest.config.watch) vitest.vite.watcher.prependListener('unlink', vitest.watcher.onFileChange)
+  // A save during a build starts another rerun, whose build must finish last.
+  let queue = Promise.resolve<string | undefined>(undefined)
   project.onTestsRerun(async () => {
     // Vite caches these bundles, and doesn't know their inputs.
     for (const id of virtualSources.keys()) vitest.invalidateFile(id)
     // Throwing here would end watch mode, so before-each-file.ts throws instead.
-    project.provide('buildError', await buildIfStale().catch((error: Error) => error.message))
+    queue = queue.then(buildIfStale).catch((error: Error) => error.message)
+    project.provide('buildError', await queue)
   })
 }
 

@@ -21,8 +21,12 @@ export default async function setup(project: TestProject): Promise<() => void> {
   const remove = () => rmSync(outdir, { recursive: true, force: true })
   await bundleHarnesses(outdir)
   project.provide('harnesses', outdir)
-  // Throwing would end watch mode. esbuild has printed the error, and tests fail without their harness.
-  project.onTestsRerun(() => bundleHarnesses(outdir).catch(remove))
+  let queue = Promise.resolve()
+  project.onTestsRerun(() => {
+    // Throwing would end watch mode. esbuild has printed the error, and tests fail without their harness.
+    queue = queue.then(() => bundleHarnesses(outdir)).catch(remove)
+    return queue
+  })
   return remove
 }
 
