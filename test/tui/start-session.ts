@@ -1,8 +1,8 @@
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import type { Report } from '../../lib/report/report.ts'
-import type { TuiServices } from '../../lib/tui/terminal/effects/services.ts'
-import { createSession, type LeaveRequest, type TuiSession } from '../../lib/tui/terminal/session.ts'
-import { type AppState, getRun, getScreen } from '../../lib/tui/terminal/state/app.ts'
+import { createSession, type LeaveRequest, type TuiSession } from '../../lib/tui/app/session.ts'
+import type { TuiServices } from '../../lib/tui/kit/store/services.ts'
+import { type AppState, getRun, getScreen } from '../../lib/tui/kit/store/state.ts'
 import { fakeServices } from './fakes.ts'
 
 /** Expands ":undo" to the keys that search the action list for "undo" and run the first match. */

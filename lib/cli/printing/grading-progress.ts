@@ -2,7 +2,7 @@ import { formatTime, pluralize } from '../../common/format.ts'
 import { describeEarlyVerdict, stageLabels } from '../../render/wording/verdict-wording.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import type { CheckResult } from '../../report/report.ts'
-import type { GradingSnapshot } from '../../tui/terminal/live-grading.tsx'
+import type { GradingSnapshot } from '../../tui/app/live-grading.tsx'
 import type { CliContext } from '../process/context.ts'
 import { createProgressLog } from './progress-log.ts'
 
@@ -37,7 +37,7 @@ export async function showProgress(
 async function openDisplay(context: CliContext, silent: boolean) {
   if (!context.stderrIsTty) return createProgressLog(context)
   if (context.interactive && !silent && context.env.INK_SCREEN_READER !== 'true') {
-    const { createLiveGrading } = await import('../../tui/terminal/live-grading.tsx')
+    const { createLiveGrading } = await import('../../tui/app/live-grading.tsx')
     return createLiveGrading(process.stderr, context.style)
   }
   const { createStatusLine } = await import('./status-line.ts')

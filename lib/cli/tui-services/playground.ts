@@ -23,8 +23,8 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { defaultSeed } from '../../submission/grade-submission.ts'
-import type { PlaygroundSetup } from '../../tui/screens/playground/state/play.ts'
-import type { PlaygroundServices } from '../../tui/terminal/effects/services.ts'
+import type { PlaygroundServices } from '../../tui/kit/store/services.ts'
+import type { PlaygroundSetup } from '../../tui/screens/playground/state.ts'
 
 type SetupOptions = {
   ownFile: string | undefined

@@ -1,5 +1,5 @@
-import type { TuiServices } from '../../tui/terminal/effects/services.ts'
-import { type AppOptions, runApp } from '../../tui/terminal/run-app.ts'
+import { type AppOptions, runApp } from '../../tui/app/run-app.ts'
+import type { TuiServices } from '../../tui/kit/store/services.ts'
 import type { CliContext } from '../process/context.ts'
 
 /** Hands the process's terminal to the UI, and resolves to the UI's exit code. */

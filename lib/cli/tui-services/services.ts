@@ -30,7 +30,7 @@ import {
   tryToRecord,
 } from '../../submission/grade-submission.ts'
 import { loadLastResult, reproduceRun } from '../../submission/load-runs.ts'
-import type { TuiServices } from '../../tui/terminal/effects/services.ts'
+import type { TuiServices } from '../../tui/kit/store/services.ts'
 import type { CliContext } from '../process/context.ts'
 import { openSandbox } from '../programs/open-sandbox.ts'
 import { pauseForInput } from './pause.ts'

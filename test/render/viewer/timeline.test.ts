@@ -6,7 +6,7 @@ import {
   positionToTime,
   timeToPosition,
 } from '../../../lib/render/viewer/timeline.ts'
-import { renderTimeAxis } from '../../../lib/tui/terminal/panes/time-axis.ts'
+import { renderTimeAxis } from '../../../lib/tui/kit/panes/time-axis.ts'
 import { plainStyle } from '../style.ts'
 
 it('keeps colliding marks in time order, with the playhead on its own mark', () => {

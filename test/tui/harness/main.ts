@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startWatching } from '../../../lib/course/workspace/watch.ts'
-import type { TuiServices } from '../../../lib/tui/terminal/effects/services.ts'
-import { runApp } from '../../../lib/tui/terminal/run-app.ts'
+import { runApp } from '../../../lib/tui/app/run-app.ts'
+import type { TuiServices } from '../../../lib/tui/kit/store/services.ts'
 import { violatedReport } from '../../render/reports.ts'
 import { debriefedReport, fakeServices, gradeEvents } from '../fakes.ts'
 

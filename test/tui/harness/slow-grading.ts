@@ -7,8 +7,8 @@ import { createServices } from '../../../lib/cli/tui-services/services.ts'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import type { GradeEvent } from '../../../lib/report/grade-event.ts'
 import type { Report } from '../../../lib/report/report.ts'
-import type { TuiServices } from '../../../lib/tui/terminal/effects/services.ts'
-import { runApp } from '../../../lib/tui/terminal/run-app.ts'
+import { runApp } from '../../../lib/tui/app/run-app.ts'
+import type { TuiServices } from '../../../lib/tui/kit/store/services.ts'
 import { manualClock } from '../fakes.ts'
 
 // Runs the real UI and grader. The first grading reports only one cluster run and withholds the rest, as if they were

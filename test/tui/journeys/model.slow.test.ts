@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { afterAll, assert, beforeAll, expect, it } from 'vitest'
-import { keyTable } from '../../../lib/tui/terminal/keys/key-table.ts'
+import { keyTable } from '../../../lib/tui/kit/keys/key-table.ts'
 import { toKeys } from '../start-session.ts'
 import { observe } from './observe.ts'
 import { createWorlds, type World } from './world.ts'

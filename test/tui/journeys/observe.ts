@@ -1,9 +1,9 @@
-import { getVerdict } from '../../../lib/tui/screens/playground/state/play.ts'
-import { getReport } from '../../../lib/tui/screens/result/state/run.ts'
-import { getKeymap } from '../../../lib/tui/terminal/current-keymap.ts'
-import { listActions } from '../../../lib/tui/terminal/keys/actions.ts'
-import { getKeys, listOffered } from '../../../lib/tui/terminal/keys/keymap.ts'
-import type { TuiSession } from '../../../lib/tui/terminal/session.ts'
+import { getKeymap } from '../../../lib/tui/app/screens.ts'
+import type { TuiSession } from '../../../lib/tui/app/session.ts'
+import { getKeys, listOffered } from '../../../lib/tui/kit/keys/keymap.ts'
+import { listActions } from '../../../lib/tui/screens/actions/keys.ts'
+import { getVerdict } from '../../../lib/tui/screens/playground/state.ts'
+import { getReport } from '../../../lib/tui/screens/run/state.ts'
 import { inspect } from '../start-session.ts'
 
 /** What a learner can tell from the screen. This is all that the model knows about the UI's state. */

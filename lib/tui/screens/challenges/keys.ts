@@ -1,9 +1,9 @@
 import { addStatuses } from '../../../render/print/challenge-list.ts'
-import { bind, type Keymap } from '../../terminal/keys/keymap.ts'
-import { appKeys, back, bindSelection } from '../../terminal/keys/shared-bindings.ts'
-import { bindRepair } from '../../terminal/keys/task-bindings.ts'
-import { type AppState, findScreen } from '../../terminal/state/app.ts'
-import type { ChallengesState } from './state/challenges.ts'
+import { bind, type Keymap } from '../../kit/keys/keymap.ts'
+import { appKeys, back, bindSelection } from '../../kit/keys/shared-bindings.ts'
+import { type AppState, findScreen } from '../../kit/store/state.ts'
+import { bindRepair } from '../task/bindings.ts'
+import type { ChallengesState } from './state.ts'
 
 export const listEntries = ({ challenges }: ChallengesState, state: AppState) =>
   addStatuses(challenges, findScreen(state, 'track')?.entries ?? [])

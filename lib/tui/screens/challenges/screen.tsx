@@ -1,11 +1,11 @@
 import { Text } from 'ink'
 import { listChallengeRows, summarizeChallenges } from '../../../render/print/challenge-list.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { SelectList } from '../../terminal/components/select-list.tsx'
-import { Paragraph } from '../../terminal/components/text.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import type { ScreenProps } from '../../terminal/state/app.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Screen } from '../../kit/components/screen.tsx'
+import { SelectList } from '../../kit/components/select-list.tsx'
+import { Paragraph } from '../../kit/components/text.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import type { ScreenProps } from '../../kit/store/state.ts'
 import { listEntries } from './keys.ts'
 
 /** The pane's border and padding, and the pointer. */

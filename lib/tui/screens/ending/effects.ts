@@ -1,7 +1,7 @@
-import type { TuiServices } from '../../terminal/effects/services.ts'
-import { type AppStore, createEffect, formatError } from '../../terminal/effects/store.ts'
-import { findScreen } from '../../terminal/state/app.ts'
-import type { EndingState } from './state/ending.ts'
+import type { TuiServices } from '../../kit/store/services.ts'
+import { findScreen } from '../../kit/store/state.ts'
+import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import type { EndingState } from './state.ts'
 
 /** Measures the learner's programs each time the ending opens, because they may have been edited. */
 export function createEndingLoader(services: TuiServices, { dispatch, getState }: AppStore) {

@@ -1,7 +1,7 @@
-import { bind, bindPair, type KeyBinding, type Keymap } from '../../terminal/keys/keymap.ts'
-import { appKeys, back, scrolling } from '../../terminal/keys/shared-bindings.ts'
-import { type AppState, findScreen } from '../../terminal/state/app.ts'
-import { openEnding } from './state/ending.ts'
+import { bind, bindPair, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
+import { appKeys, back, scrolling } from '../../kit/keys/shared-bindings.ts'
+import { type AppState, findScreen } from '../../kit/store/state.ts'
+import { openEnding } from './state.ts'
 
 export function bindEnding(state: AppState): KeyBinding {
   const entries = findScreen(state, 'track')?.entries ?? []

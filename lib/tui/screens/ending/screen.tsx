@@ -9,12 +9,12 @@ import {
 } from '../../../render/pictures/comparison/own-comparison.ts'
 import { type Ending, renderTrackProgress } from '../../../render/print/ending-text.ts'
 import { excludeOptionalTasks } from '../../../render/print/track-text.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Screen, Tabs } from '../../terminal/components/screen.tsx'
-import { ScrollText } from '../../terminal/components/scroll-view.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import type { ScreenProps } from '../../terminal/state/app.ts'
-import { type EndingState, type EndingTab, endingTabs } from './state/ending.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Screen, Tabs } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import type { ScreenProps } from '../../kit/store/state.ts'
+import { type EndingState, type EndingTab, endingTabs } from './state.ts'
 
 const renderers: Record<EndingTab, (ending: Ending, style: RenderOptions) => string[]> = {
   'Broadcast cost': ({ comparison }, style) => renderBroadcastCosts(comparison, style),

@@ -1,7 +1,7 @@
-import type { TuiServices } from '../../terminal/effects/services.ts'
-import { type AppStore, createEffect, formatError } from '../../terminal/effects/store.ts'
-import { findScreen } from '../../terminal/state/app.ts'
-import type { FanoutOutcome } from './state/fanout.ts'
+import type { TuiServices } from '../../kit/store/services.ts'
+import { findScreen } from '../../kit/store/state.ts'
+import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import type { FanoutOutcome } from './state.ts'
 
 /** Changing an input or leaving the screen cancels the calculation. */
 export function createFanoutCalculator(services: TuiServices, { dispatch, getState }: AppStore) {

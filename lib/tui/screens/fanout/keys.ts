@@ -1,7 +1,7 @@
-import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../../terminal/keys/keymap.ts'
-import { appKeys, back, scrolling, scrollPages } from '../../terminal/keys/shared-bindings.ts'
-import type { FanoutState } from './state/fanout.ts'
-import { type NumberField, parseInput } from './state/fanout-inputs.ts'
+import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
+import { appKeys, back, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
+import { type NumberField, parseInput } from './inputs.ts'
+import type { FanoutState } from './state.ts'
 
 const common: KeyBinding[] = [bindPair('tab', 'fanout-tab', 'view'), back, ...appKeys]
 

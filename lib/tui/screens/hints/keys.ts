@@ -1,9 +1,9 @@
-import { bind, bindPair, type Keymap, unavailable, unless } from '../../terminal/keys/keymap.ts'
-import { appKeys, scrolling } from '../../terminal/keys/shared-bindings.ts'
-import { bindEdit, bindGrade, showHint } from '../../terminal/keys/task-bindings.ts'
-import type { AppState } from '../../terminal/state/app.ts'
-import type { TaskState } from '../task/state/task.ts'
-import { getNextHint, listHints } from './state/hints.ts'
+import { bind, bindPair, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
+import { appKeys, scrolling } from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { bindEdit, bindGrade, showHint } from '../task/bindings.ts'
+import { getNextHint, listHints } from '../task/hints.ts'
+import type { TaskState } from '../task/state.ts'
 
 export function getHintKeymap(level: number, task: TaskState, state: AppState): Keymap {
   const isRevealed = task.progress.hints.includes(level)

@@ -1,7 +1,7 @@
-import type { TuiServices } from '../../terminal/effects/services.ts'
-import { type AppStore, formatError } from '../../terminal/effects/store.ts'
-import { findScreen } from '../../terminal/state/app.ts'
-import { isLoading } from './state/lww.ts'
+import type { TuiServices } from '../../kit/store/services.ts'
+import { findScreen } from '../../kit/store/state.ts'
+import { type AppStore, formatError } from '../../kit/store/store.ts'
+import { isLoading } from './state.ts'
 
 /** Returns a function to call after each state change. It simulates one race at a time, with the latest config. */
 export function createRaceLoader(services: TuiServices, { dispatch, getState }: AppStore) {

@@ -1,21 +1,14 @@
 import { formatDuration } from '../../../common/format.ts'
-import {
-  bind,
-  bindAction,
-  bindPair,
-  type KeyBinding,
-  type Keymap,
-  unless,
-} from '../../terminal/keys/keymap.ts'
+import { bind, bindAction, bindPair, type KeyBinding, type Keymap, unless } from '../../kit/keys/keymap.ts'
 import {
   appKeys,
   back,
   playbackDisabledReason,
   scrollPages,
   scrollRows,
-} from '../../terminal/keys/shared-bindings.ts'
-import type { AppState } from '../../terminal/state/app.ts'
-import { type LwwState, openLww } from './state/lww.ts'
+} from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { type LwwState, openLww } from './state.ts'
 
 /** Closely spaced in the range where the winning write changes. */
 const skewsMs = [0, 50, 100, 150, 200, 250, 300, 500, 1000, 2000]

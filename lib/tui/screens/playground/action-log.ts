@@ -3,8 +3,8 @@ import { listActions } from '../../../playground/play/actions.ts'
 import { describeAction, formatBody } from '../../../render/format/actions.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import type { Theme } from '../../terminal/hooks/use-theme.ts'
-import { getClock, type PlayState } from './state/play.ts'
+import type { Theme } from '../../kit/hooks/use-theme.ts'
+import { getClock, type PlayState } from './state.ts'
 
 /** The actions up to the clock, without steady traffic. */
 export function listUserActions(play: PlayState) {

@@ -11,17 +11,11 @@ import {
   unavailable,
   unless,
   withoutKey,
-} from '../../terminal/keys/keymap.ts'
-import { bindRepair } from '../../terminal/keys/task-bindings.ts'
-import type { AppState } from '../../terminal/state/app.ts'
-import {
-  type ChallengeState,
-  getActionTime,
-  getSelectedNode,
-  getVerdict,
-  type PlayState,
-} from './state/play.ts'
-import { getFaults } from './state/play-reduce.ts'
+} from '../../kit/keys/keymap.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { bindRepair } from '../task/bindings.ts'
+import { getFaults } from './reduce.ts'
+import { type ChallengeState, getActionTime, getSelectedNode, getVerdict, type PlayState } from './state.ts'
 
 /** Keeps those of the playground's cluster bindings that the challenge allows, and gives every allowed fault a key. */
 export function restrictToChallenge(

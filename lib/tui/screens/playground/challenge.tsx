@@ -7,9 +7,9 @@ import {
   describeChallengeVerdict,
   describeMoveCount,
 } from '../../../render/wording/challenge-wording.ts'
-import { Lines, Paragraph } from '../../terminal/components/text.tsx'
-import { type Theme, useTheme } from '../../terminal/hooks/use-theme.ts'
-import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
+import { Lines, Paragraph } from '../../kit/components/text.tsx'
+import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { listActionLines, listUserActions } from './action-log.ts'
 import {
   type ChallengeState,
@@ -18,7 +18,7 @@ import {
   getVerdict,
   isClockRunning,
   type PlayState,
-} from './state/play.ts'
+} from './state.ts'
 
 type ChallengeProps = { play: PlayState; challenge: ChallengeState }
 

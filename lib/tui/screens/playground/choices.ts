@@ -4,11 +4,11 @@ import { describeAction, formatBody, formatLatency, formatPercent } from '../../
 import { describeFailedSearch } from '../../../render/wording/challenge-wording.ts'
 import type { LiveAction } from '../../../rules/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
-import type { Intent } from '../../terminal/keys/keymap.ts'
-import { getSelectedNode, type PlayState } from './state/play.ts'
-import { listMessages } from './state/play-clock.ts'
-import { type ListPicker, openEditor } from './state/play-picker.ts'
-import { getFaults, listDefaultRequests } from './state/play-reduce.ts'
+import type { Intent } from '../../kit/keys/keymap.ts'
+import { listMessages } from './clock.ts'
+import { type ListPicker, openEditor } from './picker.ts'
+import { getFaults, listDefaultRequests } from './reduce.ts'
+import { getSelectedNode, type PlayState } from './state.ts'
 
 type PickerChoice = { label: string; intent: Intent }
 

@@ -5,17 +5,11 @@ import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import type { TuiServices } from '../../terminal/effects/services.ts'
-import { type AppStore, createEffect, formatError } from '../../terminal/effects/store.ts'
-import { findScreen, getScreen } from '../../terminal/state/app.ts'
-import type { AppAction } from '../../terminal/state/reduce.ts'
-import {
-  getActionsKey,
-  getProgramFile,
-  isClockRunning,
-  isTraceCurrent,
-  type PlayState,
-} from './state/play.ts'
+import type { AppAction } from '../../kit/store/reduce.ts'
+import type { TuiServices } from '../../kit/store/services.ts'
+import { findScreen, getScreen } from '../../kit/store/state.ts'
+import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import { getActionsKey, getProgramFile, isClockRunning, isTraceCurrent, type PlayState } from './state.ts'
 
 const tickMs = 100
 

@@ -9,12 +9,14 @@ import {
   unavailable,
   unless,
   withoutKey,
-} from '../../terminal/keys/keymap.ts'
-import { appKeys, back, bindSelection, scrollPages, scrollRows } from '../../terminal/keys/shared-bindings.ts'
-import { bindNextTask } from '../../terminal/keys/task-bindings.ts'
-import { type AppState, findScreen, getScreen, uncover } from '../../terminal/state/app.ts'
+} from '../../kit/keys/keymap.ts'
+import { appKeys, back, bindSelection, scrollPages, scrollRows } from '../../kit/keys/shared-bindings.ts'
+import { type AppState, findScreen, getScreen, uncover } from '../../kit/store/state.ts'
+import { bindNextTask } from '../task/bindings.ts'
 import { listChallengeBindings, restrictToChallenge } from './challenge-keys.ts'
 import { getPickerContent, toIntent } from './choices.ts'
+import { type ListPicker, type Picker, parseRequest, type RequestEditor } from './picker.ts'
+import { getFaults } from './reduce.ts'
 import {
   getActionsKey,
   getClock,
@@ -23,9 +25,7 @@ import {
   getVerdict,
   isAtAbnormalEnd,
   type PlayState,
-} from './state/play.ts'
-import { type ListPicker, type Picker, parseRequest, type RequestEditor } from './state/play-picker.ts'
-import { getFaults } from './state/play-reduce.ts'
+} from './state.ts'
 
 const openPicker = (picker: Picker | undefined): Intent => ({ kind: 'play-picker', picker })
 const cancel = bind('back', openPicker(undefined), 'Close this list', 'cancel')

@@ -5,11 +5,12 @@ import { describeAction } from '../../../render/format/actions.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import { describeBrokenRule } from '../../../render/wording/challenge-wording.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Paragraph } from '../../terminal/components/text.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Paragraph } from '../../kit/components/text.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { listUserActions } from './action-log.ts'
 import { suggestChallengeStep } from './challenge.tsx'
+import { getFaults } from './reduce.ts'
 import {
   getAbnormalEnd,
   getClock,
@@ -21,8 +22,7 @@ import {
   type PlayFeedback,
   type PlayState,
   type RunSummary,
-} from './state/play.ts'
-import { getFaults } from './state/play-reduce.ts'
+} from './state.ts'
 
 export function ErrorPane({ play }: { play: PlayState }) {
   const { paint } = useTheme()

@@ -5,9 +5,9 @@ import { formatLatency, formatPercent } from '../../../render/format/actions.ts'
 import { measureWidth, pluralize } from '../../../render/format/text.ts'
 import { getMessagesPerOperation } from '../../../render/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
-import type { Theme } from '../../terminal/hooks/use-theme.ts'
-import type { PlayState } from './state/play.ts'
-import { getFaults } from './state/play-reduce.ts'
+import type { Theme } from '../../kit/hooks/use-theme.ts'
+import { getFaults } from './reduce.ts'
+import type { PlayState } from './state.ts'
 
 export function listFaultLabels(play: PlayState): string[] {
   const { nodeStates, partitions, loss, latency, clockOffsets } = getFaults(play)

@@ -1,7 +1,7 @@
-import type { TuiServices } from '../../terminal/effects/services.ts'
-import { type AppStore, createEffect, formatError, stopOnAbort } from '../../terminal/effects/store.ts'
-import { findScreen } from '../../terminal/state/app.ts'
-import type { RepairAction } from './state/repair.ts'
+import type { TuiServices } from '../../kit/store/services.ts'
+import { findScreen } from '../../kit/store/state.ts'
+import { type AppStore, createEffect, formatError, stopOnAbort } from '../../kit/store/store.ts'
+import type { RepairAction } from './state.ts'
 
 /** Checks the open repair, and again whenever its file is saved. */
 export function createRepairEffects(

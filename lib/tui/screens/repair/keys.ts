@@ -1,11 +1,11 @@
 import { findBreakingAttack } from '../../../submission/check-repair.ts'
-import { bind, type Keymap, unavailable, unless } from '../../terminal/keys/keymap.ts'
-import { appKeys, back, scrolling } from '../../terminal/keys/shared-bindings.ts'
-import { bindChallengeList } from '../../terminal/keys/task-bindings.ts'
-import type { AppState } from '../../terminal/state/app.ts'
-import { watchAttack } from '../playground/state/play-challenge.ts'
-import { restoreRun } from '../result/state/run-reduce.ts'
-import type { RepairState } from './state/repair.ts'
+import { bind, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
+import { appKeys, back, scrolling } from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { watchAttack } from '../playground/challenge-state.ts'
+import { restoreRun } from '../run/reduce.ts'
+import { bindChallengeList } from '../task/bindings.ts'
+import type { RepairState } from './state.ts'
 
 export function getRepairKeymap({ repair, result }: RepairState, state: AppState): Keymap {
   const { task, file } = repair

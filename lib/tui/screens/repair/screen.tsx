@@ -1,12 +1,12 @@
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { formatPath, wrap } from '../../../render/format/text.ts'
 import { renderRepair } from '../../../render/print/repair-text.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { ScrollText } from '../../terminal/components/scroll-view.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import type { ScreenProps } from '../../terminal/state/app.ts'
-import { isChecking } from './state/repair.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import type { ScreenProps } from '../../kit/store/state.ts'
+import { isChecking } from './state.ts'
 
 export function RepairScreen({ screen, state }: ScreenProps<'repair'>) {
   const { paint, symbols } = useTheme()

@@ -1,8 +1,8 @@
-import { bind, type Keymap } from '../../terminal/keys/keymap.ts'
-import { appKeys, scrolling } from '../../terminal/keys/shared-bindings.ts'
-import { bindEdit, bindGrade, bindNextTask } from '../../terminal/keys/task-bindings.ts'
-import type { AppState } from '../../terminal/state/app.ts'
-import type { TaskState } from '../task/state/task.ts'
+import { bind, type Keymap } from '../../kit/keys/keymap.ts'
+import { appKeys, scrolling } from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { bindEdit, bindGrade, bindNextTask } from '../task/bindings.ts'
+import type { TaskState } from '../task/state.ts'
 
 export function getSolutionKeymap(task: TaskState, state: AppState): Keymap {
   const close = bind('back', 'pop', 'Return to the result', 'close')

@@ -2,10 +2,10 @@ import { Box } from 'ink'
 import { useCallback } from 'react'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { hardWrap, sanitize } from '../../../render/format/text.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { ScrollText } from '../../terminal/components/scroll-view.tsx'
-import { getOpenTask, type ScreenProps } from '../../terminal/state/app.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { getOpenTask, type ScreenProps } from '../../kit/store/state.ts'
 
 export function SolutionScreen({ screen: { sources }, state }: ScreenProps<'solution'>) {
   const { number, title } = getOpenTask(state).task

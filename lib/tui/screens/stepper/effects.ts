@@ -1,6 +1,6 @@
-import type { TuiServices } from '../../terminal/effects/services.ts'
-import { type AppStore, createEffect, formatError } from '../../terminal/effects/store.ts'
-import { findScreen } from '../../terminal/state/app.ts'
+import type { TuiServices } from '../../kit/store/services.ts'
+import { findScreen } from '../../kit/store/state.ts'
+import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
 
 export function createStepperLoader(services: TuiServices, { dispatch, getState }: AppStore) {
   return createEffect(

@@ -6,11 +6,11 @@ import {
   type Keymap,
   unavailable,
   unless,
-} from '../../terminal/keys/keymap.ts'
-import { appKeys, back, scrollPages } from '../../terminal/keys/shared-bindings.ts'
-import { bindEdit } from '../../terminal/keys/task-bindings.ts'
-import type { AppState } from '../../terminal/state/app.ts'
-import type { TaskState } from '../task/state/task.ts'
+} from '../../kit/keys/keymap.ts'
+import { appKeys, back, scrollPages } from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { bindEdit } from '../task/bindings.ts'
+import type { TaskState } from '../task/state.ts'
 import {
   findAtSameNode,
   findLastChange,
@@ -18,7 +18,7 @@ import {
   getFocusLine,
   listNames,
   type StepperState,
-} from './state/stepper.ts'
+} from './state.ts'
 
 export function getStepperKeymap(
   stepper: StepperState,

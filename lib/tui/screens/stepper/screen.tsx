@@ -9,19 +9,12 @@ import { scrollBlocks } from '../../../render/pictures/explanation/explanation.t
 import { renderCallListing } from '../../../render/pictures/explanation/listing.ts'
 import { renderRule, toOneLine } from '../../../render/pictures/explanation/row.ts'
 import { renderTimeline } from '../../../render/pictures/explanation/timeline.ts'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { ScrollText } from '../../terminal/components/scroll-view.tsx'
-import { Lines } from '../../terminal/components/text.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import type { ScreenProps } from '../../terminal/state/app.ts'
-import {
-  getCalls,
-  getFocusLine,
-  getMessage,
-  listNames,
-  messageName,
-  type StepperState,
-} from './state/stepper.ts'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { Lines } from '../../kit/components/text.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import type { ScreenProps } from '../../kit/store/state.ts'
+import { getCalls, getFocusLine, getMessage, listNames, messageName, type StepperState } from './state.ts'
 
 /** Every event of a run, with the selected one's code and variables. */
 export function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: ScreenProps<'stepper'>) {

@@ -1,8 +1,8 @@
-import type { TuiServices } from '../../terminal/effects/services.ts'
-import { type AppStore, createEffect, formatError } from '../../terminal/effects/store.ts'
-import { findScreen } from '../../terminal/state/app.ts'
-import { getOpenItem, type Measurement } from './state/study.ts'
-import { isComparison } from './state/study-items.ts'
+import type { TuiServices } from '../../kit/store/services.ts'
+import { findScreen } from '../../kit/store/state.ts'
+import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import { isComparison } from './items.ts'
+import { getOpenItem, type Measurement } from './state.ts'
 
 /** Runs a comparison while it's open. */
 export function createComparisonLoader(services: TuiServices, { dispatch, getState }: AppStore) {

@@ -1,14 +1,7 @@
-import {
-  bind,
-  bindPair,
-  type Intent,
-  type KeyBinding,
-  type Keymap,
-  unless,
-} from '../../terminal/keys/keymap.ts'
-import { appKeys, back, bindSelection, scrolling } from '../../terminal/keys/shared-bindings.ts'
-import { bindChallenge } from '../../terminal/keys/task-bindings.ts'
-import { getSelectedMistake, getStudyList, type StudyState } from './state/study.ts'
+import { bind, bindPair, type Intent, type KeyBinding, type Keymap, unless } from '../../kit/keys/keymap.ts'
+import { appKeys, back, bindSelection, scrolling } from '../../kit/keys/shared-bindings.ts'
+import { bindChallenge } from '../task/bindings.ts'
+import { getSelectedMistake, getStudyList, type StudyState } from './state.ts'
 
 const openLabels: Record<string, string> = { interview: 'answer', comparisons: 'measure' }
 

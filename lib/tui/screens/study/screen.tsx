@@ -18,15 +18,15 @@ import {
   type StudyRenderOptions,
 } from '../../../render/study/study-entries.ts'
 import { renderTaskOrder } from '../../../render/study/task-order-text.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Screen, Tabs } from '../../terminal/components/screen.tsx'
-import { ScrollText } from '../../terminal/components/scroll-view.tsx'
-import { SearchField, SelectList } from '../../terminal/components/select-list.tsx'
-import { useMarkdown } from '../../terminal/hooks/use-markdown.ts'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import type { ScreenProps } from '../../terminal/state/app.ts'
-import { getStudyList, type Measurement, studyTabs } from './state/study.ts'
-import { getTitle, isComparison, isTopMistake, type StudyItem } from './state/study-items.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Screen, Tabs } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { SearchField, SelectList } from '../../kit/components/select-list.tsx'
+import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import type { ScreenProps } from '../../kit/store/state.ts'
+import { getTitle, isComparison, isTopMistake, type StudyItem } from './items.ts'
+import { getStudyList, type Measurement, studyTabs } from './state.ts'
 
 const labels = {
   interview: { list: 'Interview', item: 'Question' },

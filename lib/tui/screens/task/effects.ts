@@ -1,9 +1,9 @@
 import type { Task } from '../../../course/track/task.ts'
 import { createViewer } from '../../../render/viewer/viewer-state.ts'
-import type { TuiServices } from '../../terminal/effects/services.ts'
-import { type AppStore, createEffect, formatError } from '../../terminal/effects/store.ts'
-import { findScreen, getScreen } from '../../terminal/state/app.ts'
-import type { ProblemState, TaskState } from './state/task.ts'
+import type { TuiServices } from '../../kit/store/services.ts'
+import { findScreen, getScreen } from '../../kit/store/state.ts'
+import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import type { ProblemState, TaskState } from './state.ts'
 
 export function openTask(task: Task, services: TuiServices, { dispatch }: AppStore): void {
   const progress = services.getProgress(task)

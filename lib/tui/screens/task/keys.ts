@@ -1,24 +1,9 @@
-import {
-  bind,
-  bindAction,
-  bindPair,
-  hide,
-  type Keymap,
-  unavailable,
-  unless,
-} from '../../terminal/keys/keymap.ts'
-import { appKeys, back, scrolling } from '../../terminal/keys/shared-bindings.ts'
-import {
-  bindChallenge,
-  bindEdit,
-  bindGrade,
-  bindHint,
-  bindPlayground,
-  bindWatch,
-} from '../../terminal/keys/task-bindings.ts'
-import type { AppState } from '../../terminal/state/app.ts'
-import { startProblemRun } from '../result/state/run-reduce.ts'
-import { getAdjacentPage, isWide, type TaskState } from './state/task.ts'
+import { bind, bindAction, bindPair, hide, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
+import { appKeys, back, scrolling } from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { startProblemRun } from '../run/reduce.ts'
+import { bindChallenge, bindEdit, bindGrade, bindHint, bindPlayground, bindWatch } from './bindings.ts'
+import { getAdjacentPage, isWide, type TaskState } from './state.ts'
 
 export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
   const { startingPoint, problem } = task

@@ -5,14 +5,14 @@ import {
   type Keymap,
   unavailable,
   unless,
-} from '../../terminal/keys/keymap.ts'
-import { appKeys, bindSelection } from '../../terminal/keys/shared-bindings.ts'
-import { bindChallengeList, bindPlayground, editDescription } from '../../terminal/keys/task-bindings.ts'
-import type { AppState } from '../../terminal/state/app.ts'
+} from '../../kit/keys/keymap.ts'
+import { appKeys, bindSelection } from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
 import { bindEnding } from '../ending/keys.ts'
-import { openFanout } from '../fanout/state/fanout.ts'
+import { openFanout } from '../fanout/state.ts'
 import { bindLostWrite } from '../lww/keys.ts'
-import { getSelectedEntry, type TrackState } from './state/track.ts'
+import { bindChallengeList, bindPlayground, editDescription } from '../task/bindings.ts'
+import { getSelectedEntry, type TrackState } from './state.ts'
 
 export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
   const entry = getSelectedEntry(track)

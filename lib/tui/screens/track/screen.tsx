@@ -8,17 +8,17 @@ import {
   getStatusBadge,
   type TrackEntry,
 } from '../../../render/print/track-text.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { ScrollView } from '../../terminal/components/scroll-view.tsx'
-import { SearchField, SelectList } from '../../terminal/components/select-list.tsx'
-import { Paragraph } from '../../terminal/components/text.tsx'
-import { useMarkdown } from '../../terminal/hooks/use-markdown.ts'
-import { SessionContext } from '../../terminal/hooks/use-session.ts'
-import { type Theme, useTheme } from '../../terminal/hooks/use-theme.ts'
-import { CheckList } from '../../terminal/panes/task-checks.tsx'
-import type { ScreenProps } from '../../terminal/state/app.ts'
-import { getSelectedEntry, listVisibleEntries, type TrackState } from './state/track.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollView } from '../../kit/components/scroll-view.tsx'
+import { SearchField, SelectList } from '../../kit/components/select-list.tsx'
+import { Paragraph } from '../../kit/components/text.tsx'
+import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
+import { SessionContext } from '../../kit/hooks/use-session.ts'
+import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
+import { CheckList } from '../../kit/panes/task-checks.tsx'
+import type { ScreenProps } from '../../kit/store/state.ts'
+import { getSelectedEntry, listVisibleEntries, type TrackState } from './state.ts'
 
 /** Fits the longest task title. */
 const listWidth = 74

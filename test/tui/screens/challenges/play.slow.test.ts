@@ -9,16 +9,16 @@ import { solutionFile, solutionsFolder } from '../../../../lib/course/track/solu
 import { getTaskProgress, readProgress } from '../../../../lib/course/workspace/progress.ts'
 import { recordAttempt } from '../../../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../../../lib/course/workspace/workspace.ts'
+import { getKeymap } from '../../../../lib/tui/app/screens.ts'
+import { getKeys } from '../../../../lib/tui/kit/keys/keymap.ts'
+import { listMessages } from '../../../../lib/tui/screens/playground/clock.ts'
 import {
   getSelectedNode,
   getVerdict,
   isTraceCurrent,
   type PlayState,
-} from '../../../../lib/tui/screens/playground/state/play.ts'
-import { listMessages } from '../../../../lib/tui/screens/playground/state/play-clock.ts'
-import { isChecking } from '../../../../lib/tui/screens/repair/state/repair.ts'
-import { getKeymap } from '../../../../lib/tui/terminal/current-keymap.ts'
-import { getKeys } from '../../../../lib/tui/terminal/keys/keymap.ts'
+} from '../../../../lib/tui/screens/playground/state.ts'
+import { isChecking } from '../../../../lib/tui/screens/repair/state.ts'
 import { createCapturingContext } from '../../../cli/harness/context.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { collapseWhitespace, createDirWithWorkspace } from '../../../cli/workbench.ts'

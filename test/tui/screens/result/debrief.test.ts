@@ -1,14 +1,14 @@
 import { assert, describe, expect, it } from 'vitest'
 import type { CheckResult, Report } from '../../../../lib/report/report.ts'
 import type { Debrief } from '../../../../lib/rules/grader/lesson.ts'
-import { getKeymap } from '../../../../lib/tui/terminal/current-keymap.ts'
-import type { TuiServices } from '../../../../lib/tui/terminal/effects/services.ts'
-import { getKeys } from '../../../../lib/tui/terminal/keys/keymap.ts'
+import { getKeymap } from '../../../../lib/tui/app/screens.ts'
+import { getKeys } from '../../../../lib/tui/kit/keys/keymap.ts'
+import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
 import { ownComparison } from '../../../render/own-comparison.ts'
 import { debrief, debriefedReport, gradeEvents } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { track } from '../../track.ts'
-import { studyTexts } from '../study-texts.ts'
+import { studyTexts } from '../study/texts.ts'
 import { renderGraded } from './render-graded.ts'
 
 function renderPass(

@@ -10,8 +10,8 @@ import { loadGrader } from '../../../../lib/rules/grader/load-grader.ts'
 import { bundleProgram } from '../../../../lib/runtime/build/bundle.ts'
 import { recordCode } from '../../../../lib/runtime/recording/record-code.ts'
 import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
-import type { TuiServices } from '../../../../lib/tui/terminal/effects/services.ts'
-import type { TuiSession } from '../../../../lib/tui/terminal/session.ts'
+import type { TuiSession } from '../../../../lib/tui/app/session.ts'
+import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
 import { inspect } from '../../start-session.ts'
 
 const root = findPackageRoot()

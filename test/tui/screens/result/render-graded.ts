@@ -1,6 +1,6 @@
 import type { GradeEvent } from '../../../../lib/report/grade-event.ts'
-import type { TuiServices } from '../../../../lib/tui/terminal/effects/services.ts'
-import type { TerminalSize } from '../../../../lib/tui/terminal/state/app.ts'
+import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
+import type { TerminalSize } from '../../../../lib/tui/kit/store/state.ts'
 import { manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { inspect } from '../../start-session.ts'

@@ -1,0 +1,88 @@
+import { Box, type Instance, render, Text } from 'ink'
+import { useEffect, useState } from 'react'
+import { formatShortTime } from '../../common/format.ts'
+import { sanitize } from '../../render/format/text.ts'
+import {
+  advancePreview,
+  createPreview,
+  hasPreviewEnded,
+  isWorthPlaying,
+  maxLiveEvents,
+  type RunPreview,
+} from '../../render/viewer/preview.ts'
+import type { CheckResult } from '../../report/report.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { Pane } from '../kit/components/pane.tsx'
+import { Field } from '../kit/components/text.tsx'
+import { type Theme, ThemeContext, useTheme } from '../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../kit/hooks/use-window-size.ts'
+import { PropagationTable } from '../kit/panes/propagation-table.tsx'
+import { adaptForInk } from './terminal.ts'
+
+export type GradingSnapshot = { status: string; failure?: CheckResult | undefined; trace?: Trace | undefined }
+
+const frameMs = 100
+const maxHeight = 20
+
+/** Draws the progress of `workbench grade` below the prompt. `clear` erases it, and `show` can be called again. */
+export function createLiveGrading(output: NodeJS.WriteStream, theme: Theme) {
+  const stdout = adaptForInk(output)
+  let ink: Instance | undefined
+  return {
+    show(snapshot: GradingSnapshot) {
+      const element = (
+        <ThemeContext value={theme}>
+          <LiveGrading {...snapshot} />
+        </ThemeContext>
+      )
+      if (ink) ink.rerender(element)
+      else ink = render(element, { stdout, patchConsole: false, maxFps: 240 })
+    },
+    clear() {
+      // Unmounting draws a final frame. An empty one takes one row, so move back over it.
+      ink?.rerender(null)
+      ink?.unmount()
+      if (ink) output.moveCursor(0, -1)
+      ink = undefined
+    },
+  }
+}
+
+function LiveGrading({ status, failure, trace }: GradingSnapshot) {
+  const { paint, symbols } = useTheme()
+  const { rows } = useWindowSize()
+  // Ink can't erase a frame that is as tall as the window.
+  return (
+    <Box flexDirection="column" height={trace ? Math.min(maxHeight, rows - 1) : 1} overflowY="hidden">
+      <Box flexDirection="column" flexShrink={0}>
+        <Text wrap="truncate">{status}</Text>
+        {failure && (
+          <Field label={paint('bad', symbols.failed)}>
+            {`${paint('strong', failure.name)}\n${sanitize(failure.message)}`}
+          </Field>
+        )}
+      </Box>
+      {trace && <RunPlayback key={failure?.id} latest={trace} failure={failure} />}
+    </Box>
+  )
+}
+
+/** Runs finish faster than anyone can watch, so this plays one to its end and then skips to the latest. */
+function RunPlayback({ latest, failure }: { latest: Trace; failure: CheckResult | undefined }) {
+  const [preview, setPreview] = useState<RunPreview>()
+  const isPlaying = preview !== undefined && !hasPreviewEnded(preview)
+  if (latest !== preview?.source && isWorthPlaying(latest, isPlaying ? preview : undefined))
+    // The failure's message is above the table, so a long run can do without its marks.
+    setPreview(createPreview(latest, latest.events.length <= maxLiveEvents ? failure : undefined))
+  useEffect(() => {
+    if (!isPlaying) return
+    const timer = setTimeout(() => setPreview(advancePreview(preview, frameMs)), frameMs)
+    return () => clearTimeout(timer)
+  }, [isPlaying, preview])
+  if (preview === undefined) return null
+  return (
+    <Pane title={`${preview.source.plan.scenario} at ${formatShortTime(preview.viewer.at)}`}>
+      <PropagationTable viewer={preview.viewer} />
+    </Pane>
+  )
+}

@@ -1,0 +1,163 @@
+import type { EventEmitter } from 'node:events'
+import { render } from 'ink'
+import { createElement } from 'react'
+import { paintAnsi, paintPlain, shouldUseColor } from '../../render/format/paint.ts'
+import { detectSymbols, screenReaderSymbols } from '../../render/format/symbols.ts'
+import { renderBriefReport } from '../../render/print/brief-report.ts'
+import { renderOutdatedVerdict, renderReport } from '../../render/print/report-text.ts'
+import type { TuiServices } from '../kit/store/services.ts'
+import { formatError } from '../kit/store/store.ts'
+import type { PlaygroundSetup } from '../screens/playground/state.ts'
+import type { LastGradingResult } from '../screens/run/state.ts'
+import { App } from './app.tsx'
+import { createInbox } from './inbox.ts'
+import { createSession, type LeaveRequest, sigintExitCode, type TuiSession } from './session.ts'
+import {
+  adaptForInk,
+  createTerminal,
+  getTerminalSize,
+  listenForJobControl,
+  stopReading,
+  type TerminalStreams,
+} from './terminal.ts'
+
+export type AppOptions = TerminalStreams & {
+  /** Draws below the prompt instead of on the alternate screen. */
+  inline: boolean
+  /** Opens this standalone result instead of the track. */
+  only?: LastGradingResult
+  /** Opens this playground instead of the track. */
+  playground?: PlaygroundSetup
+  env: { readonly [name: string]: string | undefined }
+  /** Emits signals and uncaught errors. It's `process`, except in tests. */
+  signals: Pick<EventEmitter, 'on' | 'off'>
+}
+
+type ExitReason =
+  | LeaveRequest
+  | { kind: 'resume' }
+  | { kind: 'hangup'; exitCode: number }
+  | { kind: 'error'; error: unknown }
+
+/** Runs the UI, prints the last result, and resolves to the exit code. Always restores the terminal, even on errors. */
+export async function runApp(services: TuiServices, options: AppOptions): Promise<number> {
+  const { stdin, stdout, stderr, env } = options
+  const isScreenReader = env.INK_SCREEN_READER === 'true'
+  const theme = {
+    paint: shouldUseColor(env) && !isScreenReader ? paintAnsi : paintPlain,
+    symbols: isScreenReader ? screenReaderSymbols : detectSymbols(env),
+  }
+  const terminal = createTerminal(options, !options.inline && !isScreenReader)
+  const exits = createInbox<ExitReason>()
+  // `offer` ignores keys that were typed after the one that quits.
+  const session = createSession(services, {
+    size: getTerminalSize(stdout),
+    isScreenReader,
+    only: options.only,
+    playground: options.playground,
+    onLeave: exits.offer,
+    onSuspend: terminal.suspend,
+  })
+  const onResize = () => session.resize(getTerminalSize(stdout))
+  stdout.on('resize', onResize)
+  let isEditing = false
+  const interrupt = () => {
+    // The editor handles Ctrl-C itself.
+    if (!isEditing) exits.put({ kind: 'quit', exitCode: sigintExitCode })
+  }
+  const stopListening = listenForExit(options, { interrupt, end: exits.put, restore: terminal.leave })
+  const stopJobControl = listenForJobControl(options.signals, {
+    onSuspend: terminal.leave,
+    // The shell has reset the terminal's mode and drawn on the screen, so start the UI again.
+    onResume: () => isEditing || exits.offer({ kind: 'resume' }),
+  })
+  const onError = (error: unknown) => exits.put({ kind: 'error', error })
+  try {
+    for (;;) {
+      terminal.enter()
+      onResize()
+      const ink = render(createElement(App, { session, theme }), {
+        stdin,
+        stderr,
+        stdout: adaptForInk(stdout, terminal.isEntered),
+        exitOnCtrlC: false,
+        isScreenReaderEnabled: isScreenReader,
+        // useSessionState already limits the frame rate.
+        maxFps: 240,
+      })
+      ink.waitUntilExit().catch(onError)
+      const reason = await exits.next()
+      session.events.emit('suspend')
+      ink.unmount()
+      // In screen-reader mode, Ink leaves the cursor at the end of its last line.
+      if (isScreenReader) stdout.write('\n')
+      terminal.leave()
+      if (reason.kind === 'error') throw reason.error
+      if (reason.kind === 'resume') continue
+      if (reason.kind !== 'edit') return await printLastReport(session, services, options, reason)
+      isEditing = true
+      await stopReading(stdin)
+      await Promise.race([edit(session, services, reason.file, reason.line), exits.waitForItem()])
+      isEditing = false
+    }
+  } finally {
+    terminal.leave()
+    await session.close()
+    stopListening()
+    stopJobControl()
+    stdout.off('resize', onResize)
+  }
+}
+
+async function edit(session: TuiSession, services: TuiServices, file: string, line?: number) {
+  try {
+    session.finishEditing(await services.openEditor(file, line))
+  } catch (error) {
+    session.notify(formatError(error))
+  }
+}
+
+async function printLastReport(
+  { lastReport }: TuiSession,
+  { isCurrent, base }: TuiServices,
+  { stdout, env }: AppOptions,
+  reason: { kind: 'quit' | 'hangup'; exitCode: number },
+): Promise<number> {
+  if (lastReport !== undefined && reason.kind === 'quit') {
+    const width = Math.min(getTerminalSize(stdout).columns, maxReportWidth)
+    const paint = shouldUseColor(env) ? paintAnsi : paintPlain
+    const style = { width, paint, symbols: detectSymbols(env) }
+    const renderResult = lastReport.debrief ? renderBriefReport : renderReport
+    const lines = (await isCurrent(lastReport))
+      ? renderResult(lastReport, { ...style, base })
+      : renderOutdatedVerdict(lastReport, style)
+    await new Promise<void>((resolve) => stdout.write(`${lines.join('\n')}\n`, () => resolve()))
+  }
+  return reason.exitCode
+}
+
+type ExitHandlers = { interrupt(): void; end(reason: ExitReason): void; restore(): void }
+
+/** Subscribes to signals, uncaught errors and hangups. Returns a function that unsubscribes. */
+function listenForExit({ signals, stdin, stdout }: AppOptions, { interrupt, end, restore }: ExitHandlers) {
+  const onError = (error: unknown) => end({ kind: 'error', error })
+  const onHangup = () => end({ kind: 'hangup', exitCode: 129 })
+  const listeners: [Pick<EventEmitter, 'on' | 'off'>, string, (error: unknown) => void][] = [
+    [signals, 'SIGINT', interrupt],
+    [signals, 'SIGTERM', () => end({ kind: 'quit', exitCode: 143 })],
+    [signals, 'SIGHUP', onHangup],
+    [signals, 'uncaughtException', onError],
+    [signals, 'unhandledRejection', onError],
+    [signals, 'exit', restore],
+    [stdin, 'end', onHangup],
+    [stdin, 'error', onHangup],
+  ]
+  for (const [source, name, listener] of listeners) source.on(name, listener)
+  // Never removed, because writes to a closed terminal fail asynchronously.
+  stdout.on('error', onHangup)
+  return () => {
+    for (const [source, name, listener] of listeners) source.off(name, listener)
+  }
+}
+
+const maxReportWidth = 100

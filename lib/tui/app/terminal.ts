@@ -1,0 +1,119 @@
+import type { EventEmitter } from 'node:events'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { TerminalSize } from '../kit/store/state.ts'
+
+/** Ink requires that stdin and stdout are TTYs and that `CI` is unset. */
+export type TerminalStreams = {
+  stdin: NodeJS.ReadStream
+  stdout: NodeJS.WriteStream
+  stderr: NodeJS.WriteStream
+}
+
+export function getTerminalSize({ columns, rows }: NodeJS.WriteStream): TerminalSize {
+  return { columns: columns || 80, rows: rows || 24 }
+}
+
+/** Switches raw mode, bracketed paste and, optionally, the alternate screen on and off. */
+export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen: boolean) {
+  let entered = false
+  // Terminals rewrap the old frame on a resize, so Ink can't tell how many rows to erase.
+  const clear = () => isFullScreen && stdout.write(clearScreen)
+  const terminal = {
+    isEntered: () => entered,
+    enter() {
+      entered = true
+      // Ink enables raw mode only after its first frame, so earlier keys would be echoed.
+      stdin.setRawMode?.(true)
+      stdout.write(enableBracketedPaste + (isFullScreen ? alternateScreen + clearScreen + hideCursor : ''))
+      stdout.on('resize', clear)
+    },
+    /** Synchronous and idempotent, so it's safe in an exit handler. */
+    leave() {
+      if (!entered) return
+      entered = false
+      stdout.off('resize', clear)
+      while (stdout.writableCorked) stdout.uncork()
+      if (!stdout.destroyed)
+        stdout.write(endOfUpdate + disableBracketedPaste + showCursor + (isFullScreen ? normalScreen : ''))
+      // Last, because this stops the process if the shell has already taken the terminal back.
+      stdin.setRawMode?.(false)
+    },
+    /** Does what Ctrl-Z does outside raw mode. Windows has no job control, so there it does nothing. */
+    suspend() {
+      if (process.platform === 'win32' || !entered) return
+      terminal.leave()
+      // Signal the whole process group, because the shell may be waiting for a launcher such as npx.
+      process.kill(0, 'SIGTSTP')
+    },
+  }
+  return terminal
+}
+
+type JobControlHandlers = { onSuspend(): void; onResume(): void }
+
+/** Calls `onSuspend` before SIGTSTP stops the process, and `onResume` after any stop. Returns a function that unsubscribes. */
+export function listenForJobControl(
+  signals: Pick<EventEmitter, 'on' | 'off'>,
+  { onSuspend, onResume }: JobControlHandlers,
+): () => void {
+  let isContinued = false
+  const resume = () => {
+    isContinued = true
+    onResume()
+  }
+  const suspend = async () => {
+    isContinued = false
+    onSuspend()
+    // npx stops before we do, so `fg` may have run by now. It takes two turns to be sure that signals were polled.
+    await nextTurn()
+    await nextTurn()
+    if (isContinued) return
+    // Without a listener, SIGTSTP stops the process. Unlike SIGSTOP, it's ignored if no shell could resume us.
+    unsubscribe()
+    process.kill(process.pid, 'SIGTSTP')
+    subscribe()
+    resume()
+  }
+  const subscribe = () => void signals.on('SIGTSTP', suspend).on('SIGCONT', resume)
+  const unsubscribe = () => void signals.off('SIGTSTP', suspend).off('SIGCONT', resume)
+  subscribe()
+  return unsubscribe
+}
+
+/** Releases stdin for a child process. After Ink removes its "readable" listener, pausing works only on a later tick. */
+export async function stopReading(stdin: NodeJS.ReadStream): Promise<void> {
+  await nextTurn()
+  stdin.resume()
+  stdin.pause()
+  await nextTurn()
+}
+
+/**
+ * The stream that Ink draws on. It gives a terminal that reports 0×0 the default size, and drops Ink's output while
+ * `canDraw` is false, so that it can't draw over the shell. It also keeps the user's scrollback, which Ink 6.8 erases
+ * when the window gets shorter than the last frame.
+ */
+export function adaptForInk(stdout: NodeJS.WriteStream, canDraw = () => true): NodeJS.WriteStream {
+  const write = (text: string, onWritten?: () => void) =>
+    stdout.write(canDraw() ? text.replace(eraseScrollback, '') : '', onWritten)
+  return new Proxy(stdout, {
+    get(target, name) {
+      if (name === 'write') return write
+      if (name === 'columns' || name === 'rows') return getTerminalSize(target)[name]
+      const value: unknown = Reflect.get(target, name, target)
+      return typeof value === 'function' ? value.bind(target) : value
+    },
+  })
+}
+
+/** Makes the terminal delimit pasted text, so that it isn't mistaken for key presses. */
+const enableBracketedPaste = '\u001b[?2004h'
+const disableBracketedPaste = '\u001b[?2004l'
+const alternateScreen = '\u001b[?1049h'
+const normalScreen = '\u001b[?1049l'
+const clearScreen = '\u001b[2J\u001b[H'
+const eraseScrollback = '\u001b[3J'
+const hideCursor = '\u001b[?25l'
+const showCursor = '\u001b[?25h'
+/** Ends synchronized output, in case Ink was interrupted during a frame. */
+const endOfUpdate = '\u001b[?2026l'

@@ -1,0 +1,45 @@
+import { HarnessFailure } from '../../../common/harness-failure.ts'
+import { UserError } from '../../../common/user-error.ts'
+import { localizeCommands } from '../../../course/launcher.ts'
+import { sanitize } from '../../../render/format/text.ts'
+import type { AppAction } from './reduce.ts'
+import type { AppState } from './state.ts'
+
+/** The part of the session that background work, such as grading, uses to update the UI. */
+export type AppStore = {
+  getState(): AppState
+  dispatch(...actions: AppAction[]): void
+  notify(text: string): void
+}
+
+/** Expected errors are shown as they are. Anything else is labeled as a bug in the workbench. */
+export function formatError(error: unknown): string {
+  if (error instanceof UserError || error instanceof HarnessFailure)
+    return sanitize(localizeCommands(error.message))
+  return sanitize(`Internal error: ${error instanceof Error ? error.message : String(error)}`)
+}
+
+/**
+ * Returns a function to call after each state change. It starts `run` when `select` gives a new value, and aborts the
+ * signal when that value changes or disappears, so work can't outlast the screen that asked for it.
+ */
+export function createEffect<Key>(
+  select: () => Key | undefined | false,
+  run: (key: Key, signal: AbortSignal) => unknown,
+) {
+  let current: { key: Key; controller: AbortController } | undefined
+  function switchTo(key: Key | undefined): void {
+    if (key === current?.key) return
+    const previous = current
+    const next = key === undefined ? undefined : { key, controller: new AbortController() }
+    current = next
+    previous?.controller.abort()
+    if (next) run(next.key, next.controller.signal)
+  }
+  return { sync: () => switchTo(select() || undefined), close: () => switchTo(undefined) }
+}
+
+/** Calls `stop` when the effect ends. */
+export function stopOnAbort(signal: AbortSignal, stop: () => void): void {
+  signal.addEventListener('abort', stop, { once: true })
+}

@@ -1,0 +1,46 @@
+import { bind, type Intent, type KeyBinding, type Keymap, unavailable } from '../../kit/keys/keymap.ts'
+import { bindSelection } from '../../kit/keys/shared-bindings.ts'
+import type { ScreenOf } from '../../kit/store/state.ts'
+
+/**
+ * Each word of the query must start a word of the action. An action whose name is the query comes first, even if it's
+ * unavailable, so that a name never runs another action. Then come the available ones, led by those without a key.
+ */
+export function listActions({ bindings }: Keymap, query: string): KeyBinding[] {
+  const words = query.toLowerCase().trim().split(/\s+/)
+  const name = words.join(' ')
+  const rank = ({ label, description = '', isUnavailable, meaning }: KeyBinding) => {
+    if (label === name) return 0
+    if (isUnavailable) return 5
+    return (description.toLowerCase().startsWith(name) ? 1 : 3) + Number(meaning !== undefined)
+  }
+  const matches = ({ label = '', description }: KeyBinding) =>
+    words.every((word) => ` ${label} ${description}`.toLowerCase().includes(` ${word}`))
+  return bindings
+    .filter((binding) => binding.description && binding.meaning !== 'actions' && matches(binding))
+    .sort((a, b) => rank(a) - rank(b))
+}
+
+/** `covered` is the keymap of the screen that opened the list. */
+export function getActionListKeymap({ query, index }: ScreenOf<'actions'>, covered: Keymap): Keymap {
+  const actions = listActions(covered, query)
+  const binding = actions[index]
+  const show = (text: string, selected = 0): Intent => ({
+    kind: 'replace',
+    screen: { kind: 'actions', query: text, index: selected },
+  })
+  return {
+    bindings: [
+      bind(
+        'open',
+        binding ? { kind: 'run-action', binding } : unavailable('No action is selected.'),
+        'Run the action',
+        'run',
+      ),
+      bind('back', 'pop', 'Close the list', 'close'),
+      bind('erase', show(query.replace(/.$/u, '')), 'Delete the last character'),
+      ...bindSelection((by) => show(query, Math.max(0, Math.min(actions.length - 1, index + by)))),
+    ],
+    typed: (character) => show(query + character),
+  }
+}

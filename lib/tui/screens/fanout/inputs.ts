@@ -1,0 +1,95 @@
+import { getMemberlistDefaults } from '../../../demos/fanout/memberlist.ts'
+import { formatMetric } from '../../../render/format/text.ts'
+import type { InfectionModel } from '../../../theory/delivery.ts'
+
+/** The calculator uses `rounds`. An evaluated setting uses `maxRounds` and `maxSends`, which may be `unlimited`. */
+export type NumberField =
+  | 'target'
+  | 'nodes'
+  | 'rounds'
+  | 'loss'
+  | 'fanout'
+  | 'maxRounds'
+  | 'maxSends'
+  | 'intervalMs'
+export type FanoutSettings = Record<NumberField, number> & {
+  model: InfectionModel
+  preset: 'memberlist' | undefined
+}
+export type FanoutField = keyof FanoutSettings
+
+/** Zero can be typed, and is only a few steps from the usual values. */
+export const unlimited = 0
+
+export const fieldLabels: Record<FanoutField, string> = {
+  target: 'Target P(all)',
+  nodes: 'Nodes (N)',
+  rounds: 'Rounds (R)',
+  loss: 'Message loss',
+  model: 'Nodes send',
+  preset: 'Preset',
+  fanout: 'Fanout (K)',
+  maxRounds: 'Rounds (R)',
+  maxSends: 'Max sends',
+  intervalMs: 'Interval (ms)',
+}
+
+const counts = Array.from({ length: 30 }, (_, index) => index + 1)
+
+/** The values that the arrow keys step through. The first and the last also limit typed numbers. */
+const steps: Record<NumberField, number[]> = {
+  target: [0.5, 0.9, 0.95, 0.99, 0.999, 0.9999, 0.99999, 0.999999],
+  nodes: [2, 3, 4, 5, 7, 10, 15, 25, 50, 100, 200, 500, 1000],
+  rounds: counts,
+  loss: [0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5],
+  fanout: counts,
+  maxRounds: [unlimited, ...counts],
+  maxSends: [unlimited, ...counts, 40, 50, 100],
+  intervalMs: [1, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 60_000],
+}
+
+export function stepSetting(settings: FanoutSettings, field: FanoutField, by: 1 | -1): FanoutSettings {
+  if (field === 'model') return { ...settings, model: settings.model === 'once' ? 'forever' : 'once' }
+  if (field === 'preset')
+    return settings.preset
+      ? { ...settings, preset: undefined }
+      : { ...settings, ...getMemberlistDefaults(settings.nodes), maxRounds: unlimited, preset: 'memberlist' }
+  const current = settings[field]
+  const next =
+    by === 1
+      ? steps[field].find((value) => value > current)
+      : steps[field].findLast((value) => value < current)
+  return next === undefined ? settings : changeSetting(settings, field, next)
+}
+
+/** A preset follows the number of nodes, and ends when one of its own values is changed. */
+export function changeSetting(settings: FanoutSettings, field: NumberField, value: number): FanoutSettings {
+  const changed = { ...settings, [field]: value }
+  if (settings.preset === undefined) return changed
+  const defaults = getMemberlistDefaults(changed.nodes)
+  return field in defaults ? { ...changed, preset: undefined } : { ...changed, ...defaults }
+}
+
+export function formatSetting(settings: FanoutSettings, field: FanoutField): string {
+  if (field === 'model') return settings.model === 'forever' ? 'every round' : 'once'
+  if (field === 'preset') return settings.preset ?? 'none'
+  if (field === 'target' || field === 'loss') return `${settings[field]}`
+  return settings[field] === unlimited ? 'no limit' : formatMetric(settings[field])
+}
+
+type ParsedInput = { kind: 'valid'; value: number } | { kind: 'invalid'; message: string }
+
+/** A probability may be typed as 0.999 or as 99.9%, and a count as 1000 or as 1,000. */
+export function parseInput(field: NumberField, text: string): ParsedInput {
+  const [min, max] = [Math.min(...steps[field]), Math.max(...steps[field])]
+  const isProbability = field === 'target' || field === 'loss'
+  const pattern = isProbability ? /^\d*\.?\d+%?$/ : /^\d+(,\d{3})*$/
+  // Dividing by 100 would turn 99.9% into 0.9990000000000001.
+  const value = Number(text.replace('%', 'e-2').replaceAll(',', ''))
+  if (pattern.test(text) && value >= min && value <= max) return { kind: 'valid', value }
+  const expected = isProbability
+    ? `a probability from ${min} to ${max}`
+    : `a whole number from ${min} to ${formatMetric(max)}`
+  const advice = isProbability ? ' End a percentage with %.' : ''
+  return { kind: 'invalid', message: `${fieldLabels[field]} must be ${expected}, not "${text}".${advice}` }
+}

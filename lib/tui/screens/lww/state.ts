@@ -1,0 +1,71 @@
+import { defaultRaceConfig, type RaceConfig } from '../../../demos/lww/config.ts'
+import type { LwwDemo } from '../../../demos/lww/demo.ts'
+import { buildRaceSteps, type RaceStep } from '../../../demos/lww/steps.ts'
+
+export type LoadedRace = { demo: LwwDemo; steps: RaceStep[] }
+
+export type LwwState = {
+  config: RaceConfig
+  /** After `config` changes, the previous race stays on display until the new one has loaded. */
+  race?: LoadedRace
+  error?: string | undefined
+  stepIndex: number
+  /** The real time at which playback reached this step. Undefined while paused. */
+  shownSince?: number | undefined
+}
+
+export type LwwAction =
+  | { kind: 'lww-loaded'; demo: LwwDemo }
+  | { kind: 'lww-failed'; error: string }
+  | { kind: 'lww-play'; now: number }
+  | { kind: 'lww-step'; by: number }
+  | { kind: 'lww-skew'; skewMs: number }
+  | { kind: 'lww-seed' }
+
+/** Long enough to read both explanations. */
+export const stepDurationMs = 6000
+
+/** Resumes at the same step. Clearing the error retries a race that failed to load. */
+export function openLww(previous: LwwState | undefined): LwwState {
+  return { config: defaultRaceConfig, stepIndex: 0, ...previous, error: undefined, shownSince: undefined }
+}
+
+export function reduceLww(state: LwwState, action: LwwAction | { kind: 'tick'; now: number }): LwwState {
+  const { config, stepIndex, shownSince } = state
+  switch (action.kind) {
+    case 'lww-loaded': {
+      const loaded = { ...state, race: { demo: action.demo, steps: buildRaceSteps(action.demo) } }
+      return goToStep(loaded, isAtEnd(state) ? Infinity : stepIndex)
+    }
+    case 'lww-failed':
+      return { ...state, error: action.error }
+    case 'lww-step':
+      return pauseLww(goToStep(state, stepIndex + action.by))
+    case 'lww-play':
+      if (shownSince !== undefined) return pauseLww(state)
+      return { ...state, stepIndex: isAtEnd(state) ? 0 : stepIndex, shownSince: action.now }
+    case 'tick': {
+      if (shownSince === undefined || !state.race || action.now - shownSince < stepDurationMs) return state
+      const next = goToStep(state, stepIndex + 1)
+      return { ...next, shownSince: isAtEnd(next) ? undefined : action.now }
+    }
+    case 'lww-skew':
+      return { ...state, config: { ...config, skewMs: action.skewMs }, error: undefined }
+    case 'lww-seed':
+      return { ...state, config: { ...config, seed: config.seed + 1 }, error: undefined }
+  }
+}
+
+const pauseLww = (state: LwwState): LwwState => ({ ...state, shownSince: undefined })
+
+export function isLoading({ race, config, error }: LwwState): boolean {
+  return !error && (race?.demo.config.skewMs !== config.skewMs || race.demo.config.seed !== config.seed)
+}
+
+const isAtEnd = ({ race, stepIndex }: LwwState) => race?.steps[stepIndex]?.kind === 'end'
+
+/** Keys work before the first race has loaded, and the index is clamped again then. */
+function goToStep(state: LwwState, index: number): LwwState {
+  const stepCount = state.race?.steps.length ?? Number.MAX_SAFE_INTEGER
+  return { ...state, stepIndex: Math.max(0, Math.min(index, stepCount - 1)) }
+}

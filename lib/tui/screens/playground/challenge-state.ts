@@ -1,0 +1,181 @@
+import { explainFailure } from '../../../analysis/explain/explain.ts'
+import { locateFailure } from '../../../analysis/propagation/failure.ts'
+import { judgeChallenge } from '../../../playground/challenges/judge.ts'
+import {
+  addRecovery,
+  countMoves,
+  createChallengePlan,
+  getRecoveryMs,
+  getVerdictTime,
+} from '../../../playground/challenges/rules.ts'
+import type { Repair } from '../../../playground/repair/open-repair.ts'
+import { type RunViewerState, selectValue } from '../../../render/viewer/viewer-state.ts'
+import type { Bundle } from '../../../runtime/program/source-location.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import { toRun } from '../run/why-state.ts'
+import { getClock, getVerdict, isTraceCurrent, type PlaygroundSetup, type PlayState } from './state.ts'
+
+export type ChallengeAction =
+  /** Without `isAnimated`, the clock jumps to the verdict. */
+  | { kind: 'play-judge' | 'play-solution'; isAnimated: boolean }
+  | { kind: 'play-hint' | 'play-retry' }
+  /** The outcome that the actions with this key would have after the recovery. */
+  | { kind: 'play-foreseen'; actions: string; isWon: boolean }
+
+/** The recovery takes a few seconds at this speed, which is still slow enough to see a program heal. */
+const recoverySpeed = 4
+
+export function reduceChallenge(play: PlayState, action: ChallengeAction): PlayState {
+  const { challenge, grader } = play
+  if (challenge === undefined) return play
+  const { spec, solution } = challenge
+  const tab = play.tab === 'Program' ? 'Cluster' : play.tab
+  const paused: PlayState = {
+    ...play,
+    tab,
+    isPlaying: false,
+    now: 0,
+    speed: 1,
+    feedback: undefined,
+    pendingStep: undefined,
+  }
+  const start = createChallengePlan(grader, spec)
+  switch (action.kind) {
+    case 'play-foreseen': {
+      const solved = action.isWon ? [...new Set([...challenge.solved, spec.slug])] : challenge.solved
+      const winningActions = action.isWon ? action.actions : undefined
+      // The announcement takes the place of any feedback.
+      const isNews = action.isWon && winningActions !== challenge.winningActions
+      return {
+        ...play,
+        feedback: isNews ? undefined : play.feedback,
+        challenge: { ...challenge, solved, winningActions },
+      }
+    }
+    case 'play-hint':
+      return { ...play, feedback: { kind: 'hint', text: spec.hint } }
+    case 'play-retry': {
+      const fresh = { ...challenge, result: undefined, isJudging: false, isDemo: false }
+      return {
+        ...paused,
+        tab: 'Cluster',
+        challenge: fresh,
+        plan: start,
+        at: start.until,
+        reached: start.until,
+        history: [],
+      }
+    }
+    case 'play-judge': {
+      const plan = addRecovery(spec, play.plan)
+      const at = action.isAnimated ? play.at : plan.until
+      const history = [...play.history, { plan: play.plan, at: play.at, reached: play.reached }]
+      const judging = { ...challenge, result: undefined, isJudging: true }
+      return {
+        ...paused,
+        challenge: judging,
+        plan,
+        at,
+        reached: Math.max(at, play.reached),
+        history,
+        isPlaying: action.isAnimated,
+      }
+    }
+    case 'play-solution': {
+      const at = action.isAnimated ? start.until : solution.until
+      const demo = { ...challenge, result: undefined, isJudging: true, isDemo: true }
+      return {
+        ...paused,
+        challenge: demo,
+        plan: solution,
+        at,
+        reached: at,
+        history: [],
+        isPlaying: action.isAnimated,
+      }
+    }
+  }
+}
+
+/** A longer attack is mostly waiting, so it opens at its verdict. */
+const maxAnimatedMs = 30_000
+
+/** Plays an attack on the learner's repair. They can then take over, as with one of our solutions. */
+export function watchAttack(
+  { task, grader, spec, file }: Repair,
+  { plan, bundle }: { plan: Plan; bundle: Bundle },
+  canAnimate: boolean,
+): PlaygroundSetup {
+  const isPlaying = canAnimate && plan.until <= maxAnimatedMs
+  return {
+    task,
+    grader,
+    plan,
+    at: isPlaying ? createChallengePlan(grader, spec).until : plan.until,
+    ownFile: file,
+    referenceFile: file,
+    isReference: false,
+    isStub: false,
+    isPlaying,
+    hasTraffic: false,
+    challenge: {
+      spec,
+      program: { kind: 'repair', file },
+      bundle,
+      solution: plan,
+      par: countMoves(plan),
+      ownFile: undefined,
+      listing: undefined,
+      solved: [spec.slug],
+      isJudging: true,
+      isDemo: true,
+    },
+  }
+}
+
+/** While a verdict is awaited, the clock runs faster after the last action. */
+export function getSpeedup(play: PlayState): number {
+  const { challenge, plan } = play
+  if (!challenge?.isJudging) return 1
+  const lastActionAt = getVerdictTime(challenge.spec, plan) - getRecoveryMs(challenge.spec)
+  return getClock(play) >= lastActionAt ? recoverySpeed : 1
+}
+
+/** Judges the run once the clock has passed the recovery, whether or not the learner asked. */
+export function settleChallenge(play: PlayState): PlayState {
+  const { challenge, viewer, grader, plan } = play
+  if (!challenge || challenge.result || !viewer || !isTraceCurrent(play)) return play
+  const at = getVerdictTime(challenge.spec, plan)
+  if (getClock(play) < at) return play
+  const verdict = judgeChallenge(grader, challenge.spec, viewer.network.trace)
+  // A learner who is only letting time pass shouldn't be interrupted by a miss.
+  const stops = challenge.isJudging || verdict.kind === 'won'
+  const explanation = verdict.kind === 'won' ? explainFailure(verdict.symptom, toRun(viewer)) : undefined
+  const counts = verdict.kind === 'won' && !challenge.isDemo
+  const solved = counts ? [...challenge.solved, challenge.spec.slug] : challenge.solved
+  return {
+    ...play,
+    challenge: { ...challenge, solved, result: { at, verdict, explanation }, isJudging: false },
+    isPlaying: play.isPlaying && !stops,
+    tab: explanation ? 'Why' : play.tab,
+    feedback: undefined,
+  }
+}
+
+/** Call it when the actions change, because the verdict was about the old ones. */
+export function discardVerdict(play: PlayState): PlayState {
+  return {
+    ...play,
+    isPlaying: play.isPlaying && !play.challenge?.isJudging,
+    challenge: play.challenge && { ...play.challenge, result: undefined, isJudging: false },
+  }
+}
+
+/** After a win, the panes show the symptom as they would a failed check. */
+export function getShownViewer(play: PlayState): RunViewerState | undefined {
+  const { viewer } = play
+  const verdict = getVerdict(play)
+  if (viewer === undefined || verdict?.kind !== 'won') return viewer
+  const focus = locateFailure(verdict.symptom, viewer.network)
+  return selectValue({ ...viewer, focus }, focus.value ?? viewer.flow.value)
+}

@@ -1,0 +1,103 @@
+import { toPayloadValue } from '../../../analysis/propagation/propagation.ts'
+import { advanceWithTraffic } from '../../../playground/play/requests.ts'
+import { advancePlan } from '../../../rules/scenarios/live-plan.ts'
+import { listInFlight, type MessageInFlight } from '../../../rules/scenarios/messages.ts'
+import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
+import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import { containsValue } from '../../../simulator/trace/trace-index.ts'
+import { getSpeedup } from './challenge-state.ts'
+import {
+  getAbnormalEnd,
+  getActionTime,
+  getClock,
+  isClockRunning,
+  isTraceCurrent,
+  type PlayState,
+  type StepTarget,
+} from './state.ts'
+
+/** A slow simulation slows the clock, instead of making it jump. */
+const maxTickMs = 400
+/** How far a step at the end of the plan looks for the next event. */
+const lookaheadMs = 2000
+
+/** Slow enough to follow in a small cluster. */
+const getTrafficRate = ({ plan }: PlayState) => (plan.nodes.length >= 25 ? 10 : 1)
+
+export function tickPlayground(play: PlayState, now: number): PlayState {
+  if (!isClockRunning(play)) return play
+  const elapsedMs = play.now === 0 ? 0 : now - play.now
+  const isBehind = elapsedMs > maxTickMs
+  if (!isTraceCurrent(play)) return { ...play, isBehind }
+  const next = moveClock(
+    play,
+    getClock(play) + Math.min(elapsedMs, maxTickMs) * play.speed * getSpeedup(play),
+  )
+  return { ...next, now, isBehind }
+}
+
+/** Extends the plan if the clock passes its end. */
+export function moveClock(play: PlayState, to: number): PlayState {
+  // An error in the previous plan's trace may not happen in this one.
+  const endsAt = (play.shown?.plan === play.plan ? getAbnormalEnd(play)?.at : undefined) ?? Infinity
+  if (to >= endsAt) return { ...play, at: endsAt, isPlaying: false }
+  const at = Math.max(0, to)
+  return { ...extendPlan(play, at), at, reached: Math.max(play.reached, at) }
+}
+
+export function stepBack(play: PlayState): PlayState {
+  const clock = getClock(play)
+  const event = play.viewer?.network.trace.events.findLast((other) => other.at < clock && isVisible(other))
+  return moveClock(play, event?.at ?? 0)
+}
+
+/** Moves to the next event, or to the first time that a message is in flight, and then opens its picker. */
+export function stepForward(play: PlayState, target: StepTarget): PlayState {
+  if (!isTraceCurrent(play)) return { ...play, pendingStep: target }
+  if (target === 'message' && listMessages(play).length > 0)
+    return { ...play, pendingStep: undefined, picker: { kind: 'message', index: 0 } }
+  const clock = getClock(play)
+  const matches = target === 'event' ? isVisible : isNodeMessage
+  const event = play.viewer?.network.trace.events.find(
+    (other) => other.at > clock && other.at < play.plan.until && matches(other),
+  )
+  const horizon = clock + lookaheadMs
+  if (!event && play.plan.until < horizon && !getAbnormalEnd(play))
+    return { ...extendPlan(play, horizon), pendingStep: target }
+  const next = { ...moveClock(play, event?.at ?? horizon), pendingStep: undefined }
+  if (target === 'event') return next
+  return listMessages(next).length > 0
+    ? { ...next, picker: { kind: 'message', index: 0 } }
+    : { ...play, pendingStep: undefined, feedback: { kind: 'nothing-in-flight' } }
+}
+
+/** The messages that an action could drop or duplicate. Those with the selected value come before the idle gossip. */
+export function listMessages(play: PlayState) {
+  if (play.viewer === undefined) return []
+  const {
+    network,
+    flow: { value },
+  } = play.viewer
+  const rank = ({ body }: MessageInFlight) =>
+    Number(value !== undefined && containsValue(body, toPayloadValue(value)))
+  return listInFlight(network.trace, getActionTime(play)).sort((a, b) => rank(b) - rank(a))
+}
+
+function extendPlan(play: PlayState, until: number): PlayState {
+  const { plan, grader, hasTraffic } = play
+  const ms = Math.ceil(until - plan.until)
+  if (ms <= 0) return play
+  return {
+    ...play,
+    plan: hasTraffic ? advanceWithTraffic(grader, plan, ms, getTrafficRate(play)) : advancePlan(plan, ms),
+  }
+}
+
+function isVisible(event: TraceEvent): boolean {
+  if ('src' in event) return event.src !== harnessClientId && event.dest !== harnessClientId
+  return event.kind !== 'timer'
+}
+
+function isNodeMessage(event: TraceEvent): boolean {
+  return event.kind === 'send' && !isClient(event.src) && !isClient(event.dest)
+}

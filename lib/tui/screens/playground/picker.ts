@@ -1,0 +1,43 @@
+import type { Body } from '../../../simulator/protocol/message.ts'
+
+export type ListPicker = { index: number } & (
+  | { kind: 'stub' | 'unbroken' | 'leave' | 'request' | 'message' | 'loss' | 'latency' | 'skew' | 'link' }
+  | { kind: 'partition'; side: string[] }
+)
+
+/** `cursor` is an index into `characters`. */
+export type RequestEditor = { kind: 'editor'; characters: string[]; cursor: number }
+
+export type Picker = ListPicker | RequestEditor
+
+export type EditorAction =
+  | { kind: 'play-cursor'; by: number }
+  | { kind: 'play-type'; character: string }
+  | { kind: 'play-erase' }
+
+/** The cursor starts before the closing brace, where the last value ends. */
+export function openEditor(body: Body): RequestEditor {
+  const characters = [...JSON.stringify(body)]
+  return { kind: 'editor', characters, cursor: characters.length - 1 }
+}
+
+/** Undefined unless the text is a JSON object with a string `type`. */
+export function parseRequest({ characters }: RequestEditor): Body | undefined {
+  try {
+    const body = JSON.parse(characters.join(''))
+    return typeof body?.type === 'string' ? body : undefined
+  } catch {
+    return undefined
+  }
+}
+
+export function reduceEditor(editor: RequestEditor, action: EditorAction): RequestEditor {
+  const { characters, cursor } = editor
+  if (action.kind === 'play-cursor')
+    return { ...editor, cursor: Math.max(0, Math.min(characters.length, cursor + action.by)) }
+  if (action.kind === 'play-type')
+    return { ...editor, characters: characters.toSpliced(cursor, 0, action.character), cursor: cursor + 1 }
+  if (action.kind === 'play-erase' && cursor > 0)
+    return { ...editor, characters: characters.toSpliced(cursor - 1, 1), cursor: cursor - 1 }
+  return editor
+}

@@ -1,0 +1,194 @@
+import { basename } from 'node:path'
+import type { Task } from '../../../course/track/task.ts'
+import type { ChallengeVerdict } from '../../../playground/challenges/judge.ts'
+import type { PreparedChallenge } from '../../../playground/challenges/prepare.ts'
+import type { BrokenRule } from '../../../playground/challenges/rules.ts'
+import { listActions } from '../../../playground/play/actions.ts'
+import { hasPlaygroundPicture } from '../../../render/pictures/network/picture.ts'
+import type { ProgramListing } from '../../../render/print/program-listing.ts'
+import type { ClusterStatus } from '../../../render/viewer/live-viewer.ts'
+import { listLogs } from '../../../render/viewer/logs.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import type { Explanation } from '../../../report/explanation.ts'
+import type { Grader } from '../../../rules/grader/grader.ts'
+import type { LiveAction } from '../../../rules/scenarios/live-plan.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { Picker } from './picker.ts'
+
+const playTabs = [
+  'Program',
+  'Why',
+  'Cluster',
+  'Table',
+  'Chart',
+  'Network',
+  'Node',
+  'Messages',
+  'Logs',
+  'Actions',
+] as const
+
+export type PlaygroundSetup = {
+  task: Task
+  grader: Grader
+  plan: Plan
+  /** The clock, in simulated ms. */
+  at: number
+  /** Undefined outside a workspace. */
+  ownFile: string | undefined
+  referenceFile: string
+  isReference: boolean
+  /** Whether `ownFile` is untouched, in which case the playground offers the reference solution. */
+  isStub: boolean
+  isPlaying: boolean
+  hasTraffic: boolean
+  challenge?: ChallengeState | undefined
+}
+
+export type ChallengeState = PreparedChallenge & {
+  /** The learner's program, for the task's other challenges. */
+  ownFile: string | undefined
+  /** Set for one of our programs, if the learner may read it. */
+  listing: ProgramListing | undefined
+  /** The slugs of the task's solved challenges. */
+  solved: string[]
+  /** The learner has asked for a verdict, so the clock stops there. */
+  isJudging: boolean
+  /** The plan started as our solution, so a win doesn't count. */
+  isDemo: boolean
+  /** The `getActionsKey` of actions that win if the cluster is left to recover. That win is already recorded. */
+  winningActions?: string | undefined
+  /** The verdict on the current actions, the time at which it was due, and what happened if it's a win. */
+  result?: { at: number; verdict: ChallengeVerdict; explanation: Explanation | undefined } | undefined
+}
+
+export type PlayState = PlaygroundSetup & {
+  /** The latest time that the clock has reached. Stepping extends the plan beyond this, to look for the next event. */
+  reached: number
+  /** Changes whenever the program must be rebuilt. */
+  revision: number
+  /** The inputs of the trace on display. The clock waits until they're the current ones. */
+  shown?: { plan: Plan; revision: number } | undefined
+  viewer?: RunViewerState | undefined
+  /** The program didn't build, or the sandbox failed. */
+  error?: { message: string; line?: number | undefined } | undefined
+  speed: number
+  /** Real time of the last tick, in ms. */
+  now: number
+  /** Whether the last tick advanced the clock by less than the real time that had passed. */
+  isBehind: boolean
+  /** A step forward that is waiting for the trace to grow. */
+  pendingStep?: StepTarget | undefined
+  tab: (typeof playTabs)[number]
+  picker?: Picker | undefined
+  /** The state before each action, oldest first. */
+  history: Pick<PlayState, 'plan' | 'at' | 'reached'>[]
+  /** The value of `history` when the plan was last saved. */
+  savedHistory?: PlayState['history'] | undefined
+  /** The result of the last command. It stays until the next one. */
+  feedback?: PlayFeedback | undefined
+}
+
+/** `message` stays put if one is in flight, and `later-message` doesn't. */
+export type StepTarget = 'event' | 'message' | 'later-message'
+
+export type RunSummary = ClusterStatus & { end: Trace['end']['kind'] }
+
+export type PlayFeedback =
+  | { kind: 'branched'; at: number; discardedMs: number }
+  | { kind: 'acted'; action: LiveAction }
+  | { kind: 'undone' | 'nothing-in-flight' | 'stopped' }
+  | { kind: 'hint'; text: string }
+  | { kind: 'illegal'; rule: BrokenRule }
+  | { kind: 'rejected'; message: string }
+  | { kind: 'reloaded'; before: RunSummary; after: RunSummary; isIdentical: boolean }
+  | ({ kind: 'saved' } & SavedFile)
+
+/** `file` is relative to the working directory. */
+export type SavedFile = { file: string; command: string }
+
+export function openPlayground(setup: PlaygroundSetup): PlayState {
+  return {
+    ...setup,
+    reached: setup.challenge?.isDemo ? setup.at : setup.plan.until,
+    revision: 0,
+    speed: 1,
+    now: 0,
+    isBehind: false,
+    tab: setup.challenge?.program.kind === 'example' ? 'Program' : 'Cluster',
+    picker: getOpeningPicker(setup),
+    history: [],
+  }
+}
+
+function getOpeningPicker({ challenge, isStub, isReference }: PlaygroundSetup): Picker | undefined {
+  if (challenge?.ownResult) return { kind: 'unbroken', index: 0 }
+  return isStub && !isReference ? { kind: 'stub', index: 0 } : undefined
+}
+
+/** Logs appears once the program has logged something. Network includes the node's details, and Table a lone chart. */
+export function listPlayTabs(play: PlayState) {
+  const { viewer, challenge, plan } = play
+  const hasNetwork = hasPlaygroundPicture(plan)
+  return playTabs
+    .filter((tab) => tab !== (hasNetwork ? 'Node' : 'Network'))
+    .filter((tab) => tab !== 'Chart' || (plan.chart && plan.replicas))
+    .filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
+    .filter((tab) => tab !== 'Why' || getVerdict(play)?.kind === 'won')
+    .filter((tab) => tab !== 'Program' || challenge?.listing)
+}
+
+/** The challenge's verdict, unless the clock was rewound to before it. */
+export function getVerdict(play: PlayState): ChallengeVerdict | undefined {
+  const result = play.challenge?.result
+  return result && result.at <= getClock(play) ? result.verdict : undefined
+}
+
+/** Changes with every action, but not as time passes. */
+export const getActionsKey = ({ plan }: PlayState) => JSON.stringify(listActions(plan))
+
+export function getProgramFile({ isReference, ownFile, referenceFile }: PlayState): string {
+  return isReference ? referenceFile : (ownFile ?? referenceFile)
+}
+
+export function isTraceCurrent({ shown, plan, revision }: PlayState): boolean {
+  return shown?.plan === plan && shown.revision === revision
+}
+
+/** How the run on display ended early, if it did. */
+export function getAbnormalEnd({ viewer }: PlayState) {
+  const end = viewer?.network.trace.end
+  return end?.kind === 'finished' ? undefined : end
+}
+
+/** The clock stops at an error. `at` can be later, so that fixing the error restores the learner's position. */
+export function getClock(play: PlayState): number {
+  return Math.min(play.at, getAbnormalEnd(play)?.at ?? Infinity)
+}
+
+/** The line of the learner's file that the editor should open at. */
+export function getErrorLine(play: PlayState): { line: number } | undefined {
+  const end = getAbnormalEnd(play)
+  const location = end && 'location' in end ? end.location : undefined
+  const isOwnFile = location?.file === basename(getProgramFile(play))
+  const line = play.error ? play.error.line : isOwnFile ? location?.line : undefined
+  return line === undefined ? undefined : { line }
+}
+
+export function isAtAbnormalEnd(play: PlayState): boolean {
+  return play.at >= (getAbnormalEnd(play)?.at ?? Infinity)
+}
+
+export const hasError = (play: PlayState) => play.error !== undefined || isAtAbnormalEnd(play)
+
+/** Actions take effect just after the clock, so that they never change an event that is on screen. */
+export function getActionTime(play: PlayState): number {
+  return Math.min(play.plan.until, Math.floor(getClock(play)) + 1)
+}
+
+export function isClockRunning(play: PlayState | undefined): boolean {
+  return play?.isPlaying === true && play.picker === undefined
+}
+
+export const getSelectedNode = ({ viewer, plan }: PlayState) => viewer?.node ?? plan.nodes[0] ?? ''

@@ -1,0 +1,96 @@
+import { Box, Text } from 'ink'
+import { localizeCommands } from '../../../course/launcher.ts'
+import { paintCodeSpans } from '../../../render/format/paint.ts'
+import { sanitize } from '../../../render/format/text.ts'
+import { renderNotes } from '../../../render/print/debrief-text.ts'
+import { getCheckBadge } from '../../../render/wording/check-wording.ts'
+import { describeSearch } from '../../../render/wording/search-wording.ts'
+import type { CheckResult, Report } from '../../../report/report.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { ScrollView } from '../../kit/components/scroll-view.tsx'
+import { Field, Paragraph } from '../../kit/components/text.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { getReport, type RunState } from './state.ts'
+
+const maxNoteLength = 24
+
+/** Lists every check, then gives the details that don't fit in the list. */
+export function ChecksPane({ run }: { run: RunState }) {
+  const { paint, symbols } = useTheme()
+  const results = listChecks(run)
+    .flatMap(({ result }) => (result && !getNote(result) ? result : []))
+    .sort((a, b) => Number(b.status === 'failed') - Number(a.status === 'failed'))
+  const report = getReport(run)
+  return (
+    <Pane title="Checks" isFocused>
+      <ScrollView>
+        <CheckResults run={run} hasNotes />
+        {results.map((result) => {
+          const { glyph, tone } = getCheckBadge(result, symbols)
+          const lines = [
+            paint(tone === 'bad' ? tone : 'accent', sanitize(result.name)),
+            paintCodeSpans(sanitize(localizeCommands(result.message)), paint),
+            result.rule && paintCodeSpans(`Rule: ${result.rule}`, paint, 'quiet'),
+          ]
+          return (
+            <Box key={result.id} flexDirection="column" marginTop={1}>
+              <Field label={paint(tone, glyph)}>{lines.filter(Boolean).join('\n')}</Field>
+            </Box>
+          )
+        })}
+        {report && <Notes report={report} />}
+        {report?.search && (
+          <Box marginTop={1} flexShrink={0}>
+            <Text>{paintCodeSpans(sanitize(localizeCommands(describeSearch(report))), paint)}</Text>
+          </Box>
+        )}
+      </ScrollView>
+    </Pane>
+  )
+}
+
+export function Notes({ report }: { report: Report }) {
+  const theme = useTheme()
+  return renderNotes(report, { ...theme, width: Infinity }).map((note) => (
+    <Paragraph key={note}>{note}</Paragraph>
+  ))
+}
+
+export function CheckResults({ run, hasNotes = false }: { run: RunState; hasNotes?: boolean }) {
+  const { paint, symbols } = useTheme()
+  const pending = { glyph: symbols.empty, label: 'pending', tone: 'quiet' } as const
+  return (
+    <Box flexDirection="column" flexShrink={0}>
+      {listChecks(run).map(({ id, name, result }) => {
+        const { glyph, label, tone } = result ? getCheckBadge(result, symbols) : pending
+        return (
+          <Box key={id} columnGap={2}>
+            <Box flexDirection="column" flexGrow={1} flexBasis={0}>
+              <Field label={paint(tone, glyph || label)}>
+                {tone === 'bad' ? paint('strong', sanitize(name)) : sanitize(name)}
+              </Field>
+            </Box>
+            {hasNotes && <Text>{paint(tone === 'bad' ? tone : 'quiet', getNote(result) || label)}</Text>}
+          </Box>
+        )
+      })}
+    </Box>
+  )
+}
+
+/** A passed check's message, if it's short enough to share a row with the name. */
+function getNote(result: CheckResult | undefined): string {
+  return result?.status === 'passed' && result.message.length <= maxNoteLength ? sanitize(result.message) : ''
+}
+
+/** During grading a check can fail, but it can't pass until all runs have finished. */
+export function listChecks(run: RunState) {
+  const report = getReport(run)
+  const results = report?.checks ?? run.completed.flatMap(({ failed }) => failed)
+  return (report?.checks ?? run.checks).map(({ id, name, required }) => ({
+    id,
+    name,
+    required,
+    result: results.find((result) => result.id === id),
+  }))
+}

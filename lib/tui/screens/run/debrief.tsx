@@ -1,0 +1,84 @@
+import { Box, useIsScreenReaderEnabled } from 'ink'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { padEnd, sanitize, wrap, wrapIndented } from '../../../render/format/text.ts'
+import {
+  fitSections,
+  listMissedStars,
+  renderFindings,
+  renderNotes,
+} from '../../../render/print/debrief-text.ts'
+import { renderVerdict } from '../../../render/print/report-text.ts'
+import type { Report } from '../../../report/report.ts'
+import type { Debrief } from '../../../rules/grader/lesson.ts'
+import { ScrollView } from '../../kit/components/scroll-view.tsx'
+import { Lines } from '../../kit/components/text.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
+
+type DebriefProps = { report: Report; debrief: Debrief }
+
+/** The title, the tabs, the footer and the terminal's last row. */
+const frameRows = 4
+const maxWidth = 100
+
+/** Findings are written for 80 columns, so there's no border, and no padding in a window of that width. */
+export function DebriefView(props: DebriefProps) {
+  const { columns, rows } = useWindowSize()
+  const padding = columns >= 82 ? 1 : 0
+  const style = { ...useTheme(), width: Math.min(columns - 2 * padding, maxWidth), hideCommandHints: true }
+  const height = useIsScreenReaderEnabled() ? Infinity : rows - frameRows
+  return (
+    <ScrollView>
+      <Box flexDirection="column" paddingX={padding}>
+        <Lines lines={renderToFit(props, height, style)} />
+      </Box>
+    </ScrollView>
+  )
+}
+
+/** If the debrief is too tall, drops the verdict, which the title row repeats. The rest scrolls. */
+function renderToFit({ report, debrief }: DebriefProps, height: number, style: RenderOptions): string[] {
+  const verdict = renderVerdict(report, style)
+  const lines = fitSections(height, [
+    verdict,
+    renderNotes(report, style),
+    ...renderFindings(debrief, style),
+    renderMissedStars(report, style),
+    renderNextSteps(debrief, style),
+  ])
+  return lines.length > height ? lines.slice(verdict.length) : lines
+}
+
+function renderMissedStars(report: Report, style: RenderOptions): string[] {
+  const { width, paint, symbols } = style
+  const stars = listMissedStars(report).filter(({ status }) => status === 'failed')
+  if (stars.length === 0) return []
+  const title = paint('warn', stars.length === 1 ? 'Missed star' : 'Missed stars')
+  return [
+    ...wrap(`${title} (press ${paint('title', 'h')} for a hint):`, width),
+    ...stars.flatMap(({ name, message }) => [
+      ...wrapIndented(`  ${symbols.noStar} `, paint('strong', sanitize(name)), width),
+      ...wrapIndented('    ', sanitize(message), width),
+    ]),
+  ]
+}
+
+function renderNextSteps(
+  { findings, challenge, question, isComparable, completesTrack, next }: Debrief,
+  { width, paint }: RenderOptions,
+) {
+  const renderStep = (key: string, label: string, text: string) =>
+    wrapIndented(`${paint('title', key)}  ${paint('strong', padEnd(label, 11))}`, sanitize(text), width)
+  const ending = renderStep('d', 'Finish', 'That completes the track. Which design should you use?')
+  const comparison = isComparable
+    ? renderStep('d', 'Compare', 'All your broadcast programs on the same workload')
+    : []
+  const hasDemo = findings.kind === 'measured' && findings.demo === 'lost-write'
+  return [
+    ...(challenge ? renderStep('a', 'Challenge', 'Play the network, and make this design fail') : []),
+    ...(hasDemo ? renderStep('l', 'Lost write', 'Step through a bigger race on the reference store') : []),
+    ...(question === '' ? [] : renderStep('s', 'Interview', question)),
+    ...(completesTrack ? ending : comparison),
+    ...(next ? renderStep('n', 'Next', `${next.number} ${next.title}`) : []),
+  ]
+}

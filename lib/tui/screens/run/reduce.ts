@@ -1,0 +1,224 @@
+import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
+import { maxLiveEvents } from '../../../render/viewer/preview.ts'
+import {
+  advancePlayback,
+  cycle,
+  type RunViewerAction,
+  reduceViewer,
+} from '../../../render/viewer/viewer-actions.ts'
+import { createRerunViewer, createViewer, type RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import type { GradeEvent } from '../../../report/grade-event.ts'
+import type { CheckResult } from '../../../report/report.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { findRequired, isSameRun, listFailingRuns, listRunsToExplain } from './failures.ts'
+import { previewRun, skipPreview, tickPreview } from './preview.ts'
+import type { LastGradingResult } from './state.ts'
+import { getActiveTab, listTabs, type RunState } from './state.ts'
+import { reduceWhy, syncWhy, type WhyAction } from './why-state.ts'
+
+export type RunAction =
+  | { kind: 'event'; event: GradeEvent; autoplay: boolean }
+  | { kind: 'ended'; outcome: Exclude<RunState['outcome'], { kind: 'running' }> }
+  | { kind: 'tick'; now: number }
+  | { kind: 'run-overlay'; overlay: RunState['overlay'] }
+  | { kind: 'table-mode'; mode: RunState['tableMode'] }
+  | { kind: 'show-rerun' | 'skip-preview' }
+  | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
+  | WhyAction
+  | RunViewerAction
+
+/** Keeps playback from jumping after a pause or a stall. */
+const maxTickMs = 100
+/** Limits retained traces to a few hundred megabytes. */
+const maxRetainedEvents = 600_000
+
+export function startRun(task: string, now: number, lastViewer?: RunViewerState): RunState {
+  return {
+    task,
+    now,
+    checks: [],
+    plannedRuns: 0,
+    completed: [],
+    outcome: { kind: 'running' },
+    previous: lastViewer?.focus && lastViewer,
+    isPinned: false,
+    tableMode: 'overview',
+    previewed: [],
+    isPreviewSkipped: false,
+  }
+}
+
+/** Shows the task's problem, and plays it from the start if `autoplay` is set. */
+export function startProblemRun(
+  task: string,
+  { run: { program }, viewer }: { run: ProblemRun; viewer: RunViewerState },
+  autoplay: boolean,
+): RunState {
+  const paused = syncWhy({ ...startRun(task, 0), outcome: { kind: 'problem', program }, viewer })
+  if (!autoplay) return paused
+  const rewound = reduceViewer(viewer, { kind: 'clock', to: 'first' })
+  const tab = listTabs(paused).findLast((other) => other !== 'Why')
+  if (tab === undefined) return paused
+  return { ...paused, tab, viewer: { ...rewound, isPlaying: true } }
+}
+
+export function reduceRun(run: RunState, action: RunAction): RunState {
+  return syncWhy(applyRunAction(run, action))
+}
+
+function applyRunAction(run: RunState, action: RunAction): RunState {
+  const { viewer } = run
+  switch (action.kind) {
+    case 'event':
+      return applyGradeEvent(run, action.event, action.autoplay)
+    case 'ended':
+      return run.outcome.kind === 'running' ? { ...run, outcome: action.outcome, preview: undefined } : run
+    case 'tick': {
+      const elapsedMs = Math.min(action.now - run.now, maxTickMs)
+      return tickPreview(
+        { ...run, now: action.now, viewer: viewer && advancePlayback(viewer, elapsedMs) },
+        elapsedMs,
+      )
+    }
+    case 'cycle-tab': {
+      const shown = { ...run, viewer: run.deferredRun ? createViewer(run.deferredRun, undefined) : viewer }
+      const tab = cycle(listTabs(shown), getActiveTab(shown), action.by)
+      return { ...shown, tab, overlay: undefined, deferredRun: undefined }
+    }
+    case 'run-overlay':
+      return { ...run, overlay: action.overlay }
+    case 'table-mode':
+      return { ...run, tab: 'Table', tableMode: action.mode }
+    case 'skip-preview':
+      return skipPreview(run)
+    case 'show-rerun':
+      return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Table', deferredRun: undefined }
+    case 'cycle-failure': {
+      const findings = listRunsToExplain(run)
+      const shown = findings.find(
+        ({ check, trace }) => check.id === viewer?.focus?.check.id && trace === viewer.network.trace,
+      )
+      const next = cycle(findings, shown, action.by)
+      return next ? { ...pinRun(run, next.trace, next.check), tab: 'Why' } : run
+    }
+    case 'cycle-run': {
+      const retained = run.completed.filter(({ trace }) => trace)
+      const shown = retained.find((other) => isSameRun(other, viewer?.network.trace.plan))
+      const next = cycle(retained, shown, action.by)
+      return next?.trace ? pinRun(run, next.trace, findRequired(next.failed)) : run
+    }
+    case 'why-select':
+    case 'why-recorded':
+      return reduceWhy(run, action)
+    default:
+      return viewer ? { ...run, isPinned: true, viewer: reduceViewer(viewer, action) } : run
+  }
+}
+
+export function isAnimating(run: RunState | undefined): boolean {
+  return run?.outcome.kind === 'running' || run?.preview !== undefined || run?.viewer?.isPlaying === true
+}
+
+export function isShrinking(run: RunState | undefined): boolean {
+  return run?.outcome.kind === 'running' && run.smallest !== undefined
+}
+
+function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): RunState {
+  switch (event.kind) {
+    case 'planned':
+      return { ...run, plannedRuns: event.runs, checks: event.checks }
+    case 'rerun': {
+      const { trace, failed } = event
+      const { previous } = run
+      if (previous === undefined) return run
+      // A star counts only if the learner was working on it.
+      const check = findRequired(failed) ?? failed.find(({ id }) => id === previous.focus?.check.id)
+      const viewer = createRerunViewer(trace, check, previous)
+      const playback = autoplay && !check && { at: viewer.timeline[0]?.at ?? 0, isPlaying: true }
+      const shown = { ...run, rerun: viewer, viewer: { ...viewer, ...playback } }
+      return autoplay ? previewRun(shown, trace) : shown
+    }
+    case 'run': {
+      const shown = showLiveRun(recordRun(run, event), event, autoplay)
+      return autoplay ? previewRun(shown, event.trace) : shown
+    }
+    case 'traffic':
+      return run
+    case 'verdict':
+      return { ...run, earlyVerdict: event, stage: undefined }
+    case 'stage':
+      return { ...run, stage: event.stage }
+    case 'shrinking':
+      return { ...run, smallest: { trace: event.trace, check: event.failed } }
+    case 'done':
+      // Grading skips the remaining runs after a failure.
+      return showReport(
+        {
+          ...run,
+          plannedRuns: run.completed.length,
+        },
+        event,
+        autoplay,
+      )
+  }
+}
+
+type EventOf<Kind> = Extract<GradeEvent, { kind: Kind }>
+
+function recordRun(run: RunState, { trace, outcome, failed, runs }: EventOf<'run'>): RunState {
+  const { scenario, seed } = trace.plan
+  const eventCount = run.completed.reduce(
+    (sum, other) => sum + (other.trace?.events.length ?? 0),
+    trace.events.length,
+  )
+  const isRetained = eventCount <= maxRetainedEvents || outcome === 'fatal' || failed.length > 0
+  const completed = { scenario, seed, failed, outcome, trace: isRetained ? trace : undefined }
+  return { ...run, plannedRuns: runs, completed: [...run.completed, completed] }
+}
+
+/** Shows the first failure immediately. Until then, plays the latest run whenever there's nothing else to watch. */
+function showLiveRun(run: RunState, { trace, failed }: EventOf<'run'>, autoplay: boolean): RunState {
+  const check = findRequired(failed)
+  const { viewer } = run
+  if (run.isPinned || viewer?.focus) return run
+  const isIdle =
+    !viewer?.isPlaying || (viewer.network.trace.plan.nodes.length === 1 && trace.plan.nodes.length > 1)
+  const shouldPlay = isIdle && !run.preview && trace.events.length <= maxLiveEvents
+  return check || shouldPlay ? { ...run, viewer: createViewer(trace, check, { autoplay }) } : run
+}
+
+function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, autoplay: boolean): RunState {
+  const smallest = featuredRun && { trace: featuredRun, check: run.smallest?.check }
+  // A passing run mustn't play on under the news of a crash.
+  const preview = report.verdict === 'passed' || run.preview?.viewer.focus ? run.preview : undefined
+  const graded: RunState = { ...run, smallest, preview, outcome: { kind: 'graded', report } }
+  const [failure] = listFailingRuns(graded)
+  const { focus, isChangedRerun } = run.viewer ?? {}
+  // A fixed run stays on display only if the learner is using it and nothing else fails.
+  const keepsViewer = focus ? run.isPinned || isChangedRerun : run.isPinned && isChangedRerun && !failure
+  const trace = failure?.trace ?? featuredRun
+  if (keepsViewer || !trace) return graded
+  if (run.viewer && trace.events.length > maxLiveEvents && getActiveTab(graded) === 'Debrief')
+    return { ...graded, isPinned: false, viewer: { ...run.viewer, isPlaying: false }, deferredRun: trace }
+  const viewer = createViewer(trace, failure?.check, { autoplay: autoplay && !report.debrief })
+  return { ...graded, isPinned: false, viewer }
+}
+
+function pinRun(run: RunState, trace: Trace, check: CheckResult | undefined): RunState {
+  return {
+    ...run,
+    isPinned: true,
+    overlay: undefined,
+    viewer: createViewer(trace, check),
+    deferredRun: undefined,
+  }
+}
+
+/** The state of a grading that finished earlier, or elsewhere. */
+export function restoreRun(result: LastGradingResult, at: number): RunState {
+  return reduceRun(startRun(result.report.task, at), {
+    kind: 'event',
+    event: { kind: 'done', ...result },
+    autoplay: false,
+  })
+}

@@ -1,0 +1,84 @@
+import { Box } from 'ink'
+import { Screen, Tabs } from '../../kit/components/screen.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
+import { LogsPane } from '../../kit/panes/messages.tsx'
+import { NetworkPane } from '../../kit/panes/network.tsx'
+import { PlaybackBar } from '../../kit/panes/playback-bar.tsx'
+import { TablePane } from '../../kit/panes/table.tsx'
+import { findScreen, getOpenTask, type ScreenProps } from '../../kit/store/state.ts'
+import { getGrading } from '../task/state.ts'
+import { ChecksPane } from './checks.tsx'
+import { DebriefView } from './debrief.tsx'
+import { GradingView } from './grading.tsx'
+import { DetailsPane } from './node-state.tsx'
+import { showsGrading } from './preview.ts'
+import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from './state.ts'
+import { formatStatus, RerunLine, RunLabel } from './status.tsx'
+import { WhyPane } from './why.tsx'
+
+const minTimelineRows = 18
+
+export function RunScreen({ screen, state }: ScreenProps<'result' | 'run'>) {
+  const { baseFolder } = state
+  const run = screen.kind === 'run' ? screen.run : getGrading(getOpenTask(state))
+  const example = screen.kind === 'run' && screen.example
+  const ownTitle = screen.kind === 'run' ? screen.title : undefined
+  const task = example || ownTitle ? undefined : findScreen(state, 'task')
+  const theme = useTheme()
+  const { columns, rows } = useWindowSize()
+  const { overlay, viewer } = run
+  const name = isProblemRun(run) ? 'The problem' : task?.task.title
+  const otherTitle = example ? `${run.task} Example: ${example.title}` : `Test of ${run.task}`
+  const title = task ? `${task.task.number} ${name}` : (ownTitle ?? otherTitle)
+  const status =
+    (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
+  const tab = getActiveTab(run)
+  const tabs = listTabs(run)
+  const tabBar = (
+    <Box height={1} flexShrink={0}>
+      <Tabs names={tabs} selected={tab} />
+      {tab !== 'Debrief' && tab !== 'Checks' && <RunLabel run={run} />}
+    </Box>
+  )
+  if (showsGrading(run))
+    return (
+      <Screen title={title} status={status}>
+        <GradingView run={run} />
+      </Screen>
+    )
+  const report = getReport(run)
+  if (tab === 'Debrief' && report?.debrief)
+    return (
+      <Screen title={title} status={status}>
+        {tabBar}
+        <DebriefView report={report} debrief={report.debrief} />
+      </Screen>
+    )
+  const hasClock = viewer && (overlay || (tab !== 'Why' && tab !== 'Checks'))
+  return (
+    <Screen title={title} status={status}>
+      {viewer && tabBar}
+      <RerunLine run={run} />
+      {viewer && overlay ? <DetailsPane viewer={viewer} /> : <TabPane run={run} baseFolder={baseFolder} />}
+      {hasClock && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
+    </Screen>
+  )
+}
+
+function TabPane({ run, baseFolder }: { run: RunState; baseFolder: string }) {
+  const { viewer } = run
+  const tab = getActiveTab(run)
+  if (viewer === undefined || tab === 'Why' || tab === 'Debrief')
+    return <WhyPane run={run} baseFolder={baseFolder} />
+  switch (tab) {
+    case 'Table':
+      return <TablePane viewer={viewer} mode={run.tableMode} />
+    case 'Network':
+      return <NetworkPane viewer={viewer} isFocused />
+    case 'Logs':
+      return <LogsPane viewer={viewer} />
+    case 'Checks':
+      return <ChecksPane run={run} />
+  }
+}

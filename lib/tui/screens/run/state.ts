@@ -1,0 +1,113 @@
+import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
+import { hasNetworkPicture } from '../../../render/pictures/network/picture.ts'
+import { listLogs } from '../../../render/viewer/logs.ts'
+import type { RunPreview } from '../../../render/viewer/preview.ts'
+import { hasTable, type TableMode } from '../../../render/viewer/table-view.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import type { Explanation } from '../../../report/explanation.ts'
+import type { EarlyVerdict, GradingStage } from '../../../report/grade-event.ts'
+import type { CheckResult, Diagnosis, Report, RunOutcome } from '../../../report/report.ts'
+import type { Debrief } from '../../../rules/grader/lesson.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+
+export type RunTab = 'Debrief' | 'Why' | 'Table' | 'Checks' | 'Network' | 'Logs'
+
+/** The progress and result of grading, and the run on display. */
+export type RunState = {
+  task: string
+  /** Real time of the last tick, in ms. */
+  now: number
+  checks: Pick<CheckResult, 'id' | 'name' | 'required'>[]
+  /** 0 until the program is built, and for a saved result. */
+  plannedRuns: number
+  completed: CompletedRun[]
+  /** The smallest counterexample so far, or the report's featured run. */
+  smallest?: { trace: Trace; check: CheckResult | undefined } | undefined
+  /** Known while `outcome` is still `running`, along with the work that remains. */
+  earlyVerdict?: EarlyVerdict
+  stage?: GradingStage | undefined
+  outcome: RunScreenOutcome
+  viewer?: RunViewerState | undefined
+  /** The run that plays during grading. It covers the result until it ends, or the learner presses a key. */
+  preview?: RunPreview | undefined
+  previewed: Pick<CompletedRun, 'scenario' | 'seed'>[]
+  isPreviewSkipped: boolean
+  /** A large featured run. It replaces `viewer` once the learner leaves the debrief, which doesn't show a run. */
+  deferredRun?: Trace | undefined
+  /** The failure that was on display when grading started. Its run is repeated first. */
+  previous: RunViewerState | undefined
+  /** That run, repeated with the edited program. */
+  rerun?: RunViewerState | undefined
+  /** Set once the learner uses the viewer, so that new results don't replace it. */
+  isPinned: boolean
+  /** Undefined until the learner picks a tab. */
+  tab?: RunTab | undefined
+  /** The explanation of the viewer's failure. */
+  why?: WhyState | undefined
+  tableMode: TableMode
+  overlay?: 'details' | undefined
+}
+
+export type WhyState = {
+  check: CheckResult
+  diagnosis: Diagnosis | undefined
+  explanation: Explanation
+  selected: number
+  /** Whether the instrumented rerun is over, with or without a recording. */
+  isComplete: boolean
+}
+
+export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
+
+export type SolutionSources = { own: string; model: string }
+
+export type CompletedRun = {
+  scenario: string
+  seed: number
+  failed: CheckResult[]
+  outcome: RunOutcome
+  /** Passing traces are discarded once they use too much memory. */
+  trace: Trace | undefined
+}
+
+type RunScreenOutcome =
+  | { kind: 'running' }
+  | { kind: 'graded'; report: Report }
+  | { kind: 'stopped' }
+  | { kind: 'problem'; program: ProblemProgram }
+  | { kind: 'error'; message: string; isInternal: boolean }
+
+export function getReport(run: RunState | undefined): Report | undefined {
+  return run?.outcome.kind === 'graded' ? run.outcome.report : undefined
+}
+
+export function getDebrief(run: RunState | undefined): Debrief | undefined {
+  return getReport(run)?.debrief
+}
+
+export function isProblemRun(run: RunState | undefined): boolean {
+  return run?.outcome.kind === 'problem'
+}
+
+/** After a pass, Why appears only to explain a missed star. A problem's run is ours, so it has no checks or logs. */
+export function listTabs(run: RunState): RunTab[] {
+  const { viewer } = run
+  const isOwn = !isProblemRun(run)
+  const tabs: Record<RunTab, unknown> = {
+    Debrief: getDebrief(run),
+    Why: !getDebrief(run) || viewer?.focus,
+    Table: viewer && hasTable(viewer),
+    Checks: isOwn && viewer,
+    Network: viewer && hasNetworkPicture(viewer),
+    Logs: isOwn && viewer && listLogs(viewer.network).length > 0,
+  }
+  return (Object.keys(tabs) as RunTab[]).filter((tab) => tabs[tab])
+}
+
+/** Until the learner picks a tab, a pass opens on Debrief, a failure on Why, and everything else on Table. */
+export function getActiveTab(run: RunState): RunTab {
+  if (run.tab && listTabs(run).includes(run.tab)) return run.tab
+  if (getDebrief(run)) return 'Debrief'
+  const hasFailed = run.outcome.kind !== 'running' && getReport(run)?.verdict !== 'passed'
+  return hasFailed || run.viewer?.focus || !listTabs(run).includes('Table') ? 'Why' : 'Table'
+}

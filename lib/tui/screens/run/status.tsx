@@ -1,0 +1,98 @@
+import { Box, Text } from 'ink'
+import { sanitize } from '../../../render/format/text.ts'
+import { formatProblemProgram } from '../../../render/print/task-overview.ts'
+import { formatFailureCount, formatShrinkage } from '../../../render/wording/check-wording.ts'
+import {
+  describeEarlyVerdict,
+  formatBudgetLabel,
+  formatStubLabel,
+  formatVerdictLabel,
+  getVerdictBadge,
+  stageLabels,
+} from '../../../render/wording/verdict-wording.ts'
+import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
+import { hasFailed, isSameRun } from './failures.ts'
+import { isShrinking } from './reduce.ts'
+import type { RunState } from './state.ts'
+
+const spinnerFrameMs = 120
+const minLongStatusColumns = 100
+
+export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: number): string {
+  const { outcome } = run
+  if (outcome.kind === 'stopped') return 'stopped'
+  if (outcome.kind === 'problem') return paint('strong', formatProblemProgram(outcome.program))
+  if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
+  if (outcome.kind === 'running') {
+    const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
+    const progress = paint('accent', `${spinner} ${describeWork(run, columns)}`)
+    if (run.earlyVerdict === undefined) return progress
+    const { label, tone } = describeEarlyVerdict(run.earlyVerdict)
+    return `${paint(tone, label)}${symbols.separator}${progress}`
+  }
+  const { verdict, stars, checks, isStub, passedWith, overBudget } = outcome.report
+  if (isStub) return paint('strong', formatStubLabel(passedWith))
+  if (verdict === 'passed')
+    return `${paint('fresh', `${symbols.passed} passed`)} ${paint('star', symbols.star.repeat(stars))}`.trim()
+  if (overBudget) return paint('strong', paint('warn', `${symbols.failed} ${formatBudgetLabel(overBudget)}`))
+  const label =
+    verdict === 'violated'
+      ? formatFailureCount({ checks }, { isShort: columns < minLongStatusColumns })
+      : formatVerdictLabel(verdict)
+  const { glyph, tone } = getVerdictBadge(verdict, symbols)
+  return paint('strong', paint(tone, `${glyph} ${label}`))
+}
+
+function describeWork(run: RunState, columns: number): string {
+  if (run.stage === 'debriefing' && columns >= minLongStatusColumns)
+    return `${stageLabels.debriefing} (esc skips)`
+  if (run.stage) return stageLabels[run.stage]
+  if (!isShrinking(run))
+    return run.plannedRuns === 0
+      ? 'grading'
+      : `grading ${String(run.completed.length).padStart(String(run.plannedRuns).length)}/${run.plannedRuns}`
+  // During a preview, the footer names the key.
+  return run.preview ? 'shrinking' : 'shrinking (any key skips)'
+}
+
+/** Says which run is on display. Shrinking renames the nodes and values of the run that the learner has just watched. */
+export function RunLabel({ run: { viewer, completed } }: { run: RunState }) {
+  const { paint } = useTheme()
+  if (viewer === undefined) return null
+  const { plan } = viewer.network.trace
+  const position = completed.findIndex((run) => isSameRun(run, plan))
+  const shrinkage = formatShrinkage(plan.shrunkFrom, viewer.focus?.check.size, { isShort: true })
+  const parts = plan.shrunkFrom
+    ? [`shrunk ${shrinkage}`]
+    : [position !== -1 && `run ${position + 1} of ${completed.length}`, plan.scenario]
+  return (
+    <Box flexGrow={1} flexBasis={0} paddingRight={1} justifyContent="flex-end">
+      <Text wrap="truncate">{paint('quiet', sanitize(parts.filter(Boolean).join(', ')))}</Text>
+    </Box>
+  )
+}
+
+/** After a save: whether the failing run is fixed, and whether another one fails. */
+export function describeRerun({ rerun, previous, completed }: RunState, { paint, symbols }: Theme): string {
+  if (!rerun) return ''
+  const fail = (result: string) => paint('bad', `${symbols.failed} The last failing run ${result}.`)
+  const { kind } = rerun.network.trace.end
+  if (kind !== 'finished') return fail(kind === 'threw' ? 'ends with an error' : "doesn't finish")
+  if (rerun.focus)
+    return fail(
+      rerun.focus.check.id === previous?.focus?.check.id ? 'still fails' : 'now fails a different check',
+    )
+  return completed.some(hasFailed)
+    ? paint('warn', 'The last failing run is fixed, but another run fails.')
+    : paint('good', `${symbols.passed} The last failing run is fixed.`)
+}
+
+export function RerunLine({ run }: { run: RunState }) {
+  const theme = useTheme()
+  if (!run.rerun) return null
+  return (
+    <Box flexShrink={0} paddingX={1}>
+      <Text>{describeRerun(run, theme)}</Text>
+    </Box>
+  )
+}

@@ -1,0 +1,116 @@
+import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { paintCodeSpans } from '../../../render/format/paint.ts'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { noVerdictGlyph } from '../../../render/format/symbols.ts'
+import { sanitize, wrap } from '../../../render/format/text.ts'
+import { renderCause, renderExplanation } from '../../../render/pictures/explanation/explanation.ts'
+import { renderDifference } from '../../../render/print/report-text.ts'
+import { describeVerdict } from '../../../render/wording/verdict-wording.ts'
+import { findLeadingCheck, type Report } from '../../../report/report.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Plot } from '../../kit/components/plot.tsx'
+import { ScrollView } from '../../kit/components/scroll-view.tsx'
+import { Field, Lines } from '../../kit/components/text.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
+import { CheckResults, Notes } from './checks.tsx'
+import { getReport, type RunState } from './state.ts'
+
+type WhyPaneProps = { run: RunState; baseFolder: string }
+
+/** Explains the failure on display, or summarizes the result if there is none. */
+export function WhyPane({ run, baseFolder }: WhyPaneProps) {
+  const theme = useTheme()
+  const { columns } = useWindowSize()
+  const isScreenReader = useIsScreenReaderEnabled()
+  const { why } = run
+  const report = getReport(run)
+  if (why === undefined)
+    return (
+      <Pane title="Result" isFocused>
+        <ScrollView>
+          <Summary run={run} baseFolder={baseFolder} />
+        </ScrollView>
+      </Pane>
+    )
+  const draw = (style: RenderOptions, height: number) => {
+    const isFirst = report && findLeadingCheck(report)?.id === why.check.id
+    const difference = isFirst ? renderDifferences(report, baseFolder, style) : []
+    return [
+      ...renderExplanation(why.explanation, style, {
+        selected: why.selected,
+        height: height - difference.length,
+      }),
+      ...difference,
+    ]
+  }
+  if (isScreenReader) {
+    // The list has no pointer.
+    const position = `Event ${why.selected + 1} of ${why.explanation.events.length} is selected.`
+    return <Text>{[...draw({ ...theme, width: columns }, Infinity), position].join('\n')}</Text>
+  }
+  return <Plot draw={(canvas) => draw(canvas, canvas.height)} />
+}
+
+/** For a Maelstrom node that broke rules that the original doesn't have. */
+function renderDifferences(report: Report, base: string, style: RenderOptions): string[] {
+  const verdict = report.differences?.isCorrect
+    ? wrap(style.paint('warn', describeVerdict({ ...report, durationMs: 0 })), style.width)
+    : []
+  return [...verdict, ...renderDifference(report, { ...style, base })]
+}
+
+/** `glyph` replaces the cross, for something that doesn't fail the task. */
+function Failure({ title, message, glyph }: { title: string; message: string; glyph?: string | undefined }) {
+  const { paint, symbols } = useTheme()
+  const emphasize = (text: string) => paint('strong', paint(glyph ? 'warn' : 'bad', text))
+  return (
+    <Field
+      label={emphasize(glyph ?? symbols.failed)}
+    >{`${emphasize(sanitize(title))}\n${paintCodeSpans(sanitize(message), paint)}`}</Field>
+  )
+}
+
+function Summary({ run, baseFolder }: WhyPaneProps) {
+  const theme = useTheme()
+  const { paint } = theme
+  const style = { ...theme, width: useWindowSize().columns - 4 }
+  const { outcome, plannedRuns } = run
+  if (outcome.kind === 'error') {
+    const title = outcome.isInternal
+      ? "Grading failed. This isn't your program's fault."
+      : "Grading couldn't start."
+    return <Failure title={title} message={outcome.message} />
+  }
+  const report = getReport(run)
+  if (report?.fatalError) {
+    const message = [report.fatalError, ...(report.endedIn?.circumstances ?? [])].join(' ')
+    const frame = report.frame ? sanitize(report.frame).trimEnd().split('\n') : []
+    const sections = [
+      renderCause(report.mistakes[0], style),
+      renderDifference(report, { ...style, base: baseFolder }),
+      frame.map((line) => (line.startsWith('>') ? paint('strong', line) : line)),
+    ]
+    return (
+      <>
+        <Failure
+          title={describeVerdict(report)}
+          message={message}
+          glyph={report.verdict === 'inconclusive' ? noVerdictGlyph : undefined}
+        />
+        <Notes report={report} />
+        <Lines lines={sections.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []))} />
+      </>
+    )
+  }
+  const progress = plannedRuns === 0 ? 'Building the program' : `Grading ${plannedRuns} runs`
+  const status = outcome.kind === 'stopped' ? 'Grading was stopped.' : progress
+  return (
+    <Box flexDirection="column" rowGap={1}>
+      <Text>
+        {paint(report?.verdict === 'passed' ? 'fresh' : 'strong', report ? describeVerdict(report) : status)}
+      </Text>
+      <CheckResults run={run} />
+    </Box>
+  )
+}

@@ -1,0 +1,54 @@
+import type { Concept } from '../../../course/study/concepts.ts'
+import type { InterviewQuestion } from '../../../course/study/interview.ts'
+import type { Prerequisite } from '../../../course/study/prerequisites.ts'
+import type { ReadingItem } from '../../../course/study/reading.ts'
+import type { Task } from '../../../course/track/task.ts'
+import type { Comparison } from '../../../demos/compare/comparison.ts'
+import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
+
+export type StudyTexts = {
+  interview: InterviewQuestion[]
+  mistakes: KnownMistake[]
+  concepts: Concept[]
+  comparisons: Comparison[]
+  reading: ReadingItem[]
+  /** The entry with `order` is the task dependency graph. */
+  prerequisites: (Prerequisite | { order: readonly Task[] })[]
+}
+
+export type StudyTab = keyof StudyTexts
+export type StudyItem = StudyTexts[StudyTab][number]
+
+export function isComparison(item: StudyItem): item is Comparison {
+  return 'contenders' in item
+}
+
+export function isTopMistake(item: StudyItem): boolean {
+  return 'whyItMatters' in item
+}
+
+export function getTitle(item: StudyItem): string {
+  if (isComparison(item)) return item.title
+  if ('question' in item) return `${item.tasks[0]} ${item.question}`
+  if ('slug' in item) return `${item.task.number} ${item.title}`
+  if ('term' in item) return item.term
+  return 'order' in item ? 'How the tasks build on each other' : item.title
+}
+
+export function isAboutTask(item: StudyItem, task: string): boolean {
+  return !('tasks' in item) || item.tasks.includes(task)
+}
+
+export function matchesQuery(item: StudyItem, query: string): boolean {
+  const tasks = 'tasks' in item ? item.tasks : []
+  const text = [getTitle(item), ...tasks, ...listKeywords(item)].join(' ').toLowerCase()
+  const words = query.toLowerCase().split(/\s+/)
+  return words.every((word) => text.includes(word))
+}
+
+function listKeywords(item: StudyItem): string[] {
+  if ('slug' in item) return [item.slug]
+  if ('question' in item) return item.concepts
+  if ('also' in item) return item.also
+  return 'by' in item ? [item.by, String(item.year)] : []
+}

@@ -1,0 +1,117 @@
+import type { ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
+import { cycle } from '../../../render/viewer/viewer-actions.ts'
+import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
+import { getDebrief, getReport } from '../run/state.ts'
+import type { TaskState } from '../task/state.ts'
+import {
+  isAboutTask,
+  isTopMistake,
+  matchesQuery,
+  type StudyItem,
+  type StudyTab,
+  type StudyTexts,
+} from './items.ts'
+
+/** Comparisons are the farthest from the first tab, because they have a key of their own. */
+export const studyTabs = [
+  'interview',
+  'mistakes',
+  'concepts',
+  'comparisons',
+  'reading',
+  'prerequisites',
+] as const
+
+export type StudyState = {
+  texts: StudyTexts
+  tab: StudyTab
+  selected: { [Tab in StudyTab]?: StudyItem }
+  /** Limits the lists to this task's items. */
+  task: string | undefined
+  query: string
+  /** An interview question's answer stays hidden, and a comparison doesn't run, until the reader has focus. */
+  focus: 'list' | 'search' | 'reader'
+  /** Whether another screen opened the reader, so that closing it returns there. */
+  isOpenedDirectly: boolean
+  /** The progress or the results of the open comparison. */
+  measurement?: Measurement | undefined
+}
+
+export type Measurement =
+  | { kind: 'running'; progress: ComparisonProgress }
+  | { kind: 'designs'; result: ComparisonResult }
+  | { kind: 'error'; message: string }
+
+export type StudyAction =
+  | { kind: 'study-select'; by: number }
+  | { kind: 'study-tab'; by: 1 | -1 }
+  | { kind: 'study-focus'; focus: StudyState['focus'] }
+  | { kind: 'study-search'; query: string; focus: StudyState['focus'] }
+  | { kind: 'study-measured'; measurement: Measurement | undefined }
+
+/** Opens on the item that the task's result points to. Otherwise, each tab keeps its selection from `last`. */
+export function openStudy(
+  texts: StudyTexts,
+  { tab, task }: { tab: StudyTab; task?: TaskState },
+  last: StudyState | undefined,
+): StudyState {
+  const related: StudyState['selected'] = {}
+  const mistake = texts.mistakes.find(({ slug }) => slug === getReport(task?.run)?.mistakes[0]?.slug)
+  const question = texts.interview.find((item) => item.question === getDebrief(task?.run)?.question)
+  if (mistake) related.mistakes = mistake
+  if (question) related.interview = question
+  const isOpenedDirectly = tab === 'mistakes' && mistake !== undefined
+  const selected = { ...last?.selected, ...related }
+  return {
+    texts,
+    tab,
+    selected,
+    task: task?.task.number,
+    query: '',
+    focus: isOpenedDirectly ? 'reader' : 'list',
+    isOpenedDirectly,
+  }
+}
+
+export function getOpenItem({ focus, selected, tab }: StudyState): StudyItem | undefined {
+  return focus === 'reader' ? selected[tab] : undefined
+}
+
+export function reduceStudy(state: StudyState, action: StudyAction): StudyState {
+  const { items, index } = getStudyList(state)
+  switch (action.kind) {
+    case 'study-select':
+      return select(state, items[Math.max(0, Math.min(items.length - 1, index + action.by))])
+    case 'study-tab': {
+      const tab = cycle(studyTabs, state.tab, action.by) ?? state.tab
+      return { ...state, tab, focus: state.focus === 'search' ? 'search' : 'list' }
+    }
+    case 'study-focus':
+      return { ...select(state, items[index]), focus: action.focus, isOpenedDirectly: false }
+    case 'study-search':
+      return { ...state, query: action.query, focus: action.focus }
+    case 'study-measured':
+      return { ...state, measurement: action.measurement }
+  }
+}
+
+/** The items that pass the filters, and the selection's index. If it's filtered out, the first item is selected. */
+export function getStudyList({ texts, tab, task, query, selected }: StudyState) {
+  const items = texts[tab]
+    .filter((item) => (task === undefined || isAboutTask(item, task)) && matchesQuery(item, query))
+    .sort((a, b) => Number(isTopMistake(b)) - Number(isTopMistake(a)))
+  const selection = selected[tab]
+  return { items, index: selection ? Math.max(0, items.indexOf(selection)) : 0 }
+}
+
+function select(state: StudyState, item: StudyItem | undefined): StudyState {
+  const hidesAnswer = state.tab === 'interview' && state.focus === 'reader'
+  const selected = { ...state.selected, [state.tab]: item }
+  return { ...state, selected, focus: hidesAnswer ? 'list' : state.focus }
+}
+
+export function getSelectedMistake(study: StudyState): KnownMistake | undefined {
+  const { items, index } = getStudyList(study)
+  const item = items[index]
+  return item && 'fix' in item ? item : undefined
+}

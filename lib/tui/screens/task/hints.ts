@@ -1,0 +1,21 @@
+import { orderHints, pickNextHint } from '../../../course/track/next-hint.ts'
+import type { Hint } from '../../../course/track/task-text.ts'
+import { listFailedChecks } from '../run/failures.ts'
+import type { TaskState } from './state.ts'
+
+export function getNextHint({ hints, progress, run }: TaskState): Hint | undefined {
+  return pickNextHint(hints, progress.hints, listFailedChecks(run))
+}
+
+/** Reopening the hints doesn't use up a new one, unless it's the first about the current failure. */
+export function getOpeningHint(task: TaskState): Hint | undefined {
+  const [failed] = listFailedChecks(task.run)
+  const next = getNextHint(task)
+  const seen = task.progress.hints.flatMap((level) => task.hints[level - 1] ?? [])
+  const isRelevant = ({ checks }: Hint) => checks.some((id) => id === failed?.id)
+  return seen.findLast(isRelevant) ?? (next && isRelevant(next) ? next : (seen.at(-1) ?? next))
+}
+
+export function listHints({ hints, progress, run }: TaskState): Hint[] {
+  return orderHints(hints, progress.hints, listFailedChecks(run))
+}

@@ -1,0 +1,55 @@
+import type { Task } from '../../../course/track/task.ts'
+import type { TaskSections } from '../../../course/track/task-sections.ts'
+import type { Hint } from '../../../course/track/task-text.ts'
+import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
+import type { TrackEntry } from '../../../render/print/track-text.ts'
+import { cycle } from '../../../render/viewer/viewer-actions.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import type { RunState } from '../run/state.ts'
+
+export const taskPages = ['Problem', 'Goal', 'Details'] as const
+type TaskPage = (typeof taskPages)[number]
+
+export type TaskState = {
+  task: Task
+  file: string
+  text: TaskSections
+  page: TaskPage
+  /** Undefined while it's running. */
+  problem?: ProblemState
+  hints: Hint[]
+  progress: TaskProgressSummary
+  watching: boolean
+  /** The current or most recent grading. */
+  run: RunState | undefined
+  /** An earlier task whose code can replace this task's untouched stub. */
+  startingPoint?: Task | undefined
+}
+
+/** `hints` lists the revealed hint levels, oldest first. */
+export type TaskProgressSummary = Omit<TrackEntry, 'task'> & { attempts: number; hints: number[] }
+
+export type ProblemState =
+  | { kind: 'loaded'; run: ProblemRun; viewer: RunViewerState }
+  | { kind: 'error'; message: string }
+
+type Layout = {
+  size: { columns: number; rows: number }
+  isScreenReader: boolean
+}
+
+/** A wide window shows the problem and the goal on one page. */
+export function isWide({ size, isScreenReader }: Layout): boolean {
+  return size.columns >= 120 && size.rows >= 36 && !isScreenReader
+}
+
+export function getAdjacentPage(page: TaskPage, layout: Layout, by: 1 | -1): TaskPage {
+  if (isWide(layout)) return page === 'Details' ? 'Goal' : 'Details'
+  return cycle(taskPages, page, by) ?? 'Goal'
+}
+
+/** For the result screen, which opens only once the task has a grading. */
+export function getGrading({ run, task }: TaskState): RunState {
+  if (run === undefined) throw new Error(`The result of ${task.number} is open without a grading.`)
+  return run
+}

@@ -1,0 +1,53 @@
+import type { Subtrack } from '../../../course/track/task.ts'
+import type { TrackEntry } from '../../../render/print/track-text.ts'
+
+export type TrackState = {
+  subtracks: Subtrack[]
+  entries: TrackEntry[]
+  /** The selected task's number. */
+  selected: string
+  query: string
+  /** Whether the search field has focus. */
+  searching: boolean
+}
+
+export type TrackAction =
+  | { kind: 'track-select'; by: number }
+  | { kind: 'track-search' | 'track-search-erase' | 'track-search-end' }
+  | { kind: 'track-search-type'; text: string }
+
+export function reduceTrack(track: TrackState, action: TrackAction): TrackState {
+  switch (action.kind) {
+    case 'track-select':
+      return select(track, action.by)
+    case 'track-search':
+      return { ...track, searching: true }
+    case 'track-search-type':
+      return select({ ...track, query: track.query + action.text }, 0)
+    case 'track-search-erase':
+      return select({ ...track, query: [...track.query].slice(0, -1).join('') }, 0)
+    case 'track-search-end':
+      return { ...track, searching: false, query: '' }
+  }
+}
+
+/** Falls back to the first match if the search hides the selected task. */
+function select(track: TrackState, by: number): TrackState {
+  const visible = listVisibleEntries(track)
+  const index = visible.findIndex(({ task }) => task.number === track.selected)
+  const next = index === -1 ? 0 : Math.max(0, Math.min(visible.length - 1, index + by))
+  return { ...track, selected: visible[next]?.task.number ?? track.selected }
+}
+
+/** The tasks that match every word of the query. */
+export function listVisibleEntries({ entries, query }: TrackState): TrackEntry[] {
+  const words = query.toLowerCase().split(/\s+/)
+  return entries.filter(({ task }) => {
+    const text = `${task.number} ${task.slug} ${task.title} ${task.level}`.toLowerCase()
+    return words.every((word) => text.includes(word))
+  })
+}
+
+export function getSelectedEntry(track: TrackState): TrackEntry | undefined {
+  return listVisibleEntries(track).find(({ task }) => task.number === track.selected)
+}

@@ -1,0 +1,184 @@
+import { beforeAll, expect, it } from 'vitest'
+import grader from '../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import { createPlaygroundPlan } from '../../../lib/playground/play/setup.ts'
+import type { Report } from '../../../lib/report/report.ts'
+import { getKeymap } from '../../../lib/tui/app/screens.ts'
+import { keyTable } from '../../../lib/tui/kit/keys/key-table.ts'
+import { getKeys, type Intent } from '../../../lib/tui/kit/keys/keymap.ts'
+import type { PlaygroundServices } from '../../../lib/tui/kit/store/services.ts'
+import { type AppState, findScreen, getRun, getScreen, showsRun } from '../../../lib/tui/kit/store/state.ts'
+import { listActions } from '../../../lib/tui/screens/actions/keys.ts'
+import { getActiveTab } from '../../../lib/tui/screens/run/state.ts'
+import flood from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
+import { violatedReport } from '../../render/reports.ts'
+import { runPlan } from '../../support/run.ts'
+import { debriefedReport, fakeServices, gradeEvents } from '../fakes.ts'
+import { deferGrading, flushPromises, inspect, startSession, toKeys } from '../start-session.ts'
+
+const playground: PlaygroundServices = {
+  ...fakeServices().playground,
+  load: async (task) => ({
+    task,
+    grader,
+    plan: createPlaygroundPlan(grader, { seed: 1 }),
+    at: 1,
+    ownFile: 'own.ts',
+    referenceFile: 'reference.ts',
+    isReference: false,
+    isStub: false,
+    isPlaying: false,
+    hasTraffic: false,
+  }),
+  build: async () => ({ run: { runTo: async (plan) => runPlan(flood, plan).trace, close() {} } }),
+  save: async () => ({ file: 'saved', command: 'replay' }),
+}
+
+/** States with the same name are explored only once. */
+function nameState(state: AppState): string {
+  const screen = getScreen(state)
+  const run = showsRun(state) && getRun(state)
+  if (screen.kind === 'help' || screen.kind === 'actions') return screen.kind
+  return [
+    screen.kind,
+    run && `${getActiveTab(run)} ${run.outcome.kind} ${run.overlay ?? ''}`,
+    findScreen(state, 'play')?.picker?.kind,
+    screen.kind === 'study' && screen.tab,
+    ...getKeymap(state).bindings.map(({ meaning }) => meaning),
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/** Tries every key and action in every state that they lead to, starting at the task list. */
+async function walk(report: Report): Promise<AppState[]> {
+  const events = gradeEvents(report)
+  const replay = async (path: string[]) => {
+    const { session } = startSession({
+      playground,
+      async grade(_task, onEvent) {
+        for (const event of events) onEvent(event)
+        return report
+      },
+    })
+    for (const step of path) {
+      for (const key of toKeys(step)) session.press(key)
+      await flushPromises()
+    }
+    await session.close()
+    return session.state
+  }
+  const states = new Map<string, AppState>()
+  const paths: string[][] = [[]]
+  for (const path of paths) {
+    const state = await replay(path)
+    if (states.has(nameState(state))) continue
+    states.set(nameState(state), state)
+    for (const binding of getKeymap(state).bindings) {
+      if (binding.isUnavailable) continue
+      const steps = binding.meaning ? getKeys(binding) : [`:${binding.description}`]
+      paths.push(...steps.map((step) => [...path, step]))
+    }
+  }
+  return [...states.values()]
+}
+
+let states: AppState[] = []
+beforeAll(async () => {
+  states = [...(await walk(violatedReport)), ...(await walk(debriefedReport))]
+}, 120_000)
+
+const listKeys = (state: AppState) => getKeymap(state).bindings.flatMap(getKeys)
+const findRepeated = (keys: string[]) => keys.filter((key, index) => keys.indexOf(key) !== index)
+
+it('reaches every screen, and the tabs of a run', () => {
+  const screens = [
+    'track',
+    'task',
+    'result',
+    'run',
+    'stepper',
+    'hints',
+    'solution',
+    'play',
+    'challenges',
+    'fanout',
+    'lww',
+    'study',
+    'ending',
+    'help',
+    'actions',
+  ]
+  expect(new Set(states.map((state) => getScreen(state).kind))).toEqual(new Set(screens))
+  const tabs = states.flatMap((state) => getRun(state) ?? []).map(getActiveTab)
+  expect(tabs).toEqual(expect.arrayContaining(['Debrief', 'Why', 'Table', 'Checks', 'Network']))
+})
+
+it('lists each key under one meaning', () => {
+  expect(findRepeated(Object.values(keyTable).flatMap(({ keys }) => keys))).toEqual([])
+})
+
+it('binds at most 20 keys on a screen, and none twice', () => {
+  for (const state of states) {
+    expect(listKeys(state).length, nameState(state)).toBeLessThanOrEqual(20)
+    expect(findRepeated(listKeys(state)), nameState(state)).toEqual([])
+  }
+})
+
+it('runs the same command for a character key on every screen', () => {
+  const commands: Record<string, Set<Intent['kind']>> = {}
+  for (const binding of states
+    .flatMap((state) => getKeymap(state).bindings)
+    .filter((other) => !other.isUnavailable))
+    for (const key of getKeys(binding).filter(({ length }) => length === 1)) {
+      commands[key] ??= new Set()
+      commands[key].add((typeof binding.intent === 'function' ? binding.intent(key) : binding.intent).kind)
+    }
+  // These screens keep separate state, so one meaning takes several commands.
+  expect(Object.fromEntries(Object.entries(commands).filter(([, kinds]) => kinds.size > 1))).toEqual({
+    '/': new Set(['track-search', 'study-focus']),
+    a: new Set(['challenge-list', 'challenge']),
+    e: new Set(['edit-task', 'edit']),
+    q: new Set(['quit', 'pop']),
+    v: new Set(['node', 'play-value']),
+  })
+})
+
+it.each([
+  { keys: ['enter', 'e'], changes: { editorError: 'Set $EDITOR.' }, reason: 'Set $EDITOR.' },
+  { keys: ['/', 'z', 'z', 'enter'], reason: 'No task is selected.' },
+  {
+    keys: ['enter', 'g', 'tab'],
+    changes: { grade: deferGrading().grade },
+    reason: 'No run has finished yet.',
+  },
+  { keys: ['l', 'space'], isScreenReader: true, reason: 'arrows' },
+])(
+  'gives the reason that a key is unavailable: $reason',
+  ({ keys, changes, isScreenReader = false, reason }) => {
+    const { session, press } = startSession(changes, { isScreenReader })
+    press(...keys)
+    expect(session.state.notice).toContain(reason)
+  },
+)
+
+it('offers the action list and the help everywhere but in a text field', () => {
+  for (const state of states.filter((other) => getScreen(other).kind !== 'help' && !getKeymap(other).typed))
+    expect(listKeys(state), nameState(state)).toEqual(expect.arrayContaining([':', '?', 'q']))
+})
+
+it('selects an action when you type its name, whether or not it has a key', () => {
+  for (const keymap of states.map(getKeymap))
+    for (const { label } of keymap.bindings.filter(
+      (binding) => binding.label && binding.description && binding.meaning !== 'actions',
+    ))
+      expect(listActions(keymap, label ?? '')[0]?.label).toBe(label)
+})
+
+it.each([':grade', ':grad', ':grade your'])(
+  'grades on %s, although watch mode mentions grading',
+  (action) => {
+    const { session, press } = startSession()
+    press('enter', action)
+    expect(inspect(session)).toMatchObject({ screen: 'result', task: { watching: false } })
+  },
+)

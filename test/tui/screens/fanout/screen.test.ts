@@ -1,0 +1,106 @@
+import { describe, expect, it } from 'vitest'
+import { calculateFanout } from '../../../../lib/demos/fanout/calculate.ts'
+import { parseInput } from '../../../../lib/tui/screens/fanout/inputs.ts'
+import { openFanout, reduceFanout } from '../../../../lib/tui/screens/fanout/state.ts'
+import { renderApp } from '../../render.tsx'
+import { inspect } from '../../start-session.ts'
+
+describe('fanout screen', () => {
+  it.each([
+    [40, 12],
+    [80, 24],
+    [120, 40],
+  ])('shows the answer before the inputs at %i×%i', async (columns, rows) => {
+    const { press } = await renderApp({}, { columns, rows })
+    const text = await press('f')
+    expect(text).toMatch(/(K = 3|0\.99: 3).*Inputs.*Target/s)
+    expect(/73\.40% +99\.47%/.test(text)).toBe(columns >= 80)
+  })
+
+  it('follows the answer in the side pane, the chart and the formulas', async () => {
+    const { press } = await renderApp()
+    const frame = await press('f', 'down', 'down', 'left')
+    for (const text of ['K = 4 is', 'With K = 4', '[4]']) expect(frame).toContain(text)
+    expect(await press('tab')).toContain('estimate for K = 4')
+  })
+
+  it('solves for a typed target, with enough decimals to tell the fanouts apart', async () => {
+    const { press } = await renderApp()
+    expect(await press('f', ...'99.999%', 'enter')).toMatch(/K = 5 is.*0\.99999\..*99\.993% +99\.999%/s)
+  })
+
+  it('shows the mean nodes reached by round', async () => {
+    const { press } = await renderApp()
+    // Round 1 informs 4 nodes. Each of the other 21 then escapes with probability (7/8)^4.
+    expect(await press('f')).toMatch(/by round: 1\.0,.*4\.0, 12\.7,/s)
+  })
+
+  it('evaluates a preset, whose send limit follows the number of nodes until it is overridden', async () => {
+    const { press } = await renderApp({
+      calculateFanout: async (query) => calculateFanout({ ...query, trials: 200 }),
+    })
+    expect(await press('f', 'shift-tab', 'right', 'down', ...'99', 'enter')).toMatch(
+      /97\.11%.*Anti-entropy.*median/s,
+    )
+    expect(await press('right')).toMatch(/99\.95%.*memberlist.*Max sends +12/s)
+    expect(await press('down', 'down', 'down', '0', 'enter')).toMatch(/never stop sending.*Preset +none/s)
+  })
+
+  it('takes keys during a calculation, and discards an answer that comes too late', async () => {
+    const finishers: (() => void)[] = []
+    const { press } = await renderApp({
+      calculateFanout: (query) =>
+        new Promise((resolve) => finishers.push(() => resolve(calculateFanout(query)))),
+    })
+    expect(await press('f', 'right', 'right')).toContain('Previous answer')
+    for (const finish of finishers.reverse()) finish()
+    expect(await press('down')).toMatch(/ Answer .* 0\.9999\..*Inputs/s)
+  })
+
+  it('keeps the answer while the typed text is invalid', async () => {
+    const { press, session } = await renderApp()
+    expect(await press('f', ...'99', 'enter')).toContain(
+      'must be a probability from 0.5 to 0.999999, not "99".',
+    )
+    await press('esc')
+    expect(inspect(session)).toMatchObject({
+      screen: 'fanout',
+      fanout: { draft: '', settings: { target: 0.99 } },
+    })
+  })
+
+  it('steps from a typed number to the nearest preset', async () => {
+    const { press, session } = await renderApp()
+    await press('f', 'down', ...'300', 'backspace', 'enter', 'right')
+    expect(inspect(session).fanout?.settings.nodes).toBe(50)
+  })
+
+  it.each([
+    ['target', '99.9%', 0.999],
+    ['loss', '.25', 0.25],
+    ['nodes', '1,000', 1000],
+  ] as const)('reads %s %s', (field, text, value) => {
+    expect(parseInput(field, text)).toEqual({ kind: 'valid', value })
+  })
+
+  it.each([
+    ['target', '1'],
+    ['target', '0,99'],
+    ['loss', '-0.1'],
+    ['nodes', '2.5'],
+    ['nodes', '2,5'],
+    ['nodes', '1'],
+    ['rounds', '5%'],
+  ] as const)('rejects %s %s', (field, text) => {
+    expect(parseInput(field, text).kind).toBe('invalid')
+  })
+
+  it.each([
+    ['nodes', -1, { settings: { nodes: 2 }, pending: { nodes: 2 } }],
+    ['rounds', -1, { settings: { rounds: 1 } }],
+    ['target', 1, { settings: { target: 0.999999 } }],
+  ] as const)('stops %s at its limit in direction %i', (field, by, expected) => {
+    const actions = Array(20).fill({ kind: 'fanout-adjust', by })
+    expect(actions.reduce(reduceFanout, { ...openFanout(), field })).toMatchObject(expected)
+  })
+})

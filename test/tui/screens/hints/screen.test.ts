@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest'
+import { UserError } from '../../../../lib/common/user-error.ts'
+import { violatedReport } from '../../../render/reports.ts'
+import { renderApp } from '../../render.tsx'
+import { inspect } from '../../start-session.ts'
+
+it('records each new hint, but not reopening or browsing', async () => {
+  const { press, services } = await renderApp()
+  expect((await press('enter', 'h', 'h')).match(/hint \d of \d/gi)).toEqual(['Hint 2 of 3'])
+  expect(await press('esc', 'h', 'left')).toContain('Is this value new?')
+  expect(await press('right', 'right')).toContain("You haven't seen this hint yet.")
+  expect(services.progress.hints).toEqual([1, 2])
+  expect(await press('enter', 'h')).toContain("You've seen every hint.")
+})
+
+it('starts with the failed check, and returns to the run screen', async () => {
+  const { press, session } = await renderApp({ lastResult: () => ({ report: violatedReport }) })
+  expect(await press('enter', 'enter', 'h')).toMatch(/Failed check.*✗.*Hint 1 of 3/s)
+  expect(inspect(session).hints?.level).toBe(3)
+  expect(await press('h')).toContain('Hint 2 of 3')
+  expect(await press('left')).toContain('Hint 1 of 3')
+  await press('esc')
+  expect(inspect(session)).toMatchObject({ screen: 'result' })
+})
+
+it('asks before giving the solution away', async () => {
+  const hint = { level: 1, checks: [], text: '```ts\nsecret()\n```' }
+  const { press, services } = await renderApp({ readHints: () => [hint] })
+  expect(await press('enter', 'h', 'h')).toContain('gives away')
+  expect(services.progress.hints).toEqual([])
+  expect(await press('enter')).toContain('secret()')
+})
+
+it("shows a hint even if it can't be recorded", async () => {
+  const recordHint = () => Promise.reject(new UserError('disk-full', 'The disk is full.'))
+  const { press } = await renderApp({ recordHint })
+  expect(await press('enter', 'h')).toMatch(/Is this value new.*The disk is full/s)
+})

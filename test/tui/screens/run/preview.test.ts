@@ -1,0 +1,77 @@
+import { expect, it } from 'vitest'
+import { advancePreview, createPreview } from '../../../../lib/render/viewer/preview.ts'
+import { buildViewerFrame } from '../../../../lib/render/viewer/table-view.ts'
+import type { GradeEvent } from '../../../../lib/report/grade-event.ts'
+import type { CheckResult } from '../../../../lib/report/report.ts'
+import { failedChecks } from '../../../../lib/report/report.ts'
+import { reduceRun, startRun } from '../../../../lib/tui/screens/run/reduce.ts'
+import { getActiveTab, getReport, type RunState } from '../../../../lib/tui/screens/run/state.ts'
+import { broadcast, floodTrace, line } from '../../../render/flood.ts'
+import { violatedReport } from '../../../render/reports.ts'
+
+function finishRun(size: number, failed: CheckResult[] = []): GradeEvent {
+  const trace = floodTrace(line(size), [broadcast(0, 'n1', 7)], { scenario: `line-${size}` })
+  return {
+    kind: 'run',
+    done: 1,
+    runs: 9,
+    trace,
+    failed,
+    held: [],
+    outcome: failed.length > 0 ? 'incorrect' : 'holds',
+  }
+}
+
+const apply = (run: RunState, ...events: GradeEvent[]) =>
+  events.reduce((state, event) => reduceRun(state, { kind: 'event', event, autoplay: true }), run)
+const start = (...events: GradeEvent[]) => apply(startRun('1.1', 0), ...events)
+const wait = (run: RunState, ms: number): RunState =>
+  ms <= 0 ? run : wait(reduceRun(run, { kind: 'tick', now: run.now + 100 }), ms - 100)
+const getScenario = ({ preview }: RunState) => preview?.source.plan.scenario
+
+it('plays one run after another, and keeps playing while grading lasts', () => {
+  const run = start(finishRun(1), finishRun(4), finishRun(5), finishRun(6))
+  expect([0, 2200, 4400].map((ms) => getScenario(wait(run, ms)))).toEqual(['line-4', 'line-6', 'line-5'])
+  const [before = 0, after] = [20_100, 20_500].map((ms) => wait(run, ms).preview?.viewer.at)
+  expect(after).toBeGreaterThan(before)
+})
+
+it('switches at once to a much larger cluster, and to the first failure', () => {
+  const large = start(finishRun(3), finishRun(25))
+  expect(getScenario(large)).toBe('line-25')
+  const failed = apply(large, finishRun(4, failedChecks(violatedReport)), finishRun(30))
+  expect(getScenario(failed)).toBe('line-4')
+  expect(failed.preview?.viewer.focus).toBeDefined()
+})
+
+it('has the verdict while the table is still playing, and then uncovers the explanation', () => {
+  const run = start(finishRun(4, failedChecks(violatedReport)), { kind: 'done', report: violatedReport })
+  expect([getReport(run), getScenario(run)]).toEqual([violatedReport, 'line-4'])
+  for (const after of [wait(run, 2800), reduceRun(run, { kind: 'skip-preview' })])
+    expect([after.preview, getActiveTab(after)]).toEqual([undefined, 'Why'])
+})
+
+it("doesn't come back once it's skipped, and never starts for a screen reader", () => {
+  expect(
+    apply(reduceRun(start(finishRun(3)), { kind: 'skip-preview' }), finishRun(25)).preview,
+  ).toBeUndefined()
+  expect(
+    reduceRun(startRun('1.1', 0), { kind: 'event', event: finishRun(3), autoplay: false }).preview,
+  ).toBeUndefined()
+})
+
+it("doesn't cover the result with a run that has already played once", () => {
+  const repeating = wait(start(finishRun(4, failedChecks(violatedReport))), 3000)
+  expect(getScenario(repeating)).toBe('line-4')
+  expect(wait(apply(repeating, { kind: 'done', report: violatedReport }), 100).preview).toBeUndefined()
+})
+
+it('follows the first values of steady traffic until every node has them', () => {
+  const writes = Array.from({ length: 200 }, (_, index) => broadcast(5 * index, 'n1', 1000 + index))
+  const { viewer } = advancePreview(createPreview(floodTrace(line(6), writes)), Infinity)
+  const { rows, omittedRows } = buildViewerFrame(viewer, 'overview', Infinity)
+  expect(rows.length).toBeGreaterThan(12)
+  expect(viewer.valueCount).toBeLessThan(writes.length)
+  expect(rows.flatMap(({ cells }) => cells).filter(({ status }) => status === 'pending')).toEqual([])
+  expect(omittedRows).not.toContain('of which')
+})

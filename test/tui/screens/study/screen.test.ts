@@ -1,0 +1,154 @@
+import { describe, expect, it } from 'vitest'
+import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
+import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
+import { findScreen } from '../../../../lib/tui/kit/store/state.ts'
+import { getStudyList } from '../../../../lib/tui/screens/study/state.ts'
+import { violatedReport } from '../../../render/reports.ts'
+import { gradeAs } from '../../fakes.ts'
+import { renderApp } from '../../render.tsx'
+import { flushPromises, inspect, startGraded, startSession } from '../../start-session.ts'
+import { comparisonResult } from './texts.ts'
+
+it('hides each answer until it is requested', async () => {
+  const { press } = await renderApp()
+  expect(await press('s')).not.toContain('Answer.')
+  expect(await press('enter')).toContain('Answer.')
+  expect(await press('right')).toMatch(/Question 2 of 3.*Answer aloud/s)
+  expect(await press('enter', 'esc', 'esc')).toContain('Gossip Workbench')
+})
+
+it('previews every section, and remembers its selection', async () => {
+  const { press } = await renderApp({}, { columns: 120, rows: 40 })
+  await press('s', 'down')
+  for (const text of [
+    'no-dedup',
+    'Forward to every neighbor.',
+    'How should a value spread?',
+    'The tables.',
+    'Physical clocks drift.',
+    'Question 2 of 3',
+  ])
+    expect(await press('tab')).toContain(text)
+  expect(await press('shift-tab', 'end')).toContain('1.1 basic-broadcast')
+})
+
+it('finds the items of a task by its number', async () => {
+  const { press } = await renderApp()
+  expect(await press('s', '/', ...'4.5', 'shift-tab')).toContain('Physical clocks drift.')
+})
+
+it('searches titles and keywords', async () => {
+  const { press, session } = await renderApp()
+  await press('s', '/')
+  session.paste('FLOODING both')
+  expect(await press()).toMatch(/▸ \S+ Why both.*Question 1 of 1/s)
+  expect(await press('q', 'enter')).toContain('Nothing is selected.')
+  expect(await press('backspace', 'enter', 'esc', 'esc')).toContain('Question 3 of 3')
+})
+
+it('reaches every section within three keys of the task list', async () => {
+  const keys = ['s', 'c', 'f', 'l', 'tab', 'shift-tab']
+  const reached = new Set<string>()
+  for (const path of keys.flatMap((a) => keys.flatMap((b) => keys.map((c) => [a, b, c])))) {
+    const { session, press } = startSession()
+    for (const key of path) {
+      press(key)
+      await flushPromises()
+      const { screen, study } = inspect(session)
+      if (screen !== 'study') reached.add(screen)
+      else if (study && getStudyList(study).items.length > 0) reached.add(study.tab)
+    }
+    await session.close()
+  }
+  const tabs = ['interview', 'mistakes', 'comparisons', 'concepts', 'reading', 'prerequisites']
+  expect([...reached]).toEqual(expect.arrayContaining([...tabs, 'fanout', 'lww']))
+})
+
+describe('the mistakes', () => {
+  it('open on the top five, with the rest below', async () => {
+    const { press } = await renderApp()
+    expect(await press('s', 'tab')).toMatch(
+      /Top five.*▸ 1\.1 Missing dedup.*Other.*No forwarding.*forwards duplicates.*Track seen/s,
+    )
+    expect(await press('down')).toMatch(/▸ 1\.1 No forwarding.*only stores values/s)
+  })
+
+  it('show the example program in the run screen, without a task to edit', async () => {
+    const { press, session } = await renderApp()
+    expect(await press('s', 'tab', 'enter', 'enter', 'enter')).toMatch(
+      /1\.1 Example: Missing deduplication.*\[Why]/s,
+    )
+    expect(inspect(session).task).toBeUndefined()
+    await press('esc')
+    expect(inspect(session)).toMatchObject({ screen: 'study', run: undefined, study: { focus: 'reader' } })
+  })
+
+  it("leave the learner's own result alone", async () => {
+    const { press, session } = await startGraded({ grade: gradeAs({ ...violatedReport }) })
+    press('enter')
+    const { task, run } = inspect(session)
+    const { lastReport } = session
+    press('s')
+    await flushPromises()
+    press('enter')
+    await flushPromises()
+    expect(findScreen(session.state, 'run')?.example?.slug).toBe('no-dedup')
+    press('esc', 'esc')
+    expect(inspect(session)).toMatchObject({ screen: 'result', task })
+    expect(inspect(session).run).toBe(run)
+    expect(session.lastReport).toBe(lastReport)
+  })
+})
+
+describe('a comparison', () => {
+  it('expands to its measurements', async () => {
+    const { press } = await renderApp()
+    expect(await press('c')).not.toContain('No faults.')
+    expect(await press('enter')).toMatch(/No faults.*flood +56.*tree +24/s)
+    expect(await press('right')).toContain('Comparison 2 of 2')
+  })
+
+  it('is canceled when another opens, and never shows its results there', async () => {
+    const finishers: ((result: ComparisonResult) => void)[] = []
+    const signals: AbortSignal[] = []
+    const runComparison: TuiServices['runComparison'] = (_comparison, signal) => {
+      signals.push(signal)
+      return new Promise((resolve) => {
+        finishers.push(resolve)
+      })
+    }
+    const { press, session } = await renderApp({ runComparison })
+    await press('c', 'enter', 'right')
+    finishers[0]?.(comparisonResult)
+    await flushPromises()
+    expect(signals.map(({ aborted }) => aborted)).toEqual([true, false])
+    expect(inspect(session).study?.measurement).toBeUndefined()
+  })
+
+  it('shows its progress', async () => {
+    const { press } = await renderApp({
+      runComparison(_comparison, _signal, onProgress) {
+        onProgress({ finished: 3, total: 48 })
+        return new Promise(() => {})
+      },
+    })
+    expect(await press('c', 'enter')).toContain('3 of 48')
+  })
+
+  it('reports an error', async () => {
+    const { press } = await renderApp({ runComparison: () => Promise.reject(new Error('no sandbox')) })
+    expect(await press('c', 'enter')).toContain('no sandbox')
+  })
+})
+
+it("doesn't open if the user navigated away while it loaded", async () => {
+  const { press, session } = await renderApp()
+  session.press('s')
+  await press('enter')
+  expect(inspect(session).screen).toBe('task')
+})
+
+it('reports a load error', async () => {
+  const { press } = await renderApp({ studyTexts: () => Promise.reject(new Error('bad heading')) })
+  expect(await press('s')).toContain('bad heading')
+})

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest'
+import { fakeServices } from '../../fakes.ts'
+import { renderApp } from '../../render.tsx'
+
+it('starts a new user on the warm-up, without labeling untouched tasks', async () => {
+  const { text } = await renderApp({
+    getProgress: () => ({ status: 'new', stars: 0, attempts: 0, hints: [] }),
+  })
+  expect(text()).toMatch(/▸ +0\.1/)
+  expect(text()).toContain('0 of 19 passed')
+  expect(text()).not.toMatch(/new|started/)
+})
+
+it('resumes at the first unfinished task, and previews it', async () => {
+  const { progress, getProgress } = fakeServices()
+  progress.status = 'passed'
+  const { text } = await renderApp({ getProgress }, { columns: 120, rows: 40 })
+  expect(text()).toMatch(/▸ +1\.2/)
+  expect(text()).toContain('intermediate · builds on 1.1')
+  expect(text()).toMatch(/A value that stays.*Goal: A client sends.*Every value reaches every node/s)
+})
+
+it('keeps the selection in view and marks the overflow', async () => {
+  const { press } = await renderApp({}, { columns: 40, rows: 12 })
+  expect(await press()).toMatch(/↓ \d+ more/)
+  expect(await press('end', 'down')).toMatch(/▸ +4\.5.*↑ \d+ more/s)
+})
+
+it('filters by every word of the query', async () => {
+  const { press } = await renderApp()
+  expect(await press('/', ...'TREE adv')).toMatch(/2 tasks found.*▸ +3\.2.*3\.3/s)
+  expect(await press('q', 'enter')).toMatch(/Gossip Workbench.*No task is selected\./s)
+  expect(await press('backspace', 'esc')).toMatch(/3\.1.*▸ +3\.2/s)
+})
+
+it('says that a passed task has since failed, even if its title is cut short', async () => {
+  const progress = { status: 'passed', setback: 'failed', stars: 1, attempts: 2 } as const
+  const { text } = await renderApp(
+    { getProgress: () => ({ ...progress, hints: [] }) },
+    { columns: 50, rows: 24 },
+  )
+  expect(text()).toMatch(/✗ 1\.1 .*… ★ passed, then failed/)
+})
