@@ -2,7 +2,18 @@ import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { createSession, type LeaveRequest, type TuiSession } from '../../lib/tui/app/session.ts'
 import type { TuiServices } from '../../lib/tui/kit/store/services.ts'
-import { type AppState, getRun, getScreen } from '../../lib/tui/kit/store/state.ts'
+import { getScreen } from '../../lib/tui/kit/store/state.ts'
+import { challengesSlot } from '../../lib/tui/screens/challenges/state.ts'
+import { fanoutSlot } from '../../lib/tui/screens/fanout/state.ts'
+import { hintsSlot } from '../../lib/tui/screens/hints/state.ts'
+import { lwwSlot } from '../../lib/tui/screens/lww/state.ts'
+import { playSlot } from '../../lib/tui/screens/playground/reduce.ts'
+import { repairSlot } from '../../lib/tui/screens/repair/state.ts'
+import { getRun } from '../../lib/tui/screens/run/slot.ts'
+import { stepperSlot } from '../../lib/tui/screens/stepper/state.ts'
+import { studySlot } from '../../lib/tui/screens/study/state.ts'
+import { taskSlot } from '../../lib/tui/screens/task/state.ts'
+import { trackSlot } from '../../lib/tui/screens/track/state.ts'
 import { fakeServices } from './fakes.ts'
 
 /** Expands ":undo" to the keys that search the action list for "undo" and run the first match. */
@@ -47,10 +58,17 @@ export const flushPromises = () => new Promise((resolve) => setImmediate(resolve
 
 /** The open screens by kind, the one on display and its run, for assertions. */
 export function inspect({ state }: Pick<TuiSession, 'state'>) {
-  const screens = Object.fromEntries(state.stack.map((screen) => [screen.kind, screen])) as AppState['closed']
   return {
-    ...screens,
-    task: screens.task,
+    track: trackSlot.find(state),
+    task: taskSlot.find(state),
+    hints: hintsSlot.find(state),
+    play: playSlot.find(state),
+    stepper: stepperSlot.find(state),
+    study: studySlot.find(state),
+    fanout: fanoutSlot.find(state),
+    lww: lwwSlot.find(state),
+    challenges: challengesSlot.find(state),
+    repair: repairSlot.find(state),
     screen: getScreen(state).kind,
     run: getRun(state),
     notice: state.notice,

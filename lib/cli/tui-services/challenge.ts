@@ -9,8 +9,7 @@ import { createChallengePlan } from '../../playground/challenges/rules.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { outlineSource } from '../../runtime/recording/outline-source.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
-import type { ChallengeRequest } from '../../tui/kit/store/services.ts'
-import type { PlaygroundSetup } from '../../tui/screens/playground/state.ts'
+import type { ChallengeRequest, PlaygroundSetup } from '../../tui/kit/store/playground-services.ts'
 
 /** Finds a solution, and sets up the playground on the program that it breaks. Throws a UserError if there's no challenge. */
 export async function loadChallenge(

@@ -23,8 +23,7 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { defaultSeed } from '../../submission/grade-submission.ts'
-import type { PlaygroundServices } from '../../tui/kit/store/services.ts'
-import type { PlaygroundSetup } from '../../tui/screens/playground/state.ts'
+import type { PlaygroundServices, PlaygroundSetup } from '../../tui/kit/store/playground-services.ts'
 
 type SetupOptions = {
   ownFile: string | undefined

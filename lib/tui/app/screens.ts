@@ -1,65 +1,62 @@
-import { bind, hide, type Keymap } from '../kit/keys/keymap.ts'
-import { scrolling } from '../kit/keys/shared-bindings.ts'
-import { type AppState, getOpenTask, getScreen, uncover } from '../kit/store/state.ts'
-import { getActionListKeymap } from '../screens/actions/keys.ts'
-import { getChallengesKeymap } from '../screens/challenges/keys.ts'
-import { endingKeys } from '../screens/ending/keys.ts'
-import { getFanoutKeymap } from '../screens/fanout/keys.ts'
-import { getHintKeymap } from '../screens/hints/keys.ts'
-import { getLwwKeymap } from '../screens/lww/keys.ts'
-import { getPlayKeymap } from '../screens/playground/keys.ts'
-import { getRepairKeymap } from '../screens/repair/keys.ts'
-import { getRunKeymap } from '../screens/run/keys.ts'
-import { getSolutionKeymap } from '../screens/solution/keys.ts'
-import { getStepperKeymap } from '../screens/stepper/keys.ts'
-import { getStudyKeymap } from '../screens/study/keys.ts'
-import { getTaskKeymap } from '../screens/task/keys.ts'
-import { getGrading } from '../screens/task/state.ts'
-import { getTrackKeymap } from '../screens/track/keys.ts'
+import type { RequestHandlers } from '../kit/define-screen.tsx'
+import type { Keymap, ScreenRequest } from '../kit/keys/keymap.ts'
+import { type AppState, getScreen, uncover } from '../kit/store/state.ts'
+import type { AppStore } from '../kit/store/store.ts'
+import { actionsScreen } from '../screens/actions/screen.tsx'
+import { challengesScreen } from '../screens/challenges/screen.tsx'
+import { endingScreen } from '../screens/ending/screen.tsx'
+import { fanoutScreen } from '../screens/fanout/screen.tsx'
+import { helpScreen } from '../screens/help/screen.tsx'
+import { hintsScreen } from '../screens/hints/screen.tsx'
+import { lwwScreen } from '../screens/lww/screen.tsx'
+import { playScreen } from '../screens/playground/screen.tsx'
+import { repairScreen } from '../screens/repair/screen.tsx'
+import { resultScreen } from '../screens/result/screen.tsx'
+import { runScreen } from '../screens/run/screen.tsx'
+import { solutionScreen } from '../screens/solution/screen.tsx'
+import { stepperScreen } from '../screens/stepper/screen.tsx'
+import { studyScreen } from '../screens/study/screen.tsx'
+import { taskScreen } from '../screens/task/screen.tsx'
+import { trackScreen } from '../screens/track/screen.tsx'
 
-const closeHelp = bind('back', 'pop', 'Close the help', 'close')
+export const screens = [
+  trackScreen,
+  taskScreen,
+  runScreen,
+  resultScreen,
+  stepperScreen,
+  hintsScreen,
+  solutionScreen,
+  studyScreen,
+  endingScreen,
+  fanoutScreen,
+  playScreen,
+  challengesScreen,
+  repairScreen,
+  lwwScreen,
+  helpScreen,
+  actionsScreen,
+] as const
+
+/** The view and the keymap of the screen on display. */
+export function showScreen(state: AppState) {
+  const { kind } = getScreen(state)
+  const shown = screens.find((screen) => screen.kind === kind)?.show(state, () => getKeymap(uncover(state)))
+  if (shown === undefined) throw new Error(`The ${kind} screen isn't registered.`)
+  return shown
+}
 
 /** Everything that the learner can do on the screen on display. */
-export function getKeymap(state: AppState): Keymap {
-  const screen = getScreen(state)
-  switch (screen.kind) {
-    case 'track':
-      return getTrackKeymap(screen, state)
-    case 'task':
-      return getTaskKeymap(screen, state)
-    case 'result': {
-      const task = getOpenTask(state)
-      return getRunKeymap(getGrading(task), state, task)
-    }
-    case 'run':
-      return getRunKeymap(screen.run, state)
-    case 'stepper':
-      return getStepperKeymap(
-        screen,
-        state,
-        getScreen(uncover(state)).kind === 'result' ? getOpenTask(state) : undefined,
-      )
-    case 'hints':
-      return getHintKeymap(screen.level, getOpenTask(state), state)
-    case 'solution':
-      return getSolutionKeymap(getOpenTask(state), state)
-    case 'play':
-      return getPlayKeymap(screen, state)
-    case 'challenges':
-      return getChallengesKeymap(screen, state)
-    case 'repair':
-      return getRepairKeymap(screen, state)
-    case 'fanout':
-      return getFanoutKeymap(screen)
-    case 'lww':
-      return getLwwKeymap(screen, state)
-    case 'study':
-      return getStudyKeymap(screen)
-    case 'ending':
-      return endingKeys
-    case 'help':
-      return { bindings: [closeHelp, hide({ ...closeHelp, meaning: 'quit' }), ...scrolling] }
-    case 'actions':
-      return getActionListKeymap(screen, getKeymap(uncover(state)))
-  }
+export const getKeymap = (state: AppState): Keymap => showScreen(state).getKeymap()
+
+type KeysOfEach<Union> = Union extends unknown ? keyof Union : never
+
+/** A request that no screen opens on is a compile error in the caller. */
+export function openScreen<Kind extends KeysOfEach<(typeof screens)[number]['opensOn']>>(
+  request: ScreenRequest & { kind: Kind },
+  store: AppStore,
+): void {
+  const handlers: RequestHandlers[] = screens.map(({ opensOn }) => opensOn ?? {})
+  const kind: Kind = request.kind
+  for (const own of handlers) own[kind]?.(request, store)
 }

@@ -5,10 +5,14 @@ import type { Report } from '../../../lib/report/report.ts'
 import { getKeymap } from '../../../lib/tui/app/screens.ts'
 import { keyTable } from '../../../lib/tui/kit/keys/key-table.ts'
 import { getKeys, type Intent } from '../../../lib/tui/kit/keys/keymap.ts'
-import type { PlaygroundServices } from '../../../lib/tui/kit/store/services.ts'
-import { type AppState, findScreen, getRun, getScreen, showsRun } from '../../../lib/tui/kit/store/state.ts'
+import type { PlaygroundServices } from '../../../lib/tui/kit/store/playground-services.ts'
+import { type AppState, getScreen } from '../../../lib/tui/kit/store/state.ts'
 import { listActions } from '../../../lib/tui/screens/actions/keys.ts'
+import { playSlot } from '../../../lib/tui/screens/playground/reduce.ts'
+import { showsRun } from '../../../lib/tui/screens/result/state.ts'
+import { getRun } from '../../../lib/tui/screens/run/slot.ts'
 import { getActiveTab } from '../../../lib/tui/screens/run/state.ts'
+import { studySlot } from '../../../lib/tui/screens/study/state.ts'
 import flood from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { violatedReport } from '../../render/reports.ts'
 import { runPlan } from '../../support/run.ts'
@@ -41,8 +45,8 @@ function nameState(state: AppState): string {
   return [
     screen.kind,
     run && `${getActiveTab(run)} ${run.outcome.kind} ${run.overlay ?? ''}`,
-    findScreen(state, 'play')?.picker?.kind,
-    screen.kind === 'study' && screen.tab,
+    playSlot.find(state)?.picker?.kind,
+    studySlot.is(screen) && screen.tab,
     ...getKeymap(state).bindings.map(({ meaning }) => meaning),
   ]
     .filter(Boolean)

@@ -1,5 +1,5 @@
 import { useContext, useLayoutEffect, useState } from 'react'
-import type { ScrollCommand } from '../keys/keymap.ts'
+import type { ScrollCommand } from '../store/store.ts'
 import { SessionContext } from './use-session.ts'
 
 export type ScrollOptions = {

@@ -1,15 +1,13 @@
-import type { EventEmitter } from 'node:events'
 import { createContext, useEffect, useState } from 'react'
 import type { Task } from '../../../course/track/task.ts'
 import type { TaskSections } from '../../../course/track/task-sections.ts'
-import type { ScrollCommand } from '../keys/keymap.ts'
 import type { AppState } from '../store/state.ts'
+import type { AppStore } from '../store/store.ts'
 
 /** The part of the session that views use. */
 export type SessionView = {
   readonly state: AppState
-  /** `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text. */
-  events: EventEmitter<{ change: []; input: []; scroll: [ScrollCommand]; suspend: [] }>
+  events: AppStore['events']
   /** Ink is unmounted while the editor runs, so views leave their scroll positions here until the next key or grading. */
   savedScroll: Map<string, number>
   previewTask(task: Task): TaskSections | undefined

@@ -1,14 +1,11 @@
-import { bind, bindPair, type Intent, type KeyBinding, type StepKind } from './keymap.ts'
+import type { Task } from '../../../course/track/task.ts'
+import type { Challenge } from '../../../rules/grader/challenge.ts'
+import { bind, bindPair, type Intent, type KeyBinding, unless } from './keymap.ts'
 
 export const appKeys = [
   bind('quit', 'quit', 'Quit the workbench', 'quit'),
-  bind(
-    'actions',
-    { kind: 'push', screen: { kind: 'actions', query: '', index: 0 } },
-    'Search all actions',
-    'actions',
-  ),
-  bind('help', { kind: 'push', screen: { kind: 'help' } }, 'Show the keys and symbols', 'help'),
+  bind('actions', { kind: 'actions' }, 'Search all actions', 'actions'),
+  bind('help', { kind: 'help' }, 'Show the keys and symbols', 'help'),
 ]
 
 export const scrollRows = bindPair('move', (rows) => ({ kind: 'scroll', rows }))
@@ -27,11 +24,41 @@ export const playbackDisabledReason =
 const itemsPerPage = 9
 
 /** Moves a list's selection. */
-export function bindSelection(toIntent: StepKind | ((by: number) => Intent)): KeyBinding[] {
-  const move = typeof toIntent === 'function' ? toIntent : (by: number) => ({ kind: toIntent, by }) as Intent
+export function bindSelection(move: (by: number) => Intent): KeyBinding[] {
   return [
     bindPair('move', move),
     bindPair('page', (by) => move(by * itemsPerPage)),
     bindPair('ends', (by) => move(by * Infinity)),
   ]
+}
+
+export const editDescription = 'Edit your program, then grade any changes'
+
+export const bindPlayground = (task: Task) =>
+  bind(
+    'playground',
+    { kind: 'playground', task },
+    'Open the playground: a live cluster with faults',
+    'playground',
+  )
+
+export const bindChallenge = (task: Task, slug?: string) =>
+  bind('challenge', { kind: 'challenge', task, slug }, 'Try a challenge: make the program fail', 'challenge')
+
+export const bindChallengeList = (task: Task | undefined) =>
+  bind(
+    'challenge',
+    { kind: 'challenge-list', task },
+    'List the challenges: break programs, and repair them',
+    'challenges',
+  )
+
+export function bindRepair(task: Task, { slug, repair }: Challenge, isBroken: boolean): KeyBinding {
+  const reason = repair
+    ? !isBroken && 'Break the program yourself first.'
+    : 'Only outages and mistakes have a repair.'
+  return unless(
+    reason,
+    bind('edit', { kind: 'repair', task, slug }, 'Repair your own copy of the program', 'repair'),
+  )
 }

@@ -6,13 +6,13 @@ import { renderTimeline } from '../../../render/pictures/explanation/timeline.ts
 import { layoutLogRows, renderLogHeader, renderLogRow } from '../../../render/pictures/logs-pane.ts'
 import { listLogs } from '../../../render/viewer/logs.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
-import { toRun } from '../../screens/run/why-state.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { Lines } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
+import { toRun } from './to-run.ts'
 
 /** Rewinding the clock shows earlier ones. */
 const maxEvents = 60

@@ -1,3 +1,7 @@
+import type { Concept } from '../../../course/study/concepts.ts'
+import type { InterviewQuestion } from '../../../course/study/interview.ts'
+import type { Prerequisite } from '../../../course/study/prerequisites.ts'
+import type { ReadingItem } from '../../../course/study/reading.ts'
 import type { Track } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { TaskSections } from '../../../course/track/task-sections.ts'
@@ -10,20 +14,16 @@ import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import type { ListedChallenge } from '../../../playground/challenges/list.ts'
 import type { Repair } from '../../../playground/repair/open-repair.ts'
 import type { Ending } from '../../../render/print/ending-text.ts'
+import type { TrackEntry } from '../../../render/print/track-text.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { Report } from '../../../report/report.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
-import type { Bundle } from '../../../runtime/program/source-location.ts'
-import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RepairResult } from '../../../submission/check-repair.ts'
 import type { SavedResult } from '../../../submission/load-runs.ts'
-import type { PlaygroundSetup, PlayState, SavedFile } from '../../screens/playground/state.ts'
-import type { SolutionSources } from '../../screens/run/state.ts'
-import type { StudyTexts } from '../../screens/study/items.ts'
-import type { TaskProgressSummary } from '../../screens/task/state.ts'
+import type { PlaygroundServices } from './playground-services.ts'
 
 /** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
 export type TuiServices = {
@@ -107,26 +107,17 @@ export type TuiClock = {
   every(ms: number, run: () => void): () => void
 }
 
-export type PlaygroundServices = {
-  /** Sets up the learner's program, with a new cluster or else at a point in a graded run. */
-  load(task: Task, run?: { plan: Plan; at: number }): Promise<PlaygroundSetup>
-  build(file: string): Promise<{ run: LiveRun } | { error: NonNullable<PlayState['error']> }>
-  /** Runs a program that is already built. */
-  start(bundle: Bundle): LiveRun
-  /** Writes the plan to a new file. */
-  save(playground: { task: Task; plan: Plan; file: string; isReference: boolean }): Promise<SavedFile>
-  /** Searches for a solution first, which can take a few seconds. Rejects soon after the request's signal aborts. */
-  loadChallenge(task: Task, request: ChallengeRequest): Promise<PlaygroundSetup>
-  /** Runs a whole plan, apart from any live run. */
-  simulate(bundle: Bundle, plan: Plan): Promise<Trace>
-  /** Saves the winning plan too, for a repair or a later task to face. */
-  recordWin(task: Task, slug: string, plan: Plan): void
-}
+/** `hints` lists the revealed hint levels, oldest first. */
+export type TaskProgressSummary = Omit<TrackEntry, 'task'> & { attempts: number; hints: number[] }
 
-/** Defaults to the task's first challenge, on the learner's program if it has passed, and otherwise on our solution. */
-export type ChallengeRequest = {
-  slug?: string | undefined
-  ownFile?: string | undefined
-  isReference?: boolean
-  signal: AbortSignal
+export type SolutionSources = { own: string; model: string }
+
+export type StudyTexts = {
+  interview: InterviewQuestion[]
+  mistakes: KnownMistake[]
+  concepts: Concept[]
+  comparisons: Comparison[]
+  reading: ReadingItem[]
+  /** The entry with `order` is the task dependency graph. */
+  prerequisites: (Prerequisite | { order: readonly Task[] })[]
 }

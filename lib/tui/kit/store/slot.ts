@@ -1,38 +1,52 @@
-import type { RunState } from '../../screens/run/state.ts'
-import { type AppState, findScreen, type ScreenKind, type ScreenOf, type ScreenState } from './state.ts'
+import { pop, replaceScreen, type StackChange } from './reduce.ts'
+import { type AppState, getScreen, type ScreenState } from './state.ts'
 
-export function push(state: AppState, screen: ScreenState): AppState {
-  return { ...state, stack: [...state.stack, screen] }
-}
+/** Typed access to one kind of screen in the stack. `kind` must be unique, because it identifies the state's type. */
+export function createSlot<State extends object, Action extends { kind: string } = never>(
+  kind: string,
+  reduceScreen: (screen: State, action: Action) => Partial<NoInfer<State>> = (screen) => screen,
+) {
+  const is = (screen: ScreenState): screen is ScreenState & State => screen.kind === kind
+  const find = ({ stack }: AppState) => stack.findLast(is)
+  const isOnTop = (state: AppState) => is(getScreen(state))
+  const popTo = (state: AppState): AppState => (find(state) && !isOnTop(state) ? popTo(pop(state)) : state)
 
-/** Closes the screen on display, unless it's the only one. */
-export function pop(state: AppState): AppState {
-  const [screen, ...rest] = state.stack.toReversed()
-  if (screen === undefined || rest.length === 0) return state
-  return { ...state, stack: rest.reverse(), closed: { ...state.closed, [screen.kind]: screen } }
-}
+  /** `keep` picks the screens that stay open below the new one. */
+  const push = (screen: State, keep = (stack: ScreenState[]) => stack): StackChange => ({
+    kind: `${kind}-opened`,
+    apply: (state) => ({ ...state, stack: [...keep(state.stack), { ...screen, kind }] }),
+  })
 
-/** Closes screens until one of this kind is on display. */
-export function popTo(state: AppState, kind: ScreenKind): AppState {
-  return findScreen(state, kind) && state.stack.at(-1)?.kind !== kind ? popTo(pop(state), kind) : state
-}
+  /** A late result for a screen that has closed changes nothing. */
+  const update = (change: (screen: State) => Partial<State>): StackChange => ({
+    kind: `${kind}-changed`,
+    apply(state) {
+      const open = find(state)
+      return open ? replaceScreen(state, open, { ...open, ...change(open) }) : state
+    },
+  })
 
-/** Changes the open screen of this kind. A late result for a screen that has closed changes nothing. */
-export function update<Kind extends ScreenKind>(
-  state: AppState,
-  kind: Kind,
-  change: (screen: ScreenOf<Kind>) => Partial<ScreenOf<Kind>>,
-): AppState {
-  const open = findScreen(state, kind)
-  return open ? replace(state, open, { ...open, ...change(open) }) : state
-}
-
-/** Changes the run that `getRun` returns. */
-export function updateRun(state: AppState, change: (run: RunState) => RunState): AppState {
-  const owner = state.stack.findLast((screen) => 'run' in screen)
-  return owner?.run ? replace(state, owner, { ...owner, run: change(owner.run) }) : state
-}
-
-function replace(state: AppState, old: ScreenState, screen: ScreenState): AppState {
-  return { ...state, stack: state.stack.map((other) => (other === old ? screen : other)) }
+  return {
+    kind,
+    is,
+    isOnTop,
+    /** The open screen of this kind that is nearest to the top. */
+    find,
+    findClosed: ({ closed }: AppState) => Object.values(closed).find(is),
+    push,
+    /** First closes any screen of this kind or that `alsoCloses` accepts, and whatever is above it. */
+    reopen: (screen: State, alsoCloses?: (other: ScreenState) => boolean) =>
+      push(screen, (stack) => {
+        const index = stack.findIndex((other) => is(other) || alsoCloses?.(other))
+        return index === -1 ? stack : stack.slice(0, index)
+      }),
+    /** Closes screens until this one is on display. */
+    reveal: (): StackChange => ({ kind: `${kind}-revealed`, apply: popTo }),
+    update,
+    set: (changes: Partial<State>) => update(() => changes),
+    send: (action: Action): StackChange => ({
+      ...update((open) => reduceScreen(open, action)),
+      kind: action.kind,
+    }),
+  }
 }

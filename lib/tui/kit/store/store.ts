@@ -1,16 +1,36 @@
+import type { EventEmitter } from 'node:events'
 import { HarnessFailure } from '../../../common/harness-failure.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { localizeCommands } from '../../../course/launcher.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import type { AppAction } from './reduce.ts'
-import type { AppState } from './state.ts'
+import type { TuiServices } from './services.ts'
+import type { AppState, ScreenState } from './state.ts'
 
 /** The part of the session that background work, such as grading, uses to update the UI. */
 export type AppStore = {
+  services: TuiServices
   getState(): AppState
   dispatch(...actions: AppAction[]): void
   notify(text: string): void
+  /** Shows a service's error as a notice instead of crashing the UI. */
+  attempt<Result>(run: () => Result): Result | undefined
+  /** Shows `notice` while a screen loads. See `createOpener`. */
+  open(notice: string, load: (signal: AbortSignal) => Promise<AppAction>): Promise<void>
+  /** `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text. */
+  events: EventEmitter<{
+    change: []
+    input: []
+    scroll: [ScrollCommand]
+    suspend: []
+    back: [closed: ScreenState]
+  }>
 }
+
+export type ScrollCommand = { kind: 'scroll'; rows?: number; pages?: number }
+
+/** The session calls `sync` after each state change. */
+export type StoreEffect = { sync(): void; close?(): void }
 
 /** Expected errors are shown as they are. Anything else is labeled as a bug in the workbench. */
 export function formatError(error: unknown): string {
@@ -42,4 +62,20 @@ export function createEffect<Key>(
 /** Calls `stop` when the effect ends. */
 export function stopOnAbort(signal: AbortSignal, stop: () => void): void {
   signal.addEventListener('abort', stop, { once: true })
+}
+
+const tickMs = 66
+
+/** The clock ticks only while something on screen moves, so that an idle screen renders no frames. */
+export function tickWhile(
+  isMoving: (state: AppState) => boolean,
+  send: (tick: { kind: 'tick'; now: number }) => AppAction,
+) {
+  return ({ services: { clock }, dispatch, getState }: AppStore) => {
+    const tick = () => dispatch(send({ kind: 'tick', now: clock.now() }))
+    return createEffect(
+      () => !getState().isScreenReader && isMoving(getState()),
+      (_, signal) => stopOnAbort(signal, clock.every(tickMs, tick)),
+    )
+  }
 }

@@ -1,6 +1,6 @@
-import { bind, type Intent, type KeyBinding, type Keymap, unavailable } from '../../kit/keys/keymap.ts'
+import { bind, type KeyBinding, type Keymap, unavailable } from '../../kit/keys/keymap.ts'
 import { bindSelection } from '../../kit/keys/shared-bindings.ts'
-import type { ScreenOf } from '../../kit/store/state.ts'
+import { type ActionsState, actionsSlot } from './state.ts'
 
 /**
  * Each word of the query must start a word of the action. An action whose name is the query comes first, even if it's
@@ -22,13 +22,10 @@ export function listActions({ bindings }: Keymap, query: string): KeyBinding[] {
 }
 
 /** `covered` is the keymap of the screen that opened the list. */
-export function getActionListKeymap({ query, index }: ScreenOf<'actions'>, covered: Keymap): Keymap {
+export function getActionListKeymap({ query, index }: ActionsState, covered: Keymap): Keymap {
   const actions = listActions(covered, query)
   const binding = actions[index]
-  const show = (text: string, selected = 0): Intent => ({
-    kind: 'replace',
-    screen: { kind: 'actions', query: text, index: selected },
-  })
+  const show = (text: string, selected = 0) => actionsSlot.set({ query: text, index: selected })
   return {
     bindings: [
       bind(
@@ -37,7 +34,7 @@ export function getActionListKeymap({ query, index }: ScreenOf<'actions'>, cover
         'Run the action',
         'run',
       ),
-      bind('back', 'pop', 'Close the list', 'close'),
+      bind('back', { kind: 'pop' }, 'Close the list', 'close'),
       bind('erase', show(query.replace(/.$/u, '')), 'Delete the last character'),
       ...bindSelection((by) => show(query, Math.max(0, Math.min(actions.length - 1, index + by)))),
     ],

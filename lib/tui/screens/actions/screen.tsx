@@ -1,17 +1,25 @@
 import { Text } from 'ink'
 import { padEnd, sanitize } from '../../../render/format/text.ts'
-import { getKeymap } from '../../app/screens.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ChoiceList, SearchField } from '../../kit/components/select-list.tsx'
+import { defineScreen, type OverlayProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { formatKeys, getKeys } from '../../kit/keys/keymap.ts'
-import { type ScreenProps, uncover } from '../../kit/store/state.ts'
-import { listActions } from './keys.ts'
+import { getActionListKeymap, listActions } from './keys.ts'
+import { type ActionsState, actionsSlot } from './state.ts'
 
-export function ActionListScreen({ screen: { query, index }, state }: ScreenProps<'actions'>) {
+export const actionsScreen = defineScreen(actionsSlot, {
+  View: ActionListScreen,
+  getKeymap: (list, _, getCoveredKeymap) => getActionListKeymap(list, getCoveredKeymap()),
+  opensOn: {
+    actions: (_, { dispatch }) => dispatch(actionsSlot.push({ query: '', index: 0 })),
+  },
+})
+
+function ActionListScreen({ screen: { query, index }, getCoveredKeymap }: OverlayProps<ActionsState>) {
   const { paint, symbols } = useTheme()
-  const items = listActions(getKeymap(uncover(state)), query).map((binding) => {
+  const items = listActions(getCoveredKeymap(), query).map((binding) => {
     const key = padEnd(formatKeys(getKeys(binding), symbols), 6)
     const description = sanitize(binding.description ?? '')
     return !binding.isUnavailable

@@ -1,12 +1,12 @@
 import { addStatuses } from '../../../render/print/challenge-list.ts'
 import { bind, type Keymap } from '../../kit/keys/keymap.ts'
-import { appKeys, back, bindSelection } from '../../kit/keys/shared-bindings.ts'
-import { type AppState, findScreen } from '../../kit/store/state.ts'
-import { bindRepair } from '../task/bindings.ts'
-import type { ChallengesState } from './state.ts'
+import { appKeys, back, bindRepair, bindSelection } from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { listTrackEntries } from '../track/state.ts'
+import { type ChallengesState, challengesSlot } from './state.ts'
 
 export const listEntries = ({ challenges }: ChallengesState, state: AppState) =>
-  addStatuses(challenges, findScreen(state, 'track')?.entries ?? [])
+  addStatuses(challenges, listTrackEntries(state))
 
 export function getChallengesKeymap(screen: ChallengesState, state: AppState): Keymap {
   const entry = listEntries(screen, state)[screen.selected]
@@ -19,5 +19,12 @@ export function getChallengesKeymap(screen: ChallengesState, state: AppState): K
     ),
     bindRepair(entry.task, entry.spec, entry.status !== 'unbroken'),
   ]
-  return { bindings: [...(own ?? []), back, ...bindSelection('challenges-select'), ...appKeys] }
+  return {
+    bindings: [
+      ...(own ?? []),
+      back,
+      ...bindSelection((by) => challengesSlot.send({ kind: 'challenges-select', by })),
+      ...appKeys,
+    ],
+  }
 }

@@ -4,15 +4,23 @@ import { Pane } from '../../kit/components/pane.tsx'
 import { Screen } from '../../kit/components/screen.tsx'
 import { SelectList } from '../../kit/components/select-list.tsx'
 import { Paragraph } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import type { ScreenProps } from '../../kit/store/state.ts'
-import { listEntries } from './keys.ts'
+import { loadChallenges } from './effects.ts'
+import { getChallengesKeymap, listEntries } from './keys.ts'
+import { type ChallengesState, challengesSlot } from './state.ts'
+
+export const challengesScreen = defineScreen(challengesSlot, {
+  View: ChallengesScreen,
+  getKeymap: getChallengesKeymap,
+  opensOn: { 'challenge-list': loadChallenges },
+})
 
 /** The pane's border and padding, and the pointer. */
 const listMargin = 5
 const maxListWidth = 75
 
-export function ChallengesScreen({ screen, state }: ScreenProps<'challenges'>) {
+function ChallengesScreen({ screen, state }: ScreenProps<ChallengesState>) {
   const theme = useTheme()
   const entries = listEntries(screen, state)
   const entry = entries[screen.selected]

@@ -1,15 +1,13 @@
-import type { TuiServices } from '../../kit/store/services.ts'
-import { findScreen } from '../../kit/store/state.ts'
 import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
-import type { EndingState } from './state.ts'
+import { type EndingState, endingSlot } from './state.ts'
 
 /** Measures the learner's programs each time the ending opens, because they may have been edited. */
-export function createEndingLoader(services: TuiServices, { dispatch, getState }: AppStore) {
+export function createEndingLoader({ services, dispatch, getState }: AppStore) {
   return createEffect(
-    () => findScreen(getState(), 'ending') !== undefined,
+    () => endingSlot.find(getState()) !== undefined,
     async (_, signal) => {
       const show = (content: EndingState['content']) => {
-        if (!signal.aborted) dispatch({ kind: 'ending-content', content })
+        if (!signal.aborted) dispatch(endingSlot.send({ kind: 'ending-content', content }))
       }
       try {
         const ending = await services.compare(signal, (progress) => show({ kind: 'measuring', progress }))

@@ -1,19 +1,22 @@
+import type { TrackEntry } from '../../../render/print/track-text.ts'
 import { bind, bindPair, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
 import { appKeys, back, scrolling } from '../../kit/keys/shared-bindings.ts'
-import { type AppState, findScreen } from '../../kit/store/state.ts'
-import { openEnding } from './state.ts'
+import { endingSlot, openEnding } from './state.ts'
 
-export function bindEnding(state: AppState): KeyBinding {
-  const entries = findScreen(state, 'track')?.entries ?? []
-  const screen = { kind: 'ending', ...openEnding(entries) } as const
+export function bindEnding(entries: TrackEntry[]): KeyBinding {
   return bind(
     'design',
-    { kind: 'push', screen },
+    endingSlot.push(openEnding(entries)),
     'Which design should I use? Compare your own programs',
     'which design?',
   )
 }
 
 export const endingKeys: Keymap = {
-  bindings: [bindPair('tab', 'ending-tab', 'section'), back, ...appKeys, ...scrolling],
+  bindings: [
+    bindPair('tab', (by) => endingSlot.send({ kind: 'ending-tab', by }), 'section'),
+    back,
+    ...appKeys,
+    ...scrolling,
+  ],
 }

@@ -12,9 +12,17 @@ import { excludeOptionalTasks } from '../../../render/print/track-text.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import type { ScreenProps } from '../../kit/store/state.ts'
-import { type EndingState, type EndingTab, endingTabs } from './state.ts'
+import { createEndingLoader } from './effects.ts'
+import { endingKeys } from './keys.ts'
+import { type EndingState, type EndingTab, endingSlot, endingTabs } from './state.ts'
+
+export const endingScreen = defineScreen(endingSlot, {
+  View: EndingScreen,
+  getKeymap: () => endingKeys,
+  effects: [createEndingLoader],
+})
 
 const renderers: Record<EndingTab, (ending: Ending, style: RenderOptions) => string[]> = {
   'Broadcast cost': ({ comparison }, style) => renderBroadcastCosts(comparison, style),
@@ -23,7 +31,7 @@ const renderers: Record<EndingTab, (ending: Ending, style: RenderOptions) => str
   Progress: ({ entries }, style) => renderTrackProgress(entries, style),
 }
 
-export function EndingScreen({ screen: ending }: ScreenProps<'ending'>) {
+function EndingScreen({ screen: ending }: ScreenProps<EndingState>) {
   const { paint, symbols } = useTheme()
   const render = useCallback(
     (style: RenderOptions) => renderContent(ending, { ...style, hideCommandHints: true }),

@@ -2,6 +2,7 @@ import type { ComparisonProgress } from '../../../demos/compare/comparison.ts'
 import type { Ending } from '../../../render/print/ending-text.ts'
 import type { TrackEntry } from '../../../render/print/track-text.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
+import { createSlot } from '../../kit/store/slot.ts'
 
 export const endingTabs = ['Broadcast cost', 'Broadcast faults', 'CRDTs', 'Progress'] as const
 
@@ -26,7 +27,9 @@ export const openEnding = (entries: TrackEntry[]): EndingState => ({
   content: { kind: 'measuring' },
 })
 
-export function reduceEnding(state: EndingState, action: EndingAction): EndingState {
+export const endingSlot = createSlot('ending', reduceEnding)
+
+function reduceEnding(state: EndingState, action: EndingAction): EndingState {
   switch (action.kind) {
     case 'ending-tab':
       return { ...state, tab: cycle(endingTabs, state.tab, action.by) ?? state.tab }

@@ -1,17 +1,23 @@
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
 import { appKeys, back, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
 import { type NumberField, parseInput } from './inputs.ts'
-import type { FanoutState } from './state.ts'
+import { type FanoutState, fanoutSlot } from './state.ts'
 
-const common: KeyBinding[] = [bindPair('tab', 'fanout-tab', 'view'), back, ...appKeys]
+const { send } = fanoutSlot
+
+const common: KeyBinding[] = [
+  bindPair('tab', (by) => send({ kind: 'fanout-tab', by }), 'view'),
+  back,
+  ...appKeys,
+]
 
 const calculator: KeyBinding[] = [
-  bindPair('move', 'fanout-field', 'select'),
-  bindPair('step', 'fanout-adjust', 'change'),
+  bindPair('move', (by) => send({ kind: 'fanout-field', by }), 'select'),
+  bindPair('step', (by) => send({ kind: 'fanout-adjust', by }), 'change'),
   scrollPages,
 ]
 
-const setDraft = (draft: string): Intent => ({ kind: 'fanout-draft', draft })
+const setDraft = (draft: string): Intent => send({ kind: 'fanout-draft', draft })
 
 export function getFanoutKeymap(fanout: FanoutState): Keymap {
   if (fanout.tab === 'Formulas') return { bindings: [...common, ...scrolling] }
@@ -31,7 +37,7 @@ function getDraftKeymap(field: NumberField, draft: string): Keymap {
   const input = parseInput(field, draft)
   const apply: Intent =
     input.kind === 'valid'
-      ? { kind: 'fanout-apply', field, value: input.value }
+      ? send({ kind: 'fanout-apply', field, value: input.value })
       : { kind: 'notice', text: input.message }
   return {
     bindings: [

@@ -16,11 +16,19 @@ import { Plot } from '../../kit/components/plot.tsx'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { Paragraph } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
-import type { ScreenProps } from '../../kit/store/state.ts'
+import { createFanoutCalculator } from './effects.ts'
 import { type FanoutField, fieldLabels, formatSetting } from './inputs.ts'
-import { type FanoutState, fanoutTabs, listFields } from './state.ts'
+import { getFanoutKeymap } from './keys.ts'
+import { type FanoutState, fanoutSlot, fanoutTabs, listFields } from './state.ts'
+
+export const fanoutScreen = defineScreen(fanoutSlot, {
+  View: FanoutScreen,
+  getKeymap: getFanoutKeymap,
+  effects: [createFanoutCalculator],
+})
 
 const methodLabels = { exact: 'exact result', hybrid: 'approximate result', simulated: 'simulated result' }
 const pageKeys = { up: 'PgUp', down: 'PgDn' }
@@ -28,7 +36,7 @@ const pageKeys = { up: 'PgUp', down: 'PgDn' }
 /** `placeholder` says why there are no results. */
 type TabProps = { fanout: FanoutState; results: FanoutResults | undefined; placeholder: string }
 
-export function FanoutScreen({ screen: fanout }: ScreenProps<'fanout'>) {
+function FanoutScreen({ screen: fanout }: ScreenProps<FanoutState>) {
   const { tab, outcome, pending } = fanout
   const results = outcome?.kind === 'solved' ? outcome.results : undefined
   const placeholder = outcome?.kind === 'error' && !pending ? outcome.message : 'Calculating...'

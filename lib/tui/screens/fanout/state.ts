@@ -1,5 +1,6 @@
 import { calculateFanout, type FanoutQuery, type FanoutResults } from '../../../demos/fanout/calculate.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
+import { createSlot } from '../../kit/store/slot.ts'
 import {
   changeSetting,
   type FanoutField,
@@ -54,6 +55,8 @@ export function openFanout(): FanoutState {
   const outcome = { kind: 'solved', results: calculateFanout(toQuery('Calculator', settings)) } as const
   return { tab: 'Calculator', settings, field: 'target', draft: '', pending: undefined, outcome }
 }
+
+export const fanoutSlot = createSlot('fanout', reduceFanout)
 
 export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutState {
   const { field, settings } = state

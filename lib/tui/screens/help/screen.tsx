@@ -1,23 +1,36 @@
 import { Box, Text } from 'ink'
-import { getKeymap } from '../../app/screens.ts'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { defineScreen, type OverlayProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { keyTable } from '../../kit/keys/key-table.ts'
-import { formatKeys } from '../../kit/keys/keymap.ts'
-import { findScreen, type ScreenProps, showsRun, uncover } from '../../kit/store/state.ts'
+import { bind, formatKeys, hide } from '../../kit/keys/keymap.ts'
+import { scrolling } from '../../kit/keys/shared-bindings.ts'
+import { createSlot } from '../../kit/store/slot.ts'
+import { uncover } from '../../kit/store/state.ts'
+import { playSlot } from '../playground/reduce.ts'
+import { showsRun } from '../result/state.ts'
 import { listRunGlyphs, listStatusGlyphs, renderHelp } from './text.ts'
 
-export function HelpScreen({ state }: ScreenProps<'help'>) {
+const helpSlot = createSlot('help')
+const close = bind('back', { kind: 'pop' }, 'Close the help', 'close')
+
+export const helpScreen = defineScreen(helpSlot, {
+  View: HelpScreen,
+  getKeymap: () => ({ bindings: [close, hide({ ...close, meaning: 'quit' }), ...scrolling] }),
+  opensOn: { help: (_, { dispatch }) => dispatch(helpSlot.push({})) },
+})
+
+function HelpScreen({ state, getCoveredKeymap }: OverlayProps<object>) {
   const theme = useTheme()
-  const { bindings } = getKeymap(uncover(state))
+  const { bindings } = getCoveredKeymap()
   const keys = Object.entries(keyTable)
     .filter(([name]) => bindings.some(({ meaning }) => meaning === name))
     .map(([, { keys, help }]) => ({
       label: theme.paint('title', formatKeys(keys, theme.symbols)),
       text: help,
     }))
-  const hasRun = showsRun(uncover(state)) || findScreen(state, 'play')
+  const hasRun = showsRun(uncover(state)) || playSlot.find(state)
   const glyphs = [...listStatusGlyphs(theme), ...(hasRun ? listRunGlyphs(theme) : [])]
   return (
     <Screen title="Keys and symbols">

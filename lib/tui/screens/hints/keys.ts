@@ -1,11 +1,13 @@
 import { bind, bindPair, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
 import { appKeys, scrolling } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
-import { bindEdit, bindGrade, showHint } from '../task/bindings.ts'
+import { bindEdit, bindGrade, requestHint } from '../task/bindings.ts'
 import { getNextHint, listHints } from '../task/hints.ts'
-import type { TaskState } from '../task/state.ts'
+import { getOpenTask } from '../task/state.ts'
+import type { HintsState } from './state.ts'
 
-export function getHintKeymap(level: number, task: TaskState, state: AppState): Keymap {
+export function getHintKeymap({ level }: HintsState, state: AppState): Keymap {
+  const task = getOpenTask(state)
   const isRevealed = task.progress.hints.includes(level)
   const next = getNextHint(task)
   const levels = listHints(task).map((hint) => hint.level)
@@ -14,21 +16,21 @@ export function getHintKeymap(level: number, task: TaskState, state: AppState): 
     bindings: [
       unless(
         isRevealed && 'This hint is already revealed.',
-        bind('open', { kind: 'hint', task, level, reveals: true }, 'Reveal this hint', 'show it'),
+        bind('open', { kind: 'hint', level, reveals: true }, 'Reveal this hint', 'show it'),
       ),
       unless(
         !isRevealed && 'Press enter to reveal this hint.',
         bind(
           'hint',
           next && !task.progress.hints.includes(next.level)
-            ? showHint(task, next)
+            ? requestHint(next)
             : unavailable("You've seen every hint."),
           'Show another hint (hints for failed checks come first)',
           'next hint',
         ),
       ),
-      bind('back', 'pop', 'Close the hints', 'close'),
-      bindPair('step', (by) => ({ kind: 'hint', task, level: browse(by), reveals: false }), 'browse'),
+      bind('back', { kind: 'pop' }, 'Close the hints', 'close'),
+      bindPair('step', (by) => ({ kind: 'hint', level: browse(by), reveals: false }), 'browse'),
       bindEdit(task, state),
       bindGrade(task),
       ...scrolling,

@@ -10,14 +10,24 @@ import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
 import { SelectList } from '../../kit/components/select-list.tsx'
 import { Field } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { CheckList } from '../../kit/panes/task-checks.tsx'
-import { getOpenTask, type ScreenProps } from '../../kit/store/state.ts'
 import { listFailedChecks } from '../run/failures.ts'
 import { getReport } from '../run/state.ts'
 import { listHints } from '../task/hints.ts'
+import { getOpenTask } from '../task/state.ts'
+import { showHint } from './effects.ts'
+import { getHintKeymap } from './keys.ts'
+import { type HintsState, hintsSlot } from './state.ts'
 
-export function HintsScreen({ screen, state }: ScreenProps<'hints'>) {
+export const hintsScreen = defineScreen(hintsSlot, {
+  View: HintsScreen,
+  getKeymap: getHintKeymap,
+  opensOn: { hint: showHint },
+})
+
+function HintsScreen({ screen, state }: ScreenProps<HintsState>) {
   const { paint } = useTheme()
   const { size } = state
   const task = getOpenTask(state)

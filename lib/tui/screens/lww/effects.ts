@@ -1,22 +1,27 @@
-import type { TuiServices } from '../../kit/store/services.ts'
-import { findScreen } from '../../kit/store/state.ts'
-import { type AppStore, formatError } from '../../kit/store/store.ts'
-import { isLoading } from './state.ts'
+import { type AppStore, formatError, tickWhile } from '../../kit/store/store.ts'
+import { isLoading, lwwSlot } from './state.ts'
 
-/** Returns a function to call after each state change. It simulates one race at a time, with the latest config. */
-export function createRaceLoader(services: TuiServices, { dispatch, getState }: AppStore) {
+/** Simulates one race at a time, with the latest config. */
+export function createRaceLoader({ services, dispatch, getState }: AppStore) {
   let isRunning = false
-  const getLww = () => findScreen(getState(), 'lww')
-  return async () => {
+  const getLww = () => lwwSlot.find(getState())
+  async function sync() {
     if (isRunning) return
     isRunning = true
     for (let lww = getLww(); lww && isLoading(lww); lww = getLww()) {
       try {
-        dispatch({ kind: 'lww-loaded', demo: await services.race(lww.config) })
+        dispatch(lwwSlot.send({ kind: 'lww-loaded', demo: await services.race(lww.config) }))
       } catch (error) {
-        if (getLww()?.config === lww.config) dispatch({ kind: 'lww-failed', error: formatError(error) })
+        if (getLww()?.config === lww.config)
+          dispatch(lwwSlot.send({ kind: 'lww-failed', error: formatError(error) }))
       }
     }
     isRunning = false
   }
+  return { sync }
 }
+
+export const createRaceTicker = tickWhile(
+  (state) => lwwSlot.isOnTop(state) && lwwSlot.find(state)?.shownSince !== undefined,
+  lwwSlot.send,
+)

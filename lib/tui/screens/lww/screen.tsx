@@ -15,15 +15,23 @@ import { Plot } from '../../kit/components/plot.tsx'
 import { Screen, StatusLine } from '../../kit/components/screen.tsx'
 import { ScrollText, ScrollView } from '../../kit/components/scroll-view.tsx'
 import { Table } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
-import type { ScreenProps } from '../../kit/store/state.ts'
-import { isLoading, type LoadedRace } from './state.ts'
+import { createRaceLoader, createRaceTicker } from './effects.ts'
+import { getLwwKeymap } from './keys.ts'
+import { isLoading, type LoadedRace, type LwwState, lwwSlot } from './state.ts'
+
+export const lwwScreen = defineScreen(lwwSlot, {
+  View: LwwScreen,
+  getKeymap: getLwwKeymap,
+  effects: [createRaceTicker, createRaceLoader],
+})
 
 type StepProps = { race: LoadedRace; stepIndex: number }
 
 /** Steps through the same concurrent writes under last writer wins and version vectors. */
-export function LwwScreen({ screen: lww }: ScreenProps<'lww'>) {
+function LwwScreen({ screen: lww }: ScreenProps<LwwState>) {
   const { paint, symbols } = useTheme()
   const { columns } = useWindowSize()
   const { config, race, error, stepIndex } = lww

@@ -1,6 +1,7 @@
 import { defaultRaceConfig, type RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import { buildRaceSteps, type RaceStep } from '../../../demos/lww/steps.ts'
+import { createSlot } from '../../kit/store/slot.ts'
 
 export type LoadedRace = { demo: LwwDemo; steps: RaceStep[] }
 
@@ -30,7 +31,9 @@ export function openLww(previous: LwwState | undefined): LwwState {
   return { config: defaultRaceConfig, stepIndex: 0, ...previous, error: undefined, shownSince: undefined }
 }
 
-export function reduceLww(state: LwwState, action: LwwAction | { kind: 'tick'; now: number }): LwwState {
+export const lwwSlot = createSlot('lww', reduceLww)
+
+function reduceLww(state: LwwState, action: LwwAction | { kind: 'tick'; now: number }): LwwState {
   const { config, stepIndex, shownSince } = state
   switch (action.kind) {
     case 'lww-loaded': {

@@ -12,10 +12,13 @@ import {
   unless,
   withoutKey,
 } from '../../kit/keys/keymap.ts'
+import { bindRepair } from '../../kit/keys/shared-bindings.ts'
+import type { ChallengeState } from '../../kit/store/playground-services.ts'
 import type { AppState } from '../../kit/store/state.ts'
-import { bindRepair } from '../task/bindings.ts'
-import { getFaults } from './reduce.ts'
-import { type ChallengeState, getActionTime, getSelectedNode, getVerdict, type PlayState } from './state.ts'
+import { getFaults, playSlot } from './reduce.ts'
+import { getActionTime, getSelectedNode, getVerdict, type PlayState } from './state.ts'
+
+const { send } = playSlot
 
 /** Keeps those of the playground's cluster bindings that the challenge allows, and gives every allowed fault a key. */
 export function restrictToChallenge(
@@ -27,10 +30,10 @@ export function restrictToChallenge(
   const movesLeft = listMovesLeft(spec, truncatePlan(play.plan, getActionTime(play)))
   const node = getSelectedNode(play)
   const isCrashed = getFaults(play).nodeStates[node] === 'crashed'
-  const drop = bind('drop', 'play-pick-message', 'Drop a message in flight', 'drop a message')
+  const drop = bind('drop', send({ kind: 'play-pick-message' }), 'Drop a message in flight', 'drop a message')
   const skew = bind(
     'skew',
-    { kind: 'play-picker', picker: { kind: 'skew', index: 0 } },
+    send({ kind: 'play-picker', picker: { kind: 'skew', index: 0 } }),
     `Change the clock of ${node}`,
     'clock',
   )
@@ -42,7 +45,7 @@ export function restrictToChallenge(
     if (!limit) return []
     if (isFree || movesLeft.includes(move)) return keys
     const feedback = { kind: 'illegal', rule: { kind: 'too-many', move, limit } } as const
-    return keys.map((key) => hide({ ...key, intent: { kind: 'play-feedback', feedback } }))
+    return keys.map((key) => hide({ ...key, intent: send({ kind: 'play-feedback', feedback }) }))
   }
   return [
     ...pick('move', 'open'),
@@ -66,7 +69,12 @@ export function listChallengeBindings({ isScreenReader }: AppState, play: PlaySt
   const next = challenges.length > 1 && cycle(challenges, challenge?.spec, 1)
   const check = unless(
     listActions(play.plan).length === 0 && 'Nothing has happened yet. Send a request first.',
-    bind('grade', { kind: 'play-judge', isAnimated }, 'Let the cluster recover, and check the goal', 'check'),
+    bind(
+      'grade',
+      send({ kind: 'play-judge', isAnimated }),
+      'Let the cluster recover, and check the goal',
+      'check',
+    ),
   )
   const openNext = bind(
     'challenge',
@@ -84,9 +92,14 @@ export function listChallengeBindings({ isScreenReader }: AppState, play: PlaySt
     showIf(!hasWon, check),
     ...(hasWon
       ? []
-      : [showIf(play.feedback?.kind !== 'hint', bind('hint', 'play-hint', 'Show the hint', 'hint'))]),
+      : [
+          showIf(
+            play.feedback?.kind !== 'hint',
+            bind('hint', send({ kind: 'play-hint' }), 'Show the hint', 'hint'),
+          ),
+        ]),
     showIf(suggestsNext, openNext),
-    showIf(hasWon, bindAction('play-retry', 'Retry the challenge', 'retry')),
-    bindAction({ kind: 'play-solution', isAnimated }, 'Show me a solution'),
+    showIf(hasWon, bindAction(send({ kind: 'play-retry' }), 'Retry the challenge', 'retry')),
+    bindAction(send({ kind: 'play-solution', isAnimated }), 'Show me a solution'),
   ]
 }

@@ -12,8 +12,9 @@ import type { Repair } from '../../../playground/repair/open-repair.ts'
 import { type RunViewerState, selectValue } from '../../../render/viewer/viewer-state.ts'
 import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
-import { toRun } from '../run/why-state.ts'
-import { getClock, getVerdict, isTraceCurrent, type PlaygroundSetup, type PlayState } from './state.ts'
+import { toRun } from '../../kit/panes/to-run.ts'
+import type { PlaygroundSetup } from '../../kit/store/playground-services.ts'
+import { getClock, getVerdict, isTraceCurrent, type PlayState } from './state.ts'
 
 export type ChallengeAction =
   /** Without `isAnimated`, the clock jumps to the verdict. */

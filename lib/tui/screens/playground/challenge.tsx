@@ -10,15 +10,9 @@ import {
 import { Lines, Paragraph } from '../../kit/components/text.tsx'
 import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
+import type { ChallengeState } from '../../kit/store/playground-services.ts'
 import { listActionLines, listUserActions } from './action-log.ts'
-import {
-  type ChallengeState,
-  getActionsKey,
-  getClock,
-  getVerdict,
-  isClockRunning,
-  type PlayState,
-} from './state.ts'
+import { getActionsKey, getClock, getVerdict, isClockRunning, type PlayState } from './state.ts'
 
 type ChallengeProps = { play: PlayState; challenge: ChallengeState }
 

@@ -6,9 +6,12 @@ import type { LiveAction } from '../../../rules/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
 import type { Intent } from '../../kit/keys/keymap.ts'
 import { listMessages } from './clock.ts'
+import { requestSave } from './effects.ts'
 import { type ListPicker, openEditor } from './picker.ts'
-import { getFaults, listDefaultRequests } from './reduce.ts'
+import { getFaults, listDefaultRequests, playSlot } from './reduce.ts'
 import { getSelectedNode, type PlayState } from './state.ts'
+
+const { send } = playSlot
 
 type PickerChoice = { label: string; intent: Intent }
 
@@ -21,7 +24,7 @@ const latencies: Latency[] = [
   { kind: 'uniform', min: 10, max: 1000 },
 ]
 
-export const toIntent = (action: LiveAction): Intent => ({ kind: 'play-act', action })
+export const toIntent = (action: LiveAction): Intent => send({ kind: 'play-act', action })
 
 export function getPickerContent(play: PlayState, picker: ListPicker): PickerContent {
   const node = getSelectedNode(play)
@@ -36,9 +39,9 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         choices: [
           {
             label: 'The reference solution (source hidden)',
-            intent: { kind: 'play-program', isReference: true },
+            intent: send({ kind: 'play-program', isReference: true }),
           },
-          { label: 'My untouched stub', intent: { kind: 'play-picker', picker: undefined } },
+          { label: 'My untouched stub', intent: send({ kind: 'play-picker', picker: undefined }) },
         ],
       }
     case 'unbroken':
@@ -51,7 +54,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         choices: [
           {
             label: 'Play the challenge on the reference solution',
-            intent: { kind: 'play-picker', picker: undefined },
+            intent: send({ kind: 'play-picker', picker: undefined }),
           },
           { label: 'Leave', intent: { kind: 'back' } },
         ],
@@ -62,17 +65,17 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         caption: "Your actions aren't saved.",
         choices: [
           { label: 'Leave', intent: { kind: 'back' } },
-          { label: 'Save the plan first', intent: { kind: 'playground-save', play } },
+          { label: 'Save the plan first', intent: requestSave(play) },
         ],
       }
     case 'request':
       return {
         title: `Send a request to ${node}`,
         choices: listDefaultRequests(play).flatMap((body): PickerChoice[] => [
-          { label: `Send ${formatBody(body)}`, intent: { kind: 'play-send', body } },
+          { label: `Send ${formatBody(body)}`, intent: send({ kind: 'play-send', body }) },
           ...unlessChallenge({
             label: '  Edit its JSON first',
-            intent: { kind: 'play-picker', picker: openEditor(body) },
+            intent: send({ kind: 'play-picker', picker: openEditor(body) }),
           }),
         ]),
       }
@@ -93,7 +96,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
               }),
             ]
           })
-          .concat({ label: 'Wait for the next message', intent: { kind: 'play-next-message' } }),
+          .concat({ label: 'Wait for the next message', intent: send({ kind: 'play-next-message' }) }),
       }
     case 'link': {
       const neighbors = play.plan.topology?.[node] ?? []
@@ -116,7 +119,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         const toggled = isInside ? side.filter((member) => member !== other) : [...side, other]
         return {
           label: `[${isInside ? 'x' : ' '}] ${other}`,
-          intent: { kind: 'play-picker', picker: { ...picker, side: toggled } },
+          intent: send({ kind: 'play-picker', picker: { ...picker, side: toggled } }),
         }
       })
       return {

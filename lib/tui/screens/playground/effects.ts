@@ -5,24 +5,27 @@ import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import type { AppAction } from '../../kit/store/reduce.ts'
-import type { TuiServices } from '../../kit/store/services.ts'
-import { findScreen, getScreen } from '../../kit/store/state.ts'
+import type { Intent, ScreenRequest } from '../../kit/keys/keymap.ts'
+import { getScreen } from '../../kit/store/state.ts'
 import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import { refreshProgress } from '../task/effects.ts'
+import { playSlot, showPlayground } from './reduce.ts'
 import { getActionsKey, getProgramFile, isClockRunning, isTraceCurrent, type PlayState } from './state.ts'
+
+const { send } = playSlot
 
 const tickMs = 100
 
 /**
  * Keeps the playground's trace in sync with its plan and its program. At most one simulation is in progress, and the
- * next one takes the newest plan, so work never queues up. `redraw` skips the wait for the next background frame.
+ * next one takes the newest plan, so work never queues up.
  */
-export function createPlayDriver(services: TuiServices, store: AppStore, redraw: () => void) {
+export function createPlayDriver(store: AppStore) {
   /** The resources of the open playground. A result that arrives for an earlier one is discarded. */
   let session: { run?: LiveRun | undefined; revision: number; isBusy: boolean; unwatch(): void } | undefined
   let challengeBundle: Bundle | undefined
   let stopTicking: (() => void) | undefined
-  const getPlay = () => findScreen(store.getState(), 'play')
+  const getPlay = () => playSlot.find(store.getState())
 
   function sync(): void {
     const state = store.getState()
@@ -41,10 +44,10 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
 
   function watch({ ownFile, challenge }: PlayState): () => void {
     if (ownFile === undefined || challenge) return () => {}
-    return services.watch(ownFile, () => {
+    return store.services.watch(ownFile, () => {
       if (getPlay()?.isReference)
         store.notify('Your file changed, but the reference solution is running. Type :switch to run yours.')
-      else store.dispatch({ kind: 'play-reload' })
+      else store.dispatch(send({ kind: 'play-reload' }))
     })
   }
 
@@ -52,35 +55,37 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     const { plan, revision } = play
     const fail = (error: PlayState['error']) => {
       if (session === current && getPlay()?.revision === revision)
-        store.dispatch({ kind: 'play-error', error })
+        store.dispatch(send({ kind: 'play-error', error }))
     }
     current.isBusy = true
     try {
       if (current.revision !== revision) {
         const built = play.challenge
-          ? { run: services.playground.start(play.challenge.bundle) }
-          : await services.playground.build(getProgramFile(play))
+          ? { run: store.services.playground.start(play.challenge.bundle) }
+          : await store.services.playground.build(getProgramFile(play))
         if ('error' in built) return fail(built.error)
         if (session !== current) return built.run.close()
         current.run?.close()
         Object.assign(current, { run: built.run, revision })
       }
       const trace = await current.run?.runTo(plan)
-      if (trace && session === current) store.dispatch({ kind: 'play-trace', trace, plan, revision })
+      if (trace && session === current) store.dispatch(send({ kind: 'play-trace', trace, plan, revision }))
     } catch (error) {
       fail({ message: formatError(error) })
     } finally {
       current.isBusy = false
       if (session === current) {
-        redraw()
+        // Skips the wait for the next background frame.
+        store.events.emit('input')
         sync()
       }
     }
   }
 
   function setTicking(on: boolean): void {
-    const { clock } = services
-    if (on) stopTicking ??= clock.every(tickMs, () => store.dispatch({ kind: 'play-tick', now: clock.now() }))
+    const { clock } = store.services
+    if (on)
+      stopTicking ??= clock.every(tickMs, () => store.dispatch(send({ kind: 'play-tick', now: clock.now() })))
     else {
       stopTicking?.()
       stopTicking = undefined
@@ -101,15 +106,16 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
  * Records each win of a challenge. It judges the learner's actions as they're made, and again as time passes, so a win is
  * saved and announced even if they never ask for the verdict.
  */
-export function createWinRecorders({ playground }: TuiServices, store: AppStore, onRecorded: () => void) {
+export function createWinRecorders(store: AppStore) {
+  const { playground } = store.services
   const getPlay = () => {
-    const play = findScreen(store.getState(), 'play')
+    const play = playSlot.find(store.getState())
     return play?.challenge && !play.challenge.isDemo ? { play, challenge: play.challenge } : undefined
   }
   function record({ task, challenge }: PlayState, plan: Plan): void {
     if (challenge === undefined) return
     playground.recordWin(task, challenge.spec.slug, plan)
-    onRecorded()
+    refreshProgress(store)
   }
   const notifyError = (error: unknown) => store.notify(formatError(error))
   const onVerdict = createEffect(
@@ -143,7 +149,8 @@ export function createWinRecorders({ playground }: TuiServices, store: AppStore,
         // The learner may have moved on in the meantime, but the win still counts.
         if (isWon) record(play, plan)
         const isSameChallenge = getPlay()?.challenge.bundle === challenge.bundle
-        if (!signal.aborted) store.dispatch({ kind: 'play-foreseen', actions: getActionsKey(play), isWon })
+        if (!signal.aborted)
+          store.dispatch(send({ kind: 'play-foreseen', actions: getActionsKey(play), isWon }))
         else if (isWon && !isSameChallenge)
           store.notify(`Your last moves won "${challenge.spec.title}". The win is saved.`)
       } catch (error) {
@@ -155,27 +162,47 @@ export function createWinRecorders({ playground }: TuiServices, store: AppStore,
 }
 
 /** Opens a new cluster, or else a point in a run. */
-export async function loadPlayground(
+export function loadPlayground(
   { task, run }: { task: Task; run?: { trace: Trace; at: number } | undefined },
-  services: TuiServices,
-): Promise<AppAction> {
-  const setup = await services.playground.load(task, run && { plan: trimIdleTime(run.trace), at: run.at })
-  return { kind: 'playground-opened', setup }
+  store: AppStore,
+) {
+  return store.open('', async () => {
+    const point = run && { plan: trimIdleTime(run.trace), at: run.at }
+    const setup = await store.services.playground.load(task, point)
+    return showPlayground(setup, store.getState())
+  })
 }
 
-export async function savePlan(play: PlayState, services: TuiServices, store: AppStore): Promise<void> {
+export function loadChallenge(
+  { task, slug, ownFile }: ScreenRequest & { kind: 'challenge' },
+  store: AppStore,
+) {
+  return store.open('Looking for a way to break the program...', async (signal) => {
+    const setup = await store.services.playground.loadChallenge(task, { slug, ownFile, signal })
+    return showPlayground(setup, store.getState())
+  })
+}
+
+export const requestSave = (play: PlayState): Intent => ({
+  kind: 'playground-save',
+  perform: (store) => savePlan(play, store),
+})
+
+async function savePlan(play: PlayState, store: AppStore): Promise<void> {
   const { task, isReference, plan, reached } = play
   try {
-    const saved = await services.playground.save({
+    const saved = await store.services.playground.save({
       task,
       plan: reached < plan.until ? truncatePlan(plan, Math.floor(reached) + 1) : plan,
       file: getProgramFile(play),
       // Only `replay` judges a challenge, whichever program it ran on.
       isReference: isReference && !play.challenge,
     })
-    store.dispatch({ kind: 'play-feedback', feedback: { kind: 'saved', ...saved } })
+    store.dispatch(send({ kind: 'play-feedback', feedback: { kind: 'saved', ...saved } }))
   } catch (error) {
-    store.dispatch({ kind: 'play-feedback', feedback: { kind: 'rejected', message: formatError(error) } })
+    store.dispatch(
+      send({ kind: 'play-feedback', feedback: { kind: 'rejected', message: formatError(error) } }),
+    )
   }
 }
 

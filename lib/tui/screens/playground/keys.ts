@@ -11,12 +11,15 @@ import {
   withoutKey,
 } from '../../kit/keys/keymap.ts'
 import { appKeys, back, bindSelection, scrollPages, scrollRows } from '../../kit/keys/shared-bindings.ts'
-import { type AppState, findScreen, getScreen, uncover } from '../../kit/store/state.ts'
+import { type AppState, uncover } from '../../kit/store/state.ts'
+import { resultSlot } from '../result/state.ts'
 import { bindNextTask } from '../task/bindings.ts'
+import { taskSlot } from '../task/state.ts'
 import { listChallengeBindings, restrictToChallenge } from './challenge-keys.ts'
 import { getPickerContent, toIntent } from './choices.ts'
+import { requestSave } from './effects.ts'
 import { type ListPicker, type Picker, parseRequest, type RequestEditor } from './picker.ts'
-import { getFaults } from './reduce.ts'
+import { getFaults, playSlot } from './reduce.ts'
 import {
   getActionsKey,
   getClock,
@@ -27,7 +30,9 @@ import {
   type PlayState,
 } from './state.ts'
 
-const openPicker = (picker: Picker | undefined): Intent => ({ kind: 'play-picker', picker })
+const { send } = playSlot
+
+const openPicker = (picker: Picker | undefined): Intent => send({ kind: 'play-picker', picker })
 const cancel = bind('back', openPicker(undefined), 'Close this list', 'cancel')
 // Esc also closes the pickers, so one press too many must not discard the plan.
 const confirmBack = { ...back, intent: openPicker({ kind: 'leave', index: 0 }) }
@@ -38,10 +43,10 @@ export function getPlayKeymap(play: PlayState, state: AppState): Keymap {
   if (picker) return getPickerKeymap(play, picker)
   const hasWon = getVerdict(play)?.kind === 'won'
   const isStandalone = state.stack.length === 1
-  const graded = !isStandalone && getScreen(uncover(state)).kind === 'result' && findScreen(state, 'task')
+  const graded = !isStandalone && resultSlot.isOnTop(uncover(state)) && taskSlot.find(state)
   const nextValue = bind(
     'nextValue',
-    { kind: 'play-value', by: 1 },
+    send({ kind: 'play-value', by: 1 }),
     'Follow the next value, or member in a chart',
   )
   const hasUnsavedActions =
@@ -56,7 +61,7 @@ export function getPlayKeymap(play: PlayState, state: AppState): Keymap {
     ...(hasWon && graded ? [bindNextTask(graded, state)] : []),
     ...(hasWon ? listChallengeBindings(state, play) : []),
     ...listClockBindings(state, play).map((binding) => (hasWon ? hide(binding) : binding)),
-    bindPair('tab', 'play-tab', 'view'),
+    bindPair('tab', (by) => send({ kind: 'play-tab', by }), 'view'),
     ...(isStandalone ? [] : [hasUnsavedActions ? confirmBack : back]),
     ...listPlanBindings(state, play),
     // A screen has at most 20 keys.
@@ -93,9 +98,20 @@ function listClusterBindings({ isScreenReader }: AppState, play: PlayState): Key
   )
   const heal = bind('partition', toIntent({ kind: 'heal' }), 'Heal all partitions and cut links', 'heal')
   return [
-    withPeers(bindPair('move', 'play-node', isScreenReader ? `select a node (now ${node})` : node)),
+    withPeers(
+      bindPair(
+        'move',
+        (by) => send({ kind: 'play-node', by }),
+        isScreenReader ? `select a node (now ${node})` : node,
+      ),
+    ),
     bind('open', openPicker({ kind: 'request', index: 0 }), `Send a request to ${node}`, 'request'),
-    bind('traffic', 'play-traffic', `Turn steady traffic ${play.hasTraffic ? 'off' : 'on'}`, 'traffic'),
+    bind(
+      'traffic',
+      send({ kind: 'play-traffic' }),
+      `Turn steady traffic ${play.hasTraffic ? 'off' : 'on'}`,
+      'traffic',
+    ),
     ...(partitions.length > 0 ? [heal, withoutKey(partition)] : [partition]),
     bind(
       'crash',
@@ -109,7 +125,7 @@ function listClusterBindings({ isScreenReader }: AppState, play: PlayState): Key
       isPaused ? `Resume ${node}` : `Pause ${node}, as in a long GC pause`,
     ),
     bindAction(openPicker({ kind: 'skew', index: 0 }), `Skew the clock of ${node}`),
-    withPeers(bindAction('play-pick-message', 'Drop or duplicate a message in flight')),
+    withPeers(bindAction(send({ kind: 'play-pick-message' }), 'Drop or duplicate a message in flight')),
     bindAction(openPicker({ kind: 'loss', index: 0 }), 'Set the message loss rate'),
     bindAction(openPicker({ kind: 'latency', index: 0 }), 'Set the latency: delay every message'),
   ]
@@ -117,14 +133,14 @@ function listClusterBindings({ isScreenReader }: AppState, play: PlayState): Key
 
 function listClockBindings({ isScreenReader }: AppState, play: PlayState): KeyBinding[] {
   const { isPlaying } = play
-  const advance = bindAction({ kind: 'play-skip', by: 1 }, 'Advance 1 s')
+  const advance = bindAction(send({ kind: 'play-skip', by: 1 }), 'Advance 1 s')
   const run = unless(
     play.error
       ? 'Fix the error and save the file first.'
       : isAtAbnormalEnd(play) && 'The run stopped here. Press r to rewind.',
     bind(
       'play',
-      { kind: 'play-clock', isPlaying: !isPlaying },
+      send({ kind: 'play-clock', isPlaying: !isPlaying }),
       `${isPlaying ? 'Pause' : 'Run'} the clock`,
       isPlaying ? 'pause' : 'run',
     ),
@@ -132,15 +148,15 @@ function listClockBindings({ isScreenReader }: AppState, play: PlayState): KeyBi
   return [
     // A screen reader can't follow a running clock, so it plays one second at a time.
     ...(isScreenReader ? [{ ...advance, meaning: 'play' as const, label: 'run 1 s' }] : [run, advance]),
-    bindPair('step', 'play-step', 'step'),
+    bindPair('step', (by) => send({ kind: 'play-step', by }), 'step'),
     unless(
       getClock(play) === 0 && 'The clock is at the start.',
-      bind('rewind', { kind: 'play-skip', by: -1 }, 'Rewind 1 s', 'rewind'),
+      bind('rewind', send({ kind: 'play-skip', by: -1 }), 'Rewind 1 s', 'rewind'),
     ),
-    bindAction({ kind: 'play-seek', to: 'start' }, 'Go to the start'),
-    bindAction({ kind: 'play-seek', to: 'end' }, 'Return to the present'),
-    bindAction({ kind: 'play-speed', by: -1 }, 'Run slower: halve the speed'),
-    bindAction({ kind: 'play-speed', by: 1 }, 'Run faster: double the speed'),
+    bindAction(send({ kind: 'play-seek', to: 'start' }), 'Go to the start'),
+    bindAction(send({ kind: 'play-seek', to: 'end' }), 'Return to the present'),
+    bindAction(send({ kind: 'play-speed', by: -1 }), 'Run slower: halve the speed'),
+    bindAction(send({ kind: 'play-speed', by: 1 }), 'Run faster: double the speed'),
   ]
 }
 
@@ -149,10 +165,10 @@ function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBindin
   const planBindings = [
     unless(
       history.length === 0 && 'Nothing to undo.',
-      bindAction('play-undo', 'Undo the last action or branch'),
+      bindAction(send({ kind: 'play-undo' }), 'Undo the last action or branch'),
     ),
     bindAction(
-      { kind: 'playground-save', play },
+      requestSave(play),
       'Save the plan to a file',
       getVerdict(play)?.kind === 'won' ? 'save' : undefined,
     ),
@@ -169,7 +185,7 @@ function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBindin
     unless(
       ownFile === undefined && 'To run your own program, use `play <task>` in a workspace.',
       bindAction(
-        { kind: 'play-program', isReference: !isReference },
+        send({ kind: 'play-program', isReference: !isReference }),
         `Switch to ${isReference ? 'your program' : 'the reference solution'}`,
       ),
     ),
@@ -196,12 +212,17 @@ function getEditorKeymap(editor: RequestEditor): Keymap {
   const advice = 'A request must be a JSON object with a string "type".'
   return {
     bindings: [
-      bind('open', body ? { kind: 'play-send', body } : { kind: 'notice', text: advice }, 'Send', 'send'),
-      bindPair('step', 'play-cursor', 'move'),
-      bindPair('ends', (by) => ({ kind: 'play-cursor', by: by * Infinity })),
-      bind('erase', 'play-erase', 'Erase a character'),
+      bind(
+        'open',
+        body ? send({ kind: 'play-send', body }) : { kind: 'notice', text: advice },
+        'Send',
+        'send',
+      ),
+      bindPair('step', (by) => send({ kind: 'play-cursor', by }), 'move'),
+      bindPair('ends', (by) => send({ kind: 'play-cursor', by: by * Infinity })),
+      bind('erase', send({ kind: 'play-erase' }), 'Erase a character'),
       cancel,
     ],
-    typed: (character) => ({ kind: 'play-type', character }),
+    typed: (character) => send({ kind: 'play-type', character }),
   }
 }

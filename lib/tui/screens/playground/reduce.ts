@@ -10,6 +10,10 @@ import type { Body } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { PlaygroundSetup } from '../../kit/store/playground-services.ts'
+import type { AppAction } from '../../kit/store/reduce.ts'
+import { createSlot } from '../../kit/store/slot.ts'
+import type { AppState } from '../../kit/store/state.ts'
 import { type ChallengeAction, discardVerdict, reduceChallenge, settleChallenge } from './challenge-state.ts'
 import { moveClock, stepBack, stepForward, tickPlayground } from './clock.ts'
 import { type EditorAction, type Picker, reduceEditor } from './picker.ts'
@@ -19,6 +23,7 @@ import {
   getSelectedNode,
   isAtAbnormalEnd,
   listPlayTabs,
+  openPlayground,
   type PlayFeedback,
   type PlayState,
   type RunSummary,
@@ -45,7 +50,15 @@ const maxUndoSteps = 100
 /** The slowest speed stretches a 10 ms message over several frames. */
 const [minSpeed, maxSpeed] = [1 / 64, 8]
 
-export function reducePlay(play: PlayState, action: PlayAction): PlayState {
+export const playSlot = createSlot('play', reducePlay)
+
+/** Replaces any open playground, because one challenge can lead straight to another. */
+export function showPlayground(setup: PlaygroundSetup, { isScreenReader }: AppState): AppAction {
+  const play = openPlayground({ ...setup, isPlaying: setup.isPlaying && !isScreenReader })
+  return playSlot.push(play, (stack) => stack.filter((screen) => !playSlot.is(screen)))
+}
+
+function reducePlay(play: PlayState, action: PlayAction): PlayState {
   const settled = settleChallenge(applyPlayAction(play, action))
   const next: PlayState = listPlayTabs(settled).includes(settled.tab)
     ? settled

@@ -4,24 +4,34 @@ import { measureWidth } from '../../../render/format/text.ts'
 import { buildTimeline } from '../../../render/viewer/timeline.ts'
 import { Footer } from '../../kit/components/footer.tsx'
 import { Screen, StatusLine, Tabs } from '../../kit/components/screen.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { listOffered } from '../../kit/keys/keymap.ts'
 import { TimeAxis } from '../../kit/panes/playback-bar.tsx'
-import type { ScreenProps } from '../../kit/store/state.ts'
 import { ChallengeBrief, ChallengeLog, formatChallengeTitle, formatScore } from './challenge.tsx'
 import { getShownViewer } from './challenge-state.ts'
+import { createPlayDriver, createWinRecorders, loadChallenge, loadPlayground } from './effects.ts'
 import { getPlayKeymap } from './keys.ts'
 import { ErrorPane, Feedback } from './messages.tsx'
 import { RecentActions, TabPanes } from './panes.tsx'
 import { PickerPane } from './picker-pane.tsx'
+import { playSlot } from './reduce.ts'
 import { getClock, getVerdict, hasError, isClockRunning, listPlayTabs, type PlayState } from './state.ts'
 import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.ts'
+
+export const playScreen = defineScreen(playSlot, {
+  View: PlayScreen,
+  getKeymap: getPlayKeymap,
+  effects: [createPlayDriver, createWinRecorders],
+  opensOn: { playground: loadPlayground, challenge: loadChallenge },
+  suspendsGrading: true,
+})
 
 const minRowsForHistory = 22
 const minRoomyChallengeRows = 32
 
-export function PlayScreen({ screen: play, state }: ScreenProps<'play'>) {
+function PlayScreen({ screen: play, state }: ScreenProps<PlayState>) {
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
   const { isScreenReader } = state

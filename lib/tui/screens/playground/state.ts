@@ -1,19 +1,15 @@
 import { basename } from 'node:path'
-import type { Task } from '../../../course/track/task.ts'
 import type { ChallengeVerdict } from '../../../playground/challenges/judge.ts'
-import type { PreparedChallenge } from '../../../playground/challenges/prepare.ts'
 import type { BrokenRule } from '../../../playground/challenges/rules.ts'
 import { listActions } from '../../../playground/play/actions.ts'
 import { hasPlaygroundPicture } from '../../../render/pictures/network/picture.ts'
-import type { ProgramListing } from '../../../render/print/program-listing.ts'
 import type { ClusterStatus } from '../../../render/viewer/live-viewer.ts'
 import { listLogs } from '../../../render/viewer/logs.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
-import type { Explanation } from '../../../report/explanation.ts'
-import type { Grader } from '../../../rules/grader/grader.ts'
 import type { LiveAction } from '../../../rules/scenarios/live-plan.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { PlaygroundError, PlaygroundSetup, SavedFile } from '../../kit/store/playground-services.ts'
 import type { Picker } from './picker.ts'
 
 const playTabs = [
@@ -29,40 +25,6 @@ const playTabs = [
   'Actions',
 ] as const
 
-export type PlaygroundSetup = {
-  task: Task
-  grader: Grader
-  plan: Plan
-  /** The clock, in simulated ms. */
-  at: number
-  /** Undefined outside a workspace. */
-  ownFile: string | undefined
-  referenceFile: string
-  isReference: boolean
-  /** Whether `ownFile` is untouched, in which case the playground offers the reference solution. */
-  isStub: boolean
-  isPlaying: boolean
-  hasTraffic: boolean
-  challenge?: ChallengeState | undefined
-}
-
-export type ChallengeState = PreparedChallenge & {
-  /** The learner's program, for the task's other challenges. */
-  ownFile: string | undefined
-  /** Set for one of our programs, if the learner may read it. */
-  listing: ProgramListing | undefined
-  /** The slugs of the task's solved challenges. */
-  solved: string[]
-  /** The learner has asked for a verdict, so the clock stops there. */
-  isJudging: boolean
-  /** The plan started as our solution, so a win doesn't count. */
-  isDemo: boolean
-  /** The `getActionsKey` of actions that win if the cluster is left to recover. That win is already recorded. */
-  winningActions?: string | undefined
-  /** The verdict on the current actions, the time at which it was due, and what happened if it's a win. */
-  result?: { at: number; verdict: ChallengeVerdict; explanation: Explanation | undefined } | undefined
-}
-
 export type PlayState = PlaygroundSetup & {
   /** The latest time that the clock has reached. Stepping extends the plan beyond this, to look for the next event. */
   reached: number
@@ -72,7 +34,7 @@ export type PlayState = PlaygroundSetup & {
   shown?: { plan: Plan; revision: number } | undefined
   viewer?: RunViewerState | undefined
   /** The program didn't build, or the sandbox failed. */
-  error?: { message: string; line?: number | undefined } | undefined
+  error?: PlaygroundError | undefined
   speed: number
   /** Real time of the last tick, in ms. */
   now: number
@@ -104,9 +66,6 @@ export type PlayFeedback =
   | { kind: 'rejected'; message: string }
   | { kind: 'reloaded'; before: RunSummary; after: RunSummary; isIdentical: boolean }
   | ({ kind: 'saved' } & SavedFile)
-
-/** `file` is relative to the working directory. */
-export type SavedFile = { file: string; command: string }
 
 export function openPlayground(setup: PlaygroundSetup): PlayState {
   return {

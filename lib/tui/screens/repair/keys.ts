@@ -1,11 +1,13 @@
 import { findBreakingAttack } from '../../../submission/check-repair.ts'
 import { bind, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
-import { appKeys, back, scrolling } from '../../kit/keys/shared-bindings.ts'
+import { appKeys, back, bindChallengeList, scrolling } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { watchAttack } from '../playground/challenge-state.ts'
+import { showPlayground } from '../playground/reduce.ts'
 import { restoreRun } from '../run/reduce.ts'
-import { bindChallengeList } from '../task/bindings.ts'
-import type { RepairState } from './state.ts'
+import { runSlot } from '../run/slot.ts'
+import { trackSlot } from '../track/state.ts'
+import { type RepairState, recheck } from './state.ts'
 
 export function getRepairKeymap({ repair, result }: RepairState, state: AppState): Keymap {
   const { task, file } = repair
@@ -23,7 +25,7 @@ export function getRepairKeymap({ repair, result }: RepairState, state: AppState
       bind(
         'watchAttack',
         attack
-          ? () => ({ kind: 'playground-opened', setup: watchAttack(repair, attack, !state.isScreenReader) })
+          ? () => showPlayground(watchAttack(repair, attack, !state.isScreenReader), state)
           : unavailable('There is no attack to watch.'),
         'Watch the attack that breaks your copy',
         `watch ${attack?.author === 'ours' ? 'our' : 'your'} attack`,
@@ -32,13 +34,13 @@ export function getRepairKeymap({ repair, result }: RepairState, state: AppState
       bind(
         'open',
         grading && hasFailingRun
-          ? () => ({ kind: 'push', screen: { kind: 'run', run: restoreRun(grading, 0), title } })
+          ? () => runSlot.push({ run: restoreRun(grading, 0), title })
           : unavailable('There is no failing run to show.'),
         `See why your copy fails task ${task.number}`,
         'see why',
       ),
-      bind('grade', 'repair-check', 'Check your copy again', 'check again'),
-      ...(state.stack[0]?.kind === 'track' ? [bindChallengeList(task)] : []),
+      bind('grade', recheck, 'Check your copy again', 'check again'),
+      ...(trackSlot.find(state) ? [bindChallengeList(task)] : []),
       ...scrolling,
       ...appKeys,
     ],

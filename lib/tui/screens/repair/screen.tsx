@@ -4,11 +4,21 @@ import { renderRepair } from '../../../render/print/repair-text.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import type { ScreenProps } from '../../kit/store/state.ts'
-import { isChecking } from './state.ts'
+import { createRepairEffects, loadRepair } from './effects.ts'
+import { getRepairKeymap } from './keys.ts'
+import { isChecking, type RepairState, repairSlot } from './state.ts'
 
-export function RepairScreen({ screen, state }: ScreenProps<'repair'>) {
+export const repairScreen = defineScreen(repairSlot, {
+  View: RepairScreen,
+  getKeymap: getRepairKeymap,
+  effects: [createRepairEffects],
+  opensOn: { repair: loadRepair },
+  suspendsGrading: true,
+})
+
+function RepairScreen({ screen, state }: ScreenProps<RepairState>) {
   const { paint, symbols } = useTheme()
   const { repair, result, error } = screen
   const { task, spec, file } = repair

@@ -1,5 +1,6 @@
 import type { Repair } from '../../../playground/repair/open-repair.ts'
 import type { RepairResult } from '../../../submission/check-repair.ts'
+import { createSlot } from '../../kit/store/slot.ts'
 
 export type RepairState = {
   repair: Repair
@@ -10,18 +11,13 @@ export type RepairState = {
   error?: string | undefined
 }
 
-export type RepairAction =
-  | { kind: 'repair-check' }
-  | { kind: 'repair-checked'; changes: Partial<Omit<RepairState, 'revision'>> }
+export const repairSlot = createSlot<RepairState>('repair')
 
-export function reduceRepair(state: RepairState, action: RepairAction): RepairState {
-  switch (action.kind) {
-    case 'repair-check':
-      return { ...state, revision: state.revision + 1, result: undefined, error: undefined }
-    case 'repair-checked':
-      return { ...state, ...action.changes }
-  }
-}
+export const recheck = repairSlot.update(({ revision }) => ({
+  revision: revision + 1,
+  result: undefined,
+  error: undefined,
+}))
 
 export function isChecking({ result, error }: RepairState): boolean {
   return error === undefined && result?.kind !== 'build-error' && result?.search === undefined

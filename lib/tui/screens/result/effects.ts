@@ -4,14 +4,17 @@ import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { Report } from '../../../report/report.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
 import type { AppAction } from '../../kit/store/reduce.ts'
-import type { TuiServices } from '../../kit/store/services.ts'
-import { getRun } from '../../kit/store/state.ts'
 import { type AppStore, formatError } from '../../kit/store/store.ts'
 import { startRun } from '../run/reduce.ts'
+import { getRun, runSlot, sendToRun } from '../run/slot.ts'
+import { refreshProgress } from '../task/effects.ts'
+import { taskSlot } from '../task/state.ts'
+import { resultSlot } from './state.ts'
 
 const closeTimeoutMs = 1000
 
-export function createGrading(services: TuiServices, { dispatch, getState }: AppStore, onFinish: () => void) {
+export function createGrading(store: AppStore) {
+  const { services, dispatch, getState } = store
   let current: { grading: AbortController; shrinking: AbortController; settled: Promise<void> } | undefined
   let lastReport: Report | undefined
 
@@ -22,27 +25,27 @@ export function createGrading(services: TuiServices, { dispatch, getState }: App
     shrinkSignal: AbortSignal,
   ): Promise<void> {
     const run = getRun(getState())
-    const send = (action: AppAction) => {
+    const show = (action: AppAction) => {
       if (!signal.aborted) dispatch(action)
     }
     const onEvent = (event: GradeEvent) => {
       if (event.kind === 'done' && !signal.aborted && !example) lastReport = event.report
-      send({ kind: 'event', event, autoplay: !getState().isScreenReader })
+      show(sendToRun({ kind: 'event', event, autoplay: !getState().isScreenReader }))
     }
     try {
       const rerunPlan = run?.previous?.network.trace.plan
       const report = example
         ? await services.gradeExample(example, onEvent, signal, shrinkSignal)
         : await services.grade(task, onEvent, signal, shrinkSignal, rerunPlan)
-      send({ kind: 'ended', outcome: { kind: 'graded', report } })
+      show(sendToRun({ kind: 'ended', outcome: { kind: 'graded', report } }))
     } catch (error) {
       const message = formatError(error)
       const isInternal = !(error instanceof UserError)
       // Keep the report if only a later step failed, such as saving it.
-      if (getRun(getState())?.outcome.kind === 'graded') send({ kind: 'notice', text: message })
-      else send({ kind: 'ended', outcome: { kind: 'error', message, isInternal } })
+      if (getRun(getState())?.outcome.kind === 'graded') show({ kind: 'notice', text: message })
+      else show(sendToRun({ kind: 'ended', outcome: { kind: 'error', message, isInternal } }))
     }
-    if (!signal.aborted) onFinish()
+    if (!signal.aborted) refreshProgress(store)
   }
 
   return {
@@ -55,18 +58,20 @@ export function createGrading(services: TuiServices, { dispatch, getState }: App
       const grading = new AbortController()
       const shrinking = new AbortController()
       const at = services.clock.now()
-      dispatch(
-        mistake
-          ? { kind: 'push', screen: { kind: 'run', run: startRun(task.number, at), example: mistake } }
-          : { kind: 'grading-started', at },
-      )
+      if (mistake) {
+        const title = `${task.number} Example: ${mistake.title}`
+        dispatch(runSlot.push({ run: startRun(task.number, at), title, example: mistake }))
+      } else {
+        const restart = taskSlot.update(({ run }) => ({ run: startRun(task.number, at, run?.viewer) }))
+        dispatch(taskSlot.reveal(), restart, resultSlot.push({}))
+      }
       current = { grading, shrinking, settled: grade(task, mistake, grading.signal, shrinking.signal) }
     },
     /** Returns whether grading was in progress. */
     stop() {
       if (current === undefined || getRun(getState())?.outcome.kind !== 'running') return false
       current.grading.abort()
-      dispatch({ kind: 'ended', outcome: { kind: 'stopped' } })
+      dispatch(sendToRun({ kind: 'ended', outcome: { kind: 'stopped' } }))
       return true
     },
     stopShrinking: () => current?.shrinking.abort(),

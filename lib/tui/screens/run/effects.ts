@@ -1,11 +1,10 @@
 import { maxRecordedEvents } from '../../../analysis/explain/explain.ts'
-import type { TuiServices } from '../../kit/store/services.ts'
-import { getRun } from '../../kit/store/state.ts'
 import { type AppStore, createEffect } from '../../kit/store/store.ts'
+import { getRun, sendToRun } from './slot.ts'
 import { getReport } from './state.ts'
 
 /** Adds the code to an explanation that the report doesn't have. It waits for the report, so that it can't slow grading. */
-export function createWhyLoader(services: TuiServices, { dispatch, getState }: AppStore) {
+export function createWhyLoader({ services, dispatch, getState }: AppStore) {
   return createEffect(
     () => {
       const run = getRun(getState())
@@ -17,7 +16,7 @@ export function createWhyLoader(services: TuiServices, { dispatch, getState }: A
       if (file === undefined || trace === undefined) return
       // The explanation stands without its code, and the stepper reports the error.
       const recording = await services.recordCode(file, trace, maxRecordedEvents).catch(() => undefined)
-      if (!signal.aborted) dispatch({ kind: 'why-recorded', check, recording })
+      if (!signal.aborted) dispatch(sendToRun({ kind: 'why-recorded', check, recording }))
     },
   )
 }

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { createCrashCheck } from '../../../render/wording/crash-check.ts'
-import type { CheckResult, Diagnosis } from '../../../report/report.ts'
-import { failedChecks } from '../../../report/report.ts'
+import { type CheckResult, type Diagnosis, failedChecks } from '../../../report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { type CompletedRun, getReport, type RunState } from './state.ts'
 

@@ -1,4 +1,3 @@
-import { dirname, resolve } from 'node:path'
 import { hasRounds } from '../../../analysis/propagation/gossip-rounds.ts'
 import { hasReplicaState } from '../../../analysis/propagation/network-view.ts'
 import { hasItemRows } from '../../../analysis/table/build-frame.ts'
@@ -10,8 +9,8 @@ import {
   hide,
   type KeyBinding,
   type Keymap,
+  keyIf,
   unless,
-  withoutKey,
 } from '../../kit/keys/keymap.ts'
 import {
   appKeys,
@@ -21,29 +20,46 @@ import {
   scrollPages,
   scrollRows,
 } from '../../kit/keys/shared-bindings.ts'
-import { type AppState, findScreen } from '../../kit/store/state.ts'
-import { bindEnding } from '../ending/keys.ts'
-import { bindLostWrite } from '../lww/keys.ts'
-import { openStepper } from '../stepper/state.ts'
-import { bindChallenge, bindEdit, bindGrade, bindHint, bindNextTask, bindWatch } from '../task/bindings.ts'
-import type { TaskState } from '../task/state.ts'
+import { toRun } from '../../kit/panes/to-run.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { openStepper, type StepperState, stepperSlot } from '../stepper/state.ts'
 import { listRunsToExplain } from './failures.ts'
 import { showsGrading } from './preview.ts'
-import { getActiveTab, getDebrief, getReport, isProblemRun, listTabs, type RunState } from './state.ts'
-import { toRun } from './why-state.ts'
+import { runSlot, sendToRun } from './slot.ts'
+import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from './state.ts'
 
-const hasPassed = (run: RunState | undefined) => getReport(run)?.verdict === 'passed'
+/** The bindings that every run has. `showsResult` is false on the tabs that play the run. */
+export type RunKeys = {
+  switchTab: KeyBinding
+  tabKeys: KeyBinding[]
+  failure: KeyBinding
+  seeking: KeyBinding[]
+  showsResult: boolean
+}
 
-/** Bindings are in footer order. `task` is set if the run is a grading of the learner's program. */
-export function getRunKeymap(run: RunState, state: AppState, task?: TaskState): Keymap {
-  const bindings = run.overlay ? listOverlayKeys(run, state, task) : listRunKeys(run, state, task)
+/** What a grading of the learner's own program adds to a run's keys. */
+type OwnKeys = Pick<StepperState, 'file' | 'bindEdit'> & {
+  overlayKeys: KeyBinding[]
+  arrange(keys: RunKeys): KeyBinding[]
+}
+
+export const hasPassed = (run: RunState | undefined) => getReport(run)?.verdict === 'passed'
+
+/** Bindings are in footer order. */
+export function getRunKeymap(run: RunState, state: AppState, own?: OwnKeys): Keymap {
+  const bindings = run.overlay
+    ? [closeOverlay, stepClock, ...(own?.overlayKeys ?? []), ...scrolling]
+    : listRunKeys(run, state, own)
   if (!showsGrading(run)) return { bindings: [...bindings, ...appKeys] }
   const label = run.viewer?.focus
     ? 'see why'
     : run.outcome.kind === 'running'
       ? 'look at a run'
       : 'see the result'
-  const skip = unless(describeMissingViewer(run), bind('open', 'skip-preview', 'Skip the playback', label))
+  const skip = unless(
+    describeMissingViewer(run),
+    bind('open', sendToRun({ kind: 'skip-preview' }), 'Skip the playback', label),
+  )
   // The other keys still work, but they act on a screen that isn't visible yet.
   const hidden = bindings
     .filter(({ meaning }) => meaning !== 'open' && meaning !== 'ends')
@@ -53,117 +69,66 @@ export function getRunKeymap(run: RunState, state: AppState, task?: TaskState): 
   return { bindings: [skip, ...hidden, ...appKeys] }
 }
 
-const stepClock = bindPair('step', 'step', 'step')
+const stepClock = bindPair('step', (by) => sendToRun({ kind: 'step', by }), 'step')
+const closeOverlay = bind(
+  'back',
+  sendToRun({ kind: 'run-overlay', overlay: undefined }),
+  'Return to the run',
+  'close',
+)
 
-function listOverlayKeys(run: RunState, state: AppState, task: TaskState | undefined): KeyBinding[] {
-  const close = bind('back', { kind: 'run-overlay', overlay: undefined }, 'Return to the run', 'close')
-  const own = task
-    ? [bindPlayFromHere(task, run), bindNextTask(task, state), bindEdit(task, state), bindGrade(task)]
-    : []
-  return [close, stepClock, ...own, ...scrolling]
-}
-
-function listRunKeys(run: RunState, state: AppState, task: TaskState | undefined): KeyBinding[] {
+function listRunKeys(run: RunState, state: AppState, own?: OwnKeys): KeyBinding[] {
   const tab = getActiveTab(run)
-  const isPassed = hasPassed(run)
   const withViewer = (binding: KeyBinding) => unless(describeMissingViewer(run), binding)
   const switchTab = withViewer(
-    unless(listTabs(run).length === 1 && 'This run has no other view.', bindPair('tab', 'cycle-tab', 'view')),
+    unless(
+      listTabs(run).length === 1 && 'This run has no other view.',
+      bindPair('tab', (by) => sendToRun({ kind: 'cycle-tab', by }), 'view'),
+    ),
   )
-  const tabKeys = run.viewer ? listTabKeys(run, run.viewer, state) : scrolling
+  const tabKeys = run.viewer ? listTabKeys(run, run.viewer, state, own) : scrolling
   // The debrief doesn't show a run.
   const seeking = tab === 'Debrief' ? [] : listSeekActions(run).map(withViewer)
   if (isProblemRun(run)) return [back, switchTab, ...tabKeys, ...seeking]
   // A screen has at most 20 keys, so those that are about the result are bound only on the tabs that show it.
   const showsResult = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
-  const keyIf = (hasKey: boolean, binding: KeyBinding) => (hasKey ? binding : withoutKey(binding))
-  const failure = keyIf(showsResult || !isPassed, bindNextFailure(run))
-  if (!task)
-    return [
-      ...(state.stack.length > 1 ? [back] : []),
-      switchTab,
-      ...(showsResult ? [failure, ...tabKeys] : [...tabKeys, failure]),
-      ...seeking,
-    ]
-
-  const debrief = getDebrief(run)
-  const hasDemo = debrief?.findings.kind === 'measured' && debrief.findings.demo === 'lost-write'
-  const unlessRunning = run.outcome.kind === 'running' && 'The program is still being graded.'
-  const unlessPassed = !isPassed && 'Pass this task first.'
-  const comparison = keyIf(tab === 'Debrief', unless(unlessPassed, bindEnding(state)))
-  const solution = unless(
-    unlessPassed,
-    bindAction(
-      { kind: 'solution', task: task.task },
-      'Compare your program with the reference solution',
-      'solution',
-    ),
-  )
-  const cause = unless(
-    !getReport(run)?.mistakes.length && 'No known mistake was detected.',
-    bind('study', { kind: 'study', tab: 'mistakes', task }, 'Read about the likely cause', 'study'),
-  )
-  const question = bind(
-    'study',
-    { kind: 'study', tab: 'interview', task },
-    'Answer an interview question',
-    'question',
-  )
-  const rerun = unless(
-    !run.rerun?.isChangedRerun && 'No failing run has changed since the last grading.',
-    bindAction('show-rerun', 'Show the rerun: how your edit changed the failing run', 'rerun'),
-  )
-  const fixing = [bindEdit(task, state, findShownLine(run, task)), bindHint(task)]
-  const primary = isPassed ? [bindNextTask(task, state), solution] : [...fixing, keyIf(showsResult, cause)]
-  // An 80-column footer must have room for the tab's own keys, and for the key that switches tabs.
-  const hasEvents = tab === 'Why' && run.why !== undefined
-  const leading = primary.slice(0, hasEvents ? 2 : showsResult ? primary.length : 1)
+  const failure = keyIf(showsResult || !hasPassed(run), bindNextFailure(run))
+  if (own) return own.arrange({ switchTab, tabKeys, failure, seeking, showsResult })
   return [
-    ...(debrief?.completesTrack ? [comparison] : []),
-    ...(hasEvents ? tabKeys : []),
-    ...leading,
-    ...(debrief?.challenge ? [keyIf(tab === 'Debrief', bindChallenge(task.task))] : []),
+    ...(state.stack.length > 1 ? [back] : []),
     switchTab,
-    ...(showsResult ? [rerun, failure, ...(hasEvents ? [] : tabKeys)] : [...tabKeys, rerun, failure]),
-    back,
-    ...primary.slice(leading.length),
-    keyIf(tab === 'Debrief', unless(unlessRunning, question)),
-    ...(hasDemo ? [keyIf(tab === 'Debrief', bindLostWrite(state))] : []),
-    ...(debrief?.completesTrack ? [] : [comparison]),
-    ...(isPassed ? fixing : [solution]),
-    bindGrade(task),
-    keyIf(!(hasDemo || debrief?.challenge) || tab !== 'Debrief', bindPlayFromHere(task, run)),
-    unless(
-      unlessRunning,
-      bindAction({ kind: 'study', tab: 'concepts', task }, "Look up this task's concepts"),
-    ),
-    bindWatch(task),
+    ...(showsResult ? [failure, ...tabKeys] : [...tabKeys, failure]),
     ...seeking,
   ]
 }
 
-function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState): KeyBinding[] {
+function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own?: OwnKeys): KeyBinding[] {
   const { network } = viewer
   const { isScreenReader } = state
   const play = unless(
     isScreenReader && playbackDisabledReason,
-    bind('play', 'play', 'Play or pause the run', viewer.isPlaying ? 'pause' : 'play'),
+    bind('play', sendToRun({ kind: 'play' }), 'Play or pause the run', viewer.isPlaying ? 'pause' : 'play'),
   )
-  const stepThrough = bindStepper(run, viewer, state)
+  const stepThrough = bindStepper(run, viewer, state, own)
   const details = bindAction(
-    { kind: 'run-overlay', overlay: 'details' },
+    sendToRun({ kind: 'run-overlay', overlay: 'details' }),
     "Show the selected node's state",
     'node state',
   )
   const selectNode = unless(
     network.propagation.nodes.length === 1 && 'This run has only one node.',
-    bindPair('move', 'node', 'node'),
+    bindPair('move', (by) => sendToRun({ kind: 'node', by }), 'node'),
   )
   const subjects = viewer.chart ? network.propagation.nodes : network.propagation.values
   const withValues = (binding: KeyBinding) =>
     unless(subjects.length <= 1 && 'This run has no other value.', binding)
   const nextValue = withValues(
-    bind('nextValue', { kind: 'value', by: 1 }, 'Select the next value, or member in a chart', 'value'),
+    bind(
+      'nextValue',
+      sendToRun({ kind: 'value', by: 1 }),
+      'Select the next value, or member in a chart',
+      'value',
+    ),
   )
   switch (getActiveTab(run)) {
     case 'Debrief':
@@ -173,7 +138,10 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState): Ke
       if (run.why === undefined) return [stepThrough, ...scrolling]
       const hasOthers = run.why.explanation.events.length > 1
       return [
-        unless(!hasOthers && 'This failure has only one event.', bindPair('move', 'why-select', 'event')),
+        unless(
+          !hasOthers && 'This failure has only one event.',
+          bindPair('move', (by) => sendToRun({ kind: 'why-select', by }), 'event'),
+        ),
         stepThrough,
       ]
     }
@@ -181,7 +149,7 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState): Ke
       const bindMode = (mode: RunState['tableMode'], description: string, reason: string | false = false) =>
         unless(
           run.tableMode === mode ? 'The table already shows this.' : reason,
-          bindAction({ kind: 'table-mode', mode }, description, mode),
+          bindAction(sendToRun({ kind: 'table-mode', mode }), description, mode),
         )
       const hasRows = run.tableMode === 'overview' && hasReplicaState(network) && hasItemRows(network)
       return [
@@ -195,8 +163,8 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState): Ke
         // The arrow keys always move between rows, and `v` between columns.
         ...(hasRows
           ? [
-              withValues(bindPair('move', 'value', 'row')),
-              bind('nextValue', { kind: 'node', by: 1 }, 'Select the next node', 'node'),
+              withValues(bindPair('move', (by) => sendToRun({ kind: 'value', by }), 'row')),
+              bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node'),
             ]
           : [
               unless(
@@ -225,62 +193,37 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState): Ke
 }
 
 /** Opens on the code of Why's selected event, or else at the clock. */
-function bindStepper(run: RunState, viewer: RunViewerState, state: AppState): KeyBinding {
+function bindStepper(run: RunState, viewer: RunViewerState, state: AppState, own?: OwnKeys): KeyBinding {
   const tab = getActiveTab(run)
   const event = tab === 'Why' ? run.why?.explanation.events[run.why.selected] : undefined
   const position = event?.code ?? event ?? { at: viewer.at, node: viewer.node }
   const file = isProblemRun(run)
     ? undefined
-    : (getReport(run)?.file ?? findScreen(state, 'run')?.example?.program ?? findScreen(state, 'task')?.file)
+    : (getReport(run)?.file ?? runSlot.find(state)?.example?.program ?? own?.file)
+  const title = `${run.task} This run, event by event`
   const open = () =>
-    ({
-      kind: 'push',
-      screen: {
-        kind: 'stepper',
-        ...openStepper(`${run.task} This run, event by event`, toRun(viewer), file, position),
-      },
-    }) as const
+    stepperSlot.push({ ...openStepper(title, toRun(viewer), file, position), bindEdit: own?.bindEdit })
   return bind('open', open, 'Step through every message and line of this run', 'step through')
-}
-
-/** The top-ranked line of the code that Why shows. */
-function findShownLine(run: RunState, { file }: TaskState) {
-  const code = getActiveTab(run) === 'Why' ? run.why?.explanation.events[run.why.selected]?.code : undefined
-  const line = code?.lines.find(({ rank }) => rank === 0)
-  return line && { file: resolve(dirname(file), line.file), line: line.line }
 }
 
 function listSeekActions(run: RunState): KeyBinding[] {
   const hasClock = !['Why', 'Checks'].includes(getActiveTab(run))
   const clock = [
-    bindAction({ kind: 'clock', to: 'first' }, 'Go to the start of the run'),
-    bindAction({ kind: 'clock', to: 'last' }, 'Go to the end of the run'),
+    bindAction(sendToRun({ kind: 'clock', to: 'first' }), 'Go to the start of the run'),
+    bindAction(sendToRun({ kind: 'clock', to: 'last' }), 'Go to the end of the run'),
     unless(
       !run.viewer?.focus && 'Nothing failed in this run.',
-      bindAction('go-to-violation', 'Go to the failure'),
+      bindAction(sendToRun({ kind: 'go-to-violation' }), 'Go to the failure'),
     ),
   ]
   const otherRuns = [
-    bindAction({ kind: 'cycle-run', by: 1 }, 'Show the next run'),
-    bindAction({ kind: 'cycle-run', by: -1 }, 'Show the previous run'),
+    bindAction(sendToRun({ kind: 'cycle-run', by: 1 }), 'Show the next run'),
+    bindAction(sendToRun({ kind: 'cycle-run', by: -1 }), 'Show the previous run'),
   ]
   return [...(hasClock ? clock : []), ...(run.completed.length > 1 ? otherRuns : [])]
 }
 
-function bindPlayFromHere({ task }: TaskState, run: RunState): KeyBinding {
-  const point = run.viewer && { trace: run.viewer.network.trace, at: run.viewer.at }
-  return unless(
-    describeMissingViewer(run),
-    bind(
-      'playground',
-      { kind: 'playground', task, run: point },
-      'Open this run in the playground, at this time',
-      'playground',
-    ),
-  )
-}
-
-function describeMissingViewer({ viewer, outcome }: RunState): string | false {
+export function describeMissingViewer({ viewer, outcome }: RunState): string | false {
   return (
     !viewer && (outcome.kind === 'running' ? 'No run has finished yet.' : 'This result has no run to show.')
   )
@@ -296,7 +239,7 @@ function bindNextFailure(run: RunState): KeyBinding {
     findings.length === 0 ? 'Nothing has failed.' : isOnlyOneShown && noOther,
     bind(
       'nextFailure',
-      { kind: 'cycle-failure', by: 1 },
+      sendToRun({ kind: 'cycle-failure', by: 1 }),
       'Show the next failure or missed star',
       hasPassed(run) ? 'missed star' : 'failure',
     ),

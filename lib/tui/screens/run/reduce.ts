@@ -12,8 +12,7 @@ import type { CheckResult } from '../../../report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { findRequired, isSameRun, listFailingRuns, listRunsToExplain } from './failures.ts'
 import { previewRun, skipPreview, tickPreview } from './preview.ts'
-import type { LastGradingResult } from './state.ts'
-import { getActiveTab, listTabs, type RunState } from './state.ts'
+import { getActiveTab, type LastGradingResult, listTabs, type RunState } from './state.ts'
 import { reduceWhy, syncWhy, type WhyAction } from './why-state.ts'
 
 export type RunAction =

@@ -1,38 +1,38 @@
 import { Box } from 'ink'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { LogsPane } from '../../kit/panes/messages.tsx'
 import { NetworkPane } from '../../kit/panes/network.tsx'
 import { PlaybackBar } from '../../kit/panes/playback-bar.tsx'
 import { TablePane } from '../../kit/panes/table.tsx'
-import { findScreen, getOpenTask, type ScreenProps } from '../../kit/store/state.ts'
-import { getGrading } from '../task/state.ts'
 import { ChecksPane } from './checks.tsx'
 import { DebriefView } from './debrief.tsx'
+import { createWhyLoader } from './effects.ts'
 import { GradingView } from './grading.tsx'
+import { getRunKeymap } from './keys.ts'
 import { DetailsPane } from './node-state.tsx'
 import { showsGrading } from './preview.ts'
-import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from './state.ts'
+import { type RunScreenState, runSlot } from './slot.ts'
+import { getActiveTab, getReport, listTabs, type RunState } from './state.ts'
 import { formatStatus, RerunLine, RunLabel } from './status.tsx'
 import { WhyPane } from './why.tsx'
 
+export const runScreen = defineScreen(runSlot, {
+  View: RunScreen,
+  getKeymap: ({ run }, state) => getRunKeymap(run, state),
+  effects: [createWhyLoader],
+})
+
 const minTimelineRows = 18
 
-export function RunScreen({ screen, state }: ScreenProps<'result' | 'run'>) {
+export function RunScreen({ screen: { run, title, isWatching }, state }: ScreenProps<RunScreenState>) {
   const { baseFolder } = state
-  const run = screen.kind === 'run' ? screen.run : getGrading(getOpenTask(state))
-  const example = screen.kind === 'run' && screen.example
-  const ownTitle = screen.kind === 'run' ? screen.title : undefined
-  const task = example || ownTitle ? undefined : findScreen(state, 'task')
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
   const { overlay, viewer } = run
-  const name = isProblemRun(run) ? 'The problem' : task?.task.title
-  const otherTitle = example ? `${run.task} Example: ${example.title}` : `Test of ${run.task}`
-  const title = task ? `${task.task.number} ${name}` : (ownTitle ?? otherTitle)
-  const status =
-    (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
+  const status = (isWatching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
   const tab = getActiveTab(run)
   const tabs = listTabs(run)
   const tabBar = (

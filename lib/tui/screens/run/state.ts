@@ -59,8 +59,6 @@ export type WhyState = {
 
 export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
 
-export type SolutionSources = { own: string; model: string }
-
 export type CompletedRun = {
   scenario: string
   seed: number

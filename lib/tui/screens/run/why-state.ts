@@ -1,18 +1,15 @@
 import { explainFailure } from '../../../analysis/explain/explain.ts'
-import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { crashCheckId } from '../../../render/wording/crash-check.ts'
 import type { Explanation } from '../../../report/explanation.ts'
 import { type CheckResult, findLeadingCheck } from '../../../report/report.ts'
-import { Run } from '../../../rules/checks/run.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import { toRun } from '../../kit/panes/to-run.ts'
 import { getDiagnosis } from './failures.ts'
 import { getReport, isProblemRun, type RunState, type WhyState } from './state.ts'
 
 export type WhyAction =
   | { kind: 'why-select'; by: number }
   | { kind: 'why-recorded'; check: CheckResult; recording: CodeRecording | undefined }
-
-export const toRun = ({ network }: RunViewerState) => new Run(network.trace, network.index)
 
 /** Keeps `why` about the failure on display. The report has its own failure's explanation, and any other is built at once. */
 export function syncWhy(run: RunState): RunState {

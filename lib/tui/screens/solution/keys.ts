@@ -5,7 +5,7 @@ import { bindEdit, bindGrade, bindNextTask } from '../task/bindings.ts'
 import type { TaskState } from '../task/state.ts'
 
 export function getSolutionKeymap(task: TaskState, state: AppState): Keymap {
-  const close = bind('back', 'pop', 'Return to the result', 'close')
+  const close = bind('back', { kind: 'pop' }, 'Return to the result', 'close')
   return {
     bindings: [
       close,

@@ -5,9 +5,18 @@ import { hardWrap, sanitize } from '../../../render/format/text.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
-import { getOpenTask, type ScreenProps } from '../../kit/store/state.ts'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import type { SolutionSources } from '../../kit/store/services.ts'
+import { getOpenTask } from '../task/state.ts'
+import { getSolutionKeymap } from './keys.ts'
+import { solutionSlot } from './state.ts'
 
-export function SolutionScreen({ screen: { sources }, state }: ScreenProps<'solution'>) {
+export const solutionScreen = defineScreen(solutionSlot, {
+  View: SolutionScreen,
+  getKeymap: (_, state) => getSolutionKeymap(getOpenTask(state), state),
+})
+
+function SolutionScreen({ screen: sources, state }: ScreenProps<SolutionSources>) {
   const { number, title } = getOpenTask(state).task
   const isSplit = state.size.columns >= 120 && !state.isScreenReader
   return (

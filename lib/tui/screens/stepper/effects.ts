@@ -1,17 +1,16 @@
-import type { TuiServices } from '../../kit/store/services.ts'
-import { findScreen } from '../../kit/store/state.ts'
 import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import { stepperSlot } from './state.ts'
 
-export function createStepperLoader(services: TuiServices, { dispatch, getState }: AppStore) {
+export function createStepperLoader({ services, dispatch, getState }: AppStore) {
   return createEffect(
-    () => findScreen(getState(), 'stepper')?.source,
+    () => stepperSlot.find(getState())?.source,
     async ({ trace }, signal) => {
-      const file = findScreen(getState(), 'stepper')?.file
+      const file = stepperSlot.find(getState())?.file
       if (file === undefined) return
       const recording = await services
         .recordCode(file, trace)
         .catch((error) => ({ kind: 'error', message: formatError(error) }) as const)
-      if (!signal.aborted) dispatch({ kind: 'stepper-recorded', recording })
+      if (!signal.aborted) dispatch(stepperSlot.send({ kind: 'stepper-recorded', recording }))
     },
   )
 }

@@ -9,8 +9,6 @@ import {
 } from '../../kit/keys/keymap.ts'
 import { appKeys, back, scrollPages } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
-import { bindEdit } from '../task/bindings.ts'
-import type { TaskState } from '../task/state.ts'
 import {
   findAtSameNode,
   findLastChange,
@@ -18,16 +16,15 @@ import {
   getFocusLine,
   listNames,
   type StepperState,
+  stepperSlot,
 } from './state.ts'
 
-export function getStepperKeymap(
-  stepper: StepperState,
-  state: AppState,
-  task: TaskState | undefined,
-): Keymap {
+const { send } = stepperSlot
+
+export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap {
   const { entries, index, variable, code } = stepper
   const goTo = (target: number, reason: string) =>
-    target === -1 ? unavailable(reason) : ({ kind: 'stepper-go', index: target } as const)
+    target === -1 ? unavailable(reason) : send({ kind: 'stepper-go', index: target })
   const [previous, next] = [findAtSameNode(stepper, -1), findAtSameNode(stepper, 1)]
   const node = entries[index]?.node
   const withCode = (binding: KeyBinding) =>
@@ -36,23 +33,24 @@ export function getStepperKeymap(
     bindings: [
       unless(
         entries.length <= 1 && 'This run has no other event.',
-        bindPair('move', 'stepper-move', 'event'),
+        bindPair('move', (by) => send({ kind: 'stepper-move', by }), 'event'),
       ),
       unless(
         (node === undefined || Math.max(previous, next) === -1) && 'This node has no other event.',
         bindPair(
           'step',
-          (by) => ({
-            kind: 'stepper-go',
-            index: [by === 1 ? next : previous, index].find((other) => other !== -1) ?? index,
-          }),
+          (by) =>
+            send({
+              kind: 'stepper-go',
+              index: [by === 1 ? next : previous, index].find((other) => other !== -1) ?? index,
+            }),
           `at ${node}`,
         ),
       ),
       withCode(
         unless(
           listNames(stepper).length === 0 && 'This event has no variables.',
-          bind('nextValue', 'stepper-variable', 'Show the next variable in full', 'variable'),
+          bind('nextValue', send({ kind: 'stepper-variable' }), 'Show the next variable in full', 'variable'),
         ),
       ),
       withCode(
@@ -74,9 +72,9 @@ export function getStepperKeymap(
           'sender',
         ),
       ),
-      ...(task ? [bindEdit(task, state, getFocusLine(stepper))] : []),
+      ...(stepper.bindEdit ? [stepper.bindEdit(state, getFocusLine(stepper))] : []),
       scrollPages,
-      bindPair('ends', (by) => ({ kind: 'stepper-move', by: by * Infinity })),
+      bindPair('ends', (by) => send({ kind: 'stepper-move', by: by * Infinity })),
       ...appKeys,
     ],
   }

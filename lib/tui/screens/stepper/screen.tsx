@@ -12,12 +12,28 @@ import { renderTimeline } from '../../../render/pictures/explanation/timeline.ts
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { Lines } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import type { ScreenProps } from '../../kit/store/state.ts'
-import { getCalls, getFocusLine, getMessage, listNames, messageName, type StepperState } from './state.ts'
+import { createStepperLoader } from './effects.ts'
+import { getStepperKeymap } from './keys.ts'
+import {
+  getCalls,
+  getFocusLine,
+  getMessage,
+  listNames,
+  messageName,
+  type StepperState,
+  stepperSlot,
+} from './state.ts'
+
+export const stepperScreen = defineScreen(stepperSlot, {
+  View: StepperScreen,
+  getKeymap: getStepperKeymap,
+  effects: [createStepperLoader],
+})
 
 /** Every event of a run, with the selected one's code and variables. */
-export function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: ScreenProps<'stepper'>) {
+function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: ScreenProps<StepperState>) {
   const theme = useTheme()
   const { entries, index, source, code, variable } = stepper
   const style = useMemo(() => ({ ...theme, width: size.columns }), [theme, size.columns])

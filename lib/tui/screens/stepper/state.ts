@@ -3,6 +3,9 @@ import { findEntry, listTimeline, type TimelineEntry } from '../../../analysis/e
 import type { Run } from '../../../rules/checks/run.ts'
 import type { CodeLine, CodeRecording } from '../../../runtime/program/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
+import type { KeyBinding } from '../../kit/keys/keymap.ts'
+import { createSlot } from '../../kit/store/slot.ts'
+import type { AppState } from '../../kit/store/state.ts'
 
 export type StepperPosition = Parameters<typeof findEntry>[1]
 
@@ -19,6 +22,8 @@ export type StepperState = {
   entries: TimelineEntry[]
   index: number
   variable?: string | undefined
+  /** Set if the code is the learner's own. */
+  bindEdit?: ((state: AppState, shown: CodeLine | undefined) => KeyBinding) | undefined
 }
 
 export type StepperAction =
@@ -47,7 +52,9 @@ export function openStepper(
   }
 }
 
-export function reduceStepper(state: StepperState, action: StepperAction): StepperState {
+export const stepperSlot = createSlot('stepper', reduceStepper)
+
+function reduceStepper(state: StepperState, action: StepperAction): StepperState {
   const { entries, index, code, source } = state
   switch (action.kind) {
     case 'stepper-move':

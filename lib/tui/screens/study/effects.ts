@@ -1,19 +1,25 @@
-import type { TuiServices } from '../../kit/store/services.ts'
-import { findScreen } from '../../kit/store/state.ts'
 import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
-import { isComparison } from './items.ts'
-import { getOpenItem, type Measurement } from './state.ts'
+import { taskSlot } from '../task/state.ts'
+import { isComparison, type StudyTab } from './items.ts'
+import { getOpenItem, type Measurement, openStudy, studySlot } from './state.ts'
+
+export function loadStudy({ tab }: { tab: StudyTab }, { services, open, getState }: AppStore) {
+  const [task, last] = [taskSlot.find(getState()), studySlot.findClosed(getState())]
+  return open('Loading the study material.', async () =>
+    studySlot.push(openStudy(last?.texts ?? (await services.studyTexts()), tab, task, last)),
+  )
+}
 
 /** Runs a comparison while it's open. */
-export function createComparisonLoader(services: TuiServices, { dispatch, getState }: AppStore) {
+export function createComparisonLoader({ services, dispatch, getState }: AppStore) {
   const select = () => {
-    const study = findScreen(getState(), 'study')
+    const study = studySlot.find(getState())
     const item = study && getOpenItem(study)
     return item && isComparison(item) && item
   }
   return createEffect(select, async (comparison, signal) => {
     const show = (measurement: Measurement | undefined) => {
-      if (!signal.aborted) dispatch({ kind: 'study-measured', measurement })
+      if (!signal.aborted) dispatch(studySlot.send({ kind: 'study-measured', measurement }))
     }
     show(undefined)
     try {

@@ -1,20 +1,5 @@
-import type { Concept } from '../../../course/study/concepts.ts'
-import type { InterviewQuestion } from '../../../course/study/interview.ts'
-import type { Prerequisite } from '../../../course/study/prerequisites.ts'
-import type { ReadingItem } from '../../../course/study/reading.ts'
-import type { Task } from '../../../course/track/task.ts'
 import type { Comparison } from '../../../demos/compare/comparison.ts'
-import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
-
-export type StudyTexts = {
-  interview: InterviewQuestion[]
-  mistakes: KnownMistake[]
-  concepts: Concept[]
-  comparisons: Comparison[]
-  reading: ReadingItem[]
-  /** The entry with `order` is the task dependency graph. */
-  prerequisites: (Prerequisite | { order: readonly Task[] })[]
-}
+import type { StudyTexts } from '../../kit/store/services.ts'
 
 export type StudyTab = keyof StudyTexts
 export type StudyItem = StudyTexts[StudyTab][number]

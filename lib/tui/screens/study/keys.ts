@@ -1,22 +1,23 @@
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap, unless } from '../../kit/keys/keymap.ts'
-import { appKeys, back, bindSelection, scrolling } from '../../kit/keys/shared-bindings.ts'
-import { bindChallenge } from '../task/bindings.ts'
-import { getSelectedMistake, getStudyList, type StudyState } from './state.ts'
+import { appKeys, back, bindChallenge, bindSelection, scrolling } from '../../kit/keys/shared-bindings.ts'
+import { getSelectedMistake, getStudyList, type StudyState, studySlot } from './state.ts'
+
+const { send } = studySlot
 
 const openLabels: Record<string, string> = { interview: 'answer', comparisons: 'measure' }
 
-const switchTab = bindPair('tab', 'study-tab', 'section')
+const switchTab = bindPair('tab', (by) => send({ kind: 'study-tab', by }), 'section')
 
-const closeReader: KeyBinding = { ...back, intent: { kind: 'study-focus', focus: 'list' } }
+const closeReader: KeyBinding = { ...back, intent: send({ kind: 'study-focus', focus: 'list' }) }
 const clearSearch = bind(
   'back',
-  { kind: 'study-search', query: '', focus: 'list' },
+  send({ kind: 'study-search', query: '', focus: 'list' }),
   'Clear the search',
   'clear',
 )
 
 const common: KeyBinding[] = [
-  bind('search', { kind: 'study-focus', focus: 'search' }, 'Search the list', 'search'),
+  bind('search', send({ kind: 'study-focus', focus: 'search' }), 'Search the list', 'search'),
   ...appKeys,
 ]
 
@@ -26,7 +27,7 @@ export function getStudyKeymap(study: StudyState): Keymap {
     items.length === 0 && 'Nothing is selected.',
     bind(
       'open',
-      { kind: 'study-focus', focus: 'reader' },
+      send({ kind: 'study-focus', focus: 'reader' }),
       'Open the selected item',
       openLabels[study.tab] ?? 'read',
     ),
@@ -49,19 +50,28 @@ export function getStudyKeymap(study: StudyState): Keymap {
       : []
     const step = unless(
       items.length <= 1 && 'This list has no other item.',
-      bindPair('step', 'study-select', 'next'),
+      bindPair('step', (by) => send({ kind: 'study-select', by }), 'next'),
     )
     const close = study.isOpenedDirectly ? back : closeReader
     return { bindings: [...watch, ...challenge, step, close, switchTab, ...common, ...scrolling] }
   }
   const close = study.query ? clearSearch : back
-  return { bindings: [open, ...challenge, switchTab, close, ...common, ...bindSelection('study-select')] }
+  return {
+    bindings: [
+      open,
+      ...challenge,
+      switchTab,
+      close,
+      ...common,
+      ...bindSelection((by) => send({ kind: 'study-select', by })),
+    ],
+  }
 }
 
 function getSearchKeymap(query: string, open: KeyBinding): Keymap {
-  const search = (text: string): Intent => ({ kind: 'study-search', query: text, focus: 'search' })
+  const search = (text: string): Intent => send({ kind: 'study-search', query: text, focus: 'search' })
   const erase = bind('erase', search(query.replace(/.$/u, '')), 'Delete the last character')
-  const selection = bindSelection('study-select')
+  const selection = bindSelection((by) => send({ kind: 'study-select', by }))
   return {
     bindings: [open, switchTab, clearSearch, erase, ...selection],
     typed: (character) => search(query + character),

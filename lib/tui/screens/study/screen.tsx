@@ -22,11 +22,20 @@ import { Pane } from '../../kit/components/pane.tsx'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { SearchField, SelectList } from '../../kit/components/select-list.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import type { ScreenProps } from '../../kit/store/state.ts'
+import { createComparisonLoader, loadStudy } from './effects.ts'
 import { getTitle, isComparison, isTopMistake, type StudyItem } from './items.ts'
-import { getStudyList, type Measurement, studyTabs } from './state.ts'
+import { getStudyKeymap } from './keys.ts'
+import { getStudyList, type Measurement, type StudyState, studySlot, studyTabs } from './state.ts'
+
+export const studyScreen = defineScreen(studySlot, {
+  View: StudyScreen,
+  getKeymap: getStudyKeymap,
+  effects: [createComparisonLoader],
+  opensOn: { study: loadStudy },
+})
 
 const labels = {
   interview: { list: 'Interview', item: 'Question' },
@@ -41,7 +50,7 @@ const labels = {
 const challengeOffer =
   'Press a to read a program with this mistake, and make it fail yourself. Or press enter for the cause and the fix.'
 
-export function StudyScreen({ screen: study, state }: ScreenProps<'study'>) {
+function StudyScreen({ screen: study, state }: ScreenProps<StudyState>) {
   const { size, isScreenReader } = state
   const { tab, focus, query, task, measurement } = study
   const { items, index } = getStudyList(study)

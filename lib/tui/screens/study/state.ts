@@ -1,16 +1,11 @@
 import type { ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
+import type { StudyTexts } from '../../kit/store/services.ts'
+import { createSlot } from '../../kit/store/slot.ts'
 import { getDebrief, getReport } from '../run/state.ts'
 import type { TaskState } from '../task/state.ts'
-import {
-  isAboutTask,
-  isTopMistake,
-  matchesQuery,
-  type StudyItem,
-  type StudyTab,
-  type StudyTexts,
-} from './items.ts'
+import { isAboutTask, isTopMistake, matchesQuery, type StudyItem, type StudyTab } from './items.ts'
 
 /** Comparisons are the farthest from the first tab, because they have a key of their own. */
 export const studyTabs = [
@@ -52,7 +47,8 @@ export type StudyAction =
 /** Opens on the item that the task's result points to. Otherwise, each tab keeps its selection from `last`. */
 export function openStudy(
   texts: StudyTexts,
-  { tab, task }: { tab: StudyTab; task?: TaskState },
+  tab: StudyTab,
+  task: TaskState | undefined,
   last: StudyState | undefined,
 ): StudyState {
   const related: StudyState['selected'] = {}
@@ -77,7 +73,9 @@ export function getOpenItem({ focus, selected, tab }: StudyState): StudyItem | u
   return focus === 'reader' ? selected[tab] : undefined
 }
 
-export function reduceStudy(state: StudyState, action: StudyAction): StudyState {
+export const studySlot = createSlot('study', reduceStudy)
+
+function reduceStudy(state: StudyState, action: StudyAction): StudyState {
   const { items, index } = getStudyList(state)
   switch (action.kind) {
     case 'study-select':

@@ -1,70 +1,71 @@
+import { allTasks } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
+import type { TrackEntry } from '../../../render/print/track-text.ts'
 import { createViewer } from '../../../render/viewer/viewer-state.ts'
 import type { TuiServices } from '../../kit/store/services.ts'
-import { findScreen, getScreen } from '../../kit/store/state.ts'
 import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
-import type { ProblemState, TaskState } from './state.ts'
+import { trackSlot } from '../track/state.ts'
+import { loadSavedResult } from './saved-result.ts'
+import { type ProblemState, taskSlot } from './state.ts'
 
-export function openTask(task: Task, services: TuiServices, { dispatch }: AppStore): void {
-  const progress = services.getProgress(task)
-  dispatch({
-    kind: 'task-opened',
-    task: {
+export function openTask({ task }: { task: Task }, store: AppStore): void {
+  const progress = store.services.getProgress(task)
+  const last = taskSlot.find(store.getState()) ?? taskSlot.findClosed(store.getState())
+  store.dispatch(
+    trackSlot.reveal(),
+    trackSlot.send({ kind: 'track-task-opened', number: task.number }),
+    taskSlot.push({
       task,
-      file: services.getFile(task),
-      text: services.readTask(task),
-      hints: services.readHints(task),
+      file: store.services.getFile(task),
+      text: store.services.readTask(task),
+      hints: store.services.readHints(task),
       progress,
       page: progress.attempts === 0 ? 'Problem' : 'Goal',
       watching: false,
-    },
+      // A saved result has only one of its runs, so reopening the same task keeps the grading itself.
+      run: last?.task.number === task.number ? last.run : undefined,
+    }),
+  )
+  refreshProgress(store)
+  loadSavedResult(store)
+}
+
+export function loadEntries(services: TuiServices): TrackEntry[] {
+  return allTasks(services.track).map((task) => ({ task, ...services.getProgress(task) }))
+}
+
+export function refreshProgress({ services, attempt, dispatch, getState }: AppStore): void {
+  const task = taskSlot.find(getState())?.task
+  attempt(() => {
+    dispatch(trackSlot.set({ entries: loadEntries(services) }))
+    if (task === undefined) return
+    dispatch(taskSlot.set({ progress: services.getProgress(task) }))
+    dispatch(taskSlot.set({ startingPoint: services.findStartingPoint(task) }))
   })
 }
 
 /** Runs the open task's problem in the background. */
-export function createProblemLoader(services: TuiServices, { dispatch, getState }: AppStore) {
+export function createProblemLoader({ services, dispatch, getState }: AppStore) {
   return createEffect(
-    () => findScreen(getState(), 'task')?.task,
+    () => taskSlot.find(getState())?.task,
     async (task, signal) => {
       const problem = await services
         .runProblem(task)
         .then((run): ProblemState => ({ kind: 'loaded', run, viewer: createViewer(run.trace, run.failure) }))
         .catch((error): ProblemState => ({ kind: 'error', message: formatError(error) }))
-      if (!signal.aborted) dispatch({ kind: 'task-changed', changes: { problem } })
+      if (!signal.aborted) dispatch(taskSlot.set({ problem }))
     },
   )
 }
 
-export function acceptStartingPoint(task: Task, services: TuiServices, { dispatch, notify }: AppStore): void {
+export function acceptStartingPoint(task: Task, { services, dispatch, notify }: AppStore): void {
   // The learner may have edited the file in another window since the offer appeared.
   const from = services.findStartingPoint(task)
   if (from) services.startFrom(task, from)
-  dispatch({ kind: 'task-changed', changes: { startingPoint: services.findStartingPoint(task) } })
+  dispatch(taskSlot.set({ startingPoint: services.findStartingPoint(task) }))
   notify(
     from
       ? `Copied your code from ${from.number}. Press e to edit it.`
       : 'Your files have changed, so nothing was copied.',
   )
-}
-
-/** The hint appears before it's recorded, so a full disk doesn't withhold it. */
-export async function showHint(
-  { task: { task, progress }, level, reveals }: { task: TaskState; level: number; reveals: boolean },
-  services: TuiServices,
-  { dispatch, notify, getState }: AppStore,
-): Promise<void> {
-  dispatch({
-    kind: getScreen(getState()).kind === 'hints' ? 'replace' : 'push',
-    screen: { kind: 'hints', level },
-  })
-  if (!reveals || progress.hints.includes(level)) return
-  dispatch({
-    kind: 'task-changed',
-    changes: { progress: { ...progress, hints: [...progress.hints, level] } },
-  })
-  try {
-    await services.recordHint(task, level)
-  } catch (error) {
-    notify(formatError(error))
-  }
 }

@@ -1,43 +1,36 @@
 import type { SavedResult } from '../../../submission/load-runs.ts'
-import type { TuiServices } from '../../kit/store/services.ts'
-import { findScreen } from '../../kit/store/state.ts'
 import { type AppStore, formatError } from '../../kit/store/store.ts'
 import { restoreRun } from '../run/reduce.ts'
 import { getReport } from '../run/state.ts'
+import { taskSlot } from './state.ts'
 
-const getGrading = ({ getState }: AppStore) => findScreen(getState(), 'task')?.run
+const getGrading = ({ getState }: AppStore) => taskSlot.find(getState())?.run
 
 /** Shows the open task's saved result, which may come from another terminal. Returns whether it's new. */
-export function loadSavedResult(services: TuiServices, store: AppStore): boolean {
-  const task = findScreen(store.getState(), 'task')
+export function loadSavedResult(store: AppStore): boolean {
+  const task = taskSlot.find(store.getState())
   if (task === undefined || task.run?.outcome.kind === 'running') return false
-  const result = services.lastResult(task.task)
+  const result = store.services.lastResult(task.task)
   if (result === undefined) return false
   // Reports include their exact duration, so equal reports come from the same grading.
   const isNew = JSON.stringify(result.report) !== JSON.stringify(getReport(task.run))
   if (isNew)
-    store.dispatch({
-      kind: 'task-changed',
-      changes: { run: restoreRun({ report: result.report }, services.clock.now()) },
-    })
-  if (result.run && !getGrading(store)?.viewer) void showSavedRun(services, store, result)
+    store.dispatch(taskSlot.set({ run: restoreRun({ report: result.report }, store.services.clock.now()) }))
+  if (result.run && !getGrading(store)?.viewer) void showSavedRun(store, result)
   return isNew
 }
 
 /** Adds the run to the saved report on display. */
-async function showSavedRun(services: TuiServices, store: AppStore, result: SavedResult): Promise<void> {
+async function showSavedRun(store: AppStore, result: SavedResult): Promise<void> {
   const report = getReport(getGrading(store))
   let notice = "The graded run can't be reproduced. Grade again to see it."
-  const featuredRun = await services.reproduceRun(result).catch((error) => {
+  const featuredRun = await store.services.reproduceRun(result).catch((error) => {
     notice = formatError(error)
   })
   const run = getGrading(store)
   // The learner may have graded again or opened another task in the meantime.
   if (report === undefined || getReport(run) !== report || run?.viewer) return
   if (featuredRun)
-    store.dispatch({
-      kind: 'task-changed',
-      changes: { run: restoreRun({ report, featuredRun }, services.clock.now()) },
-    })
+    store.dispatch(taskSlot.set({ run: restoreRun({ report, featuredRun }, store.services.clock.now()) }))
   else store.notify(notice)
 }

@@ -19,12 +19,21 @@ import { Plot } from '../../kit/components/plot.tsx'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
 import { Lines, Paragraph } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { CheckList, summarizeChecks } from '../../kit/panes/task-checks.tsx'
-import type { ScreenProps } from '../../kit/store/state.ts'
 import { getReport } from '../run/state.ts'
-import { isWide, type TaskState, taskPages } from './state.ts'
+import { createProblemLoader, openTask } from './effects.ts'
+import { getTaskKeymap } from './keys.ts'
+import { isWide, type TaskState, taskPages, taskSlot } from './state.ts'
+
+export const taskScreen = defineScreen(taskSlot, {
+  View: TaskScreen,
+  getKeymap: getTaskKeymap,
+  effects: [createProblemLoader],
+  opensOn: { 'open-task': openTask },
+})
 
 type PageProps = { task: TaskState; report: Report | undefined; fileLabel: string; columns: number }
 
@@ -35,7 +44,7 @@ const goalFrameRows = 4
 /** A pane's border and padding. */
 const paneFrame = 4
 
-export function TaskScreen({ screen: task, state }: ScreenProps<'task'>) {
+function TaskScreen({ screen: task, state }: ScreenProps<TaskState>) {
   const { paint, symbols } = useTheme()
   const { columns } = state.size
   const file = sanitize(formatPath(task.file, state.baseFolder))

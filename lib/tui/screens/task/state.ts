@@ -2,9 +2,11 @@ import type { Task } from '../../../course/track/task.ts'
 import type { TaskSections } from '../../../course/track/task-sections.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
-import type { TrackEntry } from '../../../render/print/track-text.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import type { TaskProgressSummary } from '../../kit/store/services.ts'
+import { createSlot } from '../../kit/store/slot.ts'
+import { type AppState, getScreen } from '../../kit/store/state.ts'
 import type { RunState } from '../run/state.ts'
 
 export const taskPages = ['Problem', 'Goal', 'Details'] as const
@@ -26,12 +28,18 @@ export type TaskState = {
   startingPoint?: Task | undefined
 }
 
-/** `hints` lists the revealed hint levels, oldest first. */
-export type TaskProgressSummary = Omit<TrackEntry, 'task'> & { attempts: number; hints: number[] }
-
 export type ProblemState =
   | { kind: 'loaded'; run: ProblemRun; viewer: RunViewerState }
   | { kind: 'error'; message: string }
+
+export const taskSlot = createSlot<TaskState>('task')
+
+/** For the screens that only a task can open, such as its result and its hints. */
+export function getOpenTask(state: AppState): TaskState {
+  const task = taskSlot.find(state)
+  if (task === undefined) throw new Error(`The ${getScreen(state).kind} screen is open without a task.`)
+  return task
+}
 
 type Layout = {
   size: { columns: number; rows: number }
@@ -46,10 +54,4 @@ export function isWide({ size, isScreenReader }: Layout): boolean {
 export function getAdjacentPage(page: TaskPage, layout: Layout, by: 1 | -1): TaskPage {
   if (isWide(layout)) return page === 'Details' ? 'Goal' : 'Details'
   return cycle(taskPages, page, by) ?? 'Goal'
-}
-
-/** For the result screen, which opens only once the task has a grading. */
-export function getGrading({ run, task }: TaskState): RunState {
-  if (run === undefined) throw new Error(`The result of ${task.number} is open without a grading.`)
-  return run
 }

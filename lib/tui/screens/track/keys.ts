@@ -1,18 +1,18 @@
+import { bind, type KeyBinding, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
 import {
-  bind,
-  type Intent,
-  type KeyBinding,
-  type Keymap,
-  unavailable,
-  unless,
-} from '../../kit/keys/keymap.ts'
-import { appKeys, bindSelection } from '../../kit/keys/shared-bindings.ts'
+  appKeys,
+  bindChallengeList,
+  bindPlayground,
+  bindSelection,
+  editDescription,
+} from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { bindEnding } from '../ending/keys.ts'
-import { openFanout } from '../fanout/state.ts'
+import { fanoutSlot, openFanout } from '../fanout/state.ts'
 import { bindLostWrite } from '../lww/keys.ts'
-import { bindChallengeList, bindPlayground, editDescription } from '../task/bindings.ts'
-import { getSelectedEntry, type TrackState } from './state.ts'
+import { getSelectedEntry, type TrackState, trackSlot } from './state.ts'
+
+const { send } = trackSlot
 
 export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
   const entry = getSelectedEntry(track)
@@ -25,17 +25,19 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
     'Open the task',
     'open',
   )
-  const clear = bind('back', 'track-search-end', 'Clear the search', 'clear search')
-  const selection = bindSelection('track-select')
+  const clear = bind('back', send({ kind: 'track-search-end' }), 'Clear the search', 'clear search')
+  const selection = bindSelection((by) => send({ kind: 'track-select', by }))
   if (track.searching)
     return {
-      bindings: [open, clear, ...selection, bind('erase', 'track-search-erase', 'Delete the last character')],
-      typed: (text) => ({ kind: 'track-search-type', text }),
+      bindings: [
+        open,
+        clear,
+        ...selection,
+        bind('erase', send({ kind: 'track-search-erase' }), 'Delete the last character'),
+      ],
+      typed: (text) => send({ kind: 'track-search-type', text }),
     }
-  const showFanout = (): Intent => ({
-    kind: 'push',
-    screen: state.closed.fanout ?? { kind: 'fanout', ...openFanout() },
-  })
+  const showFanout = () => fanoutSlot.push(fanoutSlot.findClosed(state) ?? openFanout())
   return {
     bindings: [
       open,
@@ -43,7 +45,7 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
       unless(
         !track.entries.some(({ status }) => status === 'passed') &&
           'Pass a task first. This compares your own programs.',
-        bindEnding(state),
+        bindEnding(track.entries),
       ),
       bind('compare', { kind: 'study', tab: 'comparisons' }, 'Compare designs', 'compare'),
       bind(
@@ -61,7 +63,7 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
           bind('edit', { kind: 'edit-task', task: selected }, editDescription, 'edit'),
         ),
       ),
-      bind('search', 'track-search', 'Search the tasks', 'search'),
+      bind('search', send({ kind: 'track-search' }), 'Search the tasks', 'search'),
       unless(track.query === '' && 'There is no search to clear.', { ...clear, label: 'clear' }),
       ...selection,
       ...appKeys,

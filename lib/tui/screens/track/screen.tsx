@@ -13,19 +13,22 @@ import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
 import { SearchField, SelectList } from '../../kit/components/select-list.tsx'
 import { Paragraph } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
 import { SessionContext } from '../../kit/hooks/use-session.ts'
 import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
 import { CheckList } from '../../kit/panes/task-checks.tsx'
-import type { ScreenProps } from '../../kit/store/state.ts'
-import { getSelectedEntry, listVisibleEntries, type TrackState } from './state.ts'
+import { getTrackKeymap } from './keys.ts'
+import { getSelectedEntry, listVisibleEntries, type TrackState, trackSlot } from './state.ts'
+
+export const trackScreen = defineScreen(trackSlot, { View: TrackScreen, getKeymap: getTrackKeymap })
 
 /** Fits the longest task title. */
 const listWidth = 74
 /** The pane's border and padding, and the pointer. */
 const listMargin = 5
 
-export function TrackScreen({ screen: track, state: { size, isScreenReader } }: ScreenProps<'track'>) {
+function TrackScreen({ screen: track, state: { size, isScreenReader } }: ScreenProps<TrackState>) {
   const theme = useTheme()
   const entry = getSelectedEntry(track)
   const isWide = size.columns >= 116 && !isScreenReader

@@ -1,5 +1,7 @@
 import type { Subtrack } from '../../../course/track/task.ts'
-import type { TrackEntry } from '../../../render/print/track-text.ts'
+import { excludeOptionalTasks, type TrackEntry } from '../../../render/print/track-text.ts'
+import { createSlot } from '../../kit/store/slot.ts'
+import type { AppState } from '../../kit/store/state.ts'
 
 export type TrackState = {
   subtracks: Subtrack[]
@@ -15,8 +17,13 @@ export type TrackAction =
   | { kind: 'track-select'; by: number }
   | { kind: 'track-search' | 'track-search-erase' | 'track-search-end' }
   | { kind: 'track-search-type'; text: string }
+  | { kind: 'track-task-opened'; number: string }
 
-export function reduceTrack(track: TrackState, action: TrackAction): TrackState {
+export const trackSlot = createSlot('track', reduceTrack)
+
+export const listTrackEntries = (state: AppState) => trackSlot.find(state)?.entries ?? []
+
+function reduceTrack(track: TrackState, action: TrackAction): TrackState {
   switch (action.kind) {
     case 'track-select':
       return select(track, action.by)
@@ -28,6 +35,10 @@ export function reduceTrack(track: TrackState, action: TrackAction): TrackState 
       return select({ ...track, query: [...track.query].slice(0, -1).join('') }, 0)
     case 'track-search-end':
       return { ...track, searching: false, query: '' }
+    case 'track-task-opened': {
+      const query = track.selected === action.number ? track.query : ''
+      return { ...track, selected: action.number, query, searching: false }
+    }
   }
 }
 
@@ -50,4 +61,18 @@ export function listVisibleEntries({ entries, query }: TrackState): TrackEntry[]
 
 export function getSelectedEntry(track: TrackState): TrackEntry | undefined {
   return listVisibleEntries(track).find(({ task }) => task.number === track.selected)
+}
+
+/** Selects the warm-up for a new user, and otherwise the first unfinished task. */
+export function openTrack(subtracks: Subtrack[], entries: TrackEntry[]): TrackState {
+  const isNewUser = entries.every(({ status }) => status === 'new')
+  const candidates = isNewUser ? entries : excludeOptionalTasks(entries)
+  const first = candidates.find(({ status }) => status !== 'passed') ?? candidates[0]
+  return {
+    subtracks,
+    entries,
+    selected: first?.task.number ?? '',
+    query: '',
+    searching: false,
+  }
 }

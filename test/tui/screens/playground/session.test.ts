@@ -6,14 +6,12 @@ import { createPlaygroundPlan } from '../../../../lib/playground/play/setup.ts'
 import { getClusterStatus } from '../../../../lib/render/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../../../lib/render/viewer/viewer-state.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
-import type { PlaygroundServices } from '../../../../lib/tui/kit/store/services.ts'
+import type {
+  PlaygroundServices,
+  PlaygroundSetup,
+} from '../../../../lib/tui/kit/store/playground-services.ts'
 import { getFaults } from '../../../../lib/tui/screens/playground/reduce.ts'
-import {
-  getClock,
-  isAtAbnormalEnd,
-  type PlaygroundSetup,
-  type PlayState,
-} from '../../../../lib/tui/screens/playground/state.ts'
+import { getClock, isAtAbnormalEnd, type PlayState } from '../../../../lib/tui/screens/playground/state.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import retry from '../../../../solutions/1-naive-broadcast/5-partition-healing/variants/batched-acks.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { CheckResult } from '../../../../lib/report/report.ts'
-import { failedChecks } from '../../../../lib/report/report.ts'
+import { type CheckResult, failedChecks } from '../../../../lib/report/report.ts'
 import { broadcast, floodTrace, ring } from '../../../render/flood.ts'
 import { brokenReport, passedReport, violatedReport } from '../../../render/reports.ts'
 import { gradeEvents } from '../../fakes.ts'

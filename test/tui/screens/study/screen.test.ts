@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
 import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
-import { findScreen } from '../../../../lib/tui/kit/store/state.ts'
+import { runSlot } from '../../../../lib/tui/screens/run/slot.ts'
 import { getStudyList } from '../../../../lib/tui/screens/study/state.ts'
 import { violatedReport } from '../../../render/reports.ts'
 import { gradeAs } from '../../fakes.ts'
@@ -92,7 +92,7 @@ describe('the mistakes', () => {
     await flushPromises()
     press('enter')
     await flushPromises()
-    expect(findScreen(session.state, 'run')?.example?.slug).toBe('no-dedup')
+    expect(runSlot.find(session.state)?.example?.slug).toBe('no-dedup')
     press('esc', 'esc')
     expect(inspect(session)).toMatchObject({ screen: 'result', task })
     expect(inspect(session).run).toBe(run)

@@ -1,5 +1,5 @@
 import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
-import type { StudyTexts } from '../../../../lib/tui/screens/study/items.ts'
+import type { StudyTexts } from '../../../../lib/tui/kit/store/services.ts'
 import { track } from '../../track.ts'
 
 const [task] = track.tasks

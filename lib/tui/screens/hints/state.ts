@@ -1,0 +1,5 @@
+import { createSlot } from '../../kit/store/slot.ts'
+
+export type HintsState = { level: number }
+
+export const hintsSlot = createSlot<HintsState>('hints')

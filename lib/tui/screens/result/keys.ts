@@ -1,0 +1,107 @@
+import { dirname, resolve } from 'node:path'
+import { bind, bindAction, type KeyBinding, type Keymap, keyIf, unless } from '../../kit/keys/keymap.ts'
+import { back, bindChallenge } from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { bindEnding } from '../ending/keys.ts'
+import { bindLostWrite } from '../lww/keys.ts'
+import { describeMissingViewer, getRunKeymap, hasPassed, type RunKeys } from '../run/keys.ts'
+import { sendToRun } from '../run/slot.ts'
+import { getActiveTab, getDebrief, getReport, type RunState } from '../run/state.ts'
+import { revealSolution } from '../solution/state.ts'
+import { bindEdit, bindGrade, bindHint, bindNextTask, bindWatch } from '../task/bindings.ts'
+import { getOpenTask, type TaskState } from '../task/state.ts'
+import { listTrackEntries } from '../track/state.ts'
+import { getGrading } from './state.ts'
+
+export function getResultKeymap(state: AppState): Keymap {
+  const task = getOpenTask(state)
+  const run = getGrading(task)
+  return getRunKeymap(run, state, {
+    file: task.file,
+    bindEdit: (latest, line) => bindEdit(getOpenTask(latest), latest, line),
+    overlayKeys: [
+      bindPlayFromHere(task, run),
+      bindNextTask(task, state),
+      bindEdit(task, state),
+      bindGrade(task),
+    ],
+    arrange: (keys) => listResultKeys(run, state, task, keys),
+  })
+}
+
+function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: RunKeys): KeyBinding[] {
+  const { switchTab, tabKeys, failure, seeking, showsResult } = keys
+  const tab = getActiveTab(run)
+  const isPassed = hasPassed(run)
+  const debrief = getDebrief(run)
+  const hasDemo = debrief?.findings.kind === 'measured' && debrief.findings.demo === 'lost-write'
+  const unlessRunning = run.outcome.kind === 'running' && 'The program is still being graded.'
+  const unlessPassed = !isPassed && 'Pass this task first.'
+  const comparison = keyIf(tab === 'Debrief', unless(unlessPassed, bindEnding(listTrackEntries(state))))
+  const solution = unless(
+    unlessPassed,
+    bindAction(revealSolution(task.task), 'Compare your program with the reference solution', 'solution'),
+  )
+  const cause = unless(
+    !getReport(run)?.mistakes.length && 'No known mistake was detected.',
+    bind('study', { kind: 'study', tab: 'mistakes' }, 'Read about the likely cause', 'study'),
+  )
+  const question = bind(
+    'study',
+    { kind: 'study', tab: 'interview' },
+    'Answer an interview question',
+    'question',
+  )
+  const rerun = unless(
+    !run.rerun?.isChangedRerun && 'No failing run has changed since the last grading.',
+    bindAction(
+      sendToRun({ kind: 'show-rerun' }),
+      'Show the rerun: how your edit changed the failing run',
+      'rerun',
+    ),
+  )
+  const fixing = [bindEdit(task, state, findShownLine(run, task)), bindHint(task)]
+  const primary = isPassed ? [bindNextTask(task, state), solution] : [...fixing, keyIf(showsResult, cause)]
+  // An 80-column footer must have room for the tab's own keys, and for the key that switches tabs.
+  const hasEvents = tab === 'Why' && run.why !== undefined
+  const leading = primary.slice(0, hasEvents ? 2 : showsResult ? primary.length : 1)
+  return [
+    ...(debrief?.completesTrack ? [comparison] : []),
+    ...(hasEvents ? tabKeys : []),
+    ...leading,
+    ...(debrief?.challenge ? [keyIf(tab === 'Debrief', bindChallenge(task.task))] : []),
+    switchTab,
+    ...(showsResult ? [rerun, failure, ...(hasEvents ? [] : tabKeys)] : [...tabKeys, rerun, failure]),
+    back,
+    ...primary.slice(leading.length),
+    keyIf(tab === 'Debrief', unless(unlessRunning, question)),
+    ...(hasDemo ? [keyIf(tab === 'Debrief', bindLostWrite(state))] : []),
+    ...(debrief?.completesTrack ? [] : [comparison]),
+    ...(isPassed ? fixing : [solution]),
+    bindGrade(task),
+    keyIf(!(hasDemo || debrief?.challenge) || tab !== 'Debrief', bindPlayFromHere(task, run)),
+    unless(unlessRunning, bindAction({ kind: 'study', tab: 'concepts' }, "Look up this task's concepts")),
+    bindWatch(task),
+    ...seeking,
+  ]
+}
+
+/** The top-ranked line of the code that Why shows. */
+function findShownLine(run: RunState, { file }: TaskState) {
+  const code = getActiveTab(run) === 'Why' ? run.why?.explanation.events[run.why.selected]?.code : undefined
+  const line = code?.lines.find(({ rank }) => rank === 0)
+  return line && { file: resolve(dirname(file), line.file), line: line.line }
+}
+
+function bindPlayFromHere({ task }: TaskState, run: RunState): KeyBinding {
+  const point = run.viewer && { trace: run.viewer.network.trace, at: run.viewer.at }
+  return unless(
+    describeMissingViewer(run),
+    bind(
+      'playground',
+      { kind: 'playground', task, run: point },
+      'Open this run in the playground, at this time',
+      'playground',
+    ),
+  )
+}

@@ -1,0 +1,27 @@
+import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
+import { replaceScreen, type StackChange } from '../../kit/store/reduce.ts'
+import { createSlot } from '../../kit/store/slot.ts'
+import type { AppState, ScreenState } from '../../kit/store/state.ts'
+import { type RunAction, reduceRun } from './reduce.ts'
+import type { RunState } from './state.ts'
+
+/** A run of a program that isn't the task's own: its problem, a mistake's example, a repair or a Maelstrom test. */
+export type RunScreenState = { run: RunState; title: string; example?: KnownMistake; isWatching?: boolean }
+
+export const runSlot = createSlot<RunScreenState>('run')
+
+/** Any screen can own a run, by keeping it in a field of this name. */
+const ownsRun = (screen: ScreenState): screen is ScreenState & { run: RunState | undefined } =>
+  'run' in screen
+
+/** The run on display or, under another screen, the one that was on display last. */
+export const getRun = ({ stack }: AppState) => stack.findLast(ownsRun)?.run
+
+/** Changes the run that `getRun` returns. */
+export const sendToRun = (action: RunAction): StackChange => ({
+  kind: action.kind,
+  apply(state) {
+    const owner = state.stack.findLast(ownsRun)
+    return owner?.run ? replaceScreen(state, owner, { ...owner, run: reduceRun(owner.run, action) }) : state
+  },
+})
