@@ -89,17 +89,20 @@ function findCycles<Edge extends { from: string; to: string }>(edges: Edge[]): E
   return inner.length === edges.length ? edges : findCycles(inner)
 }
 
-it('no files import each other', () => {
-  expect(findCycles(imports)).toEqual([])
-})
-
-it('no folders import each other, not even a folder and its parent', () => {
-  const edges = withinLib.map(({ from, to }) => ({
-    from: path.posix.dirname(from),
-    to: path.posix.dirname(to),
+/** The two siblings that an import connects. A folder includes its subfolders, and its own files count as one more, `*`. */
+function toSiblings({ from, to }: { from: string; to: string }) {
+  const split = (file: string) => file.split('/').toSpliced(-1, 0, '*')
+  const [source, target] = [split(from), split(to)]
+  const depth = source.findIndex((name, index) => name !== target[index]) + 1
+  return {
+    from: source.slice(0, depth).join('/'),
+    to: target.slice(0, depth).join('/'),
     because: `${from} imports ${to}`,
-  }))
-  expect(findCycles(edges.filter(({ from, to }) => from !== to)).map(({ because }) => because)).toEqual([])
+  }
+}
+
+it('no sibling files or subtrees import each other, at any depth', () => {
+  expect(findCycles(imports.map(toSiblings)).map(({ because }) => because)).toEqual([])
 })
 
 it("code that only one task uses is in that task's folder", () => {
