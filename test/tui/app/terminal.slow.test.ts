@@ -21,8 +21,8 @@ const isIntact = (frame: Frame) => fitsWindow(frame, /^(Gossip Workbench|The los
 it.each(sizes)('every frame of a tour of the screens fits $columns by $rows', async (size) => {
   const terminal = await start('violated', { size })
   await terminal.pressAndWait('l', 'Step 1/13')
-  await terminal.pressAndWait(right.repeat(7), 'n1 drops milk')
-  await terminal.pressAndWait(':skew 250\r', /250 ms.*n1 keeps milk,/s)
+  await terminal.pressAndWait(right.repeat(7), 'eggs and milk lost')
+  await terminal.pressAndWait(':skew 250\r', /250 ms.*n1 has eggs milk \(/s)
   await terminal.pressAndWait(end, 'Step 13/13')
   await terminal.pressAndWait(esc, 'Gossip Workbench')
 
