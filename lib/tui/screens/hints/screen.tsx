@@ -4,20 +4,30 @@ import type { Hint } from '../../../course/track/task-text.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import { formatStepTime } from '../../../report/failure-details.ts'
 import type { CheckResult } from '../../../report/report.ts'
-import { ScrollMarkdown } from '../../terminal/components/markdown.tsx'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { ScrollView } from '../../terminal/components/scroll-view.tsx'
-import { SelectList } from '../../terminal/components/select-list.tsx'
-import { Field } from '../../terminal/components/text.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import { CheckList } from '../../terminal/panes/task-checks.tsx'
-import { getOpenTask, type ScreenProps } from '../../terminal/state/app.ts'
-import { getReport } from '../result/state/run.ts'
-import { listFailedChecks } from '../result/state/run-failures.ts'
-import { listHints } from './state/hints.ts'
+import { ScrollMarkdown } from '../../kit/components/markdown.tsx'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollView } from '../../kit/components/scroll-view.tsx'
+import { SelectList } from '../../kit/components/select-list.tsx'
+import { Field } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { CheckList } from '../../kit/panes/task-checks.tsx'
+import { listFailedChecks } from '../run/failures.ts'
+import { getReport } from '../run/state.ts'
+import { listHints } from '../task/hints.ts'
+import { getOpenTask } from '../task/state.ts'
+import { showHint } from './effects.ts'
+import { getHintKeymap } from './keys.ts'
+import { type HintsState, hintsSlot } from './state.ts'
 
-export function HintsScreen({ screen, state }: ScreenProps<'hints'>) {
+export const hintsScreen = defineScreen(hintsSlot, {
+  View: HintsScreen,
+  getKeymap: getHintKeymap,
+  opensOn: { hint: showHint },
+})
+
+function HintsScreen({ screen, state }: ScreenProps<HintsState>) {
   const { paint } = useTheme()
   const { size } = state
   const task = getOpenTask(state)

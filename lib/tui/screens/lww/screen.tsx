@@ -10,20 +10,28 @@ import { renderReplicas } from '../../../render/lww/replicas.ts'
 import { describeRaceStep } from '../../../render/lww/steps.ts'
 import { renderRaceResult } from '../../../render/lww/summary.ts'
 import { renderRaceTimeline } from '../../../render/lww/timeline.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Plot } from '../../terminal/components/plot.tsx'
-import { Screen, StatusLine } from '../../terminal/components/screen.tsx'
-import { ScrollText, ScrollView } from '../../terminal/components/scroll-view.tsx'
-import { Table } from '../../terminal/components/text.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
-import type { ScreenProps } from '../../terminal/state/app.ts'
-import { isLoading, type LoadedRace } from './state/lww.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Plot } from '../../kit/components/plot.tsx'
+import { Screen, StatusLine } from '../../kit/components/screen.tsx'
+import { ScrollText, ScrollView } from '../../kit/components/scroll-view.tsx'
+import { Table } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
+import { createRaceLoader, createRaceTicker } from './effects.ts'
+import { getLwwKeymap } from './keys.ts'
+import { isLoading, type LoadedRace, type LwwState, lwwSlot } from './state.ts'
+
+export const lwwScreen = defineScreen(lwwSlot, {
+  View: LwwScreen,
+  getKeymap: getLwwKeymap,
+  effects: [createRaceTicker, createRaceLoader],
+})
 
 type StepProps = { race: LoadedRace; stepIndex: number }
 
 /** Steps through the same concurrent writes under last writer wins and version vectors. */
-export function LwwScreen({ screen: lww }: ScreenProps<'lww'>) {
+function LwwScreen({ screen: lww }: ScreenProps<LwwState>) {
   const { paint, symbols } = useTheme()
   const { columns } = useWindowSize()
   const { config, race, error, stepIndex } = lww

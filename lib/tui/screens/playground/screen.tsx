@@ -2,26 +2,36 @@ import { Box, Text } from 'ink'
 import { formatExactTime } from '../../../common/format.ts'
 import { measureWidth } from '../../../render/format/text.ts'
 import { buildTimeline } from '../../../render/viewer/timeline.ts'
-import { Footer } from '../../terminal/components/footer.tsx'
-import { Screen, StatusLine, Tabs } from '../../terminal/components/screen.tsx'
-import { type Theme, useTheme } from '../../terminal/hooks/use-theme.ts'
-import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
-import { listOffered } from '../../terminal/keys/keymap.ts'
-import { TimeAxis } from '../../terminal/panes/playback-bar.tsx'
-import type { ScreenProps } from '../../terminal/state/app.ts'
+import { Footer } from '../../kit/components/footer.tsx'
+import { Screen, StatusLine, Tabs } from '../../kit/components/screen.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
+import { listOffered } from '../../kit/keys/keymap.ts'
+import { TimeAxis } from '../../kit/panes/playback-bar.tsx'
 import { ChallengeBrief, ChallengeLog, formatChallengeTitle, formatScore } from './challenge.tsx'
+import { getShownViewer } from './challenge-state.ts'
+import { createPlayDriver, createWinRecorders, loadChallenge, loadPlayground } from './effects.ts'
 import { getPlayKeymap } from './keys.ts'
 import { ErrorPane, Feedback } from './messages.tsx'
 import { RecentActions, TabPanes } from './panes.tsx'
 import { PickerPane } from './picker-pane.tsx'
-import { getClock, getVerdict, hasError, isClockRunning, listPlayTabs, type PlayState } from './state/play.ts'
-import { getShownViewer } from './state/play-challenge.ts'
+import { playSlot } from './reduce.ts'
+import { getClock, getVerdict, hasError, isClockRunning, listPlayTabs, type PlayState } from './state.ts'
 import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.ts'
+
+export const playScreen = defineScreen(playSlot, {
+  View: PlayScreen,
+  getKeymap: getPlayKeymap,
+  effects: [createPlayDriver, createWinRecorders],
+  opensOn: { playground: loadPlayground, challenge: loadChallenge },
+  suspendsGrading: true,
+})
 
 const minRowsForHistory = 22
 const minRoomyChallengeRows = 32
 
-export function PlayScreen({ screen: play, state }: ScreenProps<'play'>) {
+function PlayScreen({ screen: play, state }: ScreenProps<PlayState>) {
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
   const { isScreenReader } = state

@@ -1,14 +1,24 @@
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { formatPath, wrap } from '../../../render/format/text.ts'
 import { renderRepair } from '../../../render/print/repair-text.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { ScrollText } from '../../terminal/components/scroll-view.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import type { ScreenProps } from '../../terminal/state/app.ts'
-import { isChecking } from './state/repair.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { createRepairEffects, loadRepair } from './effects.ts'
+import { getRepairKeymap } from './keys.ts'
+import { isChecking, type RepairState, repairSlot } from './state.ts'
 
-export function RepairScreen({ screen, state }: ScreenProps<'repair'>) {
+export const repairScreen = defineScreen(repairSlot, {
+  View: RepairScreen,
+  getKeymap: getRepairKeymap,
+  effects: [createRepairEffects],
+  opensOn: { repair: loadRepair },
+  suspendsGrading: true,
+})
+
+function RepairScreen({ screen, state }: ScreenProps<RepairState>) {
   const { paint, symbols } = useTheme()
   const { repair, result, error } = screen
   const { task, spec, file } = repair

@@ -2,12 +2,21 @@ import { Box } from 'ink'
 import { useCallback } from 'react'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { hardWrap, sanitize } from '../../../render/format/text.ts'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { ScrollText } from '../../terminal/components/scroll-view.tsx'
-import { getOpenTask, type ScreenProps } from '../../terminal/state/app.ts'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import type { SolutionSources } from '../../kit/store/services.ts'
+import { getOpenTask } from '../task/state.ts'
+import { getSolutionKeymap } from './keys.ts'
+import { solutionSlot } from './state.ts'
 
-export function SolutionScreen({ screen: { sources }, state }: ScreenProps<'solution'>) {
+export const solutionScreen = defineScreen(solutionSlot, {
+  View: SolutionScreen,
+  getKeymap: (_, state) => getSolutionKeymap(getOpenTask(state), state),
+})
+
+function SolutionScreen({ screen: sources, state }: ScreenProps<SolutionSources>) {
   const { number, title } = getOpenTask(state).task
   const isSplit = state.size.columns >= 120 && !state.isScreenReader
   return (

@@ -9,11 +9,13 @@ import { scrollBlocks } from '../../../render/pictures/explanation/explanation.t
 import { renderCallListing } from '../../../render/pictures/explanation/listing.ts'
 import { renderRule, toOneLine } from '../../../render/pictures/explanation/row.ts'
 import { renderTimeline } from '../../../render/pictures/explanation/timeline.ts'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { ScrollText } from '../../terminal/components/scroll-view.tsx'
-import { Lines } from '../../terminal/components/text.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import type { ScreenProps } from '../../terminal/state/app.ts'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { Lines } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { createStepperLoader } from './effects.ts'
+import { getStepperKeymap } from './keys.ts'
 import {
   getCalls,
   getFocusLine,
@@ -21,10 +23,17 @@ import {
   listNames,
   messageName,
   type StepperState,
-} from './state/stepper.ts'
+  stepperSlot,
+} from './state.ts'
+
+export const stepperScreen = defineScreen(stepperSlot, {
+  View: StepperScreen,
+  getKeymap: getStepperKeymap,
+  effects: [createStepperLoader],
+})
 
 /** Every event of a run, with the selected one's code and variables. */
-export function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: ScreenProps<'stepper'>) {
+function StepperScreen({ screen: stepper, state: { size, isScreenReader } }: ScreenProps<StepperState>) {
   const theme = useTheme()
   const { entries, index, source, code, variable } = stepper
   const style = useMemo(() => ({ ...theme, width: size.columns }), [theme, size.columns])

@@ -13,18 +13,27 @@ import {
 import { findClearestMoment } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { Report } from '../../../report/report.ts'
-import { Markdown, ScrollMarkdown, useMarkdownLines } from '../../terminal/components/markdown.tsx'
-import { Pane } from '../../terminal/components/pane.tsx'
-import { Plot } from '../../terminal/components/plot.tsx'
-import { Screen } from '../../terminal/components/screen.tsx'
-import { ScrollView } from '../../terminal/components/scroll-view.tsx'
-import { Lines, Paragraph } from '../../terminal/components/text.tsx'
-import { useTheme } from '../../terminal/hooks/use-theme.ts'
-import { useWindowSize } from '../../terminal/hooks/use-window-size.ts'
-import { CheckList, summarizeChecks } from '../../terminal/panes/task-checks.tsx'
-import type { ScreenProps } from '../../terminal/state/app.ts'
-import { getReport } from '../result/state/run.ts'
-import { isWide, type TaskState, taskPages } from './state/task.ts'
+import { Markdown, ScrollMarkdown, useMarkdownLines } from '../../kit/components/markdown.tsx'
+import { Pane } from '../../kit/components/pane.tsx'
+import { Plot } from '../../kit/components/plot.tsx'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollView } from '../../kit/components/scroll-view.tsx'
+import { Lines, Paragraph } from '../../kit/components/text.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
+import { CheckList, summarizeChecks } from '../../kit/panes/task-checks.tsx'
+import { getReport } from '../run/state.ts'
+import { createProblemLoader, openTask } from './effects.ts'
+import { getTaskKeymap } from './keys.ts'
+import { isWide, type TaskState, taskPages, taskSlot } from './state.ts'
+
+export const taskScreen = defineScreen(taskSlot, {
+  View: TaskScreen,
+  getKeymap: getTaskKeymap,
+  effects: [createProblemLoader],
+  opensOn: { 'open-task': openTask },
+})
 
 type PageProps = { task: TaskState; report: Report | undefined; fileLabel: string; columns: number }
 
@@ -35,7 +44,7 @@ const goalFrameRows = 4
 /** A pane's border and padding. */
 const paneFrame = 4
 
-export function TaskScreen({ screen: task, state }: ScreenProps<'task'>) {
+function TaskScreen({ screen: task, state }: ScreenProps<TaskState>) {
   const { paint, symbols } = useTheme()
   const { columns } = state.size
   const file = sanitize(formatPath(task.file, state.baseFolder))

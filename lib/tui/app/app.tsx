@@ -1,0 +1,43 @@
+import { Box, Text } from 'ink'
+import { Footer } from '../kit/components/footer.tsx'
+import { useKeys } from '../kit/hooks/use-keys.ts'
+import { SessionContext, useSessionState } from '../kit/hooks/use-session.ts'
+import { type Theme, ThemeContext } from '../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../kit/hooks/use-window-size.ts'
+import { listOffered } from '../kit/keys/keymap.ts'
+import { getKeymap, showScreen } from './screens.ts'
+import type { TuiSession } from './session.ts'
+
+const minSize = { columns: 40, rows: 12 }
+
+export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
+  const state = useSessionState(session)
+  const { columns, rows } = useWindowSize()
+  useKeys(session.press, session.paste)
+  return (
+    <SessionContext value={session}>
+      <ThemeContext value={theme}>
+        {/* Ink clears the whole terminal for every frame that is as tall as the window. */}
+        <Box flexDirection="column" height={Math.max(1, rows - 1)}>
+          {columns < minSize.columns || rows < minSize.rows ? (
+            // A resize clears the screen and Ink skips unchanged frames, so the text must depend on the size.
+            <Text>
+              This window is too small ({columns}x{rows}). The workbench needs {minSize.columns} columns and{' '}
+              {minSize.rows} rows.
+            </Text>
+          ) : (
+            <>
+              {showScreen(state).view}
+              {state.notice !== '' && (
+                <Box flexShrink={0} paddingX={1}>
+                  <Text>{theme.paint('warn', state.notice)}</Text>
+                </Box>
+              )}
+              <Footer bindings={listOffered(getKeymap(state))} />
+            </>
+          )}
+        </Box>
+      </ThemeContext>
+    </SessionContext>
+  )
+}

@@ -1,0 +1,111 @@
+import type { Task } from '../../../course/track/task.ts'
+import type { Symbols } from '../../../render/format/symbols.ts'
+import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { AppAction } from '../store/reduce.ts'
+import type { StudyTexts } from '../store/services.ts'
+import type { AppStore, ScrollCommand } from '../store/store.ts'
+import { type KeyMeaning, type KeyName, keyTable } from './key-table.ts'
+
+export type Intent = AppAction | ServiceCall | SessionCommand | ScreenRequest
+
+/** A screen's own command, for work that a reducer can't do. */
+type ServiceCall = { kind: string; perform(store: AppStore): unknown }
+
+/** A command carries everything that it acts on, so the session has no precondition of its own that could fail. */
+type SessionCommand =
+  | ScrollCommand
+  | { kind: 'back' | 'quit' }
+  | { kind: 'edit-task' | 'grade'; task: Task }
+  | { kind: 'edit'; file: string; line?: number | undefined }
+  | { kind: 'example'; mistake: KnownMistake }
+  /** Closes the action list first. */
+  | { kind: 'run-action'; binding: KeyBinding }
+
+/** Navigation has loops, and imports can't. A screen that can't import its destination sends one of these, like a link. */
+export type ScreenRequest =
+  | { kind: 'help' | 'actions' | 'last-result' }
+  | { kind: 'open-task'; task: Task }
+  | { kind: 'hint'; level: number; reveals: boolean }
+  /** If a task is open, shows only the material about it. */
+  | { kind: 'study'; tab: keyof StudyTexts }
+  | { kind: 'playground'; task: Task; run?: { trace: Trace; at: number } | undefined }
+  | { kind: 'challenge'; task: Task; slug?: string | undefined; ownFile?: string | undefined }
+  /** Selects the task's first challenge, if it has one. */
+  | { kind: 'challenge-list'; task: Task | undefined }
+  | { kind: 'repair'; task: Task; slug: string }
+
+/** One row of a screen's keymap. The footer, the help, the action list and the key handler all read these rows. */
+export type KeyBinding = {
+  /** A binding without a meaning has no key, and is reached through the action list. */
+  meaning?: KeyMeaning | undefined
+  /** A short name. The footer shows it, and typing it in the action list selects this binding. */
+  label?: string | undefined
+  /** Where the label appears. Defaults to the footer. */
+  place?: 'above-footer' | 'hidden'
+  /** The row in the action list, without a final period. */
+  description?: string
+  /** Use a function if the intent depends on which key was pressed. */
+  intent: Intent | ((key: KeyName) => Intent)
+  /** An unavailable binding leaves the footer. Its intent is a notice that gives the reason. */
+  isUnavailable?: boolean
+}
+
+/** `typed` handles unbound characters, for text fields. */
+export type Keymap = { bindings: KeyBinding[]; typed?(character: string): Intent }
+
+type IntentSpec = 'back' | 'quit' | KeyBinding['intent'] | Unavailable
+type Unavailable = { kind: 'unavailable'; reason: string }
+
+/** Takes the place of an intent that can't be carried out now. An empty reason shows no notice. */
+export const unavailable = (reason: string): Unavailable => ({ kind: 'unavailable', reason })
+
+export function bind(meaning: KeyMeaning, spec: IntentSpec, description: string, label?: string): KeyBinding {
+  return { ...bindAction(spec, description, label), meaning }
+}
+
+/** Adds a row to the action list, without a key. */
+export function bindAction(spec: IntentSpec, description: string, label?: string): KeyBinding {
+  if (typeof spec === 'string') return { intent: { kind: spec }, description, label }
+  if (typeof spec === 'function' || !('reason' in spec)) return { intent: spec, description, label }
+  return { intent: { kind: 'notice', text: spec.reason }, isUnavailable: true, description, label }
+}
+
+/** Binds a pair of keys to a step backward and a step forward. `toIntent` gets -1 or 1. */
+export function bindPair(
+  meaning: 'tab' | 'move' | 'step' | 'page' | 'ends',
+  toIntent: (by: 1 | -1) => Intent,
+  label?: string,
+): KeyBinding {
+  return { meaning, intent: (key) => toIntent(key === keyTable[meaning].keys[0] ? -1 : 1), label }
+}
+
+/** Makes a binding unavailable if there's a reason. */
+export function unless(reason: string | false | undefined, binding: KeyBinding): KeyBinding {
+  if (reason === false || reason === undefined) return binding
+  return { ...binding, intent: { kind: 'notice', text: reason }, isUnavailable: true }
+}
+
+export const hide = (binding: KeyBinding): KeyBinding => ({ ...binding, place: 'hidden' })
+
+export const withoutKey = (binding: KeyBinding): KeyBinding => hide({ ...binding, meaning: undefined })
+
+export const keyIf = (hasKey: boolean, binding: KeyBinding) => (hasKey ? binding : withoutKey(binding))
+
+export const getKeys = ({ meaning }: KeyBinding): KeyName[] => (meaning ? keyTable[meaning].keys : [])
+
+export function findBinding({ bindings }: Keymap, key: KeyName): KeyBinding | undefined {
+  return bindings.find((binding) => getKeys(binding).includes(key))
+}
+
+/** The bindings that the footer, or the row above it, offers. */
+export function listOffered({ bindings }: Keymap, place?: 'above-footer'): KeyBinding[] {
+  return bindings.filter((binding) => binding.label && binding.place === place && !binding.isUnavailable)
+}
+
+const keyLabels = { 'page-up': 'PgUp', 'page-down': 'PgDn', home: 'Home', end: 'End' }
+
+export function formatKeys(keys: KeyName[], { arrows }: Symbols): string {
+  const names: Record<KeyName, string> = { ...arrows, ...keyLabels }
+  return keys.map((key) => (Object.hasOwn(names, key) ? names[key] : key)).join(' ')
+}

@@ -1,0 +1,123 @@
+import type { Concept } from '../../../course/study/concepts.ts'
+import type { InterviewQuestion } from '../../../course/study/interview.ts'
+import type { Prerequisite } from '../../../course/study/prerequisites.ts'
+import type { ReadingItem } from '../../../course/study/reading.ts'
+import type { Track } from '../../../course/track/load.ts'
+import type { Task } from '../../../course/track/task.ts'
+import type { TaskSections } from '../../../course/track/task-sections.ts'
+import type { Hint } from '../../../course/track/task-text.ts'
+import type { Comparison, ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
+import type { FanoutQuery, FanoutResults } from '../../../demos/fanout/calculate.ts'
+import type { RaceConfig } from '../../../demos/lww/config.ts'
+import type { LwwDemo } from '../../../demos/lww/demo.ts'
+import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
+import type { ListedChallenge } from '../../../playground/challenges/list.ts'
+import type { Repair } from '../../../playground/repair/open-repair.ts'
+import type { Ending } from '../../../render/print/ending-text.ts'
+import type { TrackEntry } from '../../../render/print/track-text.ts'
+import type { GradeEvent } from '../../../report/grade-event.ts'
+import type { Report } from '../../../report/report.ts'
+import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
+import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { RepairResult } from '../../../submission/check-repair.ts'
+import type { SavedResult } from '../../../submission/load-runs.ts'
+import type { PlaygroundServices } from './playground-services.ts'
+
+/** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
+export type TuiServices = {
+  track: Track
+  getProgress(task: Task): TaskProgressSummary
+  readTask(task: Task): TaskSections
+  /** Runs the task's problem, on the learner's earlier program where possible. */
+  runProblem(task: Task): Promise<ProblemRun>
+  calculateFanout(query: FanoutQuery, signal: AbortSignal): Promise<FanoutResults>
+  readHints(task: Task): Hint[]
+  studyTexts(): Promise<StudyTexts>
+  /** Runs the lost write demo on the reference stores. */
+  race(config: RaceConfig): Promise<LwwDemo>
+  /** The learner's file, as an absolute path. */
+  getFile(task: Task): string
+  /** While the task's file is untouched, an earlier task whose code the learner could start from. */
+  findStartingPoint(task: Task): Task | undefined
+  /** Replaces the task's file with a copy of the learner's code for `from`. */
+  startFrom(task: Task, from: Task): void
+  /** The folder that paths are shown relative to. */
+  base: string
+  /** Settles soon after `signal` aborts. `shrinkSignal` only stops shrinking. `rerunPlan` runs before the other plans. */
+  grade(
+    task: Task,
+    onEvent: (event: GradeEvent) => void,
+    signal: AbortSignal,
+    shrinkSignal?: AbortSignal,
+    rerunPlan?: Plan,
+  ): Promise<Report>
+  /** Like `grade`, for a mistake's example program. It saves nothing. */
+  gradeExample(
+    mistake: KnownMistake,
+    onEvent: (event: GradeEvent) => void,
+    signal: AbortSignal,
+    shrinkSignal: AbortSignal,
+  ): Promise<Report>
+  /** Rejects soon after `signal` aborts. */
+  runComparison(
+    comparison: Comparison,
+    signal: AbortSignal,
+    onProgress: (progress: ComparisonProgress) => void,
+  ): Promise<ComparisonResult>
+  /** Runs all of the learner's broadcasts and CRDTs, and sums up their progress. Rejects soon after `signal` aborts. */
+  compare(signal: AbortSignal, onProgress: (progress: ComparisonProgress) => void): Promise<Ending>
+  /** Repeats a run of the program in `file` with instrumentation, or only its first `maxEvents` events. */
+  recordCode(file: string, trace: Trace, maxEvents?: number): Promise<CodeRecording>
+  /** Returns the learner's code and the model solution, and records that the solution was viewed. */
+  revealSolution(task: Task): SolutionSources
+  /** The task's saved result, which may come from another terminal. */
+  lastResult(task: Pick<Task, 'number'>): SavedResult | undefined
+  /** Resolves to undefined unless the run is the one that the saved report describes. */
+  reproduceRun(result: SavedResult): Promise<Trace | undefined>
+  /** Whether the program is unchanged since it was graded. */
+  isCurrent(report: Report): Promise<boolean>
+  /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */
+  watchRecord(onChange: () => void): () => void
+  recordHint(task: Task, level: number): void | Promise<void>
+  /** Watches a program and its imports. Returns a function that stops watching. */
+  watch(file: string, onChange: () => void): () => void
+  /** Explains why no editor is available, if none is. */
+  editorError: string | undefined
+  /** Resolves when the editor exits, to whether the file changed. */
+  openEditor(file: string, line?: number): Promise<boolean>
+  listChallenges(): Promise<ListedChallenge[]>
+  /** Makes the learner's copy of a challenge's program if it's missing. */
+  openRepair(task: Task, slug: string): Promise<Repair>
+  /** Records the outcome. Rejects soon after `signal` aborts. */
+  checkRepair(
+    repair: Repair,
+    signal: AbortSignal,
+    onProgress: (result: RepairResult) => void,
+  ): Promise<RepairResult>
+  playground: PlaygroundServices
+  clock: TuiClock
+}
+
+/** Monotonic real time, in milliseconds. */
+export type TuiClock = {
+  now(): number
+  /** Calls `run` every `ms`, until the returned function is called. */
+  every(ms: number, run: () => void): () => void
+}
+
+/** `hints` lists the revealed hint levels, oldest first. */
+export type TaskProgressSummary = Omit<TrackEntry, 'task'> & { attempts: number; hints: number[] }
+
+export type SolutionSources = { own: string; model: string }
+
+export type StudyTexts = {
+  interview: InterviewQuestion[]
+  mistakes: KnownMistake[]
+  concepts: Concept[]
+  comparisons: Comparison[]
+  reading: ReadingItem[]
+  /** The entry with `order` is the task dependency graph. */
+  prerequisites: (Prerequisite | { order: readonly Task[] })[]
+}

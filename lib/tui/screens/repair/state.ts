@@ -1,0 +1,24 @@
+import type { Repair } from '../../../playground/repair/open-repair.ts'
+import type { RepairResult } from '../../../submission/check-repair.ts'
+import { createSlot } from '../../kit/store/slot.ts'
+
+export type RepairState = {
+  repair: Repair
+  /** Each new value starts a check of the file. */
+  revision: number
+  result?: RepairResult | undefined
+  /** Why the check couldn't finish. */
+  error?: string | undefined
+}
+
+export const repairSlot = createSlot<RepairState>('repair')
+
+export const recheck = repairSlot.update(({ revision }) => ({
+  revision: revision + 1,
+  result: undefined,
+  error: undefined,
+}))
+
+export function isChecking({ result, error }: RepairState): boolean {
+  return error === undefined && result?.kind !== 'build-error' && result?.search === undefined
+}

@@ -1,0 +1,247 @@
+import { hasRounds } from '../../../analysis/propagation/gossip-rounds.ts'
+import { hasReplicaState } from '../../../analysis/propagation/network-view.ts'
+import { hasItemRows } from '../../../analysis/table/build-frame.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import {
+  bind,
+  bindAction,
+  bindPair,
+  hide,
+  type KeyBinding,
+  type Keymap,
+  keyIf,
+  unless,
+} from '../../kit/keys/keymap.ts'
+import {
+  appKeys,
+  back,
+  playbackDisabledReason,
+  scrolling,
+  scrollPages,
+  scrollRows,
+} from '../../kit/keys/shared-bindings.ts'
+import { toRun } from '../../kit/panes/to-run.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { openStepper, type StepperState, stepperSlot } from '../stepper/state.ts'
+import { listRunsToExplain } from './failures.ts'
+import { showsGrading } from './preview.ts'
+import { runSlot, sendToRun } from './slot.ts'
+import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from './state.ts'
+
+/** The bindings that every run has. `showsResult` is false on the tabs that play the run. */
+export type RunKeys = {
+  switchTab: KeyBinding
+  tabKeys: KeyBinding[]
+  failure: KeyBinding
+  seeking: KeyBinding[]
+  showsResult: boolean
+}
+
+/** What a grading of the learner's own program adds to a run's keys. */
+type OwnKeys = Pick<StepperState, 'file' | 'bindEdit'> & {
+  overlayKeys: KeyBinding[]
+  arrange(keys: RunKeys): KeyBinding[]
+}
+
+export const hasPassed = (run: RunState | undefined) => getReport(run)?.verdict === 'passed'
+
+/** Bindings are in footer order. */
+export function getRunKeymap(run: RunState, state: AppState, own?: OwnKeys): Keymap {
+  const bindings = run.overlay
+    ? [closeOverlay, stepClock, ...(own?.overlayKeys ?? []), ...scrolling]
+    : listRunKeys(run, state, own)
+  if (!showsGrading(run)) return { bindings: [...bindings, ...appKeys] }
+  const label = run.viewer?.focus
+    ? 'see why'
+    : run.outcome.kind === 'running'
+      ? 'look at a run'
+      : 'see the result'
+  const skip = unless(
+    describeMissingViewer(run),
+    bind('open', sendToRun({ kind: 'skip-preview' }), 'Skip the playback', label),
+  )
+  // The other keys still work, but they act on a screen that isn't visible yet.
+  const hidden = bindings
+    .filter(({ meaning }) => meaning !== 'open' && meaning !== 'ends')
+    .map((binding) =>
+      binding === back && run.outcome.kind === 'running' ? { ...back, label: 'stop' } : hide(binding),
+    )
+  return { bindings: [skip, ...hidden, ...appKeys] }
+}
+
+const stepClock = bindPair('step', (by) => sendToRun({ kind: 'step', by }), 'step')
+const closeOverlay = bind(
+  'back',
+  sendToRun({ kind: 'run-overlay', overlay: undefined }),
+  'Return to the run',
+  'close',
+)
+
+function listRunKeys(run: RunState, state: AppState, own?: OwnKeys): KeyBinding[] {
+  const tab = getActiveTab(run)
+  const withViewer = (binding: KeyBinding) => unless(describeMissingViewer(run), binding)
+  const switchTab = withViewer(
+    unless(
+      listTabs(run).length === 1 && 'This run has no other view.',
+      bindPair('tab', (by) => sendToRun({ kind: 'cycle-tab', by }), 'view'),
+    ),
+  )
+  const tabKeys = run.viewer ? listTabKeys(run, run.viewer, state, own) : scrolling
+  // The debrief doesn't show a run.
+  const seeking = tab === 'Debrief' ? [] : listSeekActions(run).map(withViewer)
+  if (isProblemRun(run)) return [back, switchTab, ...tabKeys, ...seeking]
+  // A screen has at most 20 keys, so those that are about the result are bound only on the tabs that show it.
+  const showsResult = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
+  const failure = keyIf(showsResult || !hasPassed(run), bindNextFailure(run))
+  if (own) return own.arrange({ switchTab, tabKeys, failure, seeking, showsResult })
+  return [
+    ...(state.stack.length > 1 ? [back] : []),
+    switchTab,
+    ...(showsResult ? [failure, ...tabKeys] : [...tabKeys, failure]),
+    ...seeking,
+  ]
+}
+
+function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own?: OwnKeys): KeyBinding[] {
+  const { network } = viewer
+  const { isScreenReader } = state
+  const play = unless(
+    isScreenReader && playbackDisabledReason,
+    bind('play', sendToRun({ kind: 'play' }), 'Play or pause the run', viewer.isPlaying ? 'pause' : 'play'),
+  )
+  const stepThrough = bindStepper(run, viewer, state, own)
+  const details = bindAction(
+    sendToRun({ kind: 'run-overlay', overlay: 'details' }),
+    "Show the selected node's state",
+    'node state',
+  )
+  const selectNode = unless(
+    network.propagation.nodes.length === 1 && 'This run has only one node.',
+    bindPair('move', (by) => sendToRun({ kind: 'node', by }), 'node'),
+  )
+  const subjects = viewer.chart ? network.propagation.nodes : network.propagation.values
+  const withValues = (binding: KeyBinding) =>
+    unless(subjects.length <= 1 && 'This run has no other value.', binding)
+  const nextValue = withValues(
+    bind(
+      'nextValue',
+      sendToRun({ kind: 'value', by: 1 }),
+      'Select the next value, or member in a chart',
+      'value',
+    ),
+  )
+  switch (getActiveTab(run)) {
+    case 'Debrief':
+    case 'Checks':
+      return scrolling
+    case 'Why': {
+      if (run.why === undefined) return [stepThrough, ...scrolling]
+      const hasOthers = run.why.explanation.events.length > 1
+      return [
+        unless(
+          !hasOthers && 'This failure has only one event.',
+          bindPair('move', (by) => sendToRun({ kind: 'why-select', by }), 'event'),
+        ),
+        stepThrough,
+      ]
+    }
+    case 'Table': {
+      const bindMode = (mode: RunState['tableMode'], description: string, reason: string | false = false) =>
+        unless(
+          run.tableMode === mode ? 'The table already shows this.' : reason,
+          bindAction(sendToRun({ kind: 'table-mode', mode }), description, mode),
+        )
+      const hasRows = run.tableMode === 'overview' && hasReplicaState(network) && hasItemRows(network)
+      return [
+        play,
+        bindMode('overview', "Return to the table's overview"),
+        bindMode(
+          'rounds',
+          'Show the gossip rounds in the table',
+          !hasRounds(network) && 'This run has no gossip rounds.',
+        ),
+        // The arrow keys always move between rows, and `v` between columns.
+        ...(hasRows
+          ? [
+              withValues(bindPair('move', (by) => sendToRun({ kind: 'value', by }), 'row')),
+              bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node'),
+            ]
+          : [
+              unless(
+                run.tableMode === 'rounds' && hasRounds(network) && 'Type :overview to show the nodes.',
+                selectNode,
+              ),
+              nextValue,
+            ]),
+        stepClock,
+        stepThrough,
+        hide(details),
+        bindMode(
+          'nodes',
+          'Show a row for each node, with its traffic',
+          !hasReplicaState(network) && 'This run has no replica state.',
+        ),
+        ...(viewer.chart && hasReplicaState(network) ? [bindMode('chart', "Show the task's chart")] : []),
+        scrollPages,
+      ]
+    }
+    case 'Network':
+      return [stepClock, play, selectNode, nextValue, stepThrough, details, scrollPages]
+    case 'Logs':
+      return [stepClock, play, stepThrough, scrollRows, scrollPages]
+  }
+}
+
+/** Opens on the code of Why's selected event, or else at the clock. */
+function bindStepper(run: RunState, viewer: RunViewerState, state: AppState, own?: OwnKeys): KeyBinding {
+  const tab = getActiveTab(run)
+  const event = tab === 'Why' ? run.why?.explanation.events[run.why.selected] : undefined
+  const position = event?.code ?? event ?? { at: viewer.at, node: viewer.node }
+  const file = isProblemRun(run)
+    ? undefined
+    : (getReport(run)?.file ?? runSlot.find(state)?.example?.program ?? own?.file)
+  const title = `${run.task} This run, event by event`
+  const open = () =>
+    stepperSlot.push({ ...openStepper(title, toRun(viewer), file, position), bindEdit: own?.bindEdit })
+  return bind('open', open, 'Step through every message and line of this run', 'step through')
+}
+
+function listSeekActions(run: RunState): KeyBinding[] {
+  const hasClock = !['Why', 'Checks'].includes(getActiveTab(run))
+  const clock = [
+    bindAction(sendToRun({ kind: 'clock', to: 'first' }), 'Go to the start of the run'),
+    bindAction(sendToRun({ kind: 'clock', to: 'last' }), 'Go to the end of the run'),
+    unless(
+      !run.viewer?.focus && 'Nothing failed in this run.',
+      bindAction(sendToRun({ kind: 'go-to-violation' }), 'Go to the failure'),
+    ),
+  ]
+  const otherRuns = [
+    bindAction(sendToRun({ kind: 'cycle-run', by: 1 }), 'Show the next run'),
+    bindAction(sendToRun({ kind: 'cycle-run', by: -1 }), 'Show the previous run'),
+  ]
+  return [...(hasClock ? clock : []), ...(run.completed.length > 1 ? otherRuns : [])]
+}
+
+export function describeMissingViewer({ viewer, outcome }: RunState): string | false {
+  return (
+    !viewer && (outcome.kind === 'running' ? 'No run has finished yet.' : 'This result has no run to show.')
+  )
+}
+
+function bindNextFailure(run: RunState): KeyBinding {
+  const findings = listRunsToExplain(run)
+  const isOnlyOneShown =
+    findings.length === 1 && run.viewer?.focus && findings[0]?.trace === run.viewer.network.trace
+  const noOther =
+    run.plannedRuns === 0 ? 'Only this run was saved. Press g to grade again.' : 'Nothing else has failed.'
+  return unless(
+    findings.length === 0 ? 'Nothing has failed.' : isOnlyOneShown && noOther,
+    bind(
+      'nextFailure',
+      sendToRun({ kind: 'cycle-failure', by: 1 }),
+      'Show the next failure or missed star',
+      hasPassed(run) ? 'missed star' : 'failure',
+    ),
+  )
+}

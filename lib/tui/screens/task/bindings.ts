@@ -1,0 +1,80 @@
+// The bindings that act on a task, which several screens offer.
+import { isSpoiler } from '../../../course/track/next-hint.ts'
+import type { Hint } from '../../../course/track/task-text.ts'
+import type { CodeLine } from '../../../runtime/program/code-recording.ts'
+import { bind, bindAction, type Intent, type KeyBinding, unavailable, unless } from '../../kit/keys/keymap.ts'
+import { editDescription } from '../../kit/keys/shared-bindings.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { getDebrief, getReport } from '../run/state.ts'
+import { listTrackEntries } from '../track/state.ts'
+import { getOpeningHint } from './hints.ts'
+import { type TaskState, taskSlot } from './state.ts'
+
+export const bindGrade = ({ task }: TaskState) =>
+  bind('grade', { kind: 'grade', task }, 'Grade your program', 'grade')
+
+/** A hint that gives away the solution waits for a confirmation. */
+export function requestHint(hint: Hint): Intent {
+  return { kind: 'hint', level: hint.level, reveals: !isSpoiler(hint) }
+}
+
+export function bindHint(task: TaskState): KeyBinding {
+  const hint = getOpeningHint(task)
+  return unless(
+    task.run?.outcome.kind === 'running' && 'Hints are available when grading finishes.',
+    bind(
+      'hint',
+      hint ? requestHint(hint) : unavailable('This task has no hints.'),
+      'Show hints, failed checks first',
+      'hint',
+    ),
+  )
+}
+
+/** The editor opens at the error's line, or else at `shown`. */
+export function bindEdit({ file, run }: TaskState, state: AppState, shown?: CodeLine): KeyBinding {
+  const line = getReport(run)?.line
+  const label = line === undefined ? 'edit' : `edit line ${line}`
+  return unless(
+    state.editorError,
+    bind(
+      'edit',
+      {
+        kind: 'edit',
+        file,
+        line,
+        ...(line === undefined && shown && { file: shown.file, line: shown.line }),
+      },
+      editDescription,
+      label,
+    ),
+  )
+}
+
+export const describeWatching = (isOn: boolean) =>
+  isOn ? 'Watch mode is on. Every save grades your program.' : 'Watch mode is off.'
+
+export function bindWatch({ watching }: TaskState): KeyBinding {
+  const { apply } = taskSlot.set({ watching: !watching })
+  return bindAction(
+    { kind: 'watch', apply: (state) => ({ ...apply(state), notice: describeWatching(!watching) }) },
+    `Turn watch mode ${watching ? 'off' : 'on'}: grade on every save`,
+  )
+}
+
+export function bindNextTask({ run }: TaskState, state: AppState): KeyBinding {
+  const debrief = getDebrief(run)
+  const task = listTrackEntries(state).find((entry) => entry.task.number === debrief?.next?.number)?.task
+  // `grade --all` and `--reporter` save their results without a debrief.
+  const withoutDebrief =
+    getReport(run)?.verdict === 'passed'
+      ? 'Press g to get a debrief, which names the next task.'
+      : 'Pass this task first.'
+  const reason = debrief ? 'There is no next task.' : withoutDebrief
+  return bind(
+    'nextTask',
+    task ? { kind: 'open-task', task } : unavailable(reason),
+    'Open the next task',
+    'next task',
+  )
+}
