@@ -3,7 +3,7 @@ import { recordAttempt, recordHint } from '../../../lib/course/workspace/record.
 import { saveRun } from '../../../lib/course/workspace/runs.ts'
 
 /*
- * The child process for kill.test.ts. Records attempts in a loop and prints each seed once it's recorded.
+ * The child process for kill.slow.test.ts. Records attempts in a loop and prints each seed once it's recorded.
  * Usage: writer.mjs <workspace> <first seed> [<count>]
  */
 const [folder = '', first = '0', count = 'Infinity'] = process.argv.slice(2)

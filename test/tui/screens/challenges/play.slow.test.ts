@@ -13,6 +13,7 @@ import { getKeymap } from '../../../../lib/tui/app/screens.ts'
 import { getKeys } from '../../../../lib/tui/kit/keys/keymap.ts'
 import { listMessages } from '../../../../lib/tui/screens/playground/clock.ts'
 import {
+  getActionsKey,
   getSelectedNode,
   getVerdict,
   isTraceCurrent,
@@ -208,7 +209,10 @@ it("says that it can't break a program, and offers our solution", async () => {
 
 it('saves an attack that `replay` judges, and shows the win in the task list', async () => {
   const { cwd, getPlay, perform, waitUntil } = await openChallenge('1.5 fire-and-forget')
-  await perform('tab b enter send:0 b send:0 :save')
+  await perform('tab b enter send:0 b send:0')
+  // The announcement of the win would replace the feedback on saving.
+  await waitUntil(() => getPlay().challenge?.winningActions === getActionsKey(getPlay()))
+  await perform(':save')
   await waitUntil(() => getPlay().feedback?.kind === 'saved')
   const replay = (...args: string[]) => runWorkbench(['replay', 'play-1.5-1.plan.json', ...args], { cwd })
   expect(await replay()).toMatchObject({
