@@ -1,3 +1,4 @@
+import { defaultSeed } from '../course/track/default-seed.ts'
 import { grade } from '../grading/grade/grade.ts'
 import type { GradeResult } from '../grading/grade/result.ts'
 import { createChallengePlan } from '../playground/challenges/rules.ts'
@@ -14,7 +15,6 @@ import { drawAttacks } from '../playground/repair/random-attacks.ts'
 import { bundleProgram } from '../runtime/build/bundle.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
-import { defaultSeed } from './grade-submission.ts'
 
 const randomAttacks = 150
 

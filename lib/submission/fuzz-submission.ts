@@ -1,4 +1,5 @@
 import { UserError } from '../common/user-error.ts'
+import { defaultSeed } from '../course/track/default-seed.ts'
 import { allTasks, loadTrack } from '../course/track/load.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import type { Task } from '../course/track/task.ts'
@@ -9,7 +10,6 @@ import type { Grader } from '../rules/grader/grader.ts'
 import { loadGrader } from '../rules/grader/load-grader.ts'
 import { getGeneratedScenarios } from '../rules/grader/planned-runs.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
-import { defaultSeed } from './grade-submission.ts'
 import { saveRuns } from './saved-runs.ts'
 
 const defaultSeconds = 10

@@ -15,9 +15,6 @@ import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 import { findProgressWorkspace, recordOtherLanguage } from './other-languages.ts'
 import { saveRuns } from './saved-runs.ts'
 
-/** Fixed, so that the same program always gets the same verdict. */
-export const defaultSeed = 1
-
 /** Grades a submission without recording the attempt. */
 export async function gradeSubmission(
   sandbox: ProgramRunner,

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { UserError } from '../common/user-error.ts'
+import { defaultSeed } from '../course/track/default-seed.ts'
 import { resolveTask } from '../course/track/resolve-task.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { checkProgramFile } from '../course/workspace/program-file.ts'
@@ -25,7 +26,6 @@ import {
 import { copyBody } from '../simulator/protocol/json-copy.ts'
 import type { Body } from '../simulator/protocol/message.ts'
 import { defaultCaps, type Latency, type Plan, type Topology } from '../simulator/trace/plan.ts'
-import { defaultSeed } from '../submission/grade-submission.ts'
 import type { ClusterOptions, LatencyMs, ProgramPath } from './api.ts'
 import { buildTopology, maxNodes, raiseCapsIfLarge } from './limits.ts'
 

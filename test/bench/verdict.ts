@@ -1,13 +1,14 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import path from 'node:path'
+import { defaultSeed } from '../../lib/course/track/default-seed.ts'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { solutionFile } from '../../lib/course/track/solutions.ts'
 import type { Task } from '../../lib/course/track/task.ts'
 import { watchChanges } from '../../lib/course/workspace/watch.ts'
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
-import { defaultSeed, gradeSubmission } from '../../lib/submission/grade-submission.ts'
+import { gradeSubmission } from '../../lib/submission/grade-submission.ts'
 import { formatMs, formatTarget, print, quantile } from './measure.ts'
 
 const savesPerTask = 3

@@ -1,6 +1,6 @@
 import { compareNaturally } from '../../common/collections.ts'
+import { defaultSeed } from '../../course/track/default-seed.ts'
 import type { Report } from '../../report/report.ts'
-import { defaultSeed } from '../../submission/grade-submission.ts'
 import type { ShippedMatch } from '../copies/shipped-match.ts'
 import type { ClassManifest, ClassOutcome, ClassRecord } from '../records/records.ts'
 import type { Shard } from '../records/shard.ts'

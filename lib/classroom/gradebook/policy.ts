@@ -1,5 +1,5 @@
 import { compareNaturally } from '../../common/collections.ts'
-import { defaultSeed } from '../../submission/grade-submission.ts'
+import { defaultSeed } from '../../course/track/default-seed.ts'
 import type { ClassLearner } from '../intake/learners.ts'
 import { isSameProgram } from '../records/attempt-files.ts'
 import type { ClassAttempt, ClassRecord, ClassTask } from '../records/records.ts'

@@ -4,6 +4,7 @@ import { loadInterviewQuestions } from '../../course/study/interview.ts'
 import { loadKeyMistakes } from '../../course/study/key-mistakes.ts'
 import { loadPrerequisites } from '../../course/study/prerequisites.ts'
 import { loadReadingList } from '../../course/study/reading.ts'
+import { defaultSeed } from '../../course/track/default-seed.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
@@ -23,12 +24,7 @@ import { calculateInWorker } from '../../demos/fanout/calculate-in-worker.ts'
 import { runRace } from '../../demos/lww/demo.ts'
 import { getReferenceStore } from '../../demos/lww/stores.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
-import {
-  defaultSeed,
-  gradeSubmission,
-  recordGrading,
-  tryToRecord,
-} from '../../submission/grade-submission.ts'
+import { gradeSubmission, recordGrading, tryToRecord } from '../../submission/grade-submission.ts'
 import { loadLastResult, reproduceRun } from '../../submission/load-runs.ts'
 import type { TuiServices } from '../../tui/kit/store/services.ts'
 import type { CliContext } from '../process/context.ts'

@@ -1,3 +1,4 @@
+import { defaultSeed } from '../../../course/track/default-seed.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { resolveSubmission } from '../../../course/workspace/submission.ts'
 import type { FuzzProgress, FuzzResult } from '../../../grading/grade/fuzz.ts'
@@ -9,7 +10,6 @@ import {
 } from '../../../render/print/fuzz-text.ts'
 import { formatFileOption } from '../../../render/wording/commands.ts'
 import { fuzzSubmission, loadFuzzableGrader } from '../../../submission/fuzz-submission.ts'
-import { defaultSeed } from '../../../submission/grade-submission.ts'
 import { printReport } from '../../printing/print-report.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { getExitCode } from '../../process/exit-code.ts'

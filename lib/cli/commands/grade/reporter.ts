@@ -1,6 +1,6 @@
+import { defaultSeed } from '../../../course/track/default-seed.ts'
 import type { GradeResult } from '../../../grading/grade/result.ts'
 import type { ReporterInput } from '../../../render/reporters/test-cases.ts'
-import { defaultSeed } from '../../../submission/grade-submission.ts'
 import { escapeOutput } from '../../process/escape-output.ts'
 import type { GradeInvocation } from './command.ts'
 
