@@ -2,8 +2,8 @@ import { Command, CommanderError, InvalidArgumentError, Option, type OptionValue
 import { UserError } from '../common/user-error.ts'
 import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
 import { commands, devCommands, helpGroups } from './commands.ts'
+import type { CliCommand, OptionSpec, RunnableCommand } from './options/definition.ts'
 import type { CliContext } from './process/context.ts'
-import type { CliCommand, OptionSpec, RunnableCommand } from './process/definition.ts'
 
 /** Parses the arguments, runs the command and resolves to its exit code. */
 export async function runCommandLine(argv: string[], version: string, context: CliContext): Promise<number> {

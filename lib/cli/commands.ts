@@ -29,7 +29,7 @@ import { solutionCommand } from './commands/solution/command.ts'
 import { startCommand } from './commands/start/command.ts'
 import { statusCommand } from './commands/status/command.ts'
 import { testCommand } from './commands/test/command.ts'
-import { withHandler } from './process/definition.ts'
+import { withHandler } from './options/definition.ts'
 
 // Every start loads each command.ts, so those import only constants. A run.ts loads only when its command runs.
 

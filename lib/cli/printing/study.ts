@@ -3,8 +3,8 @@ import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { StudyRenderOptions } from '../../render/study/study-entries.ts'
+import type { Invocation } from '../options/definition.ts'
 import type { CliContext } from '../process/context.ts'
-import type { Invocation } from '../process/definition.ts'
 
 /** `task` is the --task filter, if any. */
 export type StudyScope = { root: string; track: Track; task: Task | undefined }

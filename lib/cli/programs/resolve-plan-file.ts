@@ -10,7 +10,7 @@ import { readPlanFile } from '../../playground/play/plan-file.ts'
 import { replayPlan } from '../../playground/play/replay-plan.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { addReplicaModel } from '../../rules/grader/replica-rules.ts'
-import type { Invocation } from '../process/definition.ts'
+import type { Invocation } from '../options/definition.ts'
 import { openSandbox } from './open-sandbox.ts'
 
 /** `id` is the path as the user typed it, and `file` is the program's absolute path. */

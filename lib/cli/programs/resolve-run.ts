@@ -9,7 +9,7 @@ import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { bundleProgram, hashBundle } from '../../runtime/build/bundle.ts'
 import { loadSavedRun } from '../../submission/load-runs.ts'
 import { findWorkspaceForRuns } from '../../submission/saved-runs.ts'
-import type { Invocation } from '../process/definition.ts'
+import type { Invocation } from '../options/definition.ts'
 import { openSandbox } from './open-sandbox.ts'
 
 export type ResolvedRun = {

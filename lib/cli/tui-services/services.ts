@@ -188,7 +188,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       (await import('../../playground/repair/open-repair.ts')).openRepair(workspace, task, slug),
     checkRepair: (repair, signal, onProgress) =>
       runCancelable(signal, async (runner) => {
-        const { checkRepair, isRepaired } = await import('../../submission/check-repair.ts')
+        const { checkRepair, isRepaired } = await import('../../playground/repair/check-repair.ts')
         const { recordRepair } = await import('../../playground/repair/open-repair.ts')
         const result = await checkRepair(repair, {
           sandbox: runner,

@@ -1,4 +1,4 @@
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
 import { classCommand } from '../class/command.ts'
 
 const { points, seed, jobs, requireIsolation, cpuLimit } = classCommand.options

@@ -1,5 +1,5 @@
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
-import { seed } from '../shared-options.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
+import { seed } from '../../options/shared-options.ts'
 
 export const classCommand = {
   name: 'class',

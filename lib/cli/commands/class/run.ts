@@ -12,10 +12,10 @@ import { loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
 import { formatPath, pluralize } from '../../../render/format/text.ts'
 import { renderClassOverview } from '../../../render/print/class-text.ts'
-import { writeClassReport } from '../../../render/write-class-report.ts'
 import type { CliContext } from '../../process/context.ts'
 import type { ClassInvocation } from './command.ts'
 import { gradeIntoReport, resolveSymlinks } from './grade-folder.ts'
+import { writeClassReport } from './write-report.ts'
 
 export async function run(invocation: ClassInvocation): Promise<number> {
   const [first, ...others] = invocation.args

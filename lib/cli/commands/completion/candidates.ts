@@ -10,7 +10,7 @@ import { listChallenges } from '../../../playground/challenges/list.ts'
 import { parseRunId } from '../../../report/run-id.ts'
 import { loadKnownMistakes } from '../../../rules/grader/known-mistakes.ts'
 import { loadGrader } from '../../../rules/grader/load-grader.ts'
-import type { CliCommand, OptionSpec } from '../../process/definition.ts'
+import type { CliCommand, OptionSpec } from '../../options/definition.ts'
 import { shells } from './scripts.ts'
 
 type Candidate = { value: string; description: string }

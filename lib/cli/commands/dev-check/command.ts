@@ -1,5 +1,5 @@
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
-import { json, seeds, task } from '../shared-options.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
+import { json, seeds, task } from '../../options/shared-options.ts'
 
 export const devCheckCommand = {
   name: 'check',

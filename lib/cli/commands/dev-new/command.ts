@@ -1,4 +1,4 @@
-import type { CliCommand } from '../../process/definition.ts'
+import type { CliCommand } from '../../options/definition.ts'
 
 export const devNewCommand = {
   name: 'new',

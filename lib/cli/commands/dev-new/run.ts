@@ -1,6 +1,6 @@
 import { createTask } from '../../../authoring/new-task/create-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
-import type { Invocation } from '../../process/definition.ts'
+import type { Invocation } from '../../options/definition.ts'
 
 export async function run({ args: [number = '', slug = ''], context }: Invocation): Promise<number> {
   context.print(...createTask(findPackageRoot(), number, slug), '')

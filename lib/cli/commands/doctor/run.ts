@@ -1,7 +1,7 @@
 import { paintPlain } from '../../../render/format/paint.ts'
 import { pluralize, wrapIndented } from '../../../render/format/text.ts'
+import type { Invocation } from '../../options/definition.ts'
 import { type CliContext, isCi } from '../../process/context.ts'
-import type { Invocation } from '../../process/definition.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { HealthStatus } from './health-checks.ts'
 import {

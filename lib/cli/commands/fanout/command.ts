@@ -1,5 +1,5 @@
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
-import { json, loss, maxNodes, nodes, seed, trials } from '../shared-options.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
+import { json, loss, maxNodes, nodes, seed, trials } from '../../options/shared-options.ts'
 
 export const fanoutCommand = {
   name: 'fanout',

@@ -1,5 +1,5 @@
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
-import { file, json, seconds, seed, verbose } from '../shared-options.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
+import { file, json, seconds, seed, verbose } from '../../options/shared-options.ts'
 
 export const fuzzCommand = {
   name: 'fuzz',

@@ -1,5 +1,5 @@
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
-import { all, bin, file, json, logs, seed, verbose } from '../shared-options.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
+import { all, bin, file, json, logs, seed, verbose } from '../../options/shared-options.ts'
 
 export const gradeCommand = {
   name: 'grade',

@@ -1,5 +1,5 @@
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
-import { file } from '../shared-options.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
+import { file } from '../../options/shared-options.ts'
 
 export const nodeCommand = {
   name: 'node',

@@ -1,6 +1,6 @@
 import { maxPlaygroundNodes } from '../../../playground/play/limits.ts'
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
-import { file, nodes, seed } from '../shared-options.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
+import { file, nodes, seed } from '../../options/shared-options.ts'
 
 export const playCommand = {
   name: 'play',

@@ -1,4 +1,4 @@
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
 
 export const repairCommand = {
   name: 'repair',

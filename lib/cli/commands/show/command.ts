@@ -1,5 +1,5 @@
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
-import { all } from '../shared-options.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
+import { all } from '../../options/shared-options.ts'
 
 export const showCommand = {
   name: 'show',

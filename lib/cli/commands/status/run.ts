@@ -14,8 +14,8 @@ import {
 } from '../../../render/format/text.ts'
 import { formatTrackSummary, renderTaskLine, type TrackEntry } from '../../../render/print/track-text.ts'
 import { formatVerdictLabel } from '../../../render/wording/verdict-wording.ts'
+import type { Invocation } from '../../options/definition.ts'
 import type { CliContext } from '../../process/context.ts'
-import type { Invocation } from '../../process/definition.ts'
 
 export async function run({ context }: Invocation): Promise<number> {
   const { style, print } = context

@@ -4,8 +4,8 @@ import {
   unsupportedWorkloadNames,
   workloadNames,
 } from '../../../maelstrom/settings.ts'
-import type { CliCommand, InvocationOf } from '../../process/definition.ts'
-import { bin, json, loss, seed } from '../shared-options.ts'
+import type { CliCommand, InvocationOf } from '../../options/definition.ts'
+import { bin, json, loss, seed } from '../../options/shared-options.ts'
 import { maelstromOptions } from './maelstrom-options.ts'
 
 export const maxTestNodes = 200

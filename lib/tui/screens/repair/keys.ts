@@ -1,4 +1,4 @@
-import { findBreakingAttack } from '../../../submission/check-repair.ts'
+import { findBreakingAttack } from '../../../playground/repair/check-repair.ts'
 import { bind, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
 import { appKeys, back, bindChallengeList, scrolling } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'

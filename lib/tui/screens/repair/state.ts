@@ -1,5 +1,5 @@
+import type { RepairResult } from '../../../playground/repair/check-repair.ts'
 import type { Repair } from '../../../playground/repair/open-repair.ts'
-import type { RepairResult } from '../../../submission/check-repair.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 
 export type RepairState = {

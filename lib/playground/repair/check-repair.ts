@@ -1,7 +1,10 @@
-import { defaultSeed } from '../course/track/default-seed.ts'
-import { grade } from '../grading/grade/grade.ts'
-import type { GradeResult } from '../grading/grade/result.ts'
-import { createChallengePlan } from '../playground/challenges/rules.ts'
+import { defaultSeed } from '../../course/track/default-seed.ts'
+import { grade } from '../../grading/grade/grade.ts'
+import type { GradeResult } from '../../grading/grade/result.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import { createChallengePlan } from '../challenges/rules.ts'
 import {
   type ChallengeSearch,
   createSimulator,
@@ -9,12 +12,9 @@ import {
   type PlayedAttack,
   replayAttack,
   searchChallenge,
-} from '../playground/challenges/search.ts'
-import type { Repair } from '../playground/repair/open-repair.ts'
-import { drawAttacks } from '../playground/repair/random-attacks.ts'
-import { bundleProgram } from '../runtime/build/bundle.ts'
-import type { Bundle } from '../runtime/program/source-location.ts'
-import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
+} from '../challenges/search.ts'
+import type { Repair } from './open-repair.ts'
+import { drawAttacks } from './random-attacks.ts'
 
 const randomAttacks = 150
 

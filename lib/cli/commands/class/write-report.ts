@@ -1,17 +1,17 @@
 import { setImmediate } from 'node:timers/promises'
-import { buildGradebookRow, type GradebookRow } from '../classroom/gradebook/gradebook.ts'
+import { buildGradebookRow, type GradebookRow } from '../../../classroom/gradebook/gradebook.ts'
 import {
   type ClassOverview,
   type RecordSummary,
   summarizeClass,
   summarizeRecord,
-} from '../classroom/gradebook/overview.ts'
-import { selectResult } from '../classroom/gradebook/policy.ts'
-import { type ClassLearner, listLearners } from '../classroom/intake/learners.ts'
-import type { ClassManifest } from '../classroom/records/records.ts'
-import { listResultsPages, pageFile, type ReportFolder } from '../classroom/report-folder.ts'
-import { renderClassPage, renderResultsPage } from './html/class/class-page.tsx'
-import { renderLearnerPage } from './html/report-page.ts'
+} from '../../../classroom/gradebook/overview.ts'
+import { selectResult } from '../../../classroom/gradebook/policy.ts'
+import { type ClassLearner, listLearners } from '../../../classroom/intake/learners.ts'
+import type { ClassManifest } from '../../../classroom/records/records.ts'
+import { listResultsPages, pageFile, type ReportFolder } from '../../../classroom/report-folder.ts'
+import { renderClassPage, renderResultsPage } from '../../../render/html/class/class-page.tsx'
+import { renderLearnerPage } from '../../../render/html/report-page.ts'
 import {
   attemptsCsvHeader,
   buildClassSuites,
@@ -20,9 +20,9 @@ import {
   renderGradebookCsv,
   renderGradesRows,
   renderSkippedCsv,
-} from './reporters/class-files.ts'
-import { JunitStream } from './reporters/junit.ts'
-import { formatVerdictLabel } from './wording/verdict-wording.ts'
+} from '../../../render/reporters/class-files.ts'
+import { JunitStream } from '../../../render/reporters/junit.ts'
+import { formatVerdictLabel } from '../../../render/wording/verdict-wording.ts'
 
 /** Writes the learners' pages and the teacher's summaries from the saved attempts. The output is deterministic. */
 export async function writeClassReport(

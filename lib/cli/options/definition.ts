@@ -1,4 +1,4 @@
-import type { CliContext } from './context.ts'
+import type { CliContext } from '../process/context.ts'
 
 export type CliCommand = {
   name: string
