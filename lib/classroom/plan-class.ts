@@ -10,7 +10,7 @@ import { extendManifest } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook/gradebook.ts'
 import type { NamingChoice } from './intake/export-names.ts'
 import { LearnerOpener } from './intake/learner-files.ts'
-import { checkNewNames } from './intake/learners.ts'
+import { checkNewNames, listNewcomers } from './intake/learners.ts'
 import type { MappingRow } from './intake/mapping.ts'
 import { type FolderLayout, type Roster, readRoster } from './intake/roster.ts'
 import { findSubmittedTasks, type Intake, selectSubmissions } from './intake/submissions.ts'
@@ -52,7 +52,7 @@ export type PlannedLearner = {
 /** Decides what to grade. Throws a UserError if the folders or options are unusable. */
 export async function planClass(
   options: ClassOptions,
-): Promise<{ manifest: ClassManifest; learners: PlannedLearner[]; roster: Roster }> {
+): Promise<{ manifest: ClassManifest; learners: PlannedLearner[]; roster: Roster; newcomers: string[] }> {
   const { folder, report, tempFolder, track, shard } = options
   checkFolders(folder, report)
   if (shard !== undefined) checkShardOptions(options)
@@ -82,6 +82,7 @@ export async function planClass(
   const reportTasks = manifest.tasks.map(({ task }) => task)
   return {
     roster,
+    newcomers: listNewcomers(manifest, previous?.entries ?? []),
     manifest: applyPoints(manifest, options.points),
     learners: learners.map((learner) => ({
       id: learner.id,

@@ -22,9 +22,11 @@ export function assignRoles(
   const isWork = (file: NamedFile, isSetAside: boolean) => {
     const { name } = file
     if (isZip(name) || (!isSetAside && describeUnsupported(name))) return true
-    if (isDocument(name) || reader.inspect(file).isEmpty || isTooling(file, reader)) return false
+    const isNamed = matchTask(restoreName(name), track) !== undefined
+    if (isDocument(name)) return isNamed && name.endsWith('.md') && reader.inspect(file).handlesMessages
+    if (reader.inspect(file).isEmpty || isTooling(file, reader)) return false
     if (!isSetAside && isProgram(name)) return true
-    return matchTask(restoreName(name), track) !== undefined || reader.inspect(file).handlesMessages
+    return isNamed || reader.inspect(file).handlesMessages
   }
   const findRole = (file: NamedFile, isSetAside: boolean): FileRole => {
     if (placedPaths.has(file.path)) return 'placed'

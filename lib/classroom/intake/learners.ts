@@ -12,6 +12,21 @@ export function listLearners(manifest: ClassManifest): ClassLearner[] {
   return assignUniqueNames(groupEntries(manifest)).sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
+/** Names can't show that a new row is a returning learner, so the teacher must see each row that a later run adds. */
+export function listNewcomers(manifest: ClassManifest, known: ClassEntry[]): string[] {
+  if (known.length === 0) return []
+  const knownIds = new Set(known.map(({ id }) => id))
+  return listLearners(manifest).flatMap(({ name, entries }) =>
+    entries.some(({ id }) => knownIds.has(id)) ? [] : name,
+  )
+}
+
+/** A name that `parseExportName` reads as this learner's. */
+function suggestName({ name, account }: ClassEntry): string {
+  if (account === undefined) return `"${name}"`
+  return `"${name}_${account.id}_${account.platform === 'moodle' ? 'assignsubmission_file' : '0'}_" followed by its current name`
+}
+
 /** A learner who has several Moodle IDs gets the highest, which is the newest. */
 function groupEntries({ entries, emails, assignments = [] }: ClassManifest): ClassLearner[] {
   // An assignment's prefix applies to the whole report, whichever folder a repository arrives in.
@@ -72,7 +87,7 @@ export function checkIdentities(manifest: ClassManifest): void {
         b[0],
         a[0].account?.platform === 'moodle' && b[0].account?.platform === 'moodle'
           ? "Moodle's IDs change with each assignment, so pass both assignments' grading worksheets with --worksheet."
-          : "If they are, start the new submission's name with the same name and ID as the earlier one. Otherwise, give it another name.",
+          : `If they are, rename the new submission to ${suggestName(a[0].account ? a[0] : b[0])}. Otherwise, give it another name.`,
       )
     }
   for (const { entries } of learners)
@@ -121,14 +136,22 @@ export function checkNewNames(run: ClassManifest, known: ClassEntry[]): void {
         `If they are, ${fix}. Otherwise, pass --naming plain.`,
       )
   }
+  const pickKnownName = (a: ClassLearner, b: ClassLearner) => (haveBoth(knownIds, [b]) ? b : a).name
   // A browser numbers a second download, and Blackboard dates each attempt.
-  const byName = groupBy(learners, ({ name }) => name.replace(/ ?\(\d+\)$|_attempt_\d{4}-.*/, ''))
+  const byName = groupBy(learners, ({ name }) =>
+    name.toLowerCase().replace(/ ?\(\d+\)$|_attempt_\d{4}-.*/, ''),
+  )
   for (const [name, [first, ...others]] of byName) {
-    for (const other of others) ask(first, other, `put their files in one folder named ${name}`)
+    for (const other of others)
+      ask(
+        first,
+        other,
+        `put their files in one folder named ${pickKnownName(first, other).slice(0, name.length)}`,
+      )
     for (const { index } of name.matchAll(/-/g))
       for (const other of byName.get(name.slice(index + 1)) ?? [])
         if (!haveBoth(runIds, [first, other]))
-          ask(first, other, `pass --assignment ${quoteForShell(name.slice(0, index))}`)
+          ask(first, other, `pass --assignment ${quoteForShell(first.name.slice(0, index))}`)
   }
 }
 

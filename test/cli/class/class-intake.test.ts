@@ -23,6 +23,7 @@ it("flags only the tasks that an unplaced program might answer, and not a worksp
     'config/node.config.js': passing,
     'go/1.2/main.go': 'func main() {}',
     'go/lib/set.go': 'package lib',
+    'markdown/0.1.md': passing,
     'module/1.2.ts': "import type { Id } from './lib/types.js'",
     'module/lib/types.ts': 'export type Id = string',
     'packages/node_modules/0.1.ts': passing,
@@ -32,7 +33,7 @@ it("flags only the tasks that an unplaced program might answer, and not a worksp
   })
   await runWorkbench('class . --task 0.1 1.1 --report out', { cwd })
   const rows = readCsv(cwd, 'out/grades.csv')
-  expect(rows).toHaveLength(18)
+  expect(rows).toHaveLength(20)
   expect(
     rows.filter(({ verdict }) => verdict !== 'missing').map(({ learner, task }) => [learner, task].join(' ')),
   ).toEqual([
@@ -43,13 +44,14 @@ it("flags only the tasks that an unplaced program might answer, and not a worksp
     'config 1.1',
     'go 0.1',
     'go 1.1',
+    'markdown 0.1',
     'module 0.1',
     'module 1.1',
     'packages 0.1',
     'renamed 1.1',
     'repair 1.1',
   ])
-  expect(readCsv(cwd, 'out/skipped.csv').filter(({ reason }) => reason === 'unplaced')).toHaveLength(6)
+  expect(readCsv(cwd, 'out/skipped.csv').filter(({ reason }) => reason === 'unplaced')).toHaveLength(7)
 })
 
 it('withholds zeros until --map places the other program', async () => {
@@ -133,6 +135,28 @@ it('matches Classroom learners in any folder, in a report from 1.0.0 too', async
   await expectUsageError('class next --task 1.1', 'ambiguous-learner', cwd)
   expect((await runWorkbench('class next --task 1.1 --assignment hw2', { cwd })).code).toBe(0)
   expect(listStudents(cwd)).toEqual(['ada'])
+})
+
+it.each([
+  ['bob_2_12_0.1.ts', 'ann_1_11_0.1.ts'],
+  ['bob_2_assignsubmission_file/0.1.ts', 'ann_1_assignsubmission_file/0.1.ts'],
+])('gives advice that matches hand-added work with %s', async (bob, ann) => {
+  const cwd = createTempDir({ [`in/${bob}`]: '', [`in/${ann}`]: '', 'late/bob/0.1.ts': passing })
+  await runWorkbench('class in --task 0.1', { cwd })
+  const advice = await expectUsageError('class late --task 0.1', 'ambiguous-learner', cwd)
+  renameSync(join(cwd, 'late/bob'), join(cwd, `late/${/to "(\w+)" followed/.exec(advice)?.[1]}bob`))
+  await runWorkbench('class late --task 0.1', { cwd })
+  expect(readCsv(cwd, 'class-report/gradebook.csv')).toMatchObject([
+    { ID: '1' },
+    { ID: '2', 'Final Points': '1' },
+  ])
+})
+
+it('names the rows that a later run adds, and asks about a change of case', async () => {
+  const cwd = createTempDir({ 'in/Bob.ts': '', 'a/Bob.ts': '', 'a/robert.ts': '', 'b/bob.ts': '' })
+  expect((await runWorkbench('class in --task 0.1', { cwd })).stderr).not.toContain('New to')
+  expect((await runWorkbench('class a --task 0.1', { cwd })).stderr).toContain('New to this report: robert.')
+  expect(await expectUsageError('class b --task 0.1', 'ambiguous-learner', cwd)).toContain('named Bob')
 })
 
 // Workspaces keep their old stubs. Before you change one, make `isUntouchedStub` recognize its released text too.

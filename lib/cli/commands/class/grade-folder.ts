@@ -12,11 +12,12 @@ import { parseShard } from '../../../classroom/records/shard.ts'
 import type { ReportFolder } from '../../../classroom/report-folder.ts'
 import { WorkerLauncher } from '../../../classroom/worker-launcher.ts'
 import { sum } from '../../../common/collections.ts'
+import { formatList } from '../../../common/format.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
-import { pluralize } from '../../../render/format/text.ts'
+import { pluralize, sanitize } from '../../../render/format/text.ts'
 import { schemeText } from '../../../render/wording/class-wording.ts'
 import { detectIsolation, type Isolation } from '../../../runtime/isolation/bubblewrap.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
@@ -35,7 +36,7 @@ export async function gradeIntoReport(
   const findTask = (name: string) => requireTask(track, name, cwd)
   const tempFolder = createTempFolder(context)
   const isolation = await detectIsolation(context.env)
-  const { manifest, learners, roster } = await planClass({
+  const { manifest, learners, roster, newcomers } = await planClass({
     folder: resolveSymlinks(resolve(cwd, folder)),
     tasks: tasks?.map(findTask),
     mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
@@ -60,6 +61,10 @@ export async function gradeIntoReport(
     context.print(
       `Found ${pluralize(roster.learners.length, 'learner')}. Naming scheme: ${schemeText[roster.scheme]}.`,
       '',
+    )
+  if (newcomers.length > 0)
+    context.notify(
+      `New to this report: ${sanitize(formatList(newcomers, 20))}. If one of them already has a row under another name or ID, match the rows with --worksheet (Moodle) or --assignment (Classroom), or rename the submission and start a new report.`,
     )
   const workers = new WorkerLauncher({ isolation, tempFolder, seed: manifest.seed, cpuSeconds: cpuLimit })
   context.onExit(() => workers.close())
