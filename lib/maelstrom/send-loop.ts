@@ -1,3 +1,4 @@
+import { groupBy } from '../common/collections.ts'
 import { formatNumber, formatValue } from '../common/format.ts'
 import { fail, type Violation } from '../rules/checks/finding.ts'
 import { step } from '../rules/checks/steps.ts'
@@ -46,13 +47,15 @@ export function explainSendLoop({ events }: Trace): Violation {
 function findLoopedSends(events: TraceEvent[], length: number): Send[] {
   const sends = events.slice(length - windowSize, length).filter((event) => event.kind === 'send')
   // In real time, each chunk of a process's output is a step, so one loop spans many steps.
-  const bursts = groupBy(sends, ({ cause }) => cause).filter(
+  const bursts = [...groupBy(sends, ({ cause }) => cause).values()].filter(
     (burst) => burst.length >= minCopies && burst[0]?.cause !== undefined,
   )
   const endless = bursts.find(([send]) => isEndlessStep(send as Send, events, length))
   if (endless !== undefined) return endless
   const copies = bursts
-    .flatMap((burst) => groupBy(burst, ({ dest, body }) => dest + JSON.stringify(withoutIds(body))))
+    .flatMap((burst) => [
+      ...groupBy(burst, ({ dest, body }) => dest + JSON.stringify(withoutIds(body))).values(),
+    ])
     .filter((group) => group.length >= minCopies)
     .flat()
   return copies.length >= windowSize / 5 ? copies.filter(({ src }) => src === copies[0]?.src) : []
@@ -61,15 +64,4 @@ function findLoopedSends(events: TraceEvent[], length: number): Send[] {
 function isEndlessStep({ cause }: Send, events: TraceEvent[], length: number): boolean {
   const start = length - maxStepEvents
   return events.slice(Math.max(0, start), Math.max(0, start + 10)).some((event) => event.cause === cause)
-}
-
-function groupBy(sends: Send[], getKey: (send: Send) => unknown): Send[][] {
-  const groups = new Map<unknown, Send[]>()
-  for (const send of sends) {
-    const key = getKey(send)
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [send])
-    else group.push(send)
-  }
-  return [...groups.values()]
 }

@@ -8,7 +8,6 @@ import { count, flag, string, strings, time, value } from './schema-fields.ts'
  */
 export type Explanation = z.infer<typeof explanationSchema>
 export type Picture = z.infer<typeof picture>
-export type NodeOutcome = z.infer<typeof nodeOutcome>
 /** A row for several nodes has the time of the last arrival. Without `arrivesAt`, the value never arrived. */
 export type SpreadRow = z.infer<typeof spreadRow>
 export type TallyRow = z.infer<typeof tallyRow>
@@ -21,7 +20,6 @@ export type Arrow = z.infer<typeof arrow>
 export type NodeChange = z.infer<typeof nodeChange>
 /** One call into the program: at `node`, at time `at`, and triggered by `eventId`. `lines` are in source order. */
 export type CodeExcerpt = z.infer<typeof codeExcerpt>
-export type ExcerptLine = z.infer<typeof excerptLine>
 
 const interval = z.object({ from: time, to: time })
 const nodeOutcome = z.object({ node: string, text: string, isWrong: flag })

@@ -1,13 +1,9 @@
 import { type Body, isClient, isRecord, type Json, valueKey } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
-import { createTraceReader, type TraceFold } from '../../simulator/trace/incremental.ts'
+import type { TraceFold } from '../../simulator/trace/incremental.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { formatStoreEntry } from '../../simulator/trace/writes.ts'
 import type { NodeHealth, PresenceInterval, PropagatedValue, Propagation } from './propagation.ts'
-
-export function buildPropagation(trace: Trace): Propagation {
-  return createTraceReader(foldPropagation())(trace)
-}
 
 export function foldPropagation(): TraceFold<Propagation> {
   const tracked = new Map<string, PropagatedValue>()

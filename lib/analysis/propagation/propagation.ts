@@ -66,11 +66,6 @@ export function presenceAt(
   return undefined
 }
 
-export function hasDroppedValue({ presence }: PropagatedValue, node: string, at: number): boolean {
-  const last = presence.get(node)?.findLast(({ from }) => from <= at)
-  return last !== undefined && last.to <= at
-}
-
 export function healthAt({ health }: Propagation, node: string, at: number): NodeHealth {
   return health.get(node)?.findLast((entry) => entry.at <= at)?.state ?? 'up'
 }

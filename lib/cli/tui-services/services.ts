@@ -12,7 +12,8 @@ import { readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
 import { findEditor, noEditorMessage, openInEditor } from '../../course/workspace/editor.ts'
 import { journalPath } from '../../course/workspace/journal.ts'
-import { countEarnedStars, getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
+import { summarizeProgress } from '../../course/workspace/learner.ts'
+import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import { recordHint, recordSolution } from '../../course/workspace/record.ts'
 import { findStartingPoint, resetTask } from '../../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
@@ -72,20 +73,8 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     track,
     getProgress(task) {
       const progress = readProgress(workspace)
-      const { status, setback, isPartial, challenges, repairs, attempts, hintsSeen } = getTaskProgress(
-        progress,
-        task,
-      )
-      return {
-        status,
-        setback,
-        isPartial,
-        challenges,
-        repairs,
-        stars: countEarnedStars(progress, task),
-        attempts,
-        hints: hintsSeen,
-      }
+      const { attempts, hintsSeen } = getTaskProgress(progress, task)
+      return { ...summarizeProgress(progress, task), attempts, hints: hintsSeen }
     },
     readTask: readTaskSections,
     runProblem: (task) =>

@@ -52,18 +52,12 @@ function loadLearner(workspace: Workspace): Learner {
 
 /** Pairs each task with the learner's progress. Without a learner, every task is new. */
 export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
-  return tasks.map((task) => {
-    const { status, setback, isPartial, challenges, repairs } = getTaskProgress(learner?.progress, task)
-    return {
-      task,
-      status,
-      setback,
-      isPartial,
-      challenges,
-      repairs,
-      stars: countEarnedStars(learner?.progress, task),
-    }
-  })
+  return tasks.map((task) => ({ task, ...summarizeProgress(learner?.progress, task) }))
+}
+
+export function summarizeProgress(progress: Progress | undefined, task: Task) {
+  const { status, setback, isPartial, challenges, repairs } = getTaskProgress(progress, task)
+  return { status, setback, isPartial, challenges, repairs, stars: countEarnedStars(progress, task) }
 }
 
 export const noWorkspaceMessage =

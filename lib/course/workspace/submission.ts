@@ -1,10 +1,10 @@
-import { realpathSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import type { Task } from '../track/task.ts'
 import { findWorkspace, locateWorkspace } from './find.ts'
 import type { UserSession } from './learner.ts'
 import { noWorkspaceMessage } from './learner.ts'
+import { resolveLinks } from './paths.ts'
 import { checkProgramFile, resolveGoMainFile } from './program-file.ts'
 import { assertWorkspaceExists, taskFilePath, type Workspace } from './workspace.ts'
 
@@ -26,7 +26,8 @@ export function resolveSubmission(
   const file = resolveGoMainFile(resolve(cwd, fileArg))
   checkProgramFile(file)
   const workspace = findWorkspace(dirname(file))
-  const isWorkspaceFile = workspace !== undefined && isSameFile(file, taskFilePath(workspace, task))
+  const isWorkspaceFile =
+    workspace !== undefined && resolveLinks(file) === resolveLinks(taskFilePath(workspace, task))
   return { task, file, ...(isWorkspaceFile && { workspace }) }
 }
 
@@ -35,14 +36,4 @@ export function getWorkspaceSubmission(task: Task, workspace: Workspace): TaskSu
   const file = taskFilePath(workspace, task)
   checkProgramFile(file, `Restore the stub with \`npx workbench reset ${task.number}\`.`)
   return { task, file, workspace }
-}
-
-function isSameFile(file: string, other: string): boolean {
-  if (file === other) return true
-  try {
-    return realpathSync(file) === realpathSync(other)
-  } catch {
-    // A missing file can't be the same as an existing one.
-    return false
-  }
 }

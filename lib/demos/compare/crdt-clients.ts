@@ -1,3 +1,5 @@
+import { elementsObserver } from '../../rules/scenarios/replicas.ts'
+import { observeVersions } from '../../rules/scenarios/versions.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { ObserverConfig } from '../../simulator/trace/plan.ts'
 
@@ -17,7 +19,7 @@ const countPresent = (found: unknown[], values: number[]) =>
 
 const setClient: CrdtClient = {
   update: (_, element) => ({ type: 'add', element }),
-  observe: () => ({ request: { type: 'read' }, reply: 'read_ok', field: 'elements' }),
+  observe: () => elementsObserver,
   countVisible: (fields, values) => countPresent(fields.flat(), values),
 }
 
@@ -30,14 +32,7 @@ const createStoreClient = (write: string, read: string): CrdtClient => ({
 const siblingClient: CrdtClient = {
   setup: { type: 'set_mode', mode: 'vv' },
   update: (key, value) => ({ type: 'vv_write', key, value, context: {} }),
-  observe: (keys) => ({
-    request: { type: 'vv_read' },
-    reply: 'vv_read_ok',
-    field: 'values',
-    keys,
-    each: true,
-    part: 'value',
-  }),
+  observe: observeVersions,
   countVisible: (fields, values) =>
     countPresent(
       fields.flat().map((sibling) => (sibling as { value?: Json } | null)?.value),

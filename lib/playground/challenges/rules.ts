@@ -1,12 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Challenge, MoveKind } from '../../rules/grader/challenge.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
-import {
-  advancePlan,
-  applyAction,
-  getActiveFaults,
-  type LiveAction,
-} from '../../rules/scenarios/live-plan.ts'
+import { getActiveFaults } from '../../rules/scenarios/active-faults.ts'
+import { advancePlan, applyAction, type LiveAction } from '../../rules/scenarios/live-plan.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import { listActions } from '../play/actions.ts'

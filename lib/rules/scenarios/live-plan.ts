@@ -10,8 +10,6 @@ import type { Fault, Latency, Plan, PlannedOperation } from '../../simulator/tra
 import { getNodeState, type LiveNodeState } from './active-faults.ts'
 import { partitionBetween, partitionOneWay } from './partitions.ts'
 
-export { type ActiveFaults, getActiveFaults } from './active-faults.ts'
-
 export type LiveAction =
   /** Unless it names a client, each request gets a new one, so it never waits for an earlier request. */
   | ({ kind: 'request'; node: string; body: Body; timeoutMs: number } & RequestOptions)

@@ -1,4 +1,4 @@
-import type { TimerAction } from './code-recording.ts'
+import type { CodeStep, TimerAction } from './code-recording.ts'
 
 /** The variable through which instrumented code reaches its `Probe`. */
 export const probeName = '__workbenchProbe'
@@ -64,11 +64,7 @@ export type ProbeControl = {
 export type ProbeModule = { createProbe(host: ProbeHost): ProbeControl }
 
 /** A `CodeStep` as the runner sends it. `lines` alternates sites and counts. */
-export type ProbedStep = {
-  node: string
-  at: number
-  activity: string
-  eventId?: number
+export type ProbedStep = Pick<CodeStep, 'node' | 'at' | 'activity' | 'eventId'> & {
   lines: number[]
   sends: [eventId: number, site: number][]
   changes: [path: string, value: string | null, site: number][]

@@ -1,10 +1,9 @@
 import { type PrunedResult, withAdaptivePrecision } from './adaptive-precision.ts'
 import { countLiveNodes, type GossipParams, type ReachStats } from './gossip-params.ts'
-import { summarizeReach } from './infect-and-die.ts'
 import { createConstantReach } from './infect-forever.ts'
 import { buildBatchMatrices, type SendLimit } from './send-limit.ts'
 import { estimateMatrixCost } from './transition-matrix.ts'
-import { UninformedDistribution } from './uninformed-distribution.ts'
+import { summarizeReach, UninformedDistribution } from './uninformed-distribution.ts'
 
 /**
  * The exact final reach when every informed node sends for one round, or until `maxSends`. Returns undefined after

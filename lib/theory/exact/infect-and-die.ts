@@ -2,7 +2,7 @@ import { type PrunedResult, withAdaptivePrecision } from './adaptive-precision.t
 import { countLiveNodes, type GossipParams, type ReachStats } from './gossip-params.ts'
 import { createConstantReach } from './infect-forever.ts'
 import { buildTransitionMatrix, estimateMatrixCost } from './transition-matrix.ts'
-import { UninformedDistribution } from './uninformed-distribution.ts'
+import { summarizeReach, UninformedDistribution } from './uninformed-distribution.ts'
 
 /** Probabilities indexed by the number of senders in the next round. */
 type SenderRow = Float64Array
@@ -88,14 +88,4 @@ function summarizeRows(rows: Map<number, SenderRow>, ended: Float64Array): Reach
   for (const [w, row] of rows)
     byMissed[w] = row.reduce((sum, probability) => sum + probability, byMissed[w] as number)
   return summarizeReach(byMissed)
-}
-
-/** pmf[w] is the probability that w live nodes are uninformed. */
-export function summarizeReach(pmf: Float64Array): ReachStats {
-  let [pMiss, missed] = [0, 0]
-  for (let w = pmf.length - 1; w > 0; w--) {
-    pMiss += pmf[w] as number
-    missed += w * (pmf[w] as number)
-  }
-  return { pAll: pmf[0] as number, pMiss, missed }
 }

@@ -1,7 +1,7 @@
 import { type PrunedResult, withAdaptivePrecision } from './adaptive-precision.ts'
 import { countLiveNodes, type GossipParams, type ReachStats } from './gossip-params.ts'
 import { buildTransitionMatrix, estimateMatrixCost, type TransitionMatrix } from './transition-matrix.ts'
-import { UninformedDistribution } from './uninformed-distribution.ts'
+import { summarizeReach, UninformedDistribution } from './uninformed-distribution.ts'
 
 /**
  * The exact reach after 0, 1, …, `rounds` synchronous rounds, when every informed node sends in every round.
@@ -48,7 +48,7 @@ export function iterateRounds(
       new UninformedDistribution(alive - 1, matrix, pruneThreshold),
     ]
     current.add(alive - 1, 1)
-    const byRound = [summarizeDistribution(current)]
+    const byRound = [summarizeReach(current.probabilities, current.low, current.high)]
     while (byRound.length <= rounds) {
       next.add(0, current.take(0))
       for (let senders = alive - current.low; senders > 0; senders--) {
@@ -59,7 +59,7 @@ export function iterateRounds(
       }
       current.clear()
       ;[current, next] = [next, current]
-      byRound.push(summarizeDistribution(current))
+      byRound.push(summarizeReach(current.probabilities, current.low, current.high))
     }
     return {
       result: byRound,
@@ -77,14 +77,4 @@ export function createConstantReach(alive: number, rounds: number): ReachStats[]
     pMiss: done ? 0 : 1,
     missed: alive - 1,
   }))
-}
-
-function summarizeDistribution({ probabilities, low, high }: UninformedDistribution): ReachStats {
-  let [pMiss, missed] = [0, 0]
-  // Sum the smallest terms first to limit rounding error.
-  for (let w = high; w >= low; w--) {
-    pMiss += probabilities[w] as number
-    missed += w * (probabilities[w] as number)
-  }
-  return { pAll: probabilities[0] as number, pMiss, missed }
 }

@@ -1,3 +1,4 @@
+import type { ReachStats } from './gossip-params.ts'
 import type { TransitionMatrix } from './transition-matrix.ts'
 
 /**
@@ -103,4 +104,15 @@ export class UninformedDistribution {
     this.low = this.probabilities.length
     this.high = 0
   }
+}
+
+/** pmf[w] is the probability that w live nodes are uninformed. Misses are summed from `low` to `high`, inclusive. */
+export function summarizeReach(pmf: Float64Array, low = 1, high = pmf.length - 1): ReachStats {
+  let [pMiss, missed] = [0, 0]
+  // Sum the smallest terms first to limit rounding error.
+  for (let w = high; w >= low; w--) {
+    pMiss += pmf[w] as number
+    missed += w * (pmf[w] as number)
+  }
+  return { pAll: pmf[0] as number, pMiss, missed }
 }

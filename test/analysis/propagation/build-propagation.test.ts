@@ -1,20 +1,21 @@
 import { describe, expect, it } from 'vitest'
-import { buildPropagation } from '../../../lib/analysis/propagation/build-propagation.ts'
+import { foldPropagation } from '../../../lib/analysis/propagation/build-propagation.ts'
 import {
-  hasDroppedValue,
   healthAt,
   type PropagatedValue,
   presenceAt,
   valuesAt,
 } from '../../../lib/analysis/propagation/propagation.ts'
 import type { TraceEvent } from '../../../lib/simulator/trace/event.ts'
+import { createTraceReader } from '../../../lib/simulator/trace/incremental.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { broadcast, floodTrace, line, ring } from '../../render/flood.ts'
 import { kvMerge, kvRead, runLwwStore, write } from '../../support/lww-store.ts'
 
+const buildPropagation = (trace: Trace) => createTraceReader(foldPropagation())(trace)
 const firstValue = (trace: Trace) => buildPropagation(trace).values[0] as PropagatedValue
 
-describe('buildPropagation', () => {
+describe('foldPropagation', () => {
   it('records the arrival time, hop count and source for each node', () => {
     const value = firstValue(floodTrace(ring(6), [broadcast(100, 'n1', 42)]))
     const seen = ['n1', 'n2', 'n3', 'n4'].map((node) => presenceAt(value, node, 1000))
@@ -65,7 +66,7 @@ describe('buildPropagation', () => {
     )
     const [seven, eight] = propagation.values as [PropagatedValue, PropagatedValue]
     expect(presenceAt(seven, 'n2', 99)).toBeDefined()
-    expect(hasDroppedValue(seven, 'n2', 100)).toBe(true)
+    expect(presenceAt(seven, 'n2', 100)).toBeUndefined()
     expect(presenceAt(eight, 'n3', 320)).toMatchObject({ hops: 2, source: 'n2' })
     expect([99, 100, 200].map((at) => healthAt(propagation, 'n2', at))).toEqual(['up', 'down', 'up'])
   })

@@ -4,10 +4,10 @@ import { advanceWithTraffic, listRequests, sendRequest } from '../../../lib/play
 import { createPlaygroundPlan, preparePlanForPlayground } from '../../../lib/playground/play/setup.ts'
 import type { Run } from '../../../lib/rules/checks/run.ts'
 import { buildSeededPlan } from '../../../lib/rules/grader/planned-runs.ts'
+import { getActiveFaults } from '../../../lib/rules/scenarios/active-faults.ts'
 import {
   advancePlan,
   applyAction,
-  getActiveFaults,
   type LiveAction,
   truncatePlan,
 } from '../../../lib/rules/scenarios/live-plan.ts'

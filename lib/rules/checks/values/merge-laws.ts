@@ -15,8 +15,6 @@ export type MergeLawsSpec = {
   splitUpdate(request: Body, reply: Body): string[] | undefined
   /** A short label, such as "merge [1,2]". */
   formatUpdate(request: Body, reply: Body): string
-  /** Defaults to a JSON array. */
-  formatState?(values: readonly Value[]): string
 }
 
 /** An acknowledged update and the replica's state after it. */
@@ -44,12 +42,11 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
     }
   if (violation === undefined) return holds
   const { first, second } = violation
-  const format = laws.formatState ?? ((values: readonly Value[]) => formatValue([...values]))
   const law = findViolatedLaw(violation)
   const isSameReplica = first.node === second.node
   const detail = isSameReplica
-    ? `${first.node} went from ${format(first.visibleValues)} to ${format(second.visibleValues)} without receiving anything new.`
-    : `After the same updates in isolation, ${first.node} has ${format(first.visibleValues)} but ${second.node} has ${format(second.visibleValues)}.`
+    ? `${first.node} went from ${formatValue(first.visibleValues)} to ${formatValue(second.visibleValues)} without receiving anything new.`
+    : `After the same updates in isolation, ${first.node} has ${formatValue(first.visibleValues)} but ${second.node} has ${formatValue(second.visibleValues)}.`
   return fail({
     reason: `not-${law}`,
     message: `${detail} Merging must be ${law}: ${lawDescriptions[law]}.`,
@@ -60,7 +57,7 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
     actual: second.visibleValues,
     steps: (isSameReplica ? [second] : [first, second]).flatMap(({ node, steps }) =>
       steps.map(({ ack, description, visibleValues }) =>
-        step.event(ack, `${node} applied ${description} and then had ${format(visibleValues)}.`),
+        step.event(ack, `${node} applied ${description} and then had ${formatValue(visibleValues)}.`),
       ),
     ),
   })
