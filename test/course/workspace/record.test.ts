@@ -21,6 +21,8 @@ describe('recording progress', () => {
     recordAttempt(workspace, passed)
     expect(getTaskProgress(readProgress(workspace), firstTask)).toEqual({
       status: 'passed',
+      hasFilePassed: true,
+      isPartial: false,
       stars: 1,
       attempts: 2,
       hintsSeen: [1],
@@ -60,7 +62,10 @@ describe('the journal', () => {
     appendFileSync(journalPath(workspace), `${line}\n`)
     recordAttempt(workspace, passed)
     expect([...readProgress(workspace)]).toEqual([
-      ['1.1', { status: 'passed', stars: 1, attempts: 1, hintsSeen: [] }],
+      [
+        '1.1',
+        { status: 'passed', hasFilePassed: true, isPartial: false, stars: 1, attempts: 1, hintsSeen: [] },
+      ],
     ])
   })
 })

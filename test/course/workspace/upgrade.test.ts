@@ -111,6 +111,8 @@ it.for([
   git('merge', '--no-edit', from)
   expect(readProgress(workspace).get('1.1')).toEqual({
     status: 'passed',
+    hasFilePassed: true,
+    isPartial: false,
     stars: 1,
     attempts: 3,
     hintsSeen: [],
