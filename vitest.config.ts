@@ -5,9 +5,10 @@ import { root, virtualSources } from './bin/build/modules.mjs'
 import { sourceFiles, sourceFolders } from './bin/build/source-digest.mjs'
 import { v8Flags } from './test/support/v8-flags.ts'
 
+const slowTests = ['test/**/*.slow.test.{ts,tsx}']
+
 /** bin/test.mjs sets TEST_SUITE. Without it, vitest finds every test. A file that takes over 10 s is slow. */
-const otherSuite =
-  { fast: ['**/*.slow.test.*'], slow: ['**/!(*.slow).test.*'] }[process.env.TEST_SUITE ?? ''] ?? []
+const otherSuite = { fast: slowTests, slow: ['**/!(*.slow).test.*'] }[process.env.TEST_SUITE ?? ''] ?? []
 
 /** These tests measure their own process's peak memory and count its children, so they can't share it. */
 const isolatedTests = ['test/runtime/sandbox/attacks.slow.test.ts']
@@ -67,9 +68,19 @@ export default defineConfig({
       {
         extends: true,
         test: {
+          // A shared process keeps what each file's tests refer to. With these files too, that exceeded Node's 4 GB heap.
+          name: 'heavy library',
+          include: slowTests,
+          exclude: [...isolatedTests, ...harnessTests],
+          execArgv: v8Flags,
+        },
+      },
+      {
+        extends: true,
+        test: {
           name: 'library',
           include: ['test/**/*.test.{ts,tsx}'],
-          exclude: [...isolatedTests, ...harnessTests],
+          exclude: [...slowTests, ...harnessTests],
           // Isolation would load the engine again for each file. Tests must undo their mocks and fake timers.
           isolate: false,
           execArgv: v8Flags,
