@@ -4,7 +4,6 @@ import {
   broadcastRequest,
   type ClientRequest,
   drawOperationMix,
-  edgeCaseValues,
   type FaultModel,
   fullMeshTopology,
   lineTopology,
@@ -20,28 +19,13 @@ import {
   starTopology,
   toShuffled,
 } from '#scenarios'
-import type { Topology, Value } from '#trace'
+import type { Topology } from '#trace'
 
 // The parts of a generated run that the broadcast tasks share.
 
 /** Slots that share an item broadcast the same value. */
 export const toBroadcasts = (slots: RequestSlot[]): ClientRequest[] =>
   slots.map(({ at, node, item }) => broadcastRequest(at, node, item))
-
-/** Long strings that differ only in the middle, as URLs and paths do. */
-const longValues = [...'abcdefghijkl'].map(
-  (letter) => `${'folder/'.repeat(20)}${letter}${'/file'.repeat(20)}`,
-)
-
-/** In most runs, replaces the last distinct items with values such as 0, "" and "1", or with long strings. */
-export function drawEdgeCaseBroadcasts(rng: Rng, slots: RequestSlot[]): ClientRequest[] {
-  const items = [...new Set(slots.map(({ item }) => item))].reverse()
-  const edgeCases: Value[] = toShuffled(
-    rng,
-    pickRandom(rng, [[], [], edgeCaseValues, edgeCaseValues, longValues]),
-  )
-  return slots.map(({ at, node, item }) => broadcastRequest(at, node, edgeCases[items.indexOf(item)] ?? item))
-}
 
 /** A few requests without fields, such as `read`. Each goes to a node that has just received a broadcast. */
 export function drawQueries(rng: Rng, slots: RequestSlot[], types: string[]): ClientRequest[] {

@@ -2,6 +2,8 @@ import { fail, type Problem, step } from '#checks'
 import {
   type CoverageGoal,
   definePlans,
+  drawOverwrites,
+  drawValues,
   nodeIds,
   pickRandom,
   type ReplySchemas,
@@ -68,7 +70,14 @@ export const scenarios: Scenario[] = [
     title: 'One node; one client sends values of every JSON type.',
     plan(rng) {
       // The last three are repeats, which still need a reply.
-      const values = [...toShuffled(rng, edgeCaseValues), 'hello', 0, 'hello']
+      const values = [
+        ...toShuffled(rng, edgeCaseValues),
+        ...drawValues(rng, 'complete'),
+        ...drawOverwrites(rng).flat(),
+        'hello',
+        0,
+        'hello',
+      ]
       return plan(scriptSetup(values.map((echo) => ({ request: { type: 'echo', echo } }))))
     },
   },

@@ -22,13 +22,13 @@ import {
 } from '#scenarios'
 import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
 import {
-  drawEdgeCaseBroadcasts,
   drawQueries,
   drawTopology,
   estimateFloodMs,
   reliableNetwork,
   sortByTime,
   toBroadcastSetup,
+  toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
 import { floodSchedules, searchScenario } from '../../shared/schedules.ts'
 
@@ -135,10 +135,7 @@ export const scenarios: Scenario[] = [
     faultModel: reliableNetwork,
     workload(rng, swarm) {
       const { nodes, slots } = swarm
-      const requests = sortByTime([
-        ...drawEdgeCaseBroadcasts(rng, slots),
-        ...drawQueries(rng, slots, ['read']),
-      ])
+      const requests = sortByTime([...toBroadcasts(slots), ...drawQueries(rng, slots, ['read'])])
       return plan({ topology: drawTopology(rng, nodes.length), requests, settleMs: estimateFloodMs(swarm) })
     },
   }),

@@ -25,11 +25,11 @@ import {
 import type { Contract, SentMessage, Value } from '#trace'
 import {
   drawBroadcastsAroundCrashes,
-  drawEdgeCaseBroadcasts,
   drawQueries,
   restartingCluster,
   sortByTime,
   toBroadcastSetup,
+  toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
 import { divergenceGoal, secondRestartScenario } from '../../shared/scenarios.ts'
 import { deadlineMs, idle, sizeOf } from './checks.ts'
@@ -266,7 +266,7 @@ export const scenarios: Scenario[] = [
         sendToAll(to + randInt(rng, 1, 600), nodes, { type: 'digest' }),
       )
       const requests = sortByTime([
-        ...drawEdgeCaseBroadcasts(rng, slots),
+        ...toBroadcasts(slots),
         ...drawQueries(rng, slots, ['digest', 'read']),
         ...digests,
         ...readDigestsAndValues(afterDeadline(endsAt), nodes),

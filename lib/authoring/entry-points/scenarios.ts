@@ -10,9 +10,9 @@ export {
   broadcastReplySchemas,
   broadcastStep,
   buildStorageScript,
-  edgeCaseValues,
   readStep,
 } from '../../rules/scenarios/broadcast.ts'
+export { drawOverwrites, drawValues, edgeCaseValues } from '../../rules/scenarios/data.ts'
 export {
   type ClientRequest,
   definePlans,

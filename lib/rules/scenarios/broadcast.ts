@@ -3,6 +3,7 @@ import type { Value } from '../../simulator/protocol/message.ts'
 import type { ObserverConfig } from '../../simulator/trace/plan.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { ScriptStep } from '../checks/requests/script.ts'
+import { edgeCaseValues } from './data.ts'
 import type { PlanSetup } from './define-plans.ts'
 
 export const broadcastContract: Contract = {
@@ -30,9 +31,6 @@ export const broadcastDefaults = {
   latency: { kind: 'constant', ms: 10 },
   settleMs: 1000,
 } satisfies PlanSetup
-
-/** Valid values that break a program that uses them as object keys, tests their truthiness, or sorts them as strings. */
-export const edgeCaseValues: Value[] = [0, '', 1, '1', -1, 2.5, 'constructor', '__proto__', 'a b', 'ü']
 
 export const broadcastStep = (message: Value): ScriptStep => ({
   request: { type: 'broadcast', message },

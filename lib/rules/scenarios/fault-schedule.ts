@@ -81,7 +81,8 @@ function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] 
   const phases: FaultPhase[] = []
   let upNodes = nodes
   let isAfterLongGap = false
-  let from = randInt(rng, model.startMs.min, model.startMs.max)
+  // The values that precede their near-duplicates need time to spread.
+  let from = size.data === 'complete' ? model.startMs.max : randInt(rng, model.startMs.min, model.startMs.max)
   for (let index = 0; index < count; index++) {
     const crashCount = phases.filter(({ fault }) => fault?.kind === 'crash').length
     const canCrash = crashCount < (model.crashes?.maxCount ?? 0) && upNodes.length > 2
@@ -129,7 +130,8 @@ function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] 
 /** Some runs have no phase faults, so that loss, duplication and skew are also tested on their own. */
 function drawPhaseKinds(model: FaultModel, rng: Rng, size: SwarmSize): PhaseKind[] {
   const allowed = (['partitions', 'pauses', 'crashes'] as const).filter((kind) => model[kind] !== undefined)
-  const needsFault = size.kind === 'deep' || size.kind === 'steady' || size.hasLongFault
+  const needsFault =
+    size.kind === 'deep' || size.kind === 'steady' || size.hasLongFault || size.data === 'complete'
   return !needsFault && rng() < 1 / 8
     ? []
     : toShuffled(rng, allowed).slice(0, randInt(rng, 1, allowed.length))

@@ -1,5 +1,8 @@
+import type { Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
+import { listPlanValues, mapRequestValues } from '../../simulator/trace/integer-values.ts'
 import { defaultCaps, type Fault, type PlanDraft, type ResourceCaps } from '../../simulator/trace/plan.ts'
+import { drawValues } from './data.ts'
 import type { FaultModel } from './fault-model.ts'
 import { drawFaultSchedule, type FaultSchedule } from './fault-schedule.ts'
 import { drawRequestSlots, type RequestSlot } from './request-slots.ts'
@@ -39,11 +42,29 @@ export function generatedScenario(spec: GeneratedScenarioSpec) {
       const schedule = drawFaultSchedule(faultModel, rng, size)
       const swarm = { ...schedule, size, slots: drawRequestSlots(rng, schedule, size) }
       schedule.network.faults.push(...(spec.extraFaults?.(rng, swarm) ?? []))
-      const draft = workload(rng, swarm)
+      const draft = varyValues(rng, workload(rng, swarm), swarm)
       const faults = spec.faultsAreRequests ? [] : schedule.network.faults
       return shuffleIds(rng, { ...draft, ...schedule.network, faults, caps: scaleCaps(draft) })
     },
   }
+}
+
+/** A workload writes its slots' numbers. Replacing those afterward gives every broadcast and set task the same data. */
+function varyValues(rng: Rng, draft: PlanDraft, { slots, size }: Swarm): PlanDraft {
+  if (size.data === 'plain') return draft
+  const written = new Set(listPlanValues(draft))
+  const numbers = new Set(
+    slots.flatMap(({ item, value }) => [item, value]).filter((number) => written.has(number)),
+  )
+  const values = drawValues(rng, size.data)
+  const replacements = new Map<Json, Json | undefined>(
+    [...numbers].map((number, index) => [number, values[index]]),
+  )
+  const operations = draft.operations.map((operation) => ({
+    ...operation,
+    body: mapRequestValues(draft.contract, operation.body, (value) => replacements.get(value) ?? value),
+  }))
+  return { ...draft, operations }
 }
 
 /** No task promises an order for `node_ids`, the topology's keys or a node's neighbors. */

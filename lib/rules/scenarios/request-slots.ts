@@ -1,4 +1,5 @@
 import type { Rng } from '../../simulator/random.ts'
+import { originalCount } from './data.ts'
 import type { FaultPhase, FaultSchedule } from './fault-schedule.ts'
 import { drawLogUniform, pickRandom, randInt, randomDistinctValues, times, toShuffled } from './sampling.ts'
 import type { SwarmSize } from './swarm-size.ts'
@@ -20,6 +21,7 @@ export function drawRequestSlots(rng: Rng, schedule: FaultSchedule, size: SwarmS
   const { requests } = size
   if (size.kind === 'steady') return drawSteadySlots(rng, schedule, requests)
   if (size.hasBusyNode) return drawBusyNodeSlots(rng, schedule, requests)
+  if (size.data === 'complete') return drawCompleteDataSlots(rng, schedule, requests)
   const isDeep = size.kind === 'deep'
   // Fewer instants than requests make bursts within one millisecond.
   const instantCount = pickRandom(rng, [1, 2, 3, Math.ceil(requests / 3), requests, requests])
@@ -51,6 +53,21 @@ function drawSteadySlots(rng: Rng, { phases, endsAt }: FaultSchedule, count: num
   const node = pickRandom(rng, liveNodes)
   return randomDistinctValues(rng, count).map((value, index) => {
     const at = from + Math.floor(((index + 0.5) * (endsAt - from)) / count)
+    return { at, node, item: value, value }
+  })
+}
+
+/** The fault holds back every value but the first few, so each kind of value goes through the program's repair. */
+function drawCompleteDataSlots(
+  rng: Rng,
+  { phases, requestsFrom }: FaultSchedule,
+  count: number,
+): RequestSlot[] {
+  const { from, to, fault, liveNodes } = phases[0] as FaultPhase
+  const writers = fault?.kind === 'partition' ? fault.links.flatMap((links) => links.from) : liveNodes
+  const node = pickRandom(rng, writers)
+  return randomDistinctValues(rng, count).map((value, index) => {
+    const at = index < originalCount ? requestsFrom : from + Math.ceil((index * (to - from)) / (2 * count))
     return { at, node, item: value, value }
   })
 }

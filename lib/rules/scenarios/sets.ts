@@ -5,7 +5,7 @@ import { type ClientRequest, definePlans } from './define-plans.ts'
 import type { Range } from './fault-model.ts'
 import { generatedScenario, type Swarm } from './generated.ts'
 import { replicaCaps, replicaDefaults, replicaFaultModel } from './replicas.ts'
-import { drawOperationMix, type RequestSlot } from './request-slots.ts'
+import { drawOperationMix } from './request-slots.ts'
 import { drawLogUniform, pickRandom, randInt, randomDistinctValues, times, toShuffled } from './sampling.ts'
 
 type SetScenarioSpec = {
@@ -64,19 +64,6 @@ function planUpdates(rng: Rng, swarm: Swarm, { contract, canRemove, buildMerge }
   return definePlans({ ...replicaDefaults, contract })({ nodes, requests, caps, faultFreeAt: endsAt, readAt })
 }
 
-/** Elements that are falsy, equal as strings, or inherited by plain objects. */
-const oddElements: Value[] = [0, '', '0', 1, '1', -1, 'a,b', 'constructor', '__proto__']
-
-/** Most runs use the items themselves, because a report can trace those through messages. */
-function drawElements(rng: Rng, slots: RequestSlot[]): Map<number, Value> {
-  const style = pickRandom(rng, ['numbers', 'numbers', 'numbers', 'mixed', 'odd'])
-  const odd = style === 'odd' ? toShuffled(rng, oddElements) : []
-  const items = [...new Set(slots.map(({ item }) => item))]
-  return new Map(
-    items.map((item, index) => [item, odd[index] ?? (style === 'mixed' && rng() < 0.5 ? `e${item}` : item)]),
-  )
-}
-
 /** Above the IDs of the clients that send one request each. */
 const firstNamedClient = 9001
 
@@ -90,7 +77,6 @@ function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdat
     ...randomDistinctValues(rng, copyCount).map((item) => ({ ...slot, item })),
   ])
   const isDeep = size.kind === 'deep'
-  const elements = drawElements(rng, slots)
   const drawFollowUpCount = drawOperationMix(rng, isDeep || !canRemove ? [0, 0, 1] : [0, 1, 1, 1, 2, 3])
   const earlyRemoveShare = pickRandom(rng, [0.05, 0.05, 0.5])
   const drawWriters = (first: string) => {
@@ -98,7 +84,7 @@ function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdat
     return [first, ...others.slice(0, isDeep ? 0 : pickRandom(rng, [0, 1, 1, 2]))]
   }
   return slots.flatMap((slot, index) => {
-    const element = elements.get(slot.item) as Value
+    const element = slot.item
     let writers = drawWriters(slot.node)
     // Some histories start with a remove, which is rejected or leaves an early tombstone.
     let type: ElementUpdate['type'] = canRemove && rng() < earlyRemoveShare ? 'remove' : 'add'

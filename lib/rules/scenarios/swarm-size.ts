@@ -1,4 +1,5 @@
 import type { Rng } from '../../simulator/random.ts'
+import { completeCount, type DataStyle } from './data.ts'
 import type { FaultModel, Range } from './fault-model.ts'
 import { drawLogUniform, randInt } from './sampling.ts'
 
@@ -9,6 +10,8 @@ import { drawLogUniform, randInt } from './sampling.ts'
  */
 export type SwarmSize = {
   kind: 'tiny' | 'medium' | 'steady' | 'wide' | 'deep'
+  /** A run with `complete` data writes a few values before its fault, and all the others during it. */
+  data: DataStyle
   nodes: number
   requests: number
   /** Whether a deep run's requests all go to a few items. The other deep runs build a backlog of distinct ones. */
@@ -25,14 +28,19 @@ export type SwarmSize = {
 /** Consecutive seeds take turns, so that no grading misses a kind. A failing program usually fails before the first large run. */
 const kinds = ['deep', 'tiny', 'tiny', 'tiny', 'tiny', 'wide', 'tiny', 'steady', 'medium', 'tiny'] as const
 
+/** By position in `kinds`. The first runs, which learners watch, are plain. */
+const dataStyles: Record<number, DataStyle> = { 3: 'complete', 6: 'unusual', 8: 'unusual', 9: 'ambiguous' }
+
 const defaultMaxRequests = 600
 
 export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmSize {
   const { min, max } = model.nodes
   const { maxRequests = defaultMaxRequests, maxPhases = 4 } = model
   const kind = kinds[seed % kinds.length] ?? 'tiny'
+  const data = dataStyles[seed % kinds.length] ?? 'plain'
   const create = (nodes: Range, requests: Range, phases: number, maxIntervalMs: number): SwarmSize => ({
     kind,
+    data,
     nodes: randInt(rng, Math.max(min, nodes.min), Math.max(min, Math.min(max, nodes.max))),
     requests: Math.min(maxRequests, drawLogUniform(rng, requests)),
     isHot: kind === 'deep' && Math.floor(seed / kinds.length) % 4 === 0,
@@ -43,6 +51,8 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
   })
   switch (kind) {
     case 'tiny':
+      if (data === 'complete')
+        return create({ min: min + 1, max: min + 2 }, { min: completeCount, max: completeCount }, 1, 4000)
       return create({ min, max: min + 2 }, { min: 1, max: 12 }, maxPhases, Infinity)
     case 'medium':
       return create({ min: Math.min(max, 4), max: 9 }, { min: 12, max: 120 }, maxPhases, 20_000)

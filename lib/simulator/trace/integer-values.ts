@@ -36,13 +36,23 @@ export function listValueFields(contract: Contract, request: Body): string[] {
   return Object.keys(request).filter((field) => valueKinds.includes(contract[request.type]?.[field] ?? ''))
 }
 
-export function toIntegerRequest(contract: Contract, request: Body): Body {
-  const fields = listValueFields(contract, request).map((field) => [
-    field,
-    toIntegerValue(request[field] as Json),
-  ])
+/** The values in a plan's requests, with repeats. */
+export function listPlanValues({ contract, operations }: PlanDraft): Json[] {
+  return operations.flatMap(({ body }) =>
+    listValueFields(contract, body).flatMap((field) => body[field] ?? []),
+  )
+}
+
+export function mapRequestValues(contract: Contract, request: Body, map: (value: Json) => Json): Body {
+  const fields = listValueFields(contract, request).map((field) => {
+    const content = request[field] as Json
+    return [field, Array.isArray(content) ? content.map((value) => map(value)) : map(content)]
+  })
   return { ...request, ...Object.fromEntries(fields) }
 }
+
+export const toIntegerRequest = (contract: Contract, request: Body) =>
+  mapRequestValues(contract, request, toIntegerValue)
 
 /** Limits a plan to the values that Maelstrom's broadcast and g-set workloads send: non-negative integers. */
 export function toIntegerPlan<Draft extends PlanDraft>(plan: Draft): Draft {
