@@ -39,9 +39,12 @@ export default defineGrader({
     everyValueReachesEveryNode(workload),
     sendsOnlyToNeighbors(),
     check('forwards', 'A value costs at most n − 1 forwards, for n nodes', usesTree, {
-      modes: ['traffic', 'partial-runs'],
+      modes: ['traffic', 'partial-runs', 'searches-messages'],
     }),
-    star('hops', 'Every value arrives within 2 × radius hops', limitsHops, { picture: 'tree' }),
+    star('hops', 'Every value arrives within 2 × radius hops', limitsHops, {
+      modes: ['searches-messages'],
+      picture: 'tree',
+    }),
   ],
   teachesTopology: true,
   mistakes,

@@ -43,7 +43,7 @@ export default defineGrader({
       'retry-rate',
       'Resends a value or message at most 20 times/s on a partitioned link',
       limitsRetryRate,
-      { modes: ['traffic', 'partial-runs'] },
+      { modes: ['traffic', 'partial-runs', 'searches-messages'] },
     ),
     star(
       'partition-traffic',

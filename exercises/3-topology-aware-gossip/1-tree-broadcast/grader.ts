@@ -14,7 +14,8 @@ import { mistakes } from './mistakes.ts'
 import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const inClusters: CheckOptions = { except: ['one-node'], modes: ['partial-runs'] }
-const asTraffic: CheckOptions = { ...inClusters, modes: ['traffic', 'partial-runs'] }
+const onCopies: CheckOptions = { ...inClusters, modes: ['partial-runs', 'searches-messages'] }
+const asTraffic: CheckOptions = { ...inClusters, modes: ['traffic', 'partial-runs', 'searches-messages'] }
 const findCopyFailures = (reason: string) => (run: Run) =>
   [...sendsOneCopyPerNode(run)].filter((finding) => finding.reason === reason)
 const oneCopy = 'Each node gets exactly one copy of a value, over a tree edge'
@@ -44,7 +45,7 @@ export default defineGrader({
       picture: 'tree',
     }),
     // Three rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
-    check('copies', oneCopy, findCopyFailures('missing-copy'), inClusters),
+    check('copies', oneCopy, findCopyFailures('missing-copy'), onCopies),
     check('copies', oneCopy, findCopyFailures('duplicate-copy'), asTraffic),
     check('copies', oneCopy, usesOnlyTreeEdges, asTraffic),
     everyValueReachesEveryNode(workload),

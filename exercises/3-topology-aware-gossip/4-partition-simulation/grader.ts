@@ -30,7 +30,7 @@ export default defineGrader({
       modes: ['partial-runs'],
     }),
     check('blocks-inbound', 'Discards every message from a blocked peer, even a reply', blocksInbound, {
-      modes: ['exact-timing', 'partial-runs'],
+      modes: ['exact-timing', 'partial-runs', 'searches-messages'],
     }),
     check('group-convergence', 'Each side of a partition converges within 3 s', eachSideConverges, {
       only: ['two-groups', 'generated'],

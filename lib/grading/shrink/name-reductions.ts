@@ -1,6 +1,7 @@
 import type { Run } from '../../rules/checks/run.ts'
 import { findValuesInBody } from '../../rules/checks/values-in-message.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
+import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import { times } from '../../rules/scenarios/sampling.ts'
 import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
 import type { FieldKind } from '../../simulator/protocol/contract.ts'
@@ -25,12 +26,19 @@ const shortEpochMs = 1_000_000
 /** The ways to rename the parts of this run. They are independent, so any subset can be applied. */
 export function listNameReductions(run: Run, grader: Grader): NameReduction[] {
   const { ids, keys, values } = listNames(run.plan)
-  const longValues = values.filter((value) => !isPlainValue(value))
+  // Hand-written scripts choose their short values on purpose.
+  const isGenerated = isGeneratedPlan(grader, run.plan)
+  const longValues = values.filter((value) => isGenerated || !isPlainValue(value))
   const strings = longValues.filter((value) => typeof value === 'string').sort()
   const numbers = longValues.filter((value) => typeof value === 'number').sort((a, b) => a - b)
-  const nonStrings = [...numbers, ...longValues.filter((value) => typeof value === 'object')]
+  const nonStrings = [
+    ...numbers,
+    ...longValues.filter((value) => !['number', 'string'].includes(typeof value)),
+  ]
   const oddKeys = keys.filter((key) => !/^[a-z]{1,6}\d?$/.test(key)).sort()
   const outsiders = ids.filter((id) => !isClient(id) && !run.nodes.includes(id))
+  const toNumbers = (names: Json[]) =>
+    replaceNames('value', assignNames(run, names, listShortNumbers(names.length)))
   return [
     {
       rename: (plan) => renumberNodes(plan, outsiders, []),
@@ -38,10 +46,9 @@ export function listNameReductions(run: Run, grader: Grader): NameReduction[] {
       fallbacks: [(plan) => renumberNodes(plan, [], outsiders)],
     },
     { rename: renumberClients },
-    replaceNames('value', [
-      ...assignNames(run, strings, shortStrings),
-      ...assignNames(run, nonStrings, listShortNumbers(nonStrings.length)),
-    ]),
+    // A string becomes a word only if the failure needs a string.
+    toNumbers(isGenerated ? [...nonStrings, ...strings] : nonStrings),
+    replaceNames('value', assignNames(run, strings, shortStrings)),
     replaceNames(
       'key',
       assignNames(

@@ -1,5 +1,9 @@
-import { applyRule, type Rule } from '../checks/finding.ts'
+import { listPlanValues } from '../../simulator/trace/integer-values.ts'
+import { applyRule, type Rule, skip } from '../checks/finding.ts'
+import type { Run } from '../checks/run.ts'
+import { isAmbiguousValue } from '../scenarios/data.ts'
 import type { Check, CheckMode, Grader } from './grader.ts'
+import { isGeneratedPlan } from './planned-runs.ts'
 import { addReplicaRules } from './replica-rules.ts'
 
 /** A check applies to every scenario, unless `only` or `except` names some. */
@@ -34,8 +38,13 @@ export function defineGrader(spec: Omit<Grader, 'checks'> & { checks: CheckSpec[
   ].find((name) => !names.includes(name))
   if (unknown !== undefined)
     throw new Error(`Unknown scenario "${unknown}". The grader has ${names.join(', ')}.`)
+  const unlessAmbiguous = (evaluate: Check['evaluate']) => (run: Run) =>
+    isGeneratedPlan(spec, run.plan) && listPlanValues(run.plan).some(isAmbiguousValue)
+      ? skip("this run's values can't be told from other fields of a message")
+      : evaluate(run)
   const checks = spec.checks.map(({ only = names, except = [], modes = [], ...rest }) => ({
     ...rest,
+    ...(modes.includes('searches-messages') && { evaluate: unlessAmbiguous(rest.evaluate) }),
     scenarios: only.filter((name) => !except.includes(name)),
     modes,
   }))

@@ -137,6 +137,8 @@ export type CheckMode =
   | 'exact-timing'
   /** In real time, the check tolerates 250 ms of scheduling lag instead of 50 ms. */
   | 'loose-timing'
+  /** Looks for values anywhere in a message, so it skips generated runs with a value, such as 0, that could be a counter. */
+  | 'searches-messages'
   /** Tests value types. Stdin/stdout nodes receive only integers, so for them it counts only if it's the only failure. */
   | 'string-values'
   /** Counts the bytes of long strings, so it's skipped for stdin/stdout nodes. */

@@ -30,11 +30,11 @@ export function planRuns(grader: Grader, seed: number): PlannedRun[] {
 
 export const isLimitRun = ({ scenario }: PlannedRun) => scenario.limit !== undefined
 
-export function getGeneratedScenarios({ scenarios }: Grader): Scenario[] {
+export function getGeneratedScenarios({ scenarios }: Pick<Grader, 'scenarios'>): Scenario[] {
   return scenarios.filter(({ faultModel }) => faultModel !== undefined)
 }
 
 /** Whether the plan was drawn from a fault model, as opposed to written by hand. */
-export function isGeneratedPlan(grader: Grader, { scenario }: Plan): boolean {
+export function isGeneratedPlan(grader: Pick<Grader, 'scenarios'>, { scenario }: Plan): boolean {
   return getGeneratedScenarios(grader).some(({ name }) => name === scenario)
 }
