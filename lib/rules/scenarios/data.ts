@@ -1,5 +1,5 @@
 // The values and keys of every task's runs. "Values" in exercises/protocol.md says what a program must accept.
-import { type Arbitrary, double, jsonValue, sample, string } from 'fast-check'
+import { type Arbitrary, double, integer, jsonValue, sample, string } from 'fast-check'
 import type { Json, Value } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import { pickRandom, randInt, randomDistinctValues, toShuffled } from './sampling.ts'
@@ -72,7 +72,8 @@ const draw = <T>(rng: Rng, arbitrary: Arbitrary<T>, count: number) =>
 /** Finds what the lists above don't think of. */
 const drawArbitraryValues = (rng: Rng): Value[] => [
   ...draw(rng, string({ minLength: 8, maxLength: 12 }), 1),
-  ...draw(rng, string({ unit: 'binary', minLength: 4, maxLength: 6 }), 1),
+  // fast-check's own Unicode strings take almost a second to set up. The range ends before the surrogates.
+  String.fromCodePoint(...draw(rng, integer({ min: 0x80, max: 0xd7ff }), 5)),
   ...draw(rng, double({ min: 1e-12, max: 1e12, noNaN: true, noInteger: true }), 1),
 ]
 
