@@ -28,7 +28,7 @@ type GeneratedScenarioSpec = {
 
 /**
  * Swarm testing (Groce et al., 2012): each run first draws its own configuration within the task's limits, and then a plan
- * from that configuration. Most runs are tiny.
+ * from that configuration. Most runs are small.
  */
 export function generatedScenario(spec: GeneratedScenarioSpec) {
   const { name = 'generated', seeds, faultModel, workload } = spec

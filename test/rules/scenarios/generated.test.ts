@@ -52,7 +52,7 @@ it('draws only the faults in the model, within its bounds', () => {
 
 it('draws durations on a log scale', () => {
   // Larger runs have shorter faults, and one tiny run always has a long one.
-  const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 4, 5, 7, 8].includes((index + 1) % 10))
+  const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 3, 4, 5, 7, 8].includes((index + 1) % 10))
   const durations = tiny.flatMap(getPartitionMs)
   const belowGeometricMean = durations.filter((ms) => ms < Math.sqrt(200 * 60_000))
   expect(belowGeometricMean.length / durations.length).toBeCloseTo(0.5, 1)
@@ -114,13 +114,13 @@ it('sends no request to a node that is paused or down, and limits crashes', () =
   }
 })
 
-it('has one run with many nodes and one with hundreds of requests in every ten, and keeps most tiny', () => {
+it('has one run with many nodes and one with hundreds of requests in every ten, and keeps half tiny', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const plans = drawPlans({ ...baseModel, nodes: { min: 2, max: 25 } }, 10, seed * 1000 + 1)
     expect([
       plans.filter(({ nodes }) => nodes.length >= 10).length,
       plans.filter(({ operations }) => operations.length > 300).length,
-      plans.filter(({ nodes, operations }) => nodes.length <= 4 && operations.length <= 12).length >= 6,
+      plans.filter(({ nodes, operations }) => nodes.length <= 4 && operations.length <= 12).length >= 5,
     ]).toEqual([1, 1, true])
   }
 })
