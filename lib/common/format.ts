@@ -1,4 +1,7 @@
-// Keep this file free of imports: the CLI loads it at startup.
+// Import no packages here: the CLI loads this file at startup.
+
+import { abbreviatePadding, abbreviateValue, printedStrings } from './abbreviate.ts'
+import { escapeJson } from './escape.ts'
 
 /** Up to two decimals: "12,345.68". */
 export function formatNumber(value: number): string {
@@ -58,29 +61,40 @@ export function formatTimestamp(ms: number): string {
   return formatFixedSeconds(ms, 3)
 }
 
-/** JSON without the padding of long strings, at any depth: `["value 7..."]`. */
+/** JSON that is safe to show. Only padded strings are shortened. */
 export function formatJson(value: unknown, indent?: number): string {
-  return JSON.stringify(
-    value,
-    (_, item) => (typeof item === 'string' ? abbreviatePadding(item) : item),
-    indent,
-  )
+  return formatRecorded(JSON.stringify(value, undefined, indent) ?? 'undefined')
 }
 
-/** Only padding is removed, because two digests or IDs may differ only in their last characters. */
-function abbreviatePadding(text: string): string {
-  return text.replace(/ ?\.{8,}/g, '...')
+/** `formatJson` for text that already has JSON strings in it, such as a recorded variable. */
+export function formatRecorded(text: string): string {
+  return text.replace(printedStrings, (printed) => escapeJson(abbreviatePadding(printed)))
 }
 
 export const maxValueLength = 60
 
-/** Abbreviated JSON, truncated to `maxValueLength`. */
+/** A value in at most `maxValueLength` columns. To shorten it further, use abbreviate.ts. */
 export function formatValue(value: unknown): string {
-  const text = value === undefined ? 'nothing' : formatJson(value)
-  if (text.length <= maxValueLength) return text
-  return typeof value === 'string'
-    ? `${text.slice(0, maxValueLength - 2)}…"`
-    : `${text.slice(0, maxValueLength - 1)}…`
+  return value === undefined ? 'nothing' : abbreviateValue(formatJson(value), maxValueLength)
+}
+
+/** A store's key, without quotes if it's one plain word. */
+export function formatKey(key: string): string {
+  return /^\w[\w:/-]{0,23}$/.test(key) ? key : formatValue(key)
+}
+
+/** A part of a replica's state: a value, a store's entry (`cart = "milk"`), or another record, which its ID describes. */
+export function formatObserved({
+  value,
+  record,
+}: {
+  value: unknown
+  record?: Record<string, unknown> | undefined
+}): string {
+  if (record === undefined) return formatValue(value)
+  return typeof record.key === 'string'
+    ? `${formatKey(record.key)} = ${formatValue(record.value)}`
+    : escapeJson(String(value))
 }
 
 /** A message type with its article: `a "broadcast"`, `an "offer"`. */

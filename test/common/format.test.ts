@@ -65,8 +65,8 @@ it.each([
 
 it('formatValue abbreviates padded strings at any depth', () => {
   const padded = 'value 7 '.padEnd(200, '.')
-  expect(formatValue(padded)).toBe('"value 7..."')
-  expect(formatValue({ values: [padded, 'wait...'] })).toBe('{"values":["value 7...","wait..."]}')
+  expect(formatValue(padded)).toMatch(/^"value 7\.{3}"#\w{4}$/)
+  expect(formatValue({ values: [padded, 'wait...'] })).toBe(`{"values":[${formatValue(padded)},"wait..."]}`)
 })
 
 it('formatValue truncates long values', () => {

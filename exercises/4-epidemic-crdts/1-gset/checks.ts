@@ -1,4 +1,4 @@
-import type { Run } from '#checks'
+import { format, type Run } from '#checks'
 import { convergeWithinMs, type ReplySchemas } from '#scenarios'
 import { checkSetReads, type MergeLawsSpec, type SetWorkload } from '#sets'
 import { type Contract, type Value, valueKey } from '#trace'
@@ -24,7 +24,7 @@ export const laws: MergeLawsSpec = {
     if (type === 'add') return [valueKey(element ?? null)]
     return type === 'merge' ? (elements as Value[]).map(valueKey) : undefined
   },
-  formatUpdate: ({ type, element, elements }) => `${type} ${JSON.stringify(element ?? elements)}`,
+  formatUpdate: ({ type, element, elements }) => `${type} ${format.value(element ?? elements)}`,
 }
 
 /** The protocol check reports other problems with reads. */

@@ -52,9 +52,9 @@ export const laws: MergeLawsSpec = {
     return toIds(type === 'add' ? '+' : '-', [element])
   },
   formatUpdate({ type, element, add_set, remove_set }, reply) {
-    if (type === 'merge') return `merge +${JSON.stringify(add_set)} -${JSON.stringify(remove_set)}`
+    if (type === 'merge') return `merge +${format.value(add_set)} -${format.value(remove_set)}`
     const error = reply.type === 'error' ? ` (error ${format.value(reply.code)})` : ''
-    return `${type} ${JSON.stringify(element)}${error}`
+    return `${type} ${format.value(element)}${error}`
   },
 }
 

@@ -1,4 +1,4 @@
-import { formatList, formatValue } from '../../common/format.ts'
+import { formatList, formatObserved } from '../../common/format.ts'
 import type { Arrow, ExplainedEvent, NodeChange } from '../../report/explanation.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { type Step, step } from '../../rules/checks/steps.ts'
@@ -134,10 +134,7 @@ export function listReplicaChanges(delivery: TraceEvent, { trace }: Run, only?: 
     // A new entry for a key implies that the old one is gone.
     if (first === undefined || (kind === 'forget' && first.record && relevant.length > events.length))
       return []
-    const values = formatList(
-      events.map(({ value, record }) => (record ? String(value) : formatValue(value))),
-      3,
-    )
+    const values = formatList(events.map(formatObserved), 3)
     return { node: first.node, text: `${kind === 'learn' ? 'stores' : 'drops'} ${values}`, isVariable: false }
   })
 }

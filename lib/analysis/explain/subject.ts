@@ -1,3 +1,4 @@
+import { formatJson } from '../../common/format.ts'
 import type { CheckResult } from '../../report/report.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findCauseStep, type Step } from '../../rules/checks/steps.ts'
@@ -31,13 +32,16 @@ export function findSubject(check: CheckResult, run: Run): Subject {
   const parts =
     value === undefined ? [] : Object.values(run.index.replicaState.get(valueKey(value))?.record ?? { value })
   const words = new Set(parts.flatMap((part) => (typeof part === 'object' ? [] : listWords(String(part)))))
+  // A string of emoji or punctuation has no words, and an escape runs into the next one.
+  const strings = parts.flatMap((part) => (typeof part === 'string' ? formatJson(part) : []))
   return {
     steps,
     cause,
     endsAt: Math.max(at, ...steps.map((step) => step.at)),
     value,
     nodes: [...new Set(named)].filter((node): node is string => run.nodes.includes(node ?? '')),
-    isMentionedIn: (text) => listWords(text).some((word) => words.has(word)),
+    isMentionedIn: (text) =>
+      listWords(text).some((word) => words.has(word)) || strings.some((string) => text.includes(string)),
   }
 }
 

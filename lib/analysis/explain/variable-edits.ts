@@ -1,3 +1,4 @@
+import { formatRecorded } from '../../common/format.ts'
 import type { CodeLine, CodeStep } from '../../runtime/program/code-recording.ts'
 import { maxVariableDepth } from '../../runtime/program/probe-api.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
@@ -113,9 +114,9 @@ function subtract(members: string[], others: string[]): string[] {
 
 export function formatSnapshot(value: Snapshot): string {
   const kind = classify(value)
-  if (kind === 'opaque') return value.text
+  if (kind === 'opaque') return formatRecorded(value.text)
   const parts = [...value.parts].map(
-    ([key, part]) => (kind === 'record' ? `${key}: ` : '') + formatSnapshot(part),
+    ([key, part]) => (kind === 'record' ? `${formatRecorded(key)}: ` : '') + formatSnapshot(part),
   )
   return kind === 'record' ? `{${parts.join(', ')}}` : `[${parts.join(', ')}]`
 }

@@ -1,8 +1,11 @@
+import { abbreviateLine, abbreviateValue } from '../../common/abbreviate.ts'
 import { groupBy } from '../../common/collections.ts'
+import { escapeText } from '../../common/escape.ts'
 import {
   formatExactTime,
   formatJson,
   formatList,
+  formatRecorded,
   formatTime,
   formatValue,
   pluralize,
@@ -18,12 +21,10 @@ const maxLabelLength = 30
 const maxValueLength = 44
 const maxMembers = 3
 
-/** Never cuts inside a number, because its first digits would read as another value. */
-function shorten(text: string, max = maxValueLength): string {
-  if (text.length <= max) return text
-  const kept = text.slice(0, max - 3)
-  return `${/[\d.]/.test(text.charAt(kept.length)) ? kept.replace(/[\d.]+$/, '') : kept}...`
-}
+const shorten = (text: string, max = maxValueLength) => abbreviateLine(text, max, '...')
+
+const formatPath = (path: string[]) =>
+  path.map((key) => abbreviateValue(formatRecorded(key), 24, '...')).join('.')
 
 /** A message for an arrow: `sync [7, 8]`. If the payload is too long, it says only whether `value` is in it. */
 export function formatMessage(body: Body, value?: Value, maxLength = maxLabelLength): string {
@@ -41,7 +42,7 @@ export function describeEdit(
   edit: RecordedEdit,
   isRelevant: (text: string) => boolean = () => false,
 ): string {
-  const name = edit.path.map((key) => shorten(key, 24)).join('.')
+  const name = formatPath(edit.path)
   if (edit.kind === 'value') {
     if (edit.to === undefined) return `deleted ${name}`
     const change =
@@ -70,7 +71,7 @@ export function describeResult(
   const part = findPart(variables, edit.path)
   const text = part && part.parts.size < maxValueLength ? formatSnapshot(part) : undefined
   return text !== undefined && text.length <= maxValueLength
-    ? `${edit.path.join('.')} = ${text}`
+    ? `${formatPath(edit.path)} = ${text}`
     : describeEdit(edit, isRelevant)
 }
 
@@ -126,7 +127,7 @@ export function annotateCall(
         group.length === 1 ? formatMessage(event.body) : isRepeated ? pluralize(group.length, 'message') : ''
       return { line, text: `sent ${what && `${what} `}to ${formatList(receivers)}` }
     }),
-    ...call.caught.map(({ line, error }) => ({ line, text: `caught ${error}` })),
+    ...call.caught.map(({ line, error }) => ({ line, text: `caught ${escapeText(error)}` })),
     ...(call.timers ? calls.timersOf(call.node) : []).flatMap((timer) => [
       ...(timer.setBy === call
         ? [{ line: timer.line, text: describeTimer(timer, calls.recording.until === undefined) }]
@@ -138,7 +139,7 @@ export function annotateCall(
   ]
   const locals = (call.locals ?? []).filter(({ name }) => !variables.parts.has(name))
   const values = [
-    ...locals.map(({ name, value, line }) => ({ line, text: `${name} = ${value}` })),
+    ...locals.map(({ name, value, line }) => ({ line, text: `${name} = ${formatRecorded(value)}` })),
     ...listReads(call, calls),
   ]
   return [

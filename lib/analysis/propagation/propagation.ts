@@ -1,5 +1,4 @@
-import { formatValue } from '../../common/format.ts'
-import { sanitize } from '../../common/sanitize.ts'
+import { formatJson } from '../../common/format.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { ReplicaRecord } from '../../simulator/trace/event.ts'
 
@@ -39,12 +38,7 @@ export type PresenceInterval = {
   source?: string
 }
 
-export function formatValueLabel({ value, record }: PropagatedValue): string {
-  if (record === undefined) return sanitize(formatValue(value))
-  return sanitize(record.key === '' ? `""${value}` : String(value))
-}
-
-export const formatStored = ({ record }: PropagatedValue) => sanitize(JSON.stringify(record?.value ?? null))
+export const formatStored = ({ record }: PropagatedValue) => formatJson(record?.value ?? null)
 
 /** Graders also test keys such as "" and "__proto__", which make poor examples. */
 export function hasUnusualKey({ record }: PropagatedValue): boolean {

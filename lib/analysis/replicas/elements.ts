@@ -1,16 +1,12 @@
-import { formatNumber, pluralize } from '../../common/format.ts'
+import { abbreviateValue } from '../../common/abbreviate.ts'
+import { formatNumber, formatObserved, pluralize } from '../../common/format.ts'
 import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { findSetUpdates, type SetUpdate } from '../../rules/checks/sets/element-histories.ts'
 import type { Presence } from '../../rules/checks/sets/set-model.ts'
 import type { SetWorkload } from '../../simulator/trace/replica-spec.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
-import {
-  formatValueLabel,
-  getFirstAppearance,
-  getLastChange,
-  type PropagatedValue,
-} from '../propagation/propagation.ts'
+import { getFirstAppearance, getLastChange, type PropagatedValue } from '../propagation/propagation.ts'
 import { createDeadline } from './deadline.ts'
 import { type ComparedItem, conjugateMark, isComplete, type Moment, type ReplicaItem } from './model.ts'
 
@@ -54,15 +50,15 @@ export function expectAfterAdds({ value, updates }: Element): Outcome {
   return isRejected && value.presence.size === 0 ? 'rejected' : 'either'
 }
 
-const maxLabelLength = 20
+const maxLabelLength = 24
 
 export function describeElement(
   { value, updates }: Element,
   outcome: Outcome,
   at: number,
 ): Omit<ReplicaItem, 'read'> {
-  const label = formatValueLabel(value)
-  const subject = `Value ${label.length > maxLabelLength ? `...${label.slice(3 - maxLabelLength)}` : label}`
+  const label = formatObserved(value)
+  const subject = `Value ${abbreviateValue(label, maxLabelLength, '...')}`
   return {
     label,
     entries: [value],

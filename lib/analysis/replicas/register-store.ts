@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
+import { abbreviateValue, estimateWidth } from '../../common/abbreviate.ts'
 import { groupBy, sum } from '../../common/collections.ts'
-import { pluralize } from '../../common/format.ts'
-import { sanitize } from '../../common/sanitize.ts'
+import { formatKey, formatValue, pluralize } from '../../common/format.ts'
 import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
 import { findCauseStep } from '../../rules/checks/steps.ts'
 import { isLwwMode } from '../../rules/checks/store/write-order.ts'
@@ -66,12 +66,12 @@ const listRegisters = memoizePerRun((network: NetworkView): Register[] => {
 /** The widest list of siblings that any node has during the run. */
 function measureWidestReplica(entries: PropagatedValue[]): number {
   const spans = entries.flatMap((entry) => {
-    const width = formatStored(entry).length + ', '.length
+    const width = estimateWidth(formatStored(entry)) + ', '.length
     return [...entry.presence].flatMap(([node, intervals]) =>
       intervals.map(({ from, to }) => ({ node, from, to, width })),
     )
   })
-  let widest = Math.max(...entries.map((entry) => formatStored(entry).length))
+  let widest = Math.max(...entries.map((entry) => estimateWidth(formatStored(entry))))
   for (const own of groupBy(spans, ({ node }) => node).values()) {
     let held: typeof spans = []
     for (const span of own.sort((a, b) => a.from - b.from)) {
@@ -164,7 +164,7 @@ function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, m
     return { ...replica, state, text: held.map(formatStored).join(', ') }
   }
 
-  const label = sanitize(JSON.stringify(key))
+  const label = formatValue(key)
   return {
     label,
     entries,
@@ -251,7 +251,7 @@ function describeDiscardedWrite(
   // Otherwise, it was lost in a crash or to a bug.
   const isOutranked =
     survivor && findSurvivingWrites([survivor, lost], false).every((write) => write !== lost)
-  return `Lost write: ${sanitize(lost.key)} = ${describe(lost)}${isOutranked ? ` lost to the older write ${describe(survivor)}` : ''}`
+  return `Lost write: ${formatKey(lost.key)} = ${describe(lost)}${isOutranked ? ` lost to the older write ${describe(survivor)}` : ''}`
 }
 
 function formatExpected({ entries, isUndecided }: ExpectedKey): string {
@@ -259,13 +259,9 @@ function formatExpected({ entries, isUndecided }: ExpectedKey): string {
   return entries.map(formatStored).join(isUndecided ? ' or ' : ', ')
 }
 
-const maxValueLength = 13
+const maxValueLength = 20
 
-/** Stored values tend to differ at the end. */
-function formatShort(entry: PropagatedValue): string {
-  const text = formatStored(entry)
-  return text.length > maxValueLength ? `...${text.slice(3 - maxValueLength)}` : text
-}
+const formatShort = (entry: PropagatedValue) => abbreviateValue(formatStored(entry), maxValueLength, '...')
 
 function describeError({ mark, entry }: KeyError, held: PropagatedValue[]): string {
   if (mark === 'lost' && held.includes(entry)) return `(lost another ${formatShort(entry)})`

@@ -1,3 +1,4 @@
+import { estimateWidth } from '../../common/abbreviate.ts'
 import { formatDuration } from '../../common/format.ts'
 import { formatClockSkew } from '../propagation/active-faults.ts'
 import type { LocatedFailure } from '../propagation/failure.ts'
@@ -72,7 +73,9 @@ type LayoutOptions = FrameOptions & {
   marked: ComparedItem[]
 }
 
-const maxLabelWidth = 12
+/** Enough for a float with all its digits. */
+const maxLabelWidth = 20
+const maxCompactLabelWidth = 14
 const maxTextWidth = 24
 const symbolWidth = '* '.length
 
@@ -90,8 +93,8 @@ function layOutByItem(comparison: ReplicaComparison, options: LayoutOptions): La
   return {
     corner: model.noun,
     labelWidth: Math.min(
-      maxLabelWidth,
-      items.reduce((widest, { label }) => Math.max(widest, label.length), 0),
+      isCompact ? maxCompactLabelWidth : maxLabelWidth,
+      items.reduce((widest, { label }) => Math.max(widest, estimateWidth(label)), 0),
     ),
     columns: [
       ...nodes.map((node) => ({ ...node, width: cellWidth })),
@@ -160,7 +163,7 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
       width: Math.max(
         measureCell(comparison, item),
         Math.min(item.width, maxTextWidth),
-        Math.min(item.label.length, maxLabelWidth),
+        Math.min(estimateWidth(item.label), maxLabelWidth),
       ),
       grows: comparison.model.hasText === true,
     }),

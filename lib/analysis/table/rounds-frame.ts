@@ -1,7 +1,7 @@
-import { formatDuration, formatPercent, formatPortion } from '../../common/format.ts'
+import { formatDuration, formatObserved, formatPercent, formatPortion } from '../../common/format.ts'
 import { detectSchedule, listRounds } from '../propagation/gossip-rounds.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
-import { formatValueLabel, type PropagatedValue } from '../propagation/propagation.ts'
+import type { PropagatedValue } from '../propagation/propagation.ts'
 import { carriesValue, deliveryStatusAt } from '../propagation/traffic.ts'
 import type { FrameColumn, FrameRow, TableFrame } from './frame.ts'
 import { sliceAround } from './window.ts'
@@ -47,7 +47,7 @@ export function buildRoundsFrame(
       message.event.at <= at && deliveryStatusAt(message, at) === 'in flight' && carriesValue(message, value),
   ).length
   return {
-    headline: `Value ${formatValueLabel(value)} reached ${reached} of ${size} nodes${inFlight > 0 ? `, with ${inFlight} in flight` : ''}`,
+    headline: `Value ${formatObserved(value)} reached ${reached} of ${size} nodes${inFlight > 0 ? `, with ${inFlight} in flight` : ''}`,
     marks: [],
     corner: 'round',
     labelWidth: 0,

@@ -1,8 +1,10 @@
 import type { NetworkView } from '../../analysis/propagation/network-view.ts'
+import { abbreviateLine } from '../../common/abbreviate.ts'
 import { formatExactTime } from '../../common/format.ts'
+import { sanitizeLog } from '../../common/sanitize.ts'
 import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
 import type { RenderOptions } from '../format/render-options.ts'
-import { padEnd, sanitize, truncate, wrapPlain } from '../format/text.ts'
+import { padEnd, sanitize, wrapPlain } from '../format/text.ts'
 import { formatLogLocation, listLogs } from '../viewer/logs.ts'
 import { getHighlightStart, type RunViewerState } from '../viewer/viewer-state.ts'
 
@@ -44,7 +46,7 @@ export function layoutLogRows({ trace, index }: NetworkView, width: number): Log
         : (cause?.kind ?? '')
     const fullLocation = formatLogLocation(event)
     const location = fullLocation.length < getLocationWidth(width) ? fullLocation : `${event.location?.line}`
-    return wrapPlain(sanitize(event.text), textWidth).map((text, line) => ({
+    return wrapPlain(sanitizeLog(event.text), textWidth).map((text, line) => ({
       at: event.at,
       node: event.node,
       location,
@@ -72,7 +74,7 @@ export function renderLogHeader(style: RenderOptions): string {
 function renderTriggerCell(trigger: string, { width, symbols }: RenderOptions): string {
   const cellWidth = getTriggerWidth(width)
   const text = sanitize(trigger).replaceAll('\n', ' ')
-  return cellWidth === 0 ? '' : padEnd(truncate(text, cellWidth - 1, symbols.ellipsis), cellWidth)
+  return cellWidth === 0 ? '' : padEnd(abbreviateLine(text, cellWidth - 1, symbols.ellipsis), cellWidth)
 }
 
 /** Marks new entries and dims those that are ahead of the clock. */

@@ -1,9 +1,10 @@
 import { formatNumber } from '../../common/format.ts'
+import { sanitizeLog } from '../../common/sanitize.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { defaultCaps } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { RenderOptions } from '../format/render-options.ts'
-import { padEnd, sanitize, wrap } from '../format/text.ts'
+import { padEnd, wrap } from '../format/text.ts'
 import { renderTimeCell, timeWidth } from '../pictures/logs-pane.ts'
 import { formatLogLocation } from '../viewer/logs.ts'
 
@@ -21,7 +22,7 @@ export function renderLogs(task: string, trace: Trace, style: RenderOptions): st
       renderTimeCell(log.at, '', style) +
       style.paint('accent', log.node.padEnd(nodeWidth)) +
       style.paint('quiet', padEnd(formatLogLocation(log), locationWidth))
-    return sanitize(log.text)
+    return sanitizeLog(log.text)
       .split('\n')
       .map((line, index) => (index === 0 ? prefix : indent) + line)
   })

@@ -1,4 +1,4 @@
-import { formatPercent } from '../../common/format.ts'
+import { formatJson, formatPercent } from '../../common/format.ts'
 import { describeSchemaViolation } from '../../maelstrom/reply-schema.ts'
 import type { StricterCheck, TestResults } from '../../maelstrom/results.ts'
 import type { TestSettings } from '../../maelstrom/settings.ts'
@@ -125,7 +125,7 @@ function formatStatistic(value: Json | undefined): string {
       .map(([quantile, ms]) => `${quantile}:${nbsp}${ms}${nbsp}ms`)
       .join(', ')
   if (typeof value === 'number') return formatMetric(value)
-  return JSON.stringify(value)
+  return formatJson(value)
 }
 
 /** Renders the paragraphs that qualify a test's verdict. */

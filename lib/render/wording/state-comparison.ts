@@ -1,3 +1,4 @@
+import { abbreviateValue } from '../../common/abbreviate.ts'
 import { formatTime, formatValue } from '../../common/format.ts'
 import type { StateComparison, StateReason, StateRow } from '../../rules/checks/state-comparison.ts'
 import { formatVector } from '../../simulator/protocol/version-vector.ts'
@@ -32,6 +33,9 @@ const columns: Record<string, (row: StateRow) => string | undefined> = {
   tag: ({ tag }) => tag && `${tag.node}'s add at ${formatTime(tag.at)}`,
 }
 
+/** A long key would push the values that differ off the screen. */
+const maxSubjectWidth = 20
+
 /** The first cell of a row is its label. Only siblings after the first have none. */
 export type ComparisonTable = {
   head: string[]
@@ -43,7 +47,7 @@ export function tabulateComparison({ node, subject, rows }: StateComparison): Co
   const isSet = rows.some(({ element }) => element)
   return {
     head: [
-      sanitize(`${formatValue(subject)} at ${node}`),
+      `${abbreviateValue(formatValue(subject), maxSubjectWidth, '...')} at ${node}`,
       ...used.map(([heading]) => (isSet && heading === 'value' ? 'element' : heading)),
     ],
     rows: rows.map((row, index) => {

@@ -1,5 +1,8 @@
-// `formatValue` keeps the start of a long value. These functions keep the part that a failure is about.
+// `formatValue` keeps the ends of a long value. These functions keep the part that a failure is about.
 
+import { abbreviateValue, estimateWidth } from '../../common/abbreviate.ts'
+import { formatChecksum } from '../../common/checksum.ts'
+import { escapeJson } from '../../common/escape.ts'
 import { formatJson, formatValue, maxValueLength } from '../../common/format.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 
@@ -9,7 +12,7 @@ export type ExcerptFocus = { field: string } | { value: Value }
 /** Even the part that failed needs a limit, because a program can put megabytes in it. */
 const maxFocusLength = 200
 const maxFields = 10
-/** How much of two long strings to show before their first difference. */
+/** How much of two long strings to show on each side of their first difference. */
 const leadLength = 20
 
 /**
@@ -29,20 +32,24 @@ export function formatExcerpt(json: unknown, focus?: ExcerptFocus): string {
 /** Excerpts of two unequal values that both show their first difference. */
 export function formatDifference(a: unknown, b: unknown): [string, string] {
   const { path, offset } = findDifference(a, b) ?? { path: [], offset: 0 }
-  const start = offset - leadLength
   const formatLeaf = (leaf: unknown) =>
-    typeof leaf === 'string' && start > 0 ? formatValue(`…${leaf.slice(start)}`) : formatFocus(leaf)
+    typeof leaf === 'string' && offset > leadLength ? formatAround(leaf, offset) : formatFocus(leaf)
   return [formatPath(a, path, formatLeaf), formatPath(b, path, formatLeaf)]
 }
 
 const isContainer = (json: unknown): json is Record<string, unknown> =>
   typeof json === 'object' && json !== null
 
-const fits = (json: unknown) => json === undefined || formatJson(json).length <= maxValueLength
+const fits = (json: unknown) => json === undefined || estimateWidth(formatJson(json)) <= maxValueLength
 
-function formatFocus(json: unknown): string {
-  const text = formatJson(json)
-  return text.length <= maxFocusLength ? text : `${text.slice(0, maxFocusLength - 1)}…`
+const formatFocus = (json: unknown) => abbreviateValue(formatJson(json), maxFocusLength)
+
+function formatAround(text: string, offset: number): string {
+  // Half of a surrogate pair would look like the program's mistake.
+  const align = (index: number) => index + Number((text.codePointAt(index - 1) ?? 0) > 0xffff)
+  const [start, end] = [align(offset - leadLength), align(offset + leadLength)]
+  const excerpt = `…${text.slice(start, end)}${end < text.length ? '…' : ''}`
+  return escapeJson(JSON.stringify(excerpt)) + formatChecksum(text)
 }
 
 function formatPath(json: unknown, [key, ...rest]: string[], formatLeaf: (leaf: unknown) => string): string {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatList, formatSkew, formatValue } from '../../common/format.ts'
+import { formatList, formatObserved, formatSkew, formatValue } from '../../common/format.ts'
 import { type Body, isClient, isHeader, isService, type Value } from '../../simulator/protocol/message.ts'
 import { describeUnmatchedReply, inReplyToAdvice } from '../../simulator/protocol/parse-line.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
@@ -145,7 +145,7 @@ export const step = {
 
   /** A value appearing in, or disappearing from, a node's state. */
   stateChanged(event: EventOf<'learn' | 'forget'>): Step {
-    const label = event.record === undefined ? formatValue(event.value) : event.value
+    const label = formatObserved(event)
     return step.event(event, `${event.node} ${event.kind === 'learn' ? 'stored' : 'no longer had'} ${label}.`)
   },
 

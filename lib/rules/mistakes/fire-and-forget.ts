@@ -1,4 +1,4 @@
-import { formatTime, formatValue } from '../../common/format.ts'
+import { formatObserved, formatTime } from '../../common/format.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { ValueReplicas } from '../../simulator/trace/trace-index.ts'
 import { cite } from '../checks/evidence.ts'
@@ -36,7 +36,7 @@ export const fireAndForget: Mistake = {
       const outcome = drop.reason === 'loss' ? 'the network lost it' : `the partition "${drop.by}" dropped it`
       yield cite(
         [learned.get(src), sent],
-        `${src} sent ${record ? value : formatValue(value)} to ${dest} at ${formatTime(at)}, and ${outcome}. No node ever resent a value.`,
+        `${src} sent ${formatObserved({ value, record })} to ${dest} at ${formatTime(at)}, and ${outcome}. No node ever resent a value.`,
       )
     }
   },

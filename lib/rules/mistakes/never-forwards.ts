@@ -1,4 +1,4 @@
-import { formatValue } from '../../common/format.ts'
+import { formatObserved } from '../../common/format.ts'
 import { cite } from '../checks/evidence.ts'
 import type { Mistake } from './mistake.ts'
 
@@ -19,7 +19,7 @@ export const neverForwards: Mistake = {
     if (run.partitions.some(({ from, to, links }) => from === 0 && to >= until && links.size >= linkCount))
       return
     for (const event of run.events('learn')) {
-      const label = event.record === undefined ? formatValue(event.value) : event.value
+      const label = formatObserved(event)
       yield cite([event], `${event.node} stored ${label}, but no node ever sent a message to a peer.`)
     }
   },

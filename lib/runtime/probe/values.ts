@@ -1,3 +1,5 @@
+import { formatChecksum } from '../../common/checksum.ts'
+
 // Reads the program's values without running its code: no getter, iterator, toJSON or proxy trap. The built-ins are
 // captured before the program can replace them, and callers must rule out proxies.
 const { getOwnPropertyDescriptor, getPrototypeOf, hasOwn, is } = Object
@@ -31,12 +33,38 @@ function readInherited(object: object, key: string, isProxy: IsProxy): unknown {
   return undefined
 }
 
-export function shorten(text: string): string {
+function shorten(text: string): string {
   return text.length > maxTextLength ? `${slice(text, 0, maxTextLength)}…` : text
 }
 
+/** The checksum keeps long strings apart, both on the screen and as the keys of a recorded collection. */
+function formatString(text: string): string {
+  if (text.length <= maxTextLength) return stringify(text)
+  const head = slice(text, 0, skipLowSurrogate(text, maxTextLength / 2))
+  const tail = slice(text, skipLowSurrogate(text, text.length - maxTextLength / 2), text.length)
+  return stringify(`${head}…${tail}`) + formatChecksum(text)
+}
+
+function skipLowSurrogate(text: string, index: number): number {
+  const unit = text[index] as string
+  return unit >= '\udc00' && unit <= '\udfff' ? index + 1 : index
+}
+
+/** Whether a key is unmistakable without quotes. A regular expression would change the program's `RegExp.$1`. */
+export function isPlainKey(key: string): boolean {
+  if (key.length > maxTextLength) return false
+  let previous = ' '
+  for (let index = 0; index < key.length; index++) {
+    const unit = key[index] as string
+    if (unit < ' ' || unit > '~' || unit === '"' || unit === '`' || unit === '\\') return false
+    if (unit === ' ' && (previous === ' ' || previous === ',' || previous === ':')) return false
+    previous = unit
+  }
+  return previous !== ' '
+}
+
 export function formatPrimitive(value: unknown): string {
-  if (typeof value === 'string') return stringify(shorten(value))
+  if (typeof value === 'string') return formatString(value)
   if (typeof value === 'function') return '[Function]'
   if (typeof value === 'bigint') return `${shorten(`${value}`)}n`
   return is(value, -0) ? '-0' : shorten(StringConstructor(value))

@@ -4,8 +4,8 @@ import {
   formatValue,
   getClassName,
   isObject,
+  isPlainKey,
   readOwn,
-  shorten,
   stringify,
 } from './values.ts'
 import { combineSites, type WriteLog } from './writes.ts'
@@ -212,12 +212,14 @@ function describe({ kind, name, value }: Entry): string {
   return kind === 'Array' ? `Array(${(value as unknown[]).length})` : name
 }
 
-/** A Map or Set can hold both 7 and "7", so strings that look like numbers keep their quotes there. */
+/** A Map or Set can hold both 7 and "7", so strings that look like other values keep their quotes there. */
 function formatKey(parent: Entry, key: unknown): string {
   if (isObject(key) || typeof key === 'function') return `#${++parent.objectKeys}`
   if (typeof key !== 'string') return formatPrimitive(key)
-  const isAmbiguous = (parent.kind === 'Map' || parent.kind === 'Set') && (key === '' || `${+key}` === key)
-  return isAmbiguous ? stringify(key) : shorten(key)
+  const isLiteral = `${+key}` === key || key === 'null' || key === 'true' || key === 'false'
+  const isAmbiguous = (parent.kind === 'Map' || parent.kind === 'Set') && isLiteral
+  // The root's keys are the names of variables.
+  return parent.depth === 0 || (isPlainKey(key) && !isAmbiguous) ? key : formatPrimitive(key)
 }
 
 function isAncestor(entry: Entry | undefined, value: object): boolean {

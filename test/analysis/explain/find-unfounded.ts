@@ -7,9 +7,11 @@ import { getBodyBytes } from '../../../lib/simulator/trace/lazy-body.ts'
 /** Something that an explanation says, and whether its run bears it out. */
 type Claim = [what: string, holds: boolean]
 
-const listNumbers = (text: string): string[] => text.match(/(?<![\w.])\d+(\.\d+)?/g) ?? []
-/** Without the counts of omitted items, and without a word that was cut short. */
-const stripOmissions = (text: string) => text.replace(/and [\d,]+ (more|others?)|[\w.]*…/g, '')
+const listNumbers = (text: string): string[] =>
+  text.replace(/\\u\w{4}|\\[bfnrt]/g, ' ').match(/(?<![\w.])\d+(\.\d+)?/g) ?? []
+/** Without the counts of omitted items, checksums, and words that were cut short. */
+const stripOmissions = (text: string) =>
+  text.replace(/and [\d,]+ (more|others?)|[\w.]*…[\w.]*|[\w.]*\.{3}[^"]*"#\w{4}|#\w{4}/g, '')
 
 /** The nodes, values and times in an explanation that don't occur in the run. `calls` is a recording of that run. */
 export function findUnfounded(explanation: Explanation, run: Run, calls: CodeStep[]): string[] {

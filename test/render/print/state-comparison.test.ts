@@ -24,7 +24,7 @@ it('shortens values and moves notes to keep the deciding field in a narrow pane'
   expect(renderComparison(compareKey('n1', 'x', states), plainStyle(39))).toEqual([
     '  "x" at n1  value             ts  node',
     '  had        "b"               7   n2',
-    '  received   "a value that t…  7   n10',
+    expect.stringMatching(/^ {2}received {3}"a val…oom"#\w{4} {2}7 {3}n10$/),
     '             loses the tie by node ID',
     '✗ has        no value',
   ])

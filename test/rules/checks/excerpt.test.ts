@@ -17,7 +17,9 @@ it('keeps a value at any depth', () => {
 })
 
 it("keeps every field if it can't tell which is wrong", () => {
-  expect(formatExcerpt({ messages: numbers, ttl: 3 })).toMatch(/^{"messages":\[0,1,.*…,"ttl":3}$/)
+  expect(formatExcerpt({ messages: numbers, ttl: 3 })).toMatch(
+    /^{"messages":\[0,1,.*….*,99\]#\w{4},"ttl":3}$/,
+  )
   expect(formatExcerpt(report, { field: 'absent' })).toBe(JSON.stringify(report))
 })
 

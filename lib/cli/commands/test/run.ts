@@ -1,5 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { explainFailure } from '../../../analysis/explain/explain.ts'
+import { escapeJson } from '../../../common/escape.ts'
+import { sanitizeLog } from '../../../common/sanitize.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { explainTestRun } from '../../../maelstrom/explain.ts'
 import { fitToMemory } from '../../../maelstrom/memory-budget.ts'
@@ -7,7 +9,6 @@ import { buildTestPlan } from '../../../maelstrom/plan.ts'
 import { computeTestResults } from '../../../maelstrom/results.ts'
 import { prepareTest, type TestRunner } from '../../../maelstrom/run-test.ts'
 import type { TestSettings } from '../../../maelstrom/settings.ts'
-import { sanitize } from '../../../render/format/text.ts'
 import { renderTestResults } from '../../../render/print/workload-text.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
 import type { Explanation } from '../../../report/explanation.ts'
@@ -150,12 +151,12 @@ function* renderTestLog(
 ): Generator<string> {
   const bodies = new Map<number, Body>()
   for (const event of events) {
-    if (event.kind === 'log' && logStderr) yield `${event.node}: ${sanitize(event.text)}`
+    if (event.kind === 'log' && logStderr) yield `${event.node}: ${sanitizeLog(event.text)}`
     if (event.kind === 'send' && logNetRecv) bodies.set(event.message, event.body)
     if ((event.kind === 'send' && logNetSend) || (event.kind === 'deliver' && logNetRecv)) {
       const { at, kind, message, src, dest } = event
       const json = JSON.stringify({ src, dest, body: kind === 'send' ? event.body : bodies.get(message) })
-      yield `${(at / 1000).toFixed(3)} s ${kind === 'send' ? 'send' : 'recv'} ${sanitize(json)}`
+      yield `${(at / 1000).toFixed(3)} s ${kind === 'send' ? 'send' : 'recv'} ${escapeJson(json)}`
     }
   }
 }

@@ -1,6 +1,8 @@
 import { describeEntry, listTimeline, type TimelineEntry } from '../../../analysis/explain/timeline.ts'
 import type { NetworkView } from '../../../analysis/propagation/network-view.ts'
+import { abbreviateLine } from '../../../common/abbreviate.ts'
 import { formatNumber, formatTime } from '../../../common/format.ts'
+import { sanitizeLog } from '../../../common/sanitize.ts'
 import { Run } from '../../../rules/checks/run.ts'
 import { listLogs } from '../../viewer/logs.ts'
 import type { PageEvent } from '../player/run-data.ts'
@@ -37,7 +39,7 @@ export function pickPageEvents(
     id,
     at,
     kind: 'note' as const,
-    text: clip(`${node} logged: ${text}`, 160),
+    text: abbreviateLine(`${node} logged: ${sanitizeLog(text)}`, 160),
   }))
   const events = pick(listTimeline(run), maxEvents, 'events').map((entry) => toPageEvent(entry, run))
   return [...events, ...logs].sort((a, b) => a.id - b.id)
@@ -57,5 +59,5 @@ function toPageEvent(entry: TimelineEntry, run: Run): PageEvent {
       endsAt: end.at,
       isDropped: arrow.outcome === 'dropped',
     }
-  return { id, at, kind, text: clip(text, 160), flight }
+  return { id, at, kind, text: abbreviateLine(text, 160), flight }
 }

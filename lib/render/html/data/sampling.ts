@@ -1,4 +1,6 @@
-import { formatValueLabel, type PropagatedValue } from '../../../analysis/propagation/propagation.ts'
+import type { PropagatedValue } from '../../../analysis/propagation/propagation.ts'
+import { abbreviateValue } from '../../../common/abbreviate.ts'
+import { formatObserved } from '../../../common/format.ts'
 import { truncate } from '../../format/text.ts'
 import type { TimeSeries } from '../player/run-data.ts'
 
@@ -33,5 +35,5 @@ export function clip(text: string, maxLength: number): string {
 }
 
 export function formatValueName(value: PropagatedValue): string {
-  return clip(formatValueLabel(value), 40)
+  return abbreviateValue(formatObserved(value), 40)
 }

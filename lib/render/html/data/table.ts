@@ -1,10 +1,11 @@
 import { hasPropagation, hasReplicaState } from '../../../analysis/propagation/network-view.ts'
 import { buildTableFrame } from '../../../analysis/table/build-frame.ts'
 import type { FrameCell, FrameLine } from '../../../analysis/table/frame.ts'
+import { abbreviateLine, abbreviateValue } from '../../../common/abbreviate.ts'
 import { getFrameOptions } from '../../viewer/table-view.ts'
 import type { RunViewerState } from '../../viewer/viewer-state.ts'
 import type { PageTable } from '../player/run-data.ts'
-import { clip, downsample, sampleSeries, sortTimes } from './sampling.ts'
+import { downsample, sampleSeries, sortTimes } from './sampling.ts'
 
 export const maxRows = 25
 /** Limits the number of samples times the number of replicas. */
@@ -35,7 +36,7 @@ export function buildPageTable(
     const frame = buildTableFrame(network, at, { ...getFrameOptions(viewer), node: undefined, maxRows })
     return {
       ...frame,
-      headline: clip(frame.headline, 120),
+      headline: abbreviateLine(frame.headline, 120),
       // The page only needs to know whether there are any.
       marks: frame.marks.slice(0, 1).map(clipLabel),
       columns: addColumns(frame.columns.map(clipLabel)),
@@ -47,9 +48,15 @@ export function buildPageTable(
   return table
 }
 
-const clipLabel = <Line extends FrameLine>(line: Line): Line => ({ ...line, label: clip(line.label, 24) })
+const clipLabel = <Line extends FrameLine>(line: Line): Line => ({
+  ...line,
+  label: abbreviateValue(line.label, 24),
+})
 
-const clipCell = (cell: FrameCell): FrameCell => ({ ...cell, text: cell.text && clip(cell.text, 48) })
+const clipCell = (cell: FrameCell): FrameCell => ({
+  ...cell,
+  text: cell.text && abbreviateValue(cell.text, 48),
+})
 
 /** Returns a function that adds an item to `items`, unless an equal one is there, and returns its index. */
 function createPool<Item>(items: Item[]): (item: Item) => number {

@@ -3,8 +3,8 @@ import type { CodeExcerpt } from '../../../report/explanation.ts'
 import type { ColumnRange, SyntaxToken } from '../../../runtime/program/code-recording.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { measureWidth, padEnd, sanitize, truncate, wrapPlain } from '../../format/text.ts'
-import { toOneLine } from './row.ts'
+import { measureWidth, padEnd, sanitize, wrapPlain } from '../../format/text.ts'
+import { fitLine, toOneLine } from './row.ts'
 
 export type SourceLine = {
   line: number
@@ -77,7 +77,7 @@ export function renderSourceLine(
       ),
     ]
   if (notes === '' || room < Math.min(minNoteWidth, measureWidth(notes))) return [...rows, last]
-  const shown = truncate(notes, room, symbols.ellipsis)
+  const shown = fitLine(notes, room, symbols.ellipsis)
   return [...rows, padEnd(last, width - measureWidth(shown)) + paint('accent', shown)]
 }
 

@@ -1,10 +1,11 @@
+import { abbreviateValue } from '../../../common/abbreviate.ts'
 import type { StateComparison } from '../../../rules/checks/state-comparison.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { formatTable, measureCells } from '../../format/table.ts'
 import { measureWidth, truncate, wrapIndented } from '../../format/text.ts'
 import { tabulateComparison } from '../../wording/state-comparison.ts'
 
-const minValueWidth = 12
+const minValueWidth = 14
 
 /** In a narrow pane, values are shortened and notes move below their rows, so that the deciding fields stay visible. */
 export function renderComparison(comparison: StateComparison, style: RenderOptions): string[] {
@@ -16,7 +17,9 @@ export function renderComparison(comparison: StateComparison, style: RenderOptio
   const [header = '', ...lines] = formatTable(
     [
       head.map((heading) => paint('strong', heading)),
-      ...rows.map(({ cells }) => cells.with(1, truncate(cells[1] ?? '', valueWidth, symbols.ellipsis))),
+      ...rows.map(({ cells }) =>
+        cells.with(1, abbreviateValue(cells[1] ?? '', valueWidth, symbols.ellipsis)),
+      ),
     ],
     { measure: measureWidth },
   )

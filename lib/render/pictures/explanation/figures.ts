@@ -2,7 +2,7 @@ import { formatBytes, formatNumber, formatTime, formatValue } from '../../../com
 import type { Picture } from '../../../report/explanation.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { measureWidth, truncate } from '../../format/text.ts'
-import { createRow, toOneLine } from './row.ts'
+import { createRow, fitLine, toOneLine } from './row.ts'
 
 type PictureOf<Kind> = Extract<Picture, { kind: Kind }>
 
@@ -24,7 +24,7 @@ export function renderFigure(picture: Picture, style: RenderOptions): string[] {
 }
 
 const renderCaption = (text: string, { paint, width, symbols }: RenderOptions) =>
-  paint('strong', truncate(' '.repeat(margin) + toOneLine(text), width, symbols.ellipsis))
+  paint('strong', fitLine(' '.repeat(margin) + toOneLine(text), width, symbols.ellipsis))
 
 /** Time runs across, to scale. A row's line starts when its nodes have the value. */
 function renderSpread(

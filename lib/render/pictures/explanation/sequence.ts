@@ -2,10 +2,10 @@ import { formatExactTime } from '../../../common/format.ts'
 import type { Arrow, ExplainedEvent, NodeChange, Picture } from '../../../report/explanation.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { measureWidth, truncate, wrapPlain } from '../../format/text.ts'
+import { measureWidth, wrapPlain } from '../../format/text.ts'
 import { describeDelivery } from '../../wording/arrow.ts'
 import { renderComparison } from './comparison.ts'
-import { createRow, toOneLine } from './row.ts'
+import { createRow, fitLine, toOneLine } from './row.ts'
 
 /** The pointer and the time. */
 const gutter = 12
@@ -153,7 +153,7 @@ function drawArrow(
     return width
   }
   if (size > right - left - 3 && gutter + size <= left) row.put(left - size, label, tone)
-  else row.put(left + 2, truncate(label, right - left - 3, symbols.ellipsis), tone)
+  else row.put(left + 2, fitLine(label, right - left - 3, symbols.ellipsis), tone)
   if (isReasonBeside) row.put(right + 1, ` ${reason}`, tone)
   return right + 2 + (isReasonBeside ? reason.length : 0)
 }
@@ -170,7 +170,12 @@ export function renderOutcome(
   for (const { node, text, isWrong } of outcome.states) {
     const column = lifelines.get(node) ?? 0
     if (isWrong) row.put(column, style.symbols.failed, 'bad')
-    row.put(column + 1, ` ${toOneLine(text)}`, isWrong ? 'bad' : undefined)
+    const end = [...lifelines.values()].find((other) => other > column) ?? style.width
+    row.put(
+      column + 1,
+      fitLine(` ${toOneLine(text)}`, end - column - 1, style.symbols.ellipsis),
+      isWrong ? 'bad' : undefined,
+    )
   }
   return [row.render()]
 }

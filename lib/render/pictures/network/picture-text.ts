@@ -1,3 +1,4 @@
+import { abbreviateLine } from '../../../common/abbreviate.ts'
 import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { joinWithin, measureWidth, padEnd, pluralize } from '../../format/text.ts'
@@ -15,7 +16,10 @@ export function formatNetworkHeadline(
   const describeReach = (total: string) =>
     `${holders} of ${total} ${holders === 1 ? 'has' : 'have'} ${valueLabel}`
   const reach = describeReach(pluralize(running.length, noun))
-  const fittingReach = measureWidth(reach) <= width ? reach : describeReach(String(running.length))
+  const fittingReach =
+    measureWidth(reach) <= width
+      ? reach
+      : abbreviateLine(describeReach(String(running.length)), width, symbols.ellipsis)
   const clauses = [
     valueLabel === undefined ? 'Network' : fittingReach,
     isPartitioned && 'partitioned',

@@ -1,13 +1,9 @@
 import { listCutLinks } from '../../../analysis/propagation/active-faults.ts'
 import type { NetworkView } from '../../../analysis/propagation/network-view.ts'
-import {
-  formatValueLabel,
-  healthAt,
-  type PropagatedValue,
-  presenceAt,
-} from '../../../analysis/propagation/propagation.ts'
+import { healthAt, type PropagatedValue, presenceAt } from '../../../analysis/propagation/propagation.ts'
 import { type DirectedLink, getPairKey, listFirstDeliveries } from '../../../analysis/propagation/route.ts'
 import type { ValueFlow } from '../../../analysis/propagation/value-flow.ts'
+import { formatObserved } from '../../../common/format.ts'
 import { buildAdjacency, Forest } from '../../../rules/checks/network/graph.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { RunViewerState } from '../../viewer/viewer-state.ts'
@@ -68,7 +64,7 @@ export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
   const knownLinks = [...listEdges(topology).map(getPairKey), ...carried]
   return {
     at,
-    valueLabel: flow.value && formatValueLabel(flow.value),
+    valueLabel: flow.value && formatObserved(flow.value),
     shape,
     nodes: order.map((id) => ({
       id,

@@ -1,20 +1,14 @@
 import type { FrameCell, FrameRow, TableFrame } from '../../../analysis/table/frame.ts'
+import { abbreviateLine, abbreviateValue, hasChecksum } from '../../../common/abbreviate.ts'
 import { describeCell, getGlyph, getTone, listLegendEntries } from '../../format/cells.ts'
 import type { Paint, Tone } from '../../format/paint.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
-import {
-  joinWithin,
-  justify,
-  measureWidth,
-  padEnd,
-  padStart,
-  truncate,
-  truncateStart,
-} from '../../format/text.ts'
+import { joinWithin, justify, measureWidth, padEnd, padStart, truncate } from '../../format/text.ts'
 import { type FittedColumn, fitColumns } from './fit-columns.ts'
 
 /** Below this height, rows matter more than the legend. */
 const minHeightForLegend = 8
+const checksumLegend = '# checksum of a long value'
 
 /** How many rows a frame may have on a canvas. The rest is for the headline, headings, omitted rows and legend. */
 export function countFrameRows(height: number, isCompact: boolean): number {
@@ -28,8 +22,11 @@ export function renderFrame(frame: TableFrame, canvas: Canvas): string[] {
   // The first column is for the pointer.
   const labelWidth = 1 + Math.max(frame.labelWidth, frame.corner.length)
   const columns = fitColumns(frame, width - labelWidth - 1)
+  const shorten = (line: string) => abbreviateLine(line, width, symbols.ellipsis)
   const headline =
-    frame.marks.length > 0 ? paint('bad', `${symbols.failed} ${frame.headline}`) : frame.headline
+    frame.marks.length > 0
+      ? paint('bad', shorten(`${symbols.failed} ${frame.headline}`))
+      : shorten(frame.headline)
   const tableWidth = columns.reduce((end, column) => end + column.gap + column.width, labelWidth + 1)
   const hiddenColumns = describeHiddenColumns(frame, columns, canvas)
   const addHiddenColumns = (line: string) =>
@@ -46,9 +43,8 @@ export function renderFrame(frame: TableFrame, canvas: Canvas): string[] {
     ...(frame.omittedRows ? [paint('quiet', ` ${frame.omittedRows}`)] : []),
   ]
   const legendWidth = width - (hiddenColumns ? hiddenColumns.length + 2 : 0)
-  const legend = addHiddenColumns(
-    paint('quiet', joinWithin(listLegendEntries(frame, symbols), '  ', legendWidth)),
-  )
+  const entries = [...(lines.some(hasChecksum) ? [checksumLegend] : []), ...listLegendEntries(frame, symbols)]
+  const legend = addHiddenColumns(paint('quiet', joinWithin(entries, '  ', legendWidth)))
   const padding = Number.isFinite(height)
     ? Array<string>(Math.max(0, height - lines.length - 1)).fill('')
     : []
@@ -69,7 +65,7 @@ function renderHeadings(
   let start = labelWidth + 1
   for (const { label, gap, width, isNumeric, isSelected } of columns) {
     start += gap
-    const text = width === 1 ? label : truncate(label, width, symbols.ellipsis)
+    const text = width === 1 ? label : fitText(label, width, symbols.ellipsis)
     const position = isNumeric ? start + width - measureWidth(text) : start
     const line = lines.findIndex((other) => measureWidth(other) < position)
     if (line !== -1 && text !== '')
@@ -89,7 +85,7 @@ function renderRow(
   options: RenderOptions,
 ): string {
   const { symbols, paint } = options
-  const name = truncate(
+  const name = fitText(
     isPaused ? `${label} ${symbols.network.paused}` : label,
     labelWidth - 1,
     symbols.ellipsis,
@@ -126,9 +122,14 @@ function formatCell(cell: FrameCell, width: number, isCompact: boolean, { symbol
   if (glyph && (isCompact || width < 3)) return glyph
   const detailed = [glyph, text, detail].filter(Boolean).join(' ')
   if (measureWidth(detailed) <= width) return detailed
-  if (!glyph) return truncate(text, width, symbols.ellipsis)
-  // Stored values tend to differ at the end. Wide characters can make that too long as well.
-  return truncate(`${glyph} ${truncateStart(text, width - 2, symbols.ellipsis)}`, width, symbols.ellipsis)
+  if (!glyph) return fitText(text, width, symbols.ellipsis)
+  return `${glyph} ${fitText(text, width - measureWidth(glyph) - 1, symbols.ellipsis)}`
+}
+
+/** Labels and cells hold either JSON or our own words, which need no checksum. */
+function fitText(text: string, width: number, ellipsis: string): string {
+  const isValue = /^(["[{]|(-?\d[\d.e+-]*|null|true|false)($|,| or ))/.test(text)
+  return (isValue ? abbreviateValue : truncate)(text, width, ellipsis)
 }
 
 /** Ink's render time grows with the number of escape sequences, so neighbors of one color share them. */

@@ -1,3 +1,5 @@
+import { abbreviateLine } from '../../../common/abbreviate.ts'
+import { sanitizeLog } from '../../../common/sanitize.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
@@ -19,5 +21,7 @@ export function describeLoggedError(
       event.at <= timedOutAt &&
       errorPattern.test(event.text),
   )
-  return line === undefined ? [] : [step.event(line, `${node} logged: ${line.text.slice(0, 200)}`)]
+  return line === undefined
+    ? []
+    : [step.event(line, `${node} logged: ${abbreviateLine(sanitizeLog(line.text), 200)}`)]
 }

@@ -1,3 +1,4 @@
+import { escapeText } from '../../../common/escape.ts'
 import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { FieldKinds } from '../../../simulator/protocol/contract.ts'
 import { type Body, isHeader, isRecord, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
@@ -77,7 +78,7 @@ export function explainUnmatchedReply(operation: Operation): Violation {
 
 /** The end of a sentence, such as "error 11: busy." */
 export function describeError({ code, text }: Body): string {
-  return `error ${formatValue(code)}${typeof text === 'string' ? `: ${text.replace(/\.$/, '')}` : ''}.`
+  return `error ${formatValue(code)}${typeof text === 'string' ? `: ${escapeText(text).replace(/\.$/, '')}` : ''}.`
 }
 
 function checkReply(run: Run, operation: Operation, schema: ReplySchema): Finding {

@@ -1,5 +1,5 @@
 import { countPrefix } from '../../../common/collections.ts'
-import { formatValue } from '../../../common/format.ts'
+import { formatObserved } from '../../../common/format.ts'
 import { isClient, type Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
@@ -86,7 +86,7 @@ export function checkCausalPaths(run: Run, writes: Map<Value, Operation[]>): Fin
     const crash = events
       .slice(request.sent.event.id, event.id)
       .findLast((other): other is EventOf<'crash'> => other.kind === 'crash' && other.node === node)
-    const label = event.record === undefined ? formatValue(value) : value
+    const label = formatObserved(event)
     const gap = `No chain of messages had carried the write to ${node}${crash ? ' since its restart' : ''}.`
     return fail({
       reason: 'no-causal-path',

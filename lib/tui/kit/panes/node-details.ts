@@ -1,13 +1,15 @@
 import { describeAbsence } from '../../../analysis/propagation/absence.ts'
 import { hasReplicaState, type NetworkView } from '../../../analysis/propagation/network-view.ts'
-import { formatValueLabel, healthAt, presenceAt } from '../../../analysis/propagation/propagation.ts'
+import { healthAt, presenceAt } from '../../../analysis/propagation/propagation.ts'
 import { findLongestWait, findPath } from '../../../analysis/propagation/route.ts'
 import type { ValueFlow } from '../../../analysis/propagation/value-flow.ts'
 import { compareReplicas } from '../../../analysis/replicas/compare.ts'
 import type { ComparedItem, Replica } from '../../../analysis/replicas/model.ts'
-import { formatExactTime, formatJson } from '../../../common/format.ts'
+import { abbreviateLine } from '../../../common/abbreviate.ts'
+import { formatExactTime, formatJson, formatObserved } from '../../../common/format.ts'
+import { sanitizeLog } from '../../../common/sanitize.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
-import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../../render/format/text.ts'
+import { padEnd, pluralize, sanitize, wrapIndented } from '../../../render/format/text.ts'
 import { listLogs } from '../../../render/viewer/logs.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
@@ -33,7 +35,7 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
   const fields: [name: string, text: string][] = [
     [
       'lacks',
-      lacksSelected ? `${formatValueLabel(selected)}: ${describeAbsence(network, selected, node, at)}` : '',
+      lacksSelected ? `${formatObserved(selected)}: ${describeAbsence(network, selected, node, at)}` : '',
     ],
     ['route', formatRoute(flow, node, at, comparison?.model.isWriteOnce === true, style)],
     // Only reads are observed, so the node may hold more, such as tombstones. A crashed node can't be read.
@@ -52,7 +54,7 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
     ...fields.flatMap(([name, text]) => {
       const short =
         name === 'client' || name === 'reply'
-          ? truncate(text, maxMessageLines * (width - 9), symbols.ellipsis)
+          ? abbreviateLine(text, maxMessageLines * (width - 9), symbols.ellipsis)
           : text
       return text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, short, width)
     }),
@@ -123,7 +125,7 @@ function describeReplica(
 
 function formatLastLog(network: NetworkView, node: string, at: number): string {
   const logged = listLogs(network).findLast((event) => event.node === node && event.at <= at)
-  return logged === undefined ? '' : sanitize(logged.text).replaceAll('\n', ' ')
+  return logged === undefined ? '' : sanitizeLog(logged.text).replaceAll('\n', ' ')
 }
 
 function joinTruncated<Item>(items: Item[], describe: (item: Item) => string): string {

@@ -1,5 +1,7 @@
 import { Text } from 'ink'
-import { measureWidth, sanitize, truncate } from '../../../render/format/text.ts'
+import { abbreviateLine } from '../../../common/abbreviate.ts'
+import { escapeText } from '../../../common/escape.ts'
+import { measureWidth, sanitize } from '../../../render/format/text.ts'
 import { hasPlaygroundPicture } from '../../../render/pictures/network/picture.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
@@ -41,7 +43,7 @@ export function PickerPane({ state, play, picker }: PickerPaneProps) {
       <Pane title={title} isFocused>
         {caption && <Paragraph>{caption}</Paragraph>}
         <ChoiceList items={choices.map(({ label }) => sanitize(label))} selected={picker.index} />
-        {isClipped && <Paragraph>{truncate(selected, 3 * labelWidth, symbols.ellipsis)}</Paragraph>}
+        {isClipped && <Paragraph>{abbreviateLine(selected, 3 * labelWidth, symbols.ellipsis)}</Paragraph>}
       </Pane>
       {showsNetwork && play.viewer && (
         <NetworkPane viewer={play.viewer} width={measureSideNetwork(state.size.columns)} />
@@ -53,7 +55,7 @@ export function PickerPane({ state, play, picker }: PickerPaneProps) {
 function EditorPane({ editor: { characters, cursor }, node }: { editor: RequestEditor; node: string }) {
   const { paint, symbols } = useTheme()
   const [before, after] = [characters.slice(0, cursor), characters.slice(cursor)].map((part) =>
-    sanitize(part.join('')),
+    escapeText(part.join('')),
   )
   return (
     <Pane title={`Edit the request for ${node}`} isFocused>

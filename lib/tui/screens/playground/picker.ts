@@ -1,3 +1,4 @@
+import { escapeJson } from '../../../common/escape.ts'
 import type { Body } from '../../../simulator/protocol/message.ts'
 
 export type ListPicker = { index: number } & (
@@ -17,7 +18,7 @@ export type EditorAction =
 
 /** The cursor starts before the closing brace, where the last value ends. */
 export function openEditor(body: Body): RequestEditor {
-  const characters = [...JSON.stringify(body)]
+  const characters = [...escapeJson(JSON.stringify(body))]
   return { kind: 'editor', characters, cursor: characters.length - 1 }
 }
 

@@ -2,9 +2,10 @@ import { Box, Text } from 'ink'
 import { useMemo } from 'react'
 import { formatSnapshot } from '../../../analysis/explain/variable-edits.ts'
 import { describeCall } from '../../../analysis/explain/wording.ts'
+import { abbreviateLine } from '../../../common/abbreviate.ts'
 import { formatJson } from '../../../common/format.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
-import { truncate, wrapPlain } from '../../../render/format/text.ts'
+import { wrapPlain } from '../../../render/format/text.ts'
 import { scrollBlocks } from '../../../render/pictures/explanation/explanation.ts'
 import { renderCallListing } from '../../../render/pictures/explanation/listing.ts'
 import { renderRule, toOneLine } from '../../../render/pictures/explanation/row.ts'
@@ -122,7 +123,7 @@ const pageKeys = { up: 'PgUp', down: 'PgDn' }
 
 function renderVariables(names: string[], stepper: StepperState, { width, symbols }: RenderOptions): string {
   return names
-    .map((name) => truncate(formatVariable(name, stepper).slice(0, 2 * width), width, symbols.ellipsis))
+    .map((name) => abbreviateLine(formatVariable(name, stepper), width, symbols.ellipsis))
     .join('\n')
 }
 

@@ -103,8 +103,8 @@ function findHeld(history: EventOf<'learn' | 'forget'>[]) {
 
 function matchesJson(text: string, value: unknown): boolean {
   const json = JSON.stringify(value)
-  if (text.startsWith('…')) return json.endsWith(text.slice(1))
-  return text.endsWith('…') ? json.startsWith(text.slice(0, -1)) : json === text
+  const [, head, tail = ''] = /^(.*)…(.*)#\w{4}$/.exec(text) ?? []
+  return head === undefined ? json === text : json.startsWith(head) && json.endsWith(tail)
 }
 
 /** Parses "20 ms" or "1.25 s". The precision is half of the last digit, in ms. */
@@ -118,7 +118,7 @@ function parseTime(text: string) {
 function parseTable({ lines }: Frame) {
   const top = lines.findIndex((line) => headerPattern.test(line))
   const hasNodeRows = lines[top]?.includes('│  node ')
-  const headingPattern = hasNodeRows ? /"[^"…]*["…]/g : /\bn\d+\b/g
+  const headingPattern = hasNodeRows ? /"[^"]*"(#\w{4})?/g : /\bn\d+\b/g
   const headings = lines
     .slice(/^│ +n\d/.test(lines[top - 1] ?? '') ? top - 1 : top, top + 1)
     .flatMap((line) => [...line.matchAll(headingPattern)])
