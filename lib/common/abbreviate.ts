@@ -9,11 +9,13 @@ export const printedStrings = new RegExp(`${string}(?:${checksum})?`, 'g')
 const printedScalars = new RegExp(String.raw`${printedStrings.source}|\d[\d.]*`, 'g')
 const shortenedValue = new RegExp(String.raw`^(${string}|[[{].*[\]}])(${checksum})$`)
 const anyChecksum = new RegExp(String.raw`(?:…|\.\.\.).*${checksum}`)
+/** Such as a field name, which a checksum would only obscure. */
+const plainWord = /^"\w{0,22}"$/
 /** The units that a cut mustn't split. */
 const characters = /\\ud[89ab]..\\ud[c-f]..|\\u[0-9a-f]{4}|\\.|./gsu
 const wideCharacters = /[\p{Emoji_Presentation}\u2329\u232a\u2630-\u2637\u268a-\u268f\u2e80-\uffff]/gu
 
-/** Any less leaves nothing to recognize a string by. */
+/** Any less leaves little to recognize a string by. */
 const minStringWidth = 14
 
 /** Never less than the columns that escaped text takes. The exact `measureWidth` is too slow to load at startup. */
@@ -41,15 +43,11 @@ export function abbreviateValue(printed: string, width: number, ellipsis = '…'
 /** Fits an unstyled line that quotes values. Long strings give way first, and then it's cut between two values. */
 export function abbreviateLine(line: string, width: number, ellipsis = '…'): string {
   if (fits(line, width)) return line
-  const widths = (line.match(printedStrings) ?? []).slice(0, width).map(estimateWidth)
-  const excess = estimateWidth(line) - width
-  const measureSaving = (limit: number) => widths.reduce((sum, own) => sum + Math.max(0, own - limit), 0)
-  let limit = Math.max(width, minStringWidth)
-  while (limit > minStringWidth && measureSaving(limit) < excess) limit--
-  let count = 0
-  const text = line.replace(printedStrings, (value) =>
-    count++ < width ? abbreviateValue(value, limit, ellipsis) : value,
-  )
+  // A line can have far more strings than could ever be shown.
+  const strings = (line.match(printedStrings) ?? []).slice(0, width).filter((value) => !plainWord.test(value))
+  const limit = pickStringWidth(strings.map(estimateWidth), estimateWidth(line) - width, width)
+  const shortened = new Map(strings.map((value) => [value, abbreviateValue(value, limit, ellipsis)]))
+  const text = line.replace(printedStrings, (value) => shortened.get(value) ?? value)
   if (fits(text, width)) return text
   let end = takeStart(text, width - ellipsis.length).length
   for (const { 0: value, index } of text.matchAll(printedScalars)) {
@@ -57,6 +55,15 @@ export function abbreviateLine(line: string, width: number, ellipsis = '…'): s
     if (index + value.length > end) end = index
   }
   return text.slice(0, end) + ellipsis.slice(0, Math.max(0, width))
+}
+
+/** The widest that strings may be for a line to lose `excess` columns. If it must be cut anyway, they stay readable. */
+function pickStringWidth(widths: number[], excess: number, lineWidth: number): number {
+  // In a tiny label, such as "lacks #k3f9", a bare checksum is better than nothing.
+  const min = lineWidth < 1.5 * minStringWidth ? '#k3f9'.length : minStringWidth
+  for (let limit = lineWidth; limit >= min; limit--)
+    if (widths.reduce((saved, own) => saved + Math.max(0, own - limit), 0) >= excess) return limit
+  return Math.max(minStringWidth, lineWidth >> 1)
 }
 
 /** Drops the dots that scenarios pad a string with: `"value 7..."#k3f9`. */

@@ -1,3 +1,4 @@
+import { abbreviateValue, printedStrings } from '../../common/abbreviate.ts'
 import {
   capitalize,
   formatDuration,
@@ -18,8 +19,16 @@ export function formatLatency(latency: Latency): string {
   return `${formatDuration(latency.min)} to ${formatDuration(latency.max)}`
 }
 
+/** Lists cut their lines at the edge, where two long strings would still look the same. */
+const maxStringWidth = 28
+
 export function formatBody({ type, msg_id: _id, in_reply_to: _request, ...fields }: Body): string {
-  return Object.keys(fields).length > 0 ? `${type} ${formatJson(fields as Json)}` : type
+  // An error's text is a sentence, not a value.
+  const width = type === 'error' ? Infinity : maxStringWidth
+  const json = formatJson(fields as Json).replace(printedStrings, (text) =>
+    abbreviateValue(text, width, '...'),
+  )
+  return Object.keys(fields).length > 0 ? `${type} ${json}` : type
 }
 
 export function describeAction(action: LiveAction, nodes: string[]): string {

@@ -50,10 +50,10 @@ it.each([
 ])("a terminal shows a %s's rows as distinct and aligned", async (_, count, simulate) => {
   const network = buildNetworkView(simulate())
   const frame = buildTableFrame(network, network.propagation.end, { rows: 'items' })
-  const lines = renderFrame(frame, { ...plainStyle(80), height: Infinity })
-  const terminal = new xterm.Terminal({ cols: 80, rows: 30, allowProposedApi: true })
+  const lines = renderFrame(frame, { ...plainStyle(120), height: Infinity })
+  const terminal = new xterm.Terminal({ cols: 120, rows: 30, allowProposedApi: true })
   await new Promise<void>((resolve) => terminal.write(lines.join('\r\n'), resolve))
-  const read = (row: number, from = 0, to = 80) =>
+  const read = (row: number, from = 0, to = 120) =>
     terminal.buffer.active.getLine(row)?.translateToString(false, from, to) ?? ''
   const [first, second] = [read(1).indexOf('n1'), read(1).indexOf('n2')]
   const rows = Array.from({ length: count }, (_, index) => index + 2)
