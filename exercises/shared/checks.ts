@@ -1,4 +1,13 @@
-import { applyRule, type CheckOptions, check, checkReplies, checkScript, format, type Rule } from '#checks'
+import {
+  applyRule,
+  type CheckOptions,
+  check,
+  checkReplies,
+  checkScript,
+  format,
+  type Rule,
+  subjects,
+} from '#checks'
 import { checkNeighborsOnly, checkQuiescence } from '#gossip'
 import type { ReplySchemas, ScriptStep } from '#scenarios'
 import {
@@ -17,7 +26,11 @@ import {
  * given, it also judges runs that were stopped early, so its rule must not wait for anything to happen.
  */
 export const protocolCheck = (sentence: string, rule: Rule, options?: CheckOptions) => ({
-  ...check('protocol', 'Follows the protocol', rule, { modes: ['partial-runs'], ...options }),
+  ...check('protocol', 'Follows the protocol', rule, {
+    judges: subjects.everyRun,
+    modes: ['partial-runs'],
+    ...options,
+  }),
   rule: sentence,
 })
 
@@ -87,6 +100,7 @@ export const readsOnlyWrittenValues = (workload: SetWorkload, options?: CheckOpt
 
 export const everyValueReachesEveryNode = (workload: SetWorkload, options?: CheckOptions) =>
   check('no-lost-values', 'Every value reaches every node', (run) => checkNoLostValues(run, workload), {
+    judges: subjects.writesToSpread(workload.writeType),
     ...options,
     expects: { convergesByEnd: true },
   })
@@ -96,11 +110,12 @@ export const trafficStopsAfterLastRequest = ({ withinMs }: { withinMs: number })
     'quiescence',
     `Traffic stops within ${format.time(withinMs)} of the last request`,
     (run) => checkQuiescence(run, withinMs),
-    { modes: ['traffic', 'partial-runs'] },
+    { judges: subjects.messages, modes: ['traffic', 'partial-runs'] },
   )
 
 export const sendsOnlyToNeighbors = (options?: CheckOptions) =>
   check('neighbors-only', 'Sends only to neighbors', checkNeighborsOnly, {
+    judges: subjects.messages,
     ...options,
     modes: ['traffic', 'partial-runs'],
     picture: 'sequence',

@@ -23,6 +23,8 @@ const check = z.object({
   required: z.boolean(),
   /** Set on a skipped check that never applies to this kind of program, and so doesn't prevent a pass. */
   notApplicable: z.literal(true).optional(),
+  /** Set on a skipped check if all of its runs finished, but none gave it anything to judge. That doesn't prevent a pass. */
+  nothingToJudge: z.literal(true).optional(),
   /** The rule that a failed check enforces, quoted from the task description. */
   rule: string.optional(),
   message: string,

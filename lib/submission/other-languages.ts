@@ -68,6 +68,6 @@ function isPartlyChecked({ realTime, notes = [], checks }: Report): boolean {
   return (
     realTime !== undefined ||
     notes.some(({ id }) => id === 'fewer-runs' || id === 'unreached-limits') ||
-    checks.some(({ required, status }) => required && status === 'skipped')
+    checks.some(({ required, status, nothingToJudge }) => required && status === 'skipped' && !nothingToJudge)
   )
 }

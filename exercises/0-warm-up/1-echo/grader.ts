@@ -1,4 +1,4 @@
-import { check, defineGrader } from '#checks'
+import { check, defineGrader, subjects } from '#checks'
 import { repliesAsDocumented } from '../../shared/checks.ts'
 import { echoesEachValue } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -14,9 +14,11 @@ export default defineGrader({
   checks: [
     repliesAsDocumented(replySchemas),
     check('json-values', 'Echoes any JSON value unchanged, including 0, false and null', echoesEachValue, {
+      judges: subjects.replies('echo'),
       only: ['one-client'],
     }),
     check('concurrency', 'Gives each concurrent client its own value back', echoesEachValue, {
+      judges: subjects.replies('echo'),
       except: ['one-client'],
     }),
   ],

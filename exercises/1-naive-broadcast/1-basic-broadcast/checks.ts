@@ -1,4 +1,4 @@
-import { fail, format, groupBy, type Run, skip, step, sum } from '#checks'
+import { fail, format, groupBy, type Run, step, sum } from '#checks'
 import { countEdges, describeMessageTypes } from '#gossip'
 import { findValuesInBody, findWrites, broadcastWorkload as workload } from '#sets'
 import type { SentMessage, Value } from '#trace'
@@ -27,7 +27,6 @@ export function skipsSender(run: Run) {
 function* enforceBudget(run: Run, budget: (value: Value) => number, formula: string) {
   const values = new Set(findWrites(run, workload).keys())
   if (values.size === 0) return
-  if (run.forwards().length === 0) yield skip('the nodes exchanged no messages')
   const bySoleValue = groupBy(run.forwards(), ({ event }) => {
     const [value, another] = findValuesInBody(event.body, values)
     return another === undefined ? value : undefined

@@ -1,4 +1,4 @@
-import { check, defineGrader, star } from '#checks'
+import { check, defineGrader, star, subjects } from '#checks'
 import {
   broadcastContract as contract,
   lineTopology,
@@ -41,10 +41,12 @@ export default defineGrader({
     trafficStopsAfterLastRequest({ withinMs: 2000 }),
     sendsOnlyToNeighbors({ except: ['one-node'] }),
     check('forwards', 'A value costs at most 2E forwards, for E edges', limitsForwards, {
+      judges: subjects.forwards,
       except: ['one-node'],
       modes: ['traffic', 'partial-runs'],
     }),
     star('no-echo', 'Never echoes a value to its sender', skipsSender, {
+      judges: subjects.forwards,
       except: ['one-node'],
     }),
   ],

@@ -1,4 +1,4 @@
-import { applyRule, check, defineGrader, type Run, star } from '#checks'
+import { applyRule, check, defineGrader, type Run, star, subjects } from '#checks'
 import { checkNoEchoes } from '#gossip'
 import { broadcastContract as contract, broadcastReplySchemas as replySchemas } from '#scenarios'
 import { broadcastWorkload as workload } from '#sets'
@@ -39,9 +39,13 @@ export default defineGrader({
     everyValueReachesEveryNode(workload),
     sendsOnlyToNeighbors(),
     check('forwards', 'A value costs at most n − 1 forwards, for n nodes', usesTree, {
+      judges: subjects.forwards,
       modes: ['traffic', 'partial-runs'],
     }),
-    star('hops', 'Every value arrives within 2 × radius hops', limitsHops, { picture: 'tree' }),
+    star('hops', 'Every value arrives within 2 × radius hops', limitsHops, {
+      judges: subjects.forwards,
+      picture: 'tree',
+    }),
   ],
   teachesTopology: true,
   mistakes,

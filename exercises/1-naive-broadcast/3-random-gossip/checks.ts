@@ -1,4 +1,4 @@
-import { earliest, fail, format, groupBy, pairwise, type Run, step } from '#checks'
+import { earliest, fail, format, groupBy, pairwise, type Run, step, subjects } from '#checks'
 import { describeBusiestLink } from '#gossip'
 import type { SentMessage } from '#trace'
 
@@ -16,8 +16,7 @@ export const limitsForwardRate = (run: Run) => earliest(findForwardBursts(run))
 /** Each node's first window with too many forwards. */
 function* findForwardBursts(run: Run) {
   const { maxForwards, windowMs } = forwardRateLimit
-  for (const node of run.nodes) {
-    const forwards = run.forwards({ from: node })
+  for (const { node, forwards } of listIncarnations(run)) {
     for (const [index, first] of forwards.entries()) {
       const overLimit = forwards[index + maxForwards]?.event
       if (!overLimit || overLimit.at - first.event.at >= windowMs) continue
@@ -37,6 +36,17 @@ function* findForwardBursts(run: Run) {
   }
 }
 
+/** A restarted node can't know what it sent before it crashed, so each incarnation has its own budget. */
+function listIncarnations(run: Run) {
+  const crashes = groupBy(run.events('crash'), ({ node }) => node)
+  return run.nodes.flatMap((node) => {
+    const byNextCrash = groupBy(run.forwards({ from: node }), ({ event }) =>
+      crashes.get(node)?.find(({ id }) => id > event.id),
+    )
+    return [...byNextCrash.values()].map((forwards) => ({ node, forwards }))
+  })
+}
+
 /** Shows where the excess comes from: "15 from timers, 6 from message handlers, in 7 rounds 20 ms to 200 ms apart". */
 function describeBurst(run: Run, burst: SentMessage[]): string {
   const getOrigin = (sent: SentMessage) => {
@@ -53,6 +63,11 @@ function describeBurst(run: Run, burst: SentMessage[]): string {
   const [min, max] = [format.time(Math.min(...gaps)), format.time(Math.max(...gaps))]
   return `${origins}, in ${rounds.length} rounds ${min === max ? min : `${min} to ${max}`} apart`
 }
+
+export const idlePeriod = subjects.define(
+  'the run ended before the cluster was idle',
+  (run) => measureIdleTraffic(run).from < run.endsAt,
+)
 
 export function* limitsIdleTraffic(run: Run) {
   const { from, to, messages, rate } = measureIdleTraffic(run)

@@ -1,4 +1,4 @@
-import { check, defineGrader, type Run, star } from '#checks'
+import { check, defineGrader, type Run, star, subjects } from '#checks'
 import { checkRandomPeers } from '#gossip'
 import {
   broadcastContract as contract,
@@ -13,7 +13,7 @@ import {
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
 import { challenges } from './challenges.ts'
-import { convergenceMs, limitsForwardRate, limitsIdleTraffic } from './checks.ts'
+import { convergenceMs, idlePeriod, limitsForwardRate, limitsIdleTraffic } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { idleScenarios, limitRuns, problem, scenarios } from './scenarios.ts'
@@ -44,13 +44,16 @@ export default defineGrader({
     readsOnlyWrittenValues(workload),
     sendsOnlyToNeighbors(),
     check('convergence', 'Converges within 5 s of the last write, despite loss and crashes', converges, {
+      judges: subjects.writesToSpread('broadcast'),
       deadlineMs: convergenceMs,
     }),
     check('restart-recovery', 'Restarted nodes catch up within 5 s', catchesUp, {
+      judges: subjects.all(subjects.writesToSpread('broadcast'), subjects.restarts),
       only: restartScenarios,
       deadlineMs: convergenceMs,
     }),
     check('random-peers', 'Picks new random neighbors for each round', checkRandomPeers, {
+      judges: subjects.forwards,
       only: ['mesh-100'],
       modes: ['no-shrink', 'exact-timing'],
       picture: 'peers',
@@ -59,13 +62,13 @@ export default defineGrader({
       'message-rate',
       'A node sends at most 18 messages in any second, not counting replies',
       limitsForwardRate,
-      { modes: ['traffic', 'partial-runs'] },
+      { judges: subjects.forwards, modes: ['traffic', 'partial-runs'] },
     ),
     star(
       'idle-traffic',
       'With all nodes up, sends under 1 message/s per node after 10 s idle',
       limitsIdleTraffic,
-      { only: idleScenarios, picture: 'tally' },
+      { judges: idlePeriod, only: idleScenarios, picture: 'tally' },
     ),
   ],
   teachesTopology: true,

@@ -176,7 +176,6 @@ export const scenarios: Scenario[] = [
   generatedScenario({
     name: 'generated-restarts',
     seeds: 10,
-    // A node can't know what it sent before it crashed, so it stays down for a whole window of the rate limit.
     faultModel: {
       ...restartingCluster,
       maxRequests: 500,

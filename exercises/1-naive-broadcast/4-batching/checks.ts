@@ -1,4 +1,4 @@
-import { fail, format, groupBy, memoizePerRun, type Run, step, sum } from '#checks'
+import { fail, format, groupBy, memoizePerRun, type Run, step, subjects, sum } from '#checks'
 import { countEdges } from '#gossip'
 import { describeOtherValues, explainMissingValue, findWrites, broadcastWorkload as workload } from '#sets'
 import {
@@ -70,6 +70,10 @@ function* learnsOnlyFromBatches(run: Run) {
     }
   }
 }
+
+export const flushedValues = subjects.define('no node sent a stored value in a batch', (run) =>
+  getBufferEntries(run).some(({ flush }) => flush),
+)
 
 /** A relayed value counts only if it was new to the receiver: a leaf needn't relay, and a late duplicate is harmless. */
 export function* flushesInTime(run: Run) {

@@ -1,4 +1,4 @@
-import { check, defineGrader, star } from '#checks'
+import { check, defineGrader, star, subjects } from '#checks'
 import { broadcastWorkload as workload } from '#sets'
 import {
   everyValueReachesEveryNode,
@@ -9,7 +9,13 @@ import {
 } from '../../shared/checks.ts'
 import { original } from '../original.ts'
 import { challenges } from './challenges.ts'
-import { beatsFloodingBy, flushesInTime, keepsAckedValues, sendsOnlyBatches } from './checks.ts'
+import {
+  beatsFloodingBy,
+  flushedValues,
+  flushesInTime,
+  keepsAckedValues,
+  sendsOnlyBatches,
+} from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
@@ -34,10 +40,12 @@ export default defineGrader({
     readsOnlyWrittenValues(workload, faultFree),
     everyValueReachesEveryNode(workload, faultFree),
     check('batches', 'Forwards values only in batches of at most max_batch', sendsOnlyBatches, {
+      judges: subjects.messagesOfType('batch'),
       except: crashes,
       modes: ['partial-runs'],
     }),
     check('flush-delay', 'No value waits at a node longer than max_delay_ms', flushesInTime, {
+      judges: flushedValues,
       except: [...crashes, 'same-value-twice'],
       modes: ['exact-timing'],
     }),
@@ -47,6 +55,7 @@ export default defineGrader({
     // On the line, a burst takes 10 full batches and about 3 timed ones on each of 8 links, echoes included. That's
     // 2 × 13 × 8 = 208 forwards, under the limit of 800 / 3 = 266. Without batching, any program needs 800.
     check('forwards', 'At 200 values/s, sends at most 1/3 as many messages as a flood', beatsFloodingBy(3), {
+      judges: subjects.forwards,
       only: ['mesh-5', 'line-bursts'],
       // In real time, a program that floods causes lag itself.
       modes: ['traffic', 'partial-runs', 'loose-timing', 'no-shrink'],
@@ -58,12 +67,12 @@ export default defineGrader({
       'few-forwards',
       'At 200 values/s on a mesh, sends at most 1/7 as many messages as a flood',
       beatsFloodingBy(7),
-      {
-        only: ['mesh-5'],
-        picture: 'tally',
-      },
+      { judges: subjects.forwards, only: ['mesh-5'], picture: 'tally' },
     ),
-    star('durability', 'Acknowledged values survive a crash', keepsAckedValues, { only: crashes }),
+    star('durability', 'Acknowledged values survive a crash', keepsAckedValues, {
+      judges: subjects.all(subjects.writesToSpread('broadcast'), subjects.crashes),
+      only: crashes,
+    }),
   ],
   mistakes,
   original,

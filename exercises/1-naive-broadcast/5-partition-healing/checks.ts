@@ -1,5 +1,6 @@
-import { fail, format, groupBy, maxBy, type Run, step } from '#checks'
-import { findValuesInBody, findWrites, broadcastWorkload as workload } from '#sets'
+import { fail, format, groupBy, maxBy, type Run, step, subjects } from '#checks'
+import { findPromptedSends } from '#gossip'
+import { findPayloadValues, findWrites, broadcastWorkload as workload } from '#sets'
 import type { Value } from '#trace'
 import { getContentKey, type SentMessage, valueKey } from '#trace'
 
@@ -14,6 +15,10 @@ export const retryLimit = 20
 
 /** Messages per node per second during a partition, replies included, starting `settleMs` after the last write. */
 const partitionTraffic = { limit: 10, settleMs: 2000 }
+
+export const blockedForwards = subjects.define('no node sent anything over a partitioned link', (run) =>
+  run.forwards().some(({ event }) => run.partitionAt(event.at, event)),
+)
 
 export function* limitsRetryRate(run: Run) {
   for (const { value, messages } of findRetryBursts(run, run.forwards())) {
@@ -31,65 +36,86 @@ export function* limitsRetryRate(run: Run) {
   }
 }
 
+export const quietPartitions = subjects.define(
+  'writes never stopped during a partition',
+  (run) => findQuietIntervals(run).length > 0,
+)
+
 export function* limitsPartitionTraffic(run: Run) {
   const { limit, settleMs } = partitionTraffic
   const writes = [...findWrites(run, workload).values()]
-  const writeTimes = run.requests('broadcast').map(({ invokedAt }) => invokedAt)
-  for (const partition of run.partitions) {
-    const until = Math.min(partition.to, run.endsAt)
-    const starts = [partition.from - settleMs, ...writeTimes.filter((at) => at < until)]
-    for (const [index, lastWriteAt] of starts.entries()) {
-      const [from, to] = [Math.max(partition.from, lastWriteAt + settleMs), starts[index + 1] ?? until]
-      for (const node of from < to ? run.nodes : []) {
-        const idle = run.messages({ from: node }).filter(({ event }) => event.at >= from && event.at < to)
-        const busiest = findBusiestWindow(idle, 1000)
-        const repeats = maxBy(
-          groupBy(busiest, ({ event }) => `${event.dest} ${event.body.type}`).values(),
-          ({ length }) => length,
-        )
-        const [at, last] = [busiest[0]?.event.at ?? 0, repeats?.at(-1)?.event]
-        if (busiest.length <= limit || !repeats || !last) continue
-        const valueCount = writes.filter(([first]) => first && first.invokedAt < at).length
-        yield fail({
-          reason: 'traffic-during-partition',
-          message: `${node} sent ${format.count(busiest.length, 'message')} in one second during the partition "${partition.name}", counting replies. Once writes stop, the limit is ${limit}, however many values are pending.`,
-          at,
-          expected: limit,
-          actual: busiest.length,
-          steps: [
-            step.note(
-              Math.max(0, from - settleMs),
-              `Clients had stopped after broadcasting ${format.count(valueCount, 'value')}.`,
-            ),
-            step.event(
-              last,
-              `${node} sent "${last.body.type}" to ${last.dest} ${format.times(repeats.length)} in that second.`,
-            ),
-          ],
-        })
-      }
+  for (const { partition, from, to } of findQuietIntervals(run)) {
+    for (const node of run.nodes) {
+      const idle = run.messages({ from: node }).filter(({ event }) => event.at >= from && event.at < to)
+      const busiest = findBusiestWindow(idle, 1000)
+      const repeats = maxBy(
+        groupBy(busiest, ({ event }) => `${event.dest} ${event.body.type}`).values(),
+        ({ length }) => length,
+      )
+      const [at, last] = [busiest[0]?.event.at ?? 0, repeats?.at(-1)?.event]
+      if (busiest.length <= limit || !repeats || !last) continue
+      const valueCount = writes.filter(([first]) => first && first.invokedAt < at).length
+      yield fail({
+        reason: 'traffic-during-partition',
+        message: `${node} sent ${format.count(busiest.length, 'message')} in one second during the partition "${partition.name}", counting replies. Once writes stop, the limit is ${limit}, however many values are pending.`,
+        at,
+        expected: limit,
+        actual: busiest.length,
+        steps: [
+          step.note(
+            Math.max(0, from - settleMs),
+            `Clients had stopped after broadcasting ${format.count(valueCount, 'value')}.`,
+          ),
+          step.event(
+            last,
+            `${node} sent "${last.body.type}" to ${last.dest} ${format.times(repeats.length)} in that second.`,
+          ),
+        ],
+      })
     }
   }
 }
 
+/** The parts of each partition that are at least `settleMs` after a write. */
+function findQuietIntervals(run: Run) {
+  const { settleMs } = partitionTraffic
+  const writeTimes = run.requests('broadcast').map(({ invokedAt }) => invokedAt)
+  return run.partitions.flatMap((partition) => {
+    const until = Math.min(partition.to, run.endsAt)
+    const starts = [partition.from - settleMs, ...writeTimes.filter((at) => at < until)]
+    return starts.flatMap((lastWriteAt, index) => {
+      const [from, to] = [Math.max(partition.from, lastWriteAt + settleMs), starts[index + 1] ?? until]
+      return from < to ? { partition, from, to } : []
+    })
+  })
+}
+
 /**
  * The seconds in which one value was sent on one blocked link more often than the limit allows, earliest first.
- * Identical messages that carry no value count too, with an undefined `value`.
+ * Identical messages that carry no value count too, with an undefined `value`. Answering a peer and passing on a client's
+ * repeat aren't retries, but resending older values on every write is.
  */
 export function findRetryBursts(run: Run, forwards: SentMessage[]) {
   // The model checker shifts messages by microseconds. Narrow the window to compensate.
   const windowMs = run.plan.deliveryDelays === undefined ? 1000 : 999.5
-  const written = new Set(findWrites(run, workload).keys())
+  const writes = findWrites(run, workload)
+  const written = new Set(writes.keys())
   const blocked = forwards.filter(({ event }) => run.partitionAt(event.at, event))
   // Listing every value of every message is slow, and unnecessary if the link as a whole is within the limit.
   const busyLinks = [...groupBy(blocked, ({ event }) => `${event.src}>${event.dest}`).values()].filter(
     (sends) => findBusiestWindow(sends, windowMs).length > retryLimit,
   )
+  const isRepeatedWrite = (request: SentMessage, value: Value) =>
+    request.event.body.message === value && request !== writes.get(value)?.[0]?.sent
   const attempts = new Map<string, { value: Value | undefined; sends: SentMessage[] }>()
   for (const sent of busyLinks.flat().sort((a, b) => a.event.id - b.event.id)) {
     const { src, dest, body } = sent.event
-    const values = [...findValuesInBody(body, written)]
+    const { answers, relays } = findPromptedSends(run)
+    if (answers.has(sent)) continue
+    const request = relays.get(sent)
+    const values = findPayloadValues(body, written)
     for (const value of values.length > 0 ? values : [undefined]) {
+      if (request && (value === undefined || isRepeatedWrite(request, value))) continue
       const key = `${src}>${dest} ${value === undefined ? getContentKey(body) : valueKey(value)}`
       const group = attempts.get(key) ?? { value, sends: [] }
       attempts.set(key, group)

@@ -1,4 +1,4 @@
-import { check, checkAvailability, defineGrader, type Run, star } from '#checks'
+import { check, checkAvailability, defineGrader, type Run, star, subjects } from '#checks'
 import {
   broadcastContract as contract,
   lineTopology,
@@ -11,7 +11,14 @@ import {
   repliesAsDocumented,
 } from '../../shared/checks.ts'
 import { challenges } from './challenges.ts'
-import { healWithinMs, limitsPartitionTraffic, limitsRetryRate, replyWithinMs } from './checks.ts'
+import {
+  blockedForwards,
+  healWithinMs,
+  limitsPartitionTraffic,
+  limitsRetryRate,
+  quietPartitions,
+  replyWithinMs,
+} from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes, original } from './mistakes.ts'
 import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
@@ -30,11 +37,13 @@ export default defineGrader({
   featuredScenario: 'partitioned-line',
   checks: [
     check('available', 'Replies within 1 s, even during a partition', repliesInTime, {
+      judges: subjects.requestsInPartition,
       modes: ['partial-runs'],
     }),
     repliesAsDocumented(replySchemas),
     readsAtOnceWithoutSideEffects(workload),
     check('convergence', 'Converges within 5 s of healing', convergesInTime, {
+      judges: subjects.writesToSpread('broadcast'),
       modes: ['loose-timing'],
       deadlineMs: healWithinMs,
     }),
@@ -43,13 +52,14 @@ export default defineGrader({
       'retry-rate',
       'Resends a value or message at most 20 times/s on a partitioned link',
       limitsRetryRate,
-      { modes: ['traffic', 'partial-runs'] },
+      { judges: blockedForwards, modes: ['traffic', 'partial-runs'] },
     ),
     star(
       'partition-traffic',
       'Once writes stop, a partitioned node sends ≤ 10 messages/s, replies too',
       limitsPartitionTraffic,
       {
+        judges: quietPartitions,
         // Between back-to-back partitions, a node may send a burst to catch up.
         except: ['generated'],
         picture: 'tally',

@@ -1,4 +1,15 @@
-import { fail, format, groupBy, maxBy, memoizePerRun, type Run, type Step, step, sum } from '#checks'
+import {
+  fail,
+  format,
+  groupBy,
+  maxBy,
+  memoizePerRun,
+  type Run,
+  type Step,
+  step,
+  subjects,
+  sum,
+} from '#checks'
 import {
   binomialBounds,
   chernoffBound,
@@ -69,6 +80,10 @@ export const getWaves = memoizePerRun((run) => {
 /** Whether the wave went to the right number of distinct candidates. */
 export const isValidWave = ({ targets, candidates, size }: Wave) =>
   targets.length === size && new Set(targets.filter((target) => candidates.includes(target))).size === size
+
+export const peerChoices = subjects.define('no node chose K of its peers for a value', (run) =>
+  getWaves(run).some((wave) => wave.size < wave.candidates.length && isValidWave(wave)),
+)
 
 const describeReceipt = ({ node, value, receipt }: Wave) =>
   step.event(receipt, `${node} first received ${format.value(value)}, from ${receipt.src}.`, value)

@@ -1,9 +1,10 @@
-import { type CheckOptions, check, defineGrader, type Rule } from '#checks'
+import { type CheckOptions, check, defineGrader, type Rule, subjects } from '#checks'
 import { broadcastWorkload as workload } from '#sets'
 import { protocolCheck, readsAtOnceWithoutSideEffects, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   forwardsOnce,
   matchesCoverageTheory,
+  peerChoices,
   readsReceivedValues,
   selectsPairsUniformly,
   selectsPeersUniformly,
@@ -15,6 +16,7 @@ import { contract, limitRuns, problem, replySchemas, scenarios } from './scenari
 
 const uniformityCheck = (rule: Rule, options: CheckOptions) =>
   check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', rule, {
+    judges: peerChoices,
     ...options,
     picture: 'peers',
   })
@@ -36,13 +38,14 @@ export default defineGrader({
       readsReceivedValues,
     ),
     check('only-gossip', 'Sends peers only gossip messages, with one value each', sendsOnlyGossip, {
+      judges: subjects.forwards,
       modes: ['partial-runs'],
     }),
     check(
       'forward-once',
       'Forwards a new value once, within 50 ms, to K peers besides its sender',
       forwardsOnce,
-      { modes: ['exact-timing', 'partial-runs'] },
+      { judges: subjects.everyRun, modes: ['exact-timing', 'partial-runs'] },
     ),
     // Statistical tests of how often each peer and each pair is picked, and of how many nodes a value reaches.
     // A correct program fails them by chance less than once in a million runs.

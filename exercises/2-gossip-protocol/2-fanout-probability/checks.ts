@@ -1,4 +1,4 @@
-import { fail, format, groupBy, type Run, step, sum, type Violation } from '#checks'
+import { fail, format, groupBy, type Run, step, subjects, sum, type Violation } from '#checks'
 import { binomialBounds, chernoffBound, lgamma } from '#statistics'
 import { computeSingleSenderMiss, findSingleSenderFanout, solveInfectForever } from '#theory'
 import type { Operation } from '#trace'
@@ -171,6 +171,15 @@ export function predictTrial(params: Simulation) {
   const [min, max] = [pmf.findIndex((p) => p > 0), pmf.findLastIndex((p) => p > 0)]
   return { pSuccess, pmf, min, max, mean: sum(pmf.map((p, round) => p * round)) }
 }
+
+export const repeatedSimulations = subjects.all(
+  subjects.replies('simulate_gossip'),
+  subjects.define('no repeated simulation had a delivery rate between 0 and 1', (run) =>
+    poolSimulations(run).some(
+      ({ results, successes, trials }) => results.length > 1 && successes > 0 && successes < trials,
+    ),
+  ),
+)
 
 /** Repeating a request must not always give the same delivery rate. */
 export function* variesResults(run: Run) {

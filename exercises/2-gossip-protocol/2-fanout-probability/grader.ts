@@ -1,4 +1,4 @@
-import { check, checkReplies, defineGrader, star } from '#checks'
+import { check, checkReplies, defineGrader, star, subjects } from '#checks'
 import { repliesAsDocumented } from '../../shared/checks.ts'
 import {
   epidemicModel,
@@ -6,6 +6,7 @@ import {
   findsMinFanout,
   independentModel,
   matchesTheory,
+  repeatedSimulations,
   variesResults,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -27,6 +28,7 @@ export default defineGrader({
     repliesAsDocumented(replySchemas, { except: ['epidemic'] }),
     // Runs before the comparison with theory, which would misreport a reused seed as a wrong model.
     check('independent-trials', 'simulate_gossip runs new random trials for every request', variesResults, {
+      judges: repeatedSimulations,
       only: ['simulations'],
     }),
     // Compares with the exact distribution. A correct program fails by chance less than once in a million runs.
@@ -34,20 +36,20 @@ export default defineGrader({
       'simulations',
       'The simulated delivery rate and rounds are right, within sampling error',
       matchesTheory,
-      { only: ['simulations'] },
+      { judges: subjects.replies('simulate_gossip'), only: ['simulations'] },
     ),
     // Comes after the simulation checks, because a wrong simulation would be the root cause.
     check(
       'all-nodes',
       'find_fanout finds the smallest K that reaches all nodes 99% of the time',
       findsFanoutForAllNodes,
-      { only: ['all-nodes'] },
+      { judges: subjects.replies('find_fanout'), only: ['all-nodes'] },
     ),
     check(
       'min-fanout',
       'calc_fanout finds the smallest K with miss_prob ≤ 1 − target_prob',
       (run) => findsMinFanout(run, independentModel),
-      { only: ['examples', 'random-cases'] },
+      { judges: subjects.replies('calc_fanout'), only: ['examples', 'random-cases'] },
     ),
     star(
       'epidemic',
@@ -56,7 +58,7 @@ export default defineGrader({
         yield checkReplies(run, replySchemas)
         yield* findsMinFanout(run, epidemicModel)
       },
-      { only: ['epidemic'] },
+      { judges: subjects.replies('calc_fanout'), only: ['epidemic'] },
     ),
   ],
   mistakes,

@@ -1,4 +1,4 @@
-import { earliest, fail, format, groupBy, memoizePerRun, pairwise, type Run, step } from '#checks'
+import { earliest, fail, format, groupBy, memoizePerRun, pairwise, type Run, step, subjects } from '#checks'
 import { findGossipRounds, findIdleIntervals, type GossipRound } from '#gossip'
 import type { SentMessage } from '#trace'
 
@@ -15,6 +15,10 @@ export const tolerance = 0.1
 const settleMs = 1000
 
 const sync = 'gossip_sync'
+
+export const idleForwards = subjects.define('no node gossiped after the cluster converged', (run) =>
+  run.forwards().some(({ event }) => isIdle(run, event.at)),
+)
 
 /**
  * Once the cluster has converged, each timer tick must send one sync to each of `fanout` distinct peers (or all peers,

@@ -1,4 +1,4 @@
-import { check, defineGrader, type Run, star } from '#checks'
+import { check, defineGrader, type Run, star, subjects } from '#checks'
 import { checkRandomPeers } from '#gossip'
 import { periodicContract as contract, periodicReplySchemas as replySchemas } from '#scenarios'
 import {
@@ -13,7 +13,7 @@ import {
   repliesAsDocumented,
 } from '../../shared/checks.ts'
 import { challenges } from './challenges.ts'
-import { deadlineMs, keepsInterval, pullDeadlineMs, sendsOnlyRounds } from './checks.ts'
+import { deadlineMs, idleForwards, keepsInterval, pullDeadlineMs, sendsOnlyRounds } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { limitRuns, problem, scenarios } from './scenarios.ts'
@@ -42,28 +42,37 @@ export default defineGrader({
       'idle-traffic',
       'After converging, sends only rounds to K distinct peers, and replies',
       sendsOnlyRounds,
-      { modes: ['exact-timing', 'partial-runs'] },
+      { judges: idleForwards, modes: ['exact-timing', 'partial-runs'] },
     ),
     check('interval', 'Runs a round every interval (±10%) from startup, even with no values', keepsInterval, {
+      judges: subjects.everyRun,
       except: ['one-active'],
       modes: ['exact-timing', 'partial-runs'],
     }),
     check('convergence', convergence, converges, {
+      judges: subjects.writesToSpread('broadcast'),
       only: ['lossy-2', 'lossy-25', 'isolated', 'generated'],
       deadlineMs,
     }),
-    check('convergence', convergence, othersConverge, { only: restarts, deadlineMs }),
+    check('convergence', convergence, othersConverge, {
+      judges: subjects.writesToSpread('broadcast'),
+      only: restarts,
+      deadlineMs,
+    }),
     check('late-join', 'A node that starts late, or restarts empty, catches up within 5 s', catchesUp, {
+      judges: subjects.all(subjects.writesToSpread('broadcast'), subjects.restarts),
       only: restarts,
       deadlineMs,
     }),
     check('random-peers', 'Picks new random peers for each round', checkRandomPeers, {
+      judges: subjects.forwards,
       only: ['lossy-25'],
       modes: ['no-shrink', 'exact-timing'],
       picture: 'peers',
     }),
     readsOnlyWrittenValues(workload),
     star('pull', 'Pulls too: converges within 16 s if only one node runs rounds', convergesByPull, {
+      judges: subjects.writesToSpread('broadcast'),
       only: ['one-active'],
     }),
   ],

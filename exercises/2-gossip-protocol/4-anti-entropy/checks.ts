@@ -8,6 +8,7 @@ import {
   pairwise,
   type Run,
   step,
+  subjects,
   sum,
 } from '#checks'
 import { findIdleIntervals } from '#gossip'
@@ -90,6 +91,10 @@ export function* keepsInterval(run: Run) {
   }
 }
 
+export const exchangedValues = subjects.define('no exchange transferred a value', (run) =>
+  run.events('learn').some((learn) => findExchangeStart(run, learn)),
+)
+
 /** Fails if only initiators, or only responders, ever learned values from exchanges. */
 export function* repairsBothSides(run: Run) {
   const transfers = run.events('learn').flatMap((learn) => {
@@ -159,10 +164,20 @@ function findExchangeStart(run: Run, effect: TraceEvent): EventOf<'timer' | 'sta
   return undefined
 }
 
+const getIdleIntervals = memoizePerRun((run) =>
+  findIdleIntervals(run, idle.afterMs).filter(({ from, to }) => to - from >= idle.forMs),
+)
+
+export const trafficInSync = subjects.all(
+  subjects.messages,
+  subjects.storedValues,
+  subjects.define('the nodes were never in sync for long enough', (run) => getIdleIntervals(run).length > 0),
+)
+
 /** Judges the first idle interval that is long enough. */
 export function* limitsIdleTraffic(run: Run) {
-  const { bytesPerSecond, afterMs, forMs } = idle
-  const from = findIdleIntervals(run, afterMs).find(({ from, to }) => to - from >= forMs)?.from
+  const { bytesPerSecond, forMs } = idle
+  const from = getIdleIntervals(run)[0]?.from
   if (from === undefined) return
   const seconds = forMs / 1000
   for (const node of run.nodes) {
@@ -179,6 +194,11 @@ export function* limitsIdleTraffic(run: Run) {
     })
   }
 }
+
+export const repairsAfterHeal = subjects.define(
+  'no value was repaired after the partition',
+  (run) => measureRepair(run) !== undefined,
+)
 
 export function* limitsRepairCost(run: Run) {
   const repair = measureRepair(run)

@@ -1,4 +1,4 @@
-import { check, defineGrader, type Run, star } from '#checks'
+import { check, defineGrader, type Run, star, subjects } from '#checks'
 import { checkConvergenceAfterHeal, checkConvergenceDeadline, broadcastWorkload as workload } from '#sets'
 import {
   readsAtOnceWithoutSideEffects,
@@ -9,11 +9,14 @@ import { challenges } from './challenges.ts'
 import {
   deadlineMs,
   digestsMatchSets,
+  exchangedValues,
   keepsInterval,
   limitsIdleTraffic,
   limitsRepairCost,
+  repairsAfterHeal,
   repairsBothSides,
   repairsBothSidesEveryTime,
+  trafficInSync,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -38,34 +41,54 @@ export default defineGrader({
     repliesAsDocumented(replySchemas),
     readsAtOnceWithoutSideEffects(workload),
     check('digests', 'Digests are equal exactly when the sets are; 1 and "1" differ', digestsMatchSets, {
+      judges: subjects.all(subjects.replies('digest'), subjects.storedValues),
       modes: ['partial-runs'],
     }),
     // These two come before convergence, because missing or one-way exchanges would be the root cause.
     check('interval', 'Starts an exchange at least every 500 ms, even if no peer replies', keepsInterval, {
+      judges: subjects.everyRun,
       except: ['digests', ...restarts],
       modes: ['exact-timing'],
     }),
     check('push-pull', pushPull, repairsBothSides, {
+      judges: exchangedValues,
       // It takes a dozen exchanges to tell. In a small cluster, a correct program's pulls can always beat its pushes.
       only: ['partition'],
       modes: ['exact-timing', 'no-shrink'],
     }),
-    check('push-pull', pushPull, repairsBothSidesEveryTime, { only: ['partition'], modes: ['exact-timing'] }),
-    check('convergence', convergence, converges, { except: ['digests', ...restarts], deadlineMs }),
-    check('convergence', convergence, catchesUp, { only: restarts, deadlineMs }),
+    check('push-pull', pushPull, repairsBothSidesEveryTime, {
+      judges: exchangedValues,
+      only: ['partition'],
+      modes: ['exact-timing'],
+    }),
+    check('convergence', convergence, converges, {
+      judges: subjects.writesToSpread('broadcast'),
+      except: ['digests', ...restarts],
+      deadlineMs,
+    }),
+    check('convergence', convergence, catchesUp, {
+      judges: subjects.writesToSpread('broadcast'),
+      only: restarts,
+      deadlineMs,
+    }),
     check(
       'idle-traffic',
       'Sends at most 2,000 bytes/s per node while in sync, with 2,000 values',
       limitsIdleTraffic,
       // A shrunk run would barely exceed the limit and understate the problem.
-      { only: ['small-set', 'large-set'], modes: ['traffic', 'no-shrink'], picture: 'bytes' },
+      {
+        judges: trafficInSync,
+        only: ['small-set', 'large-set'],
+        modes: ['traffic', 'no-shrink'],
+        picture: 'bytes',
+      },
     ),
     readsOnlyWrittenValues(workload, { except: ['digests'] }),
     star(
       'repair-cost',
       "Repairs a 3-value difference in 2,000 with 20% of the set's bytes",
       limitsRepairCost,
-      { only: ['small-difference'], modes: ['long-strings'], picture: 'bytes' },
+      { judges: repairsAfterHeal, only: ['small-difference'], modes: ['long-strings'], picture: 'bytes' },
     ),
   ],
   mistakes,

@@ -1,4 +1,15 @@
-import { fail, failRequest, format, groupBy, maxBy, memoizePerRun, type Run, type Step, step } from '#checks'
+import {
+  fail,
+  failRequest,
+  format,
+  groupBy,
+  maxBy,
+  memoizePerRun,
+  type Run,
+  type Step,
+  step,
+  subjects,
+} from '#checks'
 import { findWrites, broadcastWorkload as workload } from '#sets'
 import { isToOtherNode, type Value } from '#trace'
 
@@ -91,6 +102,8 @@ export function* limitsCost(run: Run, limit: number) {
 
 /** A load that was shrunk for another check doesn't give a meaningful rate. */
 const isUnderLoad = (run: Run) => run.plan.operations.length >= 500
+
+export const fullLoad = subjects.define('the run had too few requests', isUnderLoad)
 
 /** Counts all planned requests, even if the run was stopped early. */
 export function measureCost(run: Run) {

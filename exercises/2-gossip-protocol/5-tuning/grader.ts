@@ -1,11 +1,11 @@
-import { check, defineGrader, type Run, star } from '#checks'
+import { check, defineGrader, type Run, star, subjects } from '#checks'
 import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
 import {
   readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
-import { healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from './checks.ts'
+import { fullLoad, healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes, original } from './mistakes.ts'
 import { followsConfiguration } from './rounds.ts'
@@ -32,30 +32,36 @@ export default defineGrader({
     repliesAsDocumented(replySchemas),
     readsAtOnceWithoutSideEffects(workload, { only: ['mesh-5', 'partition'] }),
     check('stats', 'gossip_stats matches what the node really received, sent and stored', reportsStats, {
+      judges: subjects.replies('gossip_stats'),
       except: ['load', 'load-partitioned'],
       modes: ['partial-runs'],
     }),
     check('message-cost', 'Costs under 30 messages per request, with or without a partition', isCheap, {
+      judges: subjects.all(subjects.messages, fullLoad),
       only: ['load', 'load-partitioned'],
       modes: ['traffic', 'no-shrink', 'partial-runs'],
     }),
     check('latency', 'Latency is under 400 ms for the median value, and 600 ms for all', limitsLatency, {
+      judges: subjects.all(subjects.writesToSpread('broadcast'), fullLoad),
       only: ['load'],
       modes: ['traffic', 'no-shrink'],
       picture: 'spread',
       expects: { latency: { maxMs: limits.maxMs, medianMs: limits.medianMs } },
     }),
     check('convergence', 'Converges within 5 s of a partition healing, with 3 to 25 nodes', converges, {
+      judges: subjects.writesToSpread('broadcast'),
       // Some of its settings are too slow for any deadline.
       except: ['configured'],
       deadlineMs: healWithinMs,
     }),
     check('configure', 'Rounds follow the fanout and interval of the last configure', followsConfiguration, {
+      judges: subjects.replies('configure'),
       only: ['configured'],
       modes: ['exact-timing', 'no-shrink'],
     }),
     readsOnlyWrittenValues(workload),
     star('low-cost', 'Costs under 5 messages per request, within the same latency limits', isCheaperAndFast, {
+      judges: subjects.all(subjects.messages, fullLoad),
       only: ['load'],
       picture: 'tally',
     }),

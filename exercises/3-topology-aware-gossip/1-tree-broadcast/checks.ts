@@ -1,4 +1,4 @@
-import { fail, format, memoizePerRun, type Run, skip, step, sum } from '#checks'
+import { fail, format, memoizePerRun, type Run, skip, step, subjects, sum } from '#checks'
 import { findValueForwards, getReportedNeighbors } from '#gossip'
 import { explainMissingValue, findWrites, broadcastWorkload as workload } from '#sets'
 import type { SentMessage, TraceEvent, Value } from '#trace'
@@ -73,6 +73,10 @@ export function* sendsOneCopyPerNode(run: Run) {
     })
   }
 }
+
+export const treeEdges = subjects.define('no node listed a neighbor in "tree_info"', (run) =>
+  [...getReportedNeighbors(run).values()].some(({ length }) => length > 0),
+)
 
 /** Values may cross only the edges that nodes report in `tree_info`. */
 export function* usesOnlyTreeEdges(run: Run) {

@@ -1,4 +1,4 @@
-import { type CheckOptions, check, defineGrader, type Run } from '#checks'
+import { type CheckOptions, check, defineGrader, type Run, subjects } from '#checks'
 import { checkDiameter, checkMaxDegree, checkSpanningTree } from '#gossip'
 import { broadcastWorkload as workload } from '#sets'
 import {
@@ -8,7 +8,7 @@ import {
   repliesAsDocumented,
 } from '../../shared/checks.ts'
 import { challenges } from './challenges.ts'
-import { sendsOneCopyPerNode, usesOnlyTreeEdges } from './checks.ts'
+import { sendsOneCopyPerNode, treeEdges, usesOnlyTreeEdges } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
@@ -32,21 +32,24 @@ export default defineGrader({
     repliesAsDocumented(replySchemas),
     readsOwnWritesAtOnce(workload),
     check('spanning-tree', 'The neighbors in tree_info form one fixed spanning tree', checkSpanningTree, {
+      judges: subjects.replies('tree_info'),
       ...inClusters,
       picture: 'tree',
     }),
     check('degree', 'A node has at most 8 neighbors', (run) => checkMaxDegree(run, 8), {
+      judges: treeEdges,
       ...inClusters,
       picture: 'tree',
     }),
     check('diameter', 'The diameter is at most 2 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, {
+      judges: treeEdges,
       ...inClusters,
       picture: 'tree',
     }),
     // Three rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
-    check('copies', oneCopy, findCopyFailures('missing-copy'), inClusters),
-    check('copies', oneCopy, findCopyFailures('duplicate-copy'), asTraffic),
-    check('copies', oneCopy, usesOnlyTreeEdges, asTraffic),
+    check('copies', oneCopy, findCopyFailures('missing-copy'), { judges: subjects.forwards, ...inClusters }),
+    check('copies', oneCopy, findCopyFailures('duplicate-copy'), { judges: subjects.forwards, ...asTraffic }),
+    check('copies', oneCopy, usesOnlyTreeEdges, { judges: subjects.forwards, ...asTraffic }),
     everyValueReachesEveryNode(workload),
     readsOnlyWrittenValues(workload),
   ],

@@ -1,4 +1,4 @@
-import { fail, format, groupBy, memoizePerRun, type Run, type Step, skip, step } from '#checks'
+import { fail, format, groupBy, memoizePerRun, type Run, type Step, skip, step, subjects } from '#checks'
 import { Forest, getReportedNeighbors } from '#gossip'
 import {
   describeArrival,
@@ -14,6 +14,10 @@ const ackDeadlineMs = 500
 
 /** The time a value has to reach every live node, measured from its broadcast or from a later failure. */
 export const deliveryDeadlineMs = 2000
+
+export const sentValues = subjects.define('no message between nodes contained a value', (run) =>
+  [...run.replicas.stored].some((value) => findSends(run, value).length > 0),
+)
 
 /** Without failures, a value must cross each tree edge once and no other link, for n − 1 messages. */
 export function* crossesEachEdgeOnce(run: Run) {
@@ -55,6 +59,13 @@ export function* crossesEachEdgeOnce(run: Run) {
       })
   }
 }
+
+export const valuesFromPeers = subjects.all(
+  subjects.messages,
+  subjects.define('no node got a value from a peer', (run) =>
+    [...run.replicas.stored].some((value) => run.replicas.learned(value).size > 1),
+  ),
+)
 
 /** Every node but a value's origin must ack the value soon after storing it. The ack may go to any node. */
 export function* acksInTime(run: Run) {

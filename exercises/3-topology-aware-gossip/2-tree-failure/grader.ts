@@ -1,9 +1,17 @@
-import { check, defineGrader, star } from '#checks'
+import { check, defineGrader, star, subjects } from '#checks'
 import { checkBalancedTree } from '#gossip'
 import { broadcastWorkload as workload } from '#sets'
 import { readsOnlyWrittenValues, readsOwnWritesAtOnce, repliesAsDocumented } from '../../shared/checks.ts'
 import { challenges } from './challenges.ts'
-import { acksInTime, avoidsResends, catchesUp, crossesEachEdgeOnce, reachesLiveNodes } from './checks.ts'
+import {
+  acksInTime,
+  avoidsResends,
+  catchesUp,
+  crossesEachEdgeOnce,
+  reachesLiveNodes,
+  sentValues,
+  valuesFromPeers,
+} from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
@@ -27,24 +35,31 @@ export default defineGrader({
       'spanning-tree',
       'Keeps one fixed tree, within the limits of 3.1',
       (run) => checkBalancedTree(run, 8),
-      { modes: ['partial-runs'], picture: 'tree' },
+      { judges: subjects.replies('tree_info'), modes: ['partial-runs'], picture: 'tree' },
     ),
     check(
       'cost',
       'Without failures, a value crosses each tree edge once, and no other link',
       crossesEachEdgeOnce,
-      { only: faultFree, modes: ['traffic', 'exact-timing', 'partial-runs'] },
+      { judges: sentValues, only: faultFree, modes: ['traffic', 'exact-timing', 'partial-runs'] },
     ),
     check('acks', 'Without failures, a node acks each value from a peer within 500 ms', acksInTime, {
+      judges: valuesFromPeers,
       only: faultFree,
     }),
-    check('delivery', 'Every live node gets each new value within 2 s, despite failures', reachesLiveNodes),
+    check('delivery', 'Every live node gets each new value within 2 s, despite failures', reachesLiveNodes, {
+      judges: subjects.writesToSpread('broadcast'),
+    }),
     readsOnlyWrittenValues(workload),
     star('no-resends', 'A crash causes no resends to nodes that already have the value', avoidsResends, {
+      judges: sentValues,
       except: faultFree,
       modes: ['exact-timing'],
     }),
-    star('catch-up', 'Restarted nodes catch up within 2 s', catchesUp, { except: faultFree }),
+    star('catch-up', 'Restarted nodes catch up within 2 s', catchesUp, {
+      judges: subjects.all(subjects.writesToSpread('broadcast'), subjects.restarts),
+      except: faultFree,
+    }),
   ],
   teachesTopology: true,
   mistakes,

@@ -1,4 +1,4 @@
-import { fail, format, groupBy, maxBy, Run, skip, step, sum } from '#checks'
+import { fail, format, groupBy, maxBy, Run, step, subjects, sum } from '#checks'
 import { describeMessageTypes, findFirstArrivals, treeMessageType } from '#gossip'
 import {
   checkAckedValuesAfterHeal,
@@ -85,13 +85,17 @@ function findTreeEnd(run: Run, value: Value, missed: string, deadline: number) {
   return step.cause(step.event(delivery, text, value))
 }
 
+export const peerArrivals = subjects.define(
+  'no value traveled between nodes',
+  (run) => findPeerArrivals(run, warmUpEndsAt).length > 0,
+)
+
 /**
  * Rejects an origin that sends to every node itself. It doesn't limit the number of neighbors, because pruning a flood
  * of the whole cluster leaves a star, and doesn't require fixed edges, because each origin may have its own tree.
  */
 export function* relaysValues(run: Run) {
   const arrivals = findPeerArrivals(run, warmUpEndsAt)
-  if (arrivals.length === 0) yield skip('no value traveled between nodes')
   const writes = findWrites(run, workload)
   const direct = arrivals.filter(({ from, value }) => from === writes.get(value)?.[0]?.node)
   if (direct.length <= arrivals.length / 2) return
@@ -118,7 +122,6 @@ export function* relaysValues(run: Run) {
 
 export function* treeBeatsGossip(run: Run) {
   const arrivals = findPeerArrivals(run, warmUpEndsAt)
-  if (arrivals.length === 0) yield skip('no value traveled between nodes')
   const treeCount = arrivals.filter(({ via }) => via === 'tree').length
   const firstByGossip = arrivals.find(({ via }) => via === 'gossip')
   if (firstByGossip === undefined || treeCount >= minTreeShare * arrivals.length) return
@@ -195,6 +198,16 @@ function omitUnrecoverableWrites(run: Run): Run {
   const operations = run.requests().filter((operation) => !exempt.includes(operation))
   return new Run(run.trace, { ...run.index, operations })
 }
+
+export const visiblePayloads = subjects.define(
+  "your messages encode their values, so the workbench can't count their bytes",
+  (run) => {
+    const values = findValuesWrittenSince(run, warmUpEndsAt)
+    return run
+      .messages()
+      .some(({ event }) => event.at >= warmUpEndsAt && findEmbeddedValues(event.body, values).size > 0)
+  },
+)
 
 /** Limits the JSON bytes of all values sent, including values embedded in strings, relative to a pure tree. */
 export function* limitsPayload(run: Run) {

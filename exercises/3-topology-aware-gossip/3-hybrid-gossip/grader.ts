@@ -1,4 +1,4 @@
-import { type CheckOptions, check, defineGrader, star } from '#checks'
+import { type CheckOptions, check, defineGrader, star, subjects } from '#checks'
 import { broadcastContract as contract, broadcastReplySchemas as replySchemas } from '#scenarios'
 import { broadcastWorkload as workload } from '#sets'
 import { readsOnlyWrittenValues, readsOwnWritesAtOnce, repliesAsDocumented } from '../../shared/checks.ts'
@@ -8,10 +8,12 @@ import {
   limitsAllMessages,
   limitsPayload,
   limitsTreeMessages,
+  peerArrivals,
   relaysValues,
   repairsLosses,
   spreadsAtTreeSpeed,
   treeBeatsGossip,
+  visiblePayloads,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -43,30 +45,35 @@ export default defineGrader({
       'Without faults, a value reaches every node in 4 · ⌈log₂ n⌉ × 25 ms',
       spreadsAtTreeSpeed,
       {
+        judges: subjects.storedValues,
         only: allFaultFree,
         expects: ({ nodes }) => ({ latency: getLatencyLimit(nodes.length) }),
         picture: 'spread',
       },
     ),
     check('relays', 'The tree relays values: origins make at most half of the deliveries', relaysValues, {
+      judges: peerArrivals,
       // In a small cluster, an origin's tree neighbors can be most of the nodes.
       only: ['fault-free-25'],
       modes: ['no-shrink'],
       picture: 'tally',
     }),
     check('tree-share', 'Without faults, the tree beats gossip to a node 95% of the time', treeBeatsGossip, {
+      judges: peerArrivals,
       only: ['fault-free-25', 'long-values'],
       picture: 'tally',
     }),
-    check('cost', budget, limitsTreeMessages, budgetOptions),
-    check('cost', budget, limitsAllMessages, budgetOptions),
+    check('cost', budget, limitsTreeMessages, { judges: subjects.forwards, ...budgetOptions }),
+    check('cost', budget, limitsAllMessages, { judges: subjects.forwards, ...budgetOptions }),
     check('convergence', 'Repairs every loss within 15 s of the last write or heal', repairsLosses, {
+      judges: subjects.writesToSpread('broadcast'),
       except: allFaultFree,
       modes: ['loose-timing'],
       deadlineMs: 15_000,
     }),
     readsOnlyWrittenValues(workload),
     star('payload', 'Long values take at most 1.2 times the bytes that the tree alone needs', limitsPayload, {
+      judges: visiblePayloads,
       only: ['long-values'],
       modes: ['long-strings'],
       picture: 'bytes',

@@ -1,4 +1,4 @@
-import { checkReplies, fail, format, groupBy, memoizePerRun, Run, type Step, step } from '#checks'
+import { checkReplies, fail, format, groupBy, memoizePerRun, Run, type Step, step, subjects } from '#checks'
 import { broadcastContract, broadcastReplySchemas, type ReplySchemas } from '#scenarios'
 import {
   broadcastWorkload,
@@ -46,10 +46,16 @@ export function getBlocklist(run: Run, node: string, eventId: number) {
   return { command, definitely, possibly: lists.flat() }
 }
 
+const arrivesWhileBlocking = (run: Run, { node, sent }: Operation) =>
+  getBlocklist(run, node, sent.deliveries[0]?.id ?? 0).definitely.length > 0
+
+export const requestsWhileBlocking = subjects.define(
+  'no request reached a node that was blocking a peer',
+  (run) => run.requests().some((operation) => arrivesWhileBlocking(run, operation)),
+)
+
 export function staysAvailable(run: Run) {
-  const operations = run
-    .requests()
-    .filter(({ node, sent }) => getBlocklist(run, node, sent.deliveries[0]?.id ?? 0).definitely.length > 0)
+  const operations = run.requests().filter((operation) => arrivesWhileBlocking(run, operation))
   return checkReplies(new Run(run.trace, { ...run.index, operations }), replySchemas)
 }
 
@@ -74,6 +80,11 @@ export function blocksOutbound(run: Run) {
   })
 }
 
+export const blockedArrivals = subjects.define(
+  'no message arrived from a blocked peer',
+  (run) => findBlockedArrivals(run).length > 0,
+)
+
 export function* blocksInbound(run: Run) {
   const leaks = findLeakedValues(run)
   for (const { sent, delivery, learn, command } of leaks) {
@@ -88,7 +99,7 @@ export function* blocksInbound(run: Run) {
 }
 
 /** The messages that arrived from a blocked peer, in order of arrival. */
-export function findBlockedArrivals(run: Run) {
+export const findBlockedArrivals = memoizePerRun((run) => {
   const arrivals = run.messages().flatMap((sent) =>
     sent.deliveries.flatMap((delivery) => {
       const { command, definitely } = getBlocklist(run, delivery.dest, delivery.id)
@@ -96,7 +107,7 @@ export function findBlockedArrivals(run: Run) {
     }),
   )
   return arrivals.sort((a, b) => a.delivery.id - b.delivery.id)
-}
+})
 
 /** The values that a node learned from a blocked peer, either on delivery or later with no other possible source. */
 export function findLeakedValues(run: Run) {
@@ -123,7 +134,7 @@ export function findLeakedValues(run: Run) {
 type Group = { nodes: string[]; from: number; to: number }
 
 /** The groups in each interval from the ack of all earlier commands to the arrival of the next. */
-export function findGroups(run: Run): Group[] {
+export const findGroups = memoizePerRun((run): Group[] => {
   const commands = getCommands(run)
   return [...commands, undefined].flatMap((next, index) => {
     const ackId = Math.max(0, ...commands.slice(0, index).map((command) => command.ackId))
@@ -137,13 +148,24 @@ export function findGroups(run: Run): Group[] {
       nodes.length > 1 && nodes.length === others.length + 1 ? { nodes, from, to } : [],
     )
   })
-}
+})
+
+type Scope = 'group' | 'cluster'
+
+const findGroupsIn = (run: Run, scope: Scope) =>
+  findGroups(run).filter(({ nodes }) => (nodes.length === run.nodes.length ? 'cluster' : 'group') === scope)
+
+export const valuesDueIn = (scope: Scope) =>
+  subjects.all(
+    subjects.replies('broadcast'),
+    subjects.define('no group of nodes stayed connected until a deadline', (run) =>
+      findGroupsIn(run, scope).some(({ from, to }) => to - from > convergeWithinMs),
+    ),
+  )
 
 /** A value that one member stored or acked must reach its whole group in time. The clock starts when the group forms. */
-export function* converges(run: Run, scope: 'group' | 'cluster') {
-  const late = findGroups(run)
-    .filter(({ nodes }) => (nodes.length === run.nodes.length ? 'cluster' : 'group') === scope)
-    .flatMap((group) => findLateValues(run, group))
+export function* converges(run: Run, scope: Scope) {
+  const late = findGroupsIn(run, scope).flatMap((group) => findLateValues(run, group))
   for (const lateValue of late) {
     const { value, group, since, deadline, missing } = lateValue
     const members = scope === 'cluster' ? 'all nodes' : format.list(group.nodes)

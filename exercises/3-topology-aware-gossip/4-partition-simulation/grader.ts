@@ -1,11 +1,21 @@
-import { check, defineGrader, type Run } from '#checks'
+import { check, defineGrader, type Run, subjects } from '#checks'
 import { broadcastWorkload as workload } from '#sets'
 import {
   readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
-import { blocksInbound, blocksOutbound, contract, converges, replySchemas, staysAvailable } from './checks.ts'
+import {
+  blockedArrivals,
+  blocksInbound,
+  blocksOutbound,
+  contract,
+  converges,
+  replySchemas,
+  requestsWhileBlocking,
+  staysAvailable,
+  valuesDueIn,
+} from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { limitRuns, problem, scenarios } from './scenarios.ts'
@@ -23,19 +33,25 @@ export default defineGrader({
   limitRuns,
   featuredScenario: 'two-groups',
   checks: [
-    check('available', 'Stays available during a partition', staysAvailable),
+    check('available', 'Stays available during a partition', staysAvailable, {
+      judges: requestsWhileBlocking,
+    }),
     repliesAsDocumented(replySchemas),
     readsAtOnceWithoutSideEffects(workload),
     check('blocks-outbound', 'Sends nothing to a blocked peer, not even a reply', blocksOutbound, {
+      judges: subjects.all(subjects.replies('partition'), subjects.messages),
       modes: ['partial-runs'],
     }),
     check('blocks-inbound', 'Discards every message from a blocked peer, even a reply', blocksInbound, {
+      judges: blockedArrivals,
       modes: ['exact-timing', 'partial-runs'],
     }),
     check('group-convergence', 'Each side of a partition converges within 3 s', eachSideConverges, {
+      judges: valuesDueIn('group'),
       only: ['two-groups', 'generated'],
     }),
     check('convergence', 'Converges within 3 s of healing', clusterConverges, {
+      judges: valuesDueIn('cluster'),
       except: ['generated-large'],
       deadlineMs: 3000,
     }),

@@ -1,4 +1,4 @@
-import { check, checkAvailability, defineGrader, type Run } from '#checks'
+import { check, checkAvailability, defineGrader, type Run, subjects } from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import { checkConvergenceAfterHeal, checkMergeLaws } from '#sets'
 import {
@@ -28,8 +28,12 @@ export default defineGrader({
   featuredScenario: 'partition',
   checks: [
     // These two come first, because a wrong merge usually breaks the protocol too.
-    check('grow-only', "A node's set never shrinks", neverShrinks, { modes: ['partial-runs'] }),
+    check('grow-only', "A node's set never shrinks", neverShrinks, {
+      judges: subjects.storedValues,
+      modes: ['partial-runs'],
+    }),
     check('merge-laws', 'Merging is commutative, associative and idempotent', obeysLaws, {
+      judges: subjects.storedValues,
       only: ['permutations', 'merge-laws'],
     }),
     repliesAsDocumented(replySchemas),
@@ -37,9 +41,11 @@ export default defineGrader({
     readsOnlyWrittenValues(workload),
     readsOwnAckedWrites(workload),
     check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
+      judges: subjects.requestsInPartition,
       modes: ['partial-runs'],
     }),
     check('convergence', 'Converges within 5 s of a write or of healing', converges, {
+      judges: subjects.writesToSpread('add', 'merge'),
       except: ['script', 'permutations', 'merge-laws'],
       deadlineMs: convergeWithinMs,
     }),

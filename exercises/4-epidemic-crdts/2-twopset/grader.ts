@@ -1,4 +1,4 @@
-import { check, checkAvailability, defineGrader, type Run } from '#checks'
+import { check, checkAvailability, defineGrader, type Run, subjects } from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import { checkConvergenceAfterHeal, checkMergeLaws, checkSetModel, checkSetReads } from '#sets'
 import {
@@ -53,19 +53,29 @@ export default defineGrader({
       hasValidReads,
     ),
     readsOwnAckedWrites(workload),
-    check('stays-removed', permanence, staysRemoved, { modes: ['partial-runs'] }),
-    check('stays-removed', permanence, matchesModel),
+    check('stays-removed', permanence, staysRemoved, {
+      judges: subjects.discardedValues,
+      modes: ['partial-runs'],
+    }),
+    check('stays-removed', permanence, matchesModel, { judges: subjects.discardedValues }),
     check('merge-laws', 'Merging is commutative, associative and idempotent', obeysLaws, {
+      judges: subjects.storedValues,
       only: ['permutations'],
     }),
     check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
+      judges: subjects.requestsInPartition,
       modes: ['partial-runs'],
     }),
     check('convergence', convergence, removalsConverge, {
+      judges: subjects.writesToSpread('add', 'merge'),
       except: withoutGossip,
       deadlineMs: convergeWithinMs,
     }),
-    check('convergence', convergence, addsConverge, { except: withoutGossip, deadlineMs: convergeWithinMs }),
+    check('convergence', convergence, addsConverge, {
+      judges: subjects.writesToSpread('add', 'merge'),
+      except: withoutGossip,
+      deadlineMs: convergeWithinMs,
+    }),
   ],
   mistakes,
   problem,

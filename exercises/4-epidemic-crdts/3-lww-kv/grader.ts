@@ -1,4 +1,4 @@
-import { check, defineGrader } from '#checks'
+import { check, defineGrader, subjects } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import { challenges } from './challenges.ts'
@@ -52,13 +52,28 @@ export default defineGrader({
       { except: isolated },
     ),
     check('clock', "A write's ts is its node's clock, unless it has seen a later ts", timestampsFollowClock, {
+      judges: subjects.replies('write'),
       modes: ['partial-runs'],
     }),
-    check('order', keepsWinner, matchesModel(findWrongEntry), { only: isolated }),
-    check('order', keepsWinner, neverRegresses, { except: isolated, modes: ['partial-runs'] }),
-    check('writes-win', beatsSeenEntries, prerequisite(writesWin), { except: ['script', 'merge-orders'] }),
-    check('writes-win', beatsSeenEntries, matchesModel(findLosingWrite), { only: ['script'] }),
+    check('order', keepsWinner, matchesModel(findWrongEntry), {
+      judges: subjects.storedValues,
+      only: isolated,
+    }),
+    check('order', keepsWinner, neverRegresses, {
+      judges: subjects.storedValues,
+      except: isolated,
+      modes: ['partial-runs'],
+    }),
+    check('writes-win', beatsSeenEntries, prerequisite(writesWin), {
+      judges: subjects.replies('write'),
+      except: ['script', 'merge-orders'],
+    }),
+    check('writes-win', beatsSeenEntries, matchesModel(findLosingWrite), {
+      judges: subjects.replies('write'),
+      only: ['script'],
+    }),
     check('convergence', 'Converges within 5 s of the last update or of healing', converges, {
+      judges: subjects.writesToSpread('write', 'kv_merge'),
       except: isolated,
       deadlineMs: convergeWithinMs,
     }),

@@ -1,4 +1,4 @@
-import { check, defineGrader, star } from '#checks'
+import { check, defineGrader, star, subjects } from '#checks'
 import {
   versionsContract as contract,
   convergeWithinMs,
@@ -45,7 +45,7 @@ export default defineGrader({
       'vectors',
       "vv mode: a client's nth write to a key has count n; context sets the rest",
       prerequisite(assignsVectors),
-      { ...inVvMode, modes: ['partial-runs'] },
+      { judges: subjects.replies('vv_write'), ...inVvMode, modes: ['partial-runs'] },
     ),
     protocolCheck(
       'A read returns only versions that a client wrote, each once and with its original vector.',
@@ -57,6 +57,7 @@ export default defineGrader({
     ),
     ...[readsSiblings, dropsOnlyDominatedVersions, dropsDominatedVersions, storesAckedWrites].map((rule) =>
       check('siblings', 'vv mode drops a stored value exactly when another dominates it', rule, {
+        judges: subjects.storedValues,
         ...inVvMode,
         // A stopped run may end between storing a version and dropping the one that it dominates.
         modes: rule === dropsDominatedVersions ? [] : ['partial-runs'],
@@ -64,15 +65,19 @@ export default defineGrader({
     ),
     ...[readsLastWrite, storesAckedWrites, neverUndoesOverwrites].map((rule) =>
       check('last-write', 'lww mode picks one value as in 4.3; clock skew never undoes an overwrite', rule, {
+        judges: subjects.storedValues,
         ...inLwwMode,
         modes: ['partial-runs'],
       }),
     ),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
+      judges: subjects.writesToSpread('vv_write'),
       except: ['script-vv', 'script-lww'],
       deadlineMs: convergeWithinMs,
     }),
-    star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext),
+    star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext, {
+      judges: subjects.replies('vv_read'),
+    }),
   ],
   mistakes,
   problem,

@@ -1,4 +1,4 @@
-import { check, defineGrader } from '#checks'
+import { check, defineGrader, subjects } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import {
@@ -44,15 +44,26 @@ export default defineGrader({
       storesOnlyWrittenValues,
     ),
     // A value that comes back also keeps replicas from converging, so it's reported first.
-    check('no-reverts', 'An overwritten value never comes back', neverReverts, { modes: ['partial-runs'] }),
+    check('no-reverts', 'An overwritten value never comes back', neverReverts, {
+      judges: subjects.discardedValues,
+      modes: ['partial-runs'],
+    }),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
+      judges: subjects.writesToSpread('bench_write'),
       deadlineMs: convergeWithinMs,
     }),
     check('metrics', 'Reports exact metrics, including retries and lost messages', reportsExactCounts, {
+      judges: subjects.replies('bench_report'),
       modes: ['loose-timing', 'partial-runs'],
     }),
-    check('convergence-time', convergenceTime, reportsLagSummary, { modes: ['partial-runs'] }),
-    check('convergence-time', convergenceTime, reportsLag, { modes: ['exact-timing'] }),
+    check('convergence-time', convergenceTime, reportsLagSummary, {
+      judges: subjects.all(subjects.replies('bench_report'), subjects.messages),
+      modes: ['partial-runs'],
+    }),
+    check('convergence-time', convergenceTime, reportsLag, {
+      judges: subjects.all(subjects.replies('bench_report'), subjects.messages),
+      modes: ['exact-timing'],
+    }),
   ],
   mistakes,
   problem,

@@ -8,10 +8,11 @@ import {
   type Step,
   skip,
   step,
+  subjects,
   type Violation,
 } from '#checks'
 import { getMemberHistory, type MembershipEntry, membershipEntryAt, parseMembershipEntry } from '#gossip'
-import type { EventOf } from '#trace'
+import type { EventOf, SentMessage } from '#trace'
 
 // An observer is the node that owns a membership list. A finding's `value` selects the member to show in the chart.
 
@@ -215,6 +216,15 @@ const getStartsAndCrashes = memoizePerRun((run) => run.events('crash', 'start'))
 const findLastFault = (run: Run, node: string, at: number) =>
   getStartsAndCrashes(run).findLast((fault) => fault.node === node && fault.at <= at && fault.at > 0)
 
+export const restartsAfterSuspicion = subjects.define(
+  'no node restarted after it was suspected or dropped',
+  (run) =>
+    getStartsAndCrashes(run).some(
+      ({ kind, node, at }) =>
+        kind === 'start' && at > 0 && findSuspicions(run, node).some((suspicion) => suspicion.at < at),
+    ),
+)
+
 export function relistsRestartedNodes(run: Run) {
   const restarts = run.events('start').filter(({ isRestart }) => isRestart)
   return checkListsAfter(run, restarts, rejoinWithinMs)
@@ -325,9 +335,16 @@ export function* limitsLoad(run: Run) {
 export const measureLoad = (run: Run) =>
   run.messages().length / run.nodes.length / Math.ceil(run.plan.until / 1000)
 
+const countMentionedNodes = ({ event }: SentMessage) =>
+  new Set(JSON.stringify(event.body).match(/\bn\d+\b/g)).size
+
+export const mentionedNodes = subjects.define('no message named a node by its ID, such as "n1"', (run) =>
+  run.messages().some((sent) => countMentionedNodes(sent) > 0),
+)
+
 export function* limitsMessageSize(run: Run) {
   for (const sent of run.messages()) {
-    const nodeCount = new Set(JSON.stringify(sent.event.body).match(/\bn\d+\b/g)).size
+    const nodeCount = countMentionedNodes(sent)
     if (nodeCount <= maxNodesPerMessage) continue
     yield fail({
       reason: 'message-too-large',

@@ -1,4 +1,4 @@
-import { type CheckOptions, check, defineGrader, star } from '#checks'
+import { type CheckOptions, check, defineGrader, star, subjects } from '#checks'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   dropsCrashedNodes,
@@ -7,7 +7,9 @@ import {
   limitsLoad,
   limitsMessageSize,
   membership,
+  mentionedNodes,
   relistsRestartedNodes,
+  restartsAfterSuspicion,
   trustsReachableNodes,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -39,9 +41,10 @@ export default defineGrader({
       'no-false-drops',
       'Never drops a live node, despite repeated 4 s stalls and 5% loss',
       keepsLiveNodes,
-      { modes },
+      { judges: subjects.all(subjects.storedValues, subjects.messages), modes },
     ),
     check('no-false-suspicions', 'One broken link causes no suspicion', trustsReachableNodes, {
+      judges: subjects.all(subjects.storedValues, subjects.messages),
       only: ['fault-free', 'broken-link', 'generated-broken-link'],
       modes,
     }),
@@ -49,19 +52,23 @@ export default defineGrader({
       'crash-detection',
       'A crashed node is pinged, suspected, and dropped by all within 32 s',
       dropsCrashedNodes,
-      { only: withCrashes, modes },
+      { judges: subjects.all(subjects.storedValues, subjects.crashes), only: withCrashes, modes },
     ),
     check(
       'rejoin',
       'A node that restarts with no state is back on every list within 15 s',
       relistsRestartedNodes,
-      { only: withCrashes, modes },
+      { judges: restartsAfterSuspicion, only: withCrashes, modes },
     ),
     check('load', 'Sends at most 5 messages/s per node when there are no faults', limitsLoad, {
+      judges: subjects.messages,
       only: ['fault-free'],
       modes: ['traffic', ...modes, 'partial-runs'],
     }),
-    star('message-size', 'A message mentions at most 8 nodes', limitsMessageSize, { modes }),
+    star('message-size', 'A message mentions at most 8 nodes', limitsMessageSize, {
+      judges: mentionedNodes,
+      modes,
+    }),
   ],
   mistakes,
   problem,

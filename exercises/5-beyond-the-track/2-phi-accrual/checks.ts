@@ -1,4 +1,14 @@
-import { fail, failRequest, format, formatExcerpt, memoizePerRun, type Run, step, sum } from '#checks'
+import {
+  fail,
+  failRequest,
+  format,
+  formatExcerpt,
+  memoizePerRun,
+  type Run,
+  step,
+  subjects,
+  sum,
+} from '#checks'
 import { gammaTail } from '#statistics'
 import type { Body, EventOf, Json } from '#trace'
 
@@ -73,6 +83,10 @@ export function* hasValidEntries(run: Run) {
   }
 }
 
+export const positivePhi = subjects.define('no node reported φ after receiving enough heartbeats', (run) =>
+  replayReference(run).readings.some(({ expected }) => expected),
+)
+
 export function* matchesPhi(run: Run) {
   for (const reading of replayReference(run).readings) if (!isAccurate(reading)) yield failReading(reading)
 }
@@ -134,6 +148,10 @@ function failReading({ node, peer, at, peerState, reply, expected, actual }: Phi
     ],
   })
 }
+
+export const reportedPhi = subjects.define('no node reported a φ above 0', (run) =>
+  replayReference(run).readings.some(({ actual }) => actual),
+)
 
 export function* suspectsByThreshold(run: Run) {
   for (const { operation, node, request, reply } of run.exchanges('suspicion')) {

@@ -1,10 +1,12 @@
-import { type CheckOptions, check, defineGrader, star } from '#checks'
+import { type CheckOptions, check, defineGrader, star, subjects } from '#checks'
 import { prerequisite, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   hasValidEntries,
   hearsFromPeers,
   matchesNormalPhi,
   matchesPhi,
+  positivePhi,
+  reportedPhi,
   sendsEverySecond,
   suspectsByThreshold,
 } from './checks.ts'
@@ -30,6 +32,7 @@ export default defineGrader({
   checks: [
     repliesAsDocumented(replySchemas, { except: normalModel, modes }),
     check('heartbeat-rate', 'Each node sends one table per second', sendsEverySecond, {
+      judges: subjects.everyRun,
       only: ['clock-jump', 'fault-free'],
       modes,
     }),
@@ -37,13 +40,15 @@ export default defineGrader({
       'valid-entries',
       'Each table has a newer entry for its sender, and relays others unchanged',
       prerequisite(hasValidEntries),
-      { except: normalModel, modes },
+      { judges: subjects.messagesOfType('heartbeats'), except: normalModel, modes },
     ),
     check('phi', 'φ is within 2% of the formula, despite loss, restarts and clock jumps', matchesPhi, {
+      judges: positivePhi,
       except: normalModel,
       modes: [...modes, 'exact-timing'],
     }),
     check('suspects', 'Suspects exactly the peers whose φ exceeds the threshold', suspectsByThreshold, {
+      judges: reportedPhi,
       except: normalModel,
       modes,
     }),
@@ -51,9 +56,10 @@ export default defineGrader({
       'update-interval',
       'Hears from each of 7 peers, directly or not, every 4 s on average',
       hearsFromPeers,
-      { only: ['fault-free'], modes },
+      { judges: subjects.everyRun, only: ['fault-free'], modes },
     ),
     star('normal-model', 'Supports model: "normal", for normally distributed gaps', matchesNormalPhi, {
+      judges: positivePhi,
       only: normalModel,
       modes: [...modes, 'exact-timing'],
     }),

@@ -1,4 +1,4 @@
-import { check, checkAvailability, defineGrader, type Run, star } from '#checks'
+import { check, checkAvailability, defineGrader, type Run, star, subjects } from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import { checkNoPhantoms, checkSetConvergence, checkSetReads } from '#sets'
 import {
@@ -38,23 +38,20 @@ export default defineGrader({
     rejectsRemovesOfAbsentElements,
     readsOwnAckedWrites(workload),
     check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
+      judges: subjects.requestsInPartition,
       modes: ['partial-runs'],
     }),
     check(
       'convergence',
       'Converges within 5 s of a write or of healing, and adds win',
       (run) => checkSetConvergence(run, orSet),
-      { deadlineMs: convergeWithinMs },
+      { judges: subjects.writesToSpread('add'), deadlineMs: convergeWithinMs },
     ),
     star(
       'message-growth',
       'Messages grow by at most 50% in 24 s of re-adding five elements',
       limitsMessageGrowth,
-      {
-        only: ['churn'],
-        modes: ['no-shrink'],
-        picture: 'bytes',
-      },
+      { judges: subjects.messages, only: ['churn'], modes: ['no-shrink'], picture: 'bytes' },
     ),
   ],
   mistakes,

@@ -1,4 +1,4 @@
-import { check, checkScript, defineGrader, star } from '#checks'
+import { check, checkScript, defineGrader, star, subjects } from '#checks'
 import { findUnreadableStore } from '#stores'
 import { protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import { neverOversells, sellsOut, sellsOwnShares, sellsPooledShares, servesLoneBuyers } from './checks.ts'
@@ -26,6 +26,7 @@ export default defineGrader({
       { only: ['script'], modes: ['no-shrink'] },
     ),
     check('no-overselling', 'Never oversells, and no balance goes below zero', neverOversells, {
+      judges: subjects.replies('buy'),
       except: ['script'],
       modes: ['partial-runs'],
     }),
@@ -33,12 +34,14 @@ export default defineGrader({
       'no-false-rejections',
       'Without faults, a lone buyer gets a seat if any node has one left',
       servesLoneBuyers,
-      { only: ['hot-node', 'three-seats', 'generated-lone-buyers'] },
+      { judges: subjects.replies('buy'), only: ['hot-node', 'three-seats', 'generated-lone-buyers'] },
     ),
     check('partition-sales', 'Each node can sell its share during a partition', sellsOwnShares, {
+      judges: subjects.replies('buy'),
       only: ['partition', 'partition-hot-nodes'],
     }),
     check('sold-out', 'Sells every seat if buyers keep coming after the network heals', sellsOut, {
+      judges: subjects.replies('buy'),
       except: ['script', 'reordered-burst'],
       // Shrinking would leave fewer buyers than seats.
       modes: ['no-shrink'],
@@ -47,7 +50,7 @@ export default defineGrader({
       'pooled-sales',
       'In a 10 s partition without loss, one node can sell all seats on its side',
       sellsPooledShares,
-      { only: ['partition-hot-nodes'] },
+      { judges: subjects.replies('buy'), only: ['partition-hot-nodes'] },
     ),
   ],
   mistakes,

@@ -1,4 +1,4 @@
-import { fail, failRequest, format, groupBy, memoizePerRun, type Run, step, sum } from '#checks'
+import { fail, failRequest, format, groupBy, memoizePerRun, type Run, step, subjects, sum } from '#checks'
 import { getDelta, getStoreHistory, sumDeltas } from '#stores'
 import { getBodyBytes, getContentKey, type Operation, type SentMessage, withoutIds } from '#trace'
 
@@ -77,15 +77,18 @@ export function* convergesToTotal(run: Run) {
   }
 }
 
+export const catchUps = subjects.define(
+  'no node caught up on the adds that it missed',
+  (run) => findCatchUps(run).length > 0,
+)
+
 /**
  * The grader can't see a node's memory, but it can see what a node needs in order to catch up. Repeated messages count
  * once, so that the gossip interval doesn't matter.
  */
 export function* catchesUpCheaply(run: Run) {
   const adds = run.requests('add')
-  const total = sumDeltas(adds)
-  for (const { node, at, after, event } of getChanges(run)) {
-    if (after !== total || adds.some((add) => add.node === node)) continue
+  for (const { node, at, after: total, event } of findCatchUps(run)) {
     const received = run
       .messages({ to: node })
       .filter(({ deliveries: [first] }) => first && first.at >= (run.healedAt ?? 0) && first.id < event.id)
@@ -105,6 +108,15 @@ export function* catchesUpCheaply(run: Run) {
       ],
     })
   }
+}
+
+/** The changes with which a node that received no adds reached the total. */
+function findCatchUps(run: Run) {
+  const adds = run.requests('add')
+  const total = sumDeltas(adds)
+  return getChanges(run).filter(
+    ({ node, after }) => after === total && adds.every((add) => add.node !== node),
+  )
 }
 
 const maxListedDeltas = 8

@@ -1,9 +1,10 @@
-import { check, checkAvailability, defineGrader, type Run } from '#checks'
+import { check, checkAvailability, defineGrader, type Run, subjects } from '#checks'
 import { findUnreadableStore } from '#stores'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
 import { challenges } from './challenges.ts'
 import {
   catchesUpCheaply,
+  catchUps,
   convergesToTotal,
   convergeWithinMs,
   readsAreIntegers,
@@ -28,20 +29,24 @@ export default defineGrader({
   featuredScenario: 'partition',
   checks: [
     check('available', 'Replies within 1 s, even during a partition', repliesInTime, {
+      judges: subjects.requestsInPartition,
       modes: ['partial-runs'],
     }),
     repliesAsDocumented(replySchemas),
     protocolCheck('Reads come from memory and change nothing.', prerequisite(findUnreadableStore)),
     protocolCheck('The value is an integer.', prerequisite(readsAreIntegers)),
     check('valid-reads', 'Every read is the sum of some of the adds so far', readsSumOfAdds, {
+      judges: subjects.all(subjects.replies('add'), subjects.storedValues),
       // So many large deltas have too many possible sums.
       except: ['many-adds'],
       modes: ['partial-runs'],
     }),
     check('convergence', 'Converges to the total within 5 s of an add or of healing', convergesToTotal, {
+      judges: subjects.all(subjects.writesToSpread('add'), subjects.storedValues),
       deadlineMs: convergeWithinMs,
     }),
     check('bounded-state', 'Catches up on 1,000 missed adds from under 3 kB of messages', catchesUpCheaply, {
+      judges: catchUps,
       only: ['many-adds'],
       modes: ['traffic', 'no-shrink'],
       picture: 'bytes',

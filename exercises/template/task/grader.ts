@@ -1,4 +1,4 @@
-import { check, defineGrader } from '#checks'
+import { check, defineGrader, subjects } from '#checks'
 import { repliesAsDocumented } from '../../shared/checks.ts'
 import { repliesWithOwnId } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -15,7 +15,7 @@ export default defineGrader({
   checks: [
     // Reported as "Follows the protocol". See exercises/protocol.md for what else that check may cover.
     repliesAsDocumented(replySchemas),
-    check('own-id', 'Replies with its own node ID', repliesWithOwnId),
+    check('own-id', 'Replies with its own node ID', repliesWithOwnId, { judges: subjects.replies('hello') }),
   ],
   mistakes,
   problem,

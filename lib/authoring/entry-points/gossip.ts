@@ -10,6 +10,7 @@ export { checkNoEchoes } from '../../rules/checks/network/echoes.ts'
 export { checkNeighborsOnly, countEdges } from '../../rules/checks/network/edges.ts'
 export { distancesFrom, Forest, findCenters } from '../../rules/checks/network/graph.ts'
 export { describeMessageTypes } from '../../rules/checks/network/message-types.ts'
+export { findPromptedSends } from '../../rules/checks/network/prompted-sends.ts'
 export { checkQuiescence, describeBusiestLink } from '../../rules/checks/network/quiescence.ts'
 export {
   checkBalancedTree,

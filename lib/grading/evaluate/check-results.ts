@@ -10,9 +10,12 @@ type Part = { check: Check; result: CheckResult; isPlanned: boolean }
 /** One result for each check. A check with several parts takes the worst result of those that applied. */
 export function listCheckResults(selection: Selection, task: string): CheckResult[] {
   const parts = summarizeParts(selection, task)
-  const rank = ({ check, result: { status, notApplicable }, isPlanned }: Part) => {
+  const hasPassed = parts.every(allowsPass)
+  const rank = ({ check, result: { status, notApplicable, nothingToJudge }, isPlanned }: Part) => {
     if (check === selection.failure?.check) return 0
-    if (notApplicable || !isPlanned) return notApplicable ? 5 : 4
+    if (notApplicable || !isPlanned) return notApplicable ? 6 : 5
+    // A correct design may give one part nothing to judge. In a failing program, the code for that part may be missing.
+    if (nothingToJudge && hasPassed) return 4
     return { failed: 1, skipped: 2, passed: 3 }[status]
   }
   return uniqueById(selection.tally.grader.checks).map(({ id }) => {
@@ -21,19 +24,24 @@ export function listCheckResults(selection: Selection, task: string): CheckResul
   })
 }
 
+/** A check doesn't count against a program if it had nothing to judge, or no planned runs, as in a replay. */
+function allowsPass({
+  result: { required, status, nothingToJudge, notApplicable },
+  isPlanned,
+}: Part): boolean {
+  return !required || status === 'passed' || nothingToJudge || notApplicable || !isPlanned
+}
+
 function summarizeParts({ tally, failure }: Selection, task: string): Part[] {
   const { grader } = tally
   const parts = grader.checks.map((check): Part => {
     const counts = getCheckTally(tally, check)
     const failingRuns = check === failure?.check ? [failure.failingRun] : counts.failingRuns
-    const result = summarizeCheck(check, task, { ...counts, failingRuns }, failure !== undefined)
+    const result = summarizeCheck(check, task, { ...counts, failingRuns })
     return { check, result, isPlanned: counts.planned > 0 }
   })
   // Stars require a pass, or a program that does nothing would win most of them.
-  // Checks without planned runs, as in a replay, don't count against it.
-  const hasPassed = parts.every(
-    ({ result, isPlanned }) => !result.required || result.status === 'passed' || !isPlanned,
-  )
+  const hasPassed = parts.every(allowsPass)
   return parts.map((part) => {
     const { check, isPlanned } = part
     if (check.isStar && !hasPassed)

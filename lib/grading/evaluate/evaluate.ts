@@ -40,10 +40,18 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
 export function* evaluateChecks(grader: Grader, run: Run): Generator<RunEvaluation['findings'][number]> {
   let skipped: Finding | undefined
   for (const check of grader.checks.filter((other) => canEvaluate(other, run))) {
-    const finding: Finding = skipped ?? evaluateCheck(check, run)
+    const finding: Finding = skipped ?? judgeRun(check, run)
     if (finding.kind === 'fails' && finding.skipsLaterChecks) skipped = skip(finding.skipsLaterChecks)
     yield { check, finding }
   }
+}
+
+/** Finding no violation counts as holding only if the run had something for the check to judge. */
+function judgeRun(check: Check, run: Run): Finding {
+  const finding = evaluateCheck(check, run)
+  if (finding.kind !== 'holds') return finding
+  const absence = tryOr("the check couldn't interpret this run", () => check.judges?.(run))
+  return absence === undefined ? finding : skip(absence)
 }
 
 /** A program can produce a trace that a check's author didn't foresee. That must not abort grading. */
@@ -99,12 +107,11 @@ export type FailingRun = { run: Run; finding: Violation; passesWith?: number }
 
 export type FailedCheck = { check: Check; failingRun: FailingRun }
 
-/** Unless the program `hasFailed` some check, a check that had nothing to test counts as passed. */
+/** A check passes only if it held in at least one run. */
 export function summarizeCheck(
   check: Check,
   task: string,
   { evaluated, skipReasons, planned, tooHeavy, failingRuns }: CheckTally,
-  hasFailed: boolean,
 ): CheckResult {
   const [smallest] = sortBySize(failingRuns)
   if (smallest !== undefined) return buildFailedResult(check, task, smallest)
@@ -116,7 +123,7 @@ export function summarizeCheck(
     return skip('Not checked: grading stopped before all runs finished.')
   }
   const held = evaluated - skipReasons.length
-  if (held === 0) return buildResult(check, hasFailed ? 'skipped' : 'passed', skipReasons[0] as string)
+  if (held === 0) return { ...skip(skipReasons[0] as string), nothingToJudge: true }
   return buildResult(check, 'passed', held === 1 ? 'Held in 1 run.' : `Held in ${held} runs.`)
 }
 

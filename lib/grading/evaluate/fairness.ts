@@ -1,5 +1,6 @@
 import { HarnessFailure } from '../../common/harness-failure.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
+import { skip } from '../../rules/checks/finding.ts'
 import { Run } from '../../rules/checks/run.ts'
 import type { GradingContext } from '../../rules/grader/restrict-grader.ts'
 import { runBundle } from '../../rules/grader/run-plans.ts'
@@ -34,7 +35,7 @@ export async function keepIfFair(
   const missed = ours.findings.filter(({ finding }) => finding.kind === 'fails').map(({ check }) => check)
   const findings = evaluation.findings.map(({ check, finding }) => ({
     check,
-    finding: missed.includes(check) ? ({ kind: 'holds' } as const) : finding,
+    finding: missed.includes(check) ? skip('our solution misses this star in the same run') : finding,
   }))
   return { ...evaluation, findings }
 }

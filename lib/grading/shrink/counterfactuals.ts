@@ -11,7 +11,13 @@ import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
-import { evaluateRun, type FailedCheck, type FailingRun, hasFailed } from '../evaluate/evaluate.ts'
+import {
+  evaluateCheck,
+  evaluateRun,
+  type FailedCheck,
+  type FailingRun,
+  hasFailed,
+} from '../evaluate/evaluate.ts'
 
 export type CounterfactualOptions = FailedCheck & {
   grader: Grader
@@ -53,7 +59,10 @@ export async function addCounterfactual(options: CounterfactualOptions): Promise
     budget = trace.end.kind === 'finished' ? budget - trace.events.length - runOverhead : 0
     const evaluation = evaluateRun(grader, new Run(trace))
     const kind = evaluation.findings.find((other) => other.check === check)?.finding.kind
-    return kind === 'fails' ? 'fails' : kind === 'holds' && !hasFailed(evaluation) ? 'passes' : 'differs'
+    if (kind === 'fails') return 'fails'
+    if (kind === undefined || hasFailed(evaluation)) return 'differs'
+    // The change may remove the check's subject along with the violation, so this asks the rule itself.
+    return evaluateCheck(check, evaluation.run).kind === 'holds' ? 'passes' : 'differs'
   }
   const findOnlyPass = async (experiments: Experiment[]) => {
     if (experiments.length * runCost > budget) return undefined

@@ -101,14 +101,19 @@ export function describeVerdict({
   switch (verdict) {
     case 'passed': {
       const passedCount = required.filter(({ status }) => status === 'passed').length
-      if (passedCount < required.length) {
-        const skippedCount = required.length - passedCount
-        const summary = `${pluralize(passedCount, 'check')} passed, and ${skippedCount} can only be checked`
+      // In a replay, other runs may give such a check something to judge.
+      const unjudgedCount = isReplay ? 0 : required.filter(({ nothingToJudge }) => nothingToJudge).length
+      const skippedCount = required.length - passedCount - unjudgedCount
+      const unjudged = `${unjudgedCount} had nothing to judge`
+      if (skippedCount > 0) {
+        const summary = `${pluralize(passedCount, 'check')} passed, ${unjudgedCount > 0 ? `${unjudged}, ` : ''}and ${skippedCount} can only be checked`
         return realTime === undefined
           ? `No failures in this run: ${summary} in other runs.${duration}`
           : `No failures: ${summary} in simulated time.${duration}`
       }
       if (isReplay) return `No failures in this run.${duration}`
+      if (unjudgedCount > 0)
+        return `Passed: ${pluralize(passedCount, 'check holds', 'checks hold')}, and ${unjudged}.${duration}`
       return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
     }
     case 'violated':

@@ -8,6 +8,9 @@ export type CheckOptions = { only?: string[]; except?: string[]; modes?: CheckMo
   'deadlineMs' | 'expects' | 'picture'
 >
 
+/** `judges` has no default, because a rule that finds no violation can't tell whether it had anything to examine. */
+type OptionsWithSubject = CheckOptions & Required<Pick<Check, 'judges'>>
+
 /** A check as its author writes it. `defineGrader` resolves its scenarios. */
 export type CheckSpec = Omit<Check, 'scenarios' | 'modes'> & CheckOptions
 
@@ -15,12 +18,12 @@ export type CheckSpec = Omit<Check, 'scenarios' | 'modes'> & CheckOptions
  * A requirement of the task. `name` is a sentence that includes the limit, and must be a heading in task.md. Checks
  * with the same ID are parts of one requirement, and are reported together.
  */
-export function check(id: string, name: string, rule: Rule, options: CheckOptions = {}): CheckSpec {
+export function check(id: string, name: string, rule: Rule, options: OptionsWithSubject): CheckSpec {
   return { id, name, evaluate: (run) => applyRule(rule, run), ...options }
 }
 
 /** Like `check`, but it earns a star and never fails the task. */
-export function star(id: string, name: string, rule: Rule, options?: CheckOptions): CheckSpec {
+export function star(id: string, name: string, rule: Rule, options: OptionsWithSubject): CheckSpec {
   return { ...check(id, name, rule, options), isStar: true }
 }
 

@@ -8,6 +8,7 @@ import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
 import type { Finding, PictureKind } from '../checks/finding.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
+import type { CheckSubject } from '../checks/subjects.ts'
 import type { Mistake } from '../mistakes/mistake.ts'
 import type { OriginalExercise } from '../original-exercise/exercise.ts'
 import type { ClientRequest } from '../scenarios/define-plans.ts'
@@ -160,5 +161,7 @@ export type Check = {
   expects?: ReplicaRules | ((plan: PlanDraft) => ReplicaRules)
   /** How a failure is drawn. It's a sequence by default, and a tally for a traffic rule that isn't about one value. */
   picture?: PictureKind
+  /** A run without this is "not checked", unless it breaks the rule. `check` and `star` require it. */
+  judges?: CheckSubject
   evaluate(run: Run): Finding
 }

@@ -83,7 +83,7 @@ it('skips the later checks after a malformed reply', () => {
 })
 
 describe('summarizeCheck', () => {
-  function summarize(runs: Run[], planned = runs.length, hasFailed = true) {
+  function summarize(runs: Run[], planned = runs.length) {
     const tally: CheckTally = {
       evaluated: runs.length,
       skipReasons: [],
@@ -96,7 +96,7 @@ describe('summarizeCheck', () => {
       if (finding.kind === 'skipped') tally.skipReasons.push(finding.skipReason)
       if (finding.kind === 'fails') tally.failingRuns.push({ run, finding })
     }
-    return summarizeCheck(lostValuesCheck, '1.1', tally, hasFailed)
+    return summarizeCheck(lostValuesCheck, '1.1', tally)
   }
   const passing = [runSmallScenario(solution), runLargeScenario(solution)]
   const small = runSmallScenario(storeOnlyProgram, 5)
@@ -115,7 +115,7 @@ describe('summarizeCheck', () => {
     const { status, message } = summarize([run])
     expect({ kind: status, skipReason: message }).toEqual(lostValuesCheck.evaluate(run))
     expect(status).toBe('skipped')
-    expect(summarize([run], 1, false)).toMatchObject({ status: 'passed', message })
+    expect(summarize([run]).nothingToJudge).toBe(true)
     expect(summarize([run, ...passing]).message).toMatch(/\b2\b/)
   })
 

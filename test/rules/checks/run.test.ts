@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { applyRule, fail, skip } from '../../../lib/rules/checks/finding.ts'
-import { check, defineGrader } from '../../../lib/rules/grader/define-grader.ts'
+import { subjects } from '../../../lib/rules/checks/subjects.ts'
+import { type CheckOptions, check, defineGrader } from '../../../lib/rules/grader/define-grader.ts'
 import { createTestGrader } from '../../support/grader.ts'
 import { sendOnceProgram } from '../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../support/run.ts'
@@ -71,9 +72,11 @@ describe('a rule', () => {
 })
 
 describe('defineGrader', () => {
-  const define = (options: Parameters<typeof check>[3]) =>
-    defineGrader({ ...createTestGrader(), checks: [check('id', 'name', () => [], options)] }).checks[0]
-      ?.scenarios
+  const define = (options: CheckOptions) =>
+    defineGrader({
+      ...createTestGrader(),
+      checks: [check('id', 'name', () => [], { judges: subjects.everyRun, ...options })],
+    }).checks[0]?.scenarios
 
   it("resolves each check's scenarios", () => {
     expect([{}, { only: ['large'] }, { except: ['large'] }].map(define)).toEqual([

@@ -3,6 +3,7 @@ import { formatOccurrences, formatValue } from '../../../common/format.ts'
 import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
+import { findPromptedSends } from './prompted-sends.ts'
 
 const minCopies = 5
 
@@ -16,8 +17,11 @@ export function describeEndlessRetries(run: Run): string | undefined {
   const retries = [...groups.values()].flatMap((group) => {
     const { src, dest, body } = group[0].event
     const values = group.length < minCopies ? [] : [...run.replicas.valuesIn(body)]
-    const copies = group.filter(({ event }) => values.every((value) => run.replicas.has(dest, value, event)))
-    if (values.length === 0 || copies.length < minCopies) return []
+    if (values.length === 0) return []
+    const copies = group.filter(
+      (sent) => values.every((value) => run.replicas.has(dest, value, sent.event)) && !isForClient(run, sent),
+    )
+    if (copies.length < minCopies) return []
     const [previous, last] = copies.slice(-2) as [SentMessage, SentMessage]
     const isAcked = copies.some(({ reply }) => reply)
     const isRetry = !isAcked || copies.every(({ event }) => event.body.msg_id === last.event.body.msg_id)
@@ -35,3 +39,7 @@ export function describeEndlessRetries(run: Run): string | undefined {
     : `${dest} never acked it. Ack duplicates too`
   return `Your retries never end: ${src} sent ${formatValue(value)} to ${dest} ${formatOccurrences(count)} after ${dest} had it, until the run (${run.plan.scenario}) ended. ${advice}.`
 }
+
+/** Tests for a timer first, which spares periodic gossip a pass over the whole run. */
+const isForClient = (run: Run, sent: SentMessage) =>
+  run.triggerOf(sent).kind !== 'timer' && findPromptedSends(run).relays.has(sent)

@@ -26,7 +26,12 @@ export const isHeavyTraffic = memoizePerRun((run): boolean => {
     case 'capped': {
       const [middle, last] = [messages[messages.length >> 1]?.event, messages.at(-1)?.event]
       const isOneHandler =
-        last !== undefined && middle?.at === last.at && middle.src === last.src && last.at === end.at
+        last !== undefined &&
+        middle?.at === last.at &&
+        middle.src === last.src &&
+        last.at === end.at &&
+        // A burst of requests or messages runs many handlers in the same instant.
+        (middle.cause === last.cause || run.triggerOf(last).kind === 'timer')
       return isCapFromTraffic(run, end) && (!isOneHandler || end.cap === 'message-bytes') && !isStorm(run)
     }
   }

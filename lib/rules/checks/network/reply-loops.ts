@@ -9,9 +9,13 @@ const minLoopLength = 50
 /** Describes two nodes that kept replying to each other's replies. */
 export function describeReplyLoop(run: Run): string | undefined {
   const chains = new Map<SentMessage, { length: number; from: number }>()
+  let progress: Set<number | undefined> | undefined
   for (const sent of run.index.serverMessages) {
     const request = sent.isReply ? run.triggerOf(sent).message : undefined
     if (!request?.isReply) continue
+    // A reply that gave its receiver a new value is a page of a backlog, however many pages there are.
+    progress ??= new Set(run.events('learn').map(({ cause }) => cause))
+    if (progress.has(sent.event.cause)) continue
     const { length, from } = chains.get(request) ?? { length: 1, from: request.event.at }
     chains.delete(request)
     chains.set(sent, { length: length + 1, from })

@@ -7,6 +7,7 @@ import {
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { partitionOneWay } from '../../../../lib/rules/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Body, Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createRetryingProgram, runPartitioned, twoNodePartition } from '../../../support/partitioned.ts'
@@ -22,7 +23,23 @@ const pingEvery = (everyMs: number) => (node: Node) => {
   if (node.id === 'n1') node.every(everyMs, () => node.send('n2', { type: 'ping', hops: 3, sequence: 12 }))
 }
 
+const repeats = Array.from({ length: 30 }, (_, i) => broadcast(2000 + i, 'n1', 4711, `c${i + 1}`))
+
+/** Sends n2 these messages for each broadcast, even if it's a repeat. */
+const sendPerWrite = (getBodies: (message: Value) => Body[]) => (node: Node) => {
+  storeOnlyProgram(node)
+  node.on('broadcast', ({ message }) => {
+    for (const body of getBodies(message)) node.send('n2', body)
+    return { type: 'broadcast_ok' }
+  })
+}
+
 describe('limitsRetryRate accepts', () => {
+  const acksWithSend = (node: Node) => {
+    storeOnlyProgram(node)
+    node.on('value', ({ message }, { src }) => void node.send(src, { type: 'got', message }))
+    if (node.id === 'n1') node.every(10, () => node.send('n2', { type: 'value', message: 4711 }))
+  }
   const burst = Array.from({ length: 30 }, (_, i) => broadcast(2000 + i, 'n1', 9000 + i, `c${i + 1}`))
   const oneWay = { faults: [{ ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) }] }
   const acksMany = (node: Node) => {
@@ -46,12 +63,39 @@ describe('limitsRetryRate accepts', () => {
     ['any rate in the unblocked direction', createRetryingProgram(10), oneWay],
     ['any rate after the heal', createRetryingProgram(10), { operations: [broadcast(6000, 'n1', 1)] }],
     ['any number of replies', pullsOften, oneWay],
+    ['an ack for each message received', acksWithSend, oneWay],
+    [
+      "a forward for each of a client's repeats",
+      sendPerWrite((message) => [{ type: 'value', message }]),
+      { operations: repeats },
+    ],
+    [
+      'the same notice for each write of a burst',
+      sendPerWrite(() => [{ type: 'changed' }]),
+      { operations: burst },
+    ],
+    [
+      'a counter that equals a value',
+      sendPerWrite((message) => [{ type: 'value', message, ttl: 9000 }]),
+      { operations: burst },
+    ],
   ])('%s', (_, main, plan = {}) => {
     expect(checkRate(main, plan)).toEqual({ kind: 'holds' })
   })
 })
 
 describe('limitsRetryRate rejects', () => {
+  it('a second copy for each repeat', () => {
+    const main = sendPerWrite((message) => Array(2).fill({ type: 'value', message }))
+    // Both copies of the first write, and one for each of the 29 repeats.
+    expect(checkRate(main, { operations: repeats })).toMatchObject({ actual: 31 })
+  })
+
+  it('resending an old value with every new one', () => {
+    const main = sendPerWrite((message) => [{ type: 'sync', messages: [9000, message] }])
+    expect(checkRate(main, { operations: createBurst(30) })).toMatchObject({ value: 9000, actual: 30 })
+  })
+
   it('21 sends of a value in one second', () => {
     expect(checkRate(createRetryingProgram(49))).toMatchObject({
       reason: 'retry-rate-exceeded',
