@@ -67,6 +67,11 @@ describe.each(allTasks(loadTrack()))('$number', async (task) => {
     expect(listPassed(main)).toEqual([])
   })
 
+  // 5.4's stub is a complete program that oversells.
+  it.skipIf(task.number === '5.4')('passes no check with the stub', async () => {
+    expect(listPassed((await import(path.join(task.folder, 'stub.ts'))).default)).toEqual([])
+  })
+
   // 2.2 has no cluster, so this would only grade its solution, which is slow.
   it.skipIf(task.number === '2.2')('passes only local checks if the solution never sends', async () => {
     const solution: ProgramMain = (await import(solutionFile(task))).default

@@ -10,7 +10,7 @@ export const replyWithinMs = 1000
 /** The convergence deadline, measured from the last heal or the value's ack, whichever is later. */
 export const healWithinMs = 5000
 
-/** Per second, value and blocked link. Above the 18 messages/s that task 1.3 allows, so that its gossip passes. */
+/** Per second, broadcast and blocked link. Above the 18 messages/s that task 1.3 allows, so that its gossip passes. */
 export const retryLimit = 20
 
 /** Messages per node per second during a partition, replies included, starting `settleMs` after the last write. */
@@ -21,15 +21,16 @@ export const blockedForwards = subjects.define('no node sent anything over a par
 )
 
 export function* limitsRetryRate(run: Run) {
-  for (const { value, messages } of findRetryBursts(run, run.forwards())) {
-    const overLimit = messages[retryLimit] as SentMessage
+  for (const { value, messages, limit } of findRetryBursts(run, run.forwards())) {
+    const overLimit = messages[limit] as SentMessage
     const { src, dest, body, at } = overLimit.event
     const payload = value === undefined ? `the same "${body.type}" message` : format.value(value)
+    const repeats = limit > retryLimit ? ` for each of ${limit / retryLimit} broadcasts of one value` : ''
     yield fail({
       reason: value === undefined ? 'probe-rate-exceeded' : 'retry-rate-exceeded',
-      message: `${src} sent ${payload} to ${dest} ${format.times(messages.length)} in one second during the partition "${run.partitionAt(at, overLimit.event)?.name}". The limit is ${retryLimit} per second.`,
+      message: `${src} sent ${payload} to ${dest} ${format.times(messages.length)} in one second during the partition "${run.partitionAt(at, overLimit.event)?.name}". The limit is ${retryLimit} per second${repeats}.`,
       value,
-      expected: retryLimit,
+      expected: limit,
       actual: messages.length,
       steps: [...messages.slice(0, 3), overLimit].map((sent) => step.sent(sent, value)),
     })
@@ -92,8 +93,8 @@ function findQuietIntervals(run: Run) {
 
 /**
  * The seconds in which one value was sent on one blocked link more often than the limit allows, earliest first.
- * Identical messages that carry no value count too, with an undefined `value`. Answering a peer and passing on a client's
- * repeat aren't retries, but resending older values on every write is.
+ * Identical messages that carry no value count too, with an undefined `value`. Answering a peer and announcing a
+ * write aren't retries, but resending older values on every write is.
  */
 export function findRetryBursts(run: Run, forwards: SentMessage[]) {
   // The model checker shifts messages by microseconds. Narrow the window to compensate.
@@ -105,26 +106,36 @@ export function findRetryBursts(run: Run, forwards: SentMessage[]) {
   const busyLinks = [...groupBy(blocked, ({ event }) => `${event.src}>${event.dest}`).values()].filter(
     (sends) => findBusiestWindow(sends, windowMs).length > retryLimit,
   )
-  const isRepeatedWrite = (request: SentMessage, value: Value) =>
-    request.event.body.message === value && request !== writes.get(value)?.[0]?.sent
   const attempts = new Map<string, { value: Value | undefined; sends: SentMessage[] }>()
   for (const sent of busyLinks.flat().sort((a, b) => a.event.id - b.event.id)) {
     const { src, dest, body } = sent.event
     const { answers, relays } = findPromptedSends(run)
     if (answers.has(sent)) continue
-    const request = relays.get(sent)
     const values = findPayloadValues(body, written)
+    if (values.length === 0 && relays.has(sent)) continue
     for (const value of values.length > 0 ? values : [undefined]) {
-      if (request && (value === undefined || isRepeatedWrite(request, value))) continue
       const key = `${src}>${dest} ${value === undefined ? getContentKey(body) : valueKey(value)}`
       const group = attempts.get(key) ?? { value, sends: [] }
       attempts.set(key, group)
       group.sends.push(sent)
     }
   }
+  // A node may retry each of a client's repeats separately. A message with no visible value may encode any of them.
+  const countBroadcasts = (value: Value | undefined, until = 0) => {
+    const candidates = value === undefined ? [...writes.values()] : [writes.get(value) ?? []]
+    return Math.max(
+      1,
+      ...candidates.map((repeats) => repeats.filter(({ invokedAt }) => invokedAt <= until).length),
+    )
+  }
   return [...attempts.values()]
     .map(({ value, sends }) => ({ value, messages: findBusiestWindow(sends, windowMs) }))
     .filter(({ messages }) => messages.length > retryLimit)
+    .map((burst) => ({
+      ...burst,
+      limit: retryLimit * countBroadcasts(burst.value, burst.messages.at(-1)?.event.at),
+    }))
+    .filter(({ messages, limit }) => messages.length > limit)
     .sort((a, b) => (a.messages[0]?.event.at ?? 0) - (b.messages[0]?.event.at ?? 0))
 }
 

@@ -53,7 +53,7 @@ export default defineGrader({
       deadlineMs: convergeWithinMs,
     }),
     check('metrics', 'Reports exact metrics, including retries and lost messages', reportsExactCounts, {
-      judges: subjects.replies('bench_report'),
+      judges: subjects.all(subjects.replies('bench_report'), subjects.storedValues),
       modes: ['loose-timing', 'partial-runs'],
     }),
     check('convergence-time', convergenceTime, reportsLagSummary, {

@@ -34,6 +34,16 @@ const sendPerWrite = (getBodies: (message: Value) => Body[]) => (node: Node) => 
   })
 }
 
+const retryEachWrite =
+  (everyMs: number, encode = (value: Value) => value) =>
+  (node: Node) => {
+    storeOnlyProgram(node)
+    node.on('broadcast', ({ message }) => {
+      node.every(everyMs, () => node.send('n2', { type: 'value', message: encode(message) }))
+      return { type: 'broadcast_ok' }
+    })
+  }
+
 describe('limitsRetryRate accepts', () => {
   const acksWithSend = (node: Node) => {
     storeOnlyProgram(node)
@@ -64,6 +74,8 @@ describe('limitsRetryRate accepts', () => {
     ['any rate after the heal', createRetryingProgram(10), { operations: [broadcast(6000, 'n1', 1)] }],
     ['any number of replies', pullsOften, oneWay],
     ['an ack for each message received', acksWithSend, oneWay],
+    ['a retry timer for each repeat', retryEachWrite(500), { operations: repeats }],
+    ['a retry timer for each encoded repeat', retryEachWrite(500, String), { operations: repeats }],
     [
       "a forward for each of a client's repeats",
       sendPerWrite((message) => [{ type: 'value', message }]),
@@ -85,10 +97,10 @@ describe('limitsRetryRate accepts', () => {
 })
 
 describe('limitsRetryRate rejects', () => {
-  it('a second copy for each repeat', () => {
-    const main = sendPerWrite((message) => Array(2).fill({ type: 'value', message }))
-    // Both copies of the first write, and one for each of the 29 repeats.
-    expect(checkRate(main, { operations: repeats })).toMatchObject({ actual: 31 })
+  it('more than 20 sends for each broadcast of a value', () => {
+    const operations = [...repeats.slice(0, 2), broadcast(9000, 'n1', 4711)]
+    // Two timers send 25 times each. The third broadcast comes too late to excuse that.
+    expect(checkRate(retryEachWrite(40), { operations })).toMatchObject({ expected: 40, actual: 50 })
   })
 
   it('resending an old value with every new one', () => {

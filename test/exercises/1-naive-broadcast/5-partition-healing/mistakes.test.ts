@@ -166,7 +166,7 @@ describe('diagnosis does not report', () => {
     }
     const oneWay = { ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) }
     const run = runPartitioned(main, { ...plan, faults: [oneWay] })
-    expect(applyRule(limitsRetryRate, run).kind).toBe('fails')
+    expect(applyRule(limitsRetryRate, run).kind).toBe('holds')
     expect(evidence('retry-storm', run)).toBeUndefined()
   })
 
