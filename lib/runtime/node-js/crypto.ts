@@ -1,10 +1,8 @@
-import { md5, sha1 } from '@noble/hashes/legacy.js'
-import { sha256 } from '@noble/hashes/sha2.js'
 import { toBuffer } from './buffer.ts'
 import { host } from './host.ts'
 
 const webcrypto = globalThis.crypto
-const algorithms = new Map(Object.entries({ md5, sha1, sha256 }))
+const algorithms = ['md5', 'sha1', 'sha256']
 
 /** A subset of `node:crypto`, backed by the node's seeded RNG. */
 export const crypto = {
@@ -23,17 +21,25 @@ export const crypto = {
   },
 }
 
+/** Hashing text to hex needs no Buffer, which is slow because every node evaluates its own copy of the package. */
 function createHash(name: string) {
-  const algorithm = algorithms.get(name.toLowerCase().replace('-', ''))
-  const state = algorithm?.create() ?? host.rejectFeature(`the hash algorithm "${name}"`)
+  const algorithm = name.toLowerCase().replace('-', '')
+  if (!algorithms.includes(algorithm)) host.rejectFeature(`the hash algorithm "${name}"`)
+  let bytes = ''
   return {
     update(data: string | Uint8Array, encoding?: BufferEncoding) {
-      state.update(toBuffer(data, encoding))
+      const isText = typeof data === 'string' && encoding === undefined
+      bytes += isText ? encodeUtf8(data) : toBuffer(data, encoding).toString('latin1')
       return this
     },
     digest(encoding?: BufferEncoding) {
-      const bytes = toBuffer(state.digest())
-      return encoding === undefined ? bytes : bytes.toString(encoding)
+      const hex = host.hash(algorithm, bytes)
+      if (encoding === 'hex') return hex
+      const digest = toBuffer(hex, 'hex')
+      return encoding === undefined ? digest : digest.toString(encoding)
     },
   }
 }
+
+/** Returns one character per byte. Lone surrogates become U+FFFD, as in Node.js. */
+const encodeUtf8 = (text: string) => unescape(encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd')))

@@ -40,6 +40,8 @@ export type HostBridge = {
   /** `stack` is the stack trace of the call. */
   log(text: string, stack?: string): string | undefined
   keepsLogs(): boolean
+  /** `bytes` has one character per byte. Returns the digest in hex. */
+  hash(algorithm: string, bytes: string): string
   loadLibrary: LibraryLoader
   fail(activity: string, error: string, stack: string): void
   dropMessage(reason: 'filter' | 'unhandled'): void
@@ -96,6 +98,7 @@ export type NodeJsHost = {
   loadLibrary: LibraryLoader
   loadModule(name: string): object
   getInspector(): Inspector
+  hash: HostBridge['hash']
   /** Ends the run, because the program needs something that the sandbox lacks. */
   rejectFeature(feature: string): never
 }

@@ -87,7 +87,9 @@ export function boot(bridge: HostBridge): RealmInstance {
     port.fail({ message: feature, stack: getStack(error) }, unsupportedFeatureLabel)
     throw error
   }
-  const shimHost: NodeJsHost = { loadLibrary, loadModule, getInspector, rejectFeature }
+  // A program that replaces built-ins can make the arguments any values.
+  const hash = (algorithm: string, bytes: string) => callHost(() => bridge.hash(`${algorithm}`, `${bytes}`))
+  const shimHost: NodeJsHost = { loadLibrary, loadModule, getInspector, hash, rejectFeature }
   const incarnation = {
     port,
     runtime,

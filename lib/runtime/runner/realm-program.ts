@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import { promiseHooks, setFlagsFromString } from 'node:v8'
 import vm from 'node:vm'
 import nodeJsSource from 'virtual:node-js'
@@ -256,6 +257,7 @@ function createBridge(
     log: (text, stack) =>
       catchHostError(() => host.log(text, stack && (programFrame.exec(stack)?.[0] ?? ''))),
     keepsLogs: host.keepsLogs,
+    hash: (algorithm, bytes) => hash(algorithm, Buffer.from(bytes, 'latin1')),
     loadLibrary: realm.loadLibrary,
     fail: (during, error, stack) =>
       host.fail({

@@ -71,15 +71,18 @@ export default function (node: Node<'2.4'>) {
 class HashedSet {
   readonly values = new Set<Value>()
   #xor = 0n
+  #digest: string | undefined
 
   get digest(): string {
-    return `${this.values.size}-${this.#xor.toString(36)}`
+    this.#digest ??= `${this.values.size}-${this.#xor.toString(36)}`
+    return this.#digest
   }
 
   /** The value must be new, because a second XOR would cancel the first. */
   add(value: Value, hash: bigint) {
     this.values.add(value)
     this.#xor ^= hash
+    this.#digest = undefined
   }
 }
 
@@ -91,5 +94,6 @@ class HashedSet {
  * values that cancel out. For untrusted input, hash each bucket's sorted values instead.
  */
 function hashOf(value: Value): bigint {
-  return createHash('sha256').update(JSON.stringify(value)).digest().readBigUInt64BE()
+  const hex = createHash('sha256').update(JSON.stringify(value)).digest('hex')
+  return BigInt(`0x${hex.slice(0, 16)}`)
 }

@@ -50,6 +50,7 @@ const buffers = fc.oneof(
   code`return String(${bytes}.read${width}(${offset}))`,
   code`const out = Buffer.alloc(8); return [out.write${width}(${int(-200, 70_000)}, ${index}), out]`,
   code`return crypto.createHash('sha256').update(${text}).update(${bytes}).digest(${encoding})`,
+  code`return crypto.createHash(${literal(pick('md5 sha1 SHA-256'))}).update(${text}.slice(${index}) + '%41\ud83d').update('\ude00').digest('hex')`,
 )
 
 const decoders = fc.oneof(
