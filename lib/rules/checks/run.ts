@@ -1,3 +1,4 @@
+import { groupBy } from '../../common/collections.ts'
 import { type Body, isClient, type Value } from '../../simulator/protocol/message.ts'
 import type { DropReason, EventOf, TraceEvent, TraceEventKind } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
@@ -44,6 +45,9 @@ export class Run {
   readonly index: TraceIndex
   #partitions: PartitionInterval[] | undefined
   #replicas: ReplicaHistory | undefined
+  /** Checks often repeat a query for each node or value, which mustn't scan the whole trace every time. */
+  #messagesBySender: Map<string, SentMessage[]> | undefined
+  readonly #eventsByKinds = new Map<string, TraceEvent[]>()
 
   constructor(trace: Trace, index = indexTrace(trace)) {
     this.trace = trace
@@ -69,7 +73,11 @@ export class Run {
   }
 
   events<Kind extends TraceEventKind>(...kinds: [Kind, ...Kind[]]): EventOf<Kind>[] {
-    return this.trace.events.filter((event): event is EventOf<Kind> => kinds.includes(event.kind as Kind))
+    const key = kinds.join()
+    const events =
+      this.#eventsByKinds.get(key) ?? this.trace.events.filter(({ kind }) => kinds.includes(kind as Kind))
+    this.#eventsByKinds.set(key, events)
+    return events.slice() as EventOf<Kind>[]
   }
 
   /** The client requests of these types, or of all types, whatever their outcome. */
@@ -89,14 +97,18 @@ export class Run {
 
   /** Node-to-node messages, including replies and those that were dropped. */
   messages({ from, to, type, carrying, droppedBy }: MessageFilter = {}): SentMessage[] {
-    return this.index.serverMessages.filter(
-      ({ event: { src, dest, body }, drops }) =>
-        (from === undefined || src === from) &&
+    return (from === undefined ? this.index.serverMessages : this.#listSentBy(from)).filter(
+      ({ event: { dest, body }, drops }) =>
         (to === undefined || dest === to) &&
         (type === undefined || body.type === type) &&
         (droppedBy === undefined || drops.some(({ reason }) => reason === droppedBy)) &&
         (carrying === undefined || this.replicas.isCarriedBy(body, carrying)),
     )
+  }
+
+  #listSentBy(node: string): SentMessage[] {
+    this.#messagesBySender ??= groupBy(this.index.serverMessages, ({ event }) => event.src)
+    return this.#messagesBySender.get(node) ?? []
   }
 
   /** Like `messages`, but without replies. */

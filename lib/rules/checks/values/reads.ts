@@ -44,20 +44,20 @@ export function checkReadsMatchState({ trace, index }: Run, { readType, valuesFi
       .filter(({ request, reply }) => request.type === readType && reply !== undefined)
       .map((operation) => [operation.sent.event.message, operation]),
   )
-  const states = new Map<string, Map<string, Value>>(trace.plan.nodes.map((node) => [node, new Map()]))
+  const states = new Map(trace.plan.nodes.map((node) => [node, new Set<Value>()]))
   for (const event of trace.events) {
-    if (event.kind === 'learn') states.get(event.node)?.set(valueKey(event.value), event.value)
-    else if (event.kind === 'forget') states.get(event.node)?.delete(valueKey(event.value))
+    if (event.kind === 'learn') states.get(event.node)?.add(event.value)
+    else if (event.kind === 'forget') states.get(event.node)?.delete(event.value)
     else if (event.kind === 'start') states.get(event.node)?.clear()
     else if (event.kind === 'deliver' && reads.has(event.message)) {
       const operation = reads.get(event.message)
       const returned = operation?.reply?.body[valuesField]
       // Skip delayed replies, because the state may have changed in the meantime.
       if (operation === undefined || operation.reply?.at !== event.at || !Array.isArray(returned)) continue
-      const state = states.get(event.dest) ?? new Map<string, Value>()
-      const keys = new Set(returned.map((value) => valueKey(value)))
-      const extra = (returned as Value[]).filter((value) => !state.has(valueKey(value)))
-      const [value] = [...extra, ...[...state].flatMap(([key, stored]) => (keys.has(key) ? [] : stored))]
+      const state = states.get(event.dest) ?? new Set<Value>()
+      const listed = new Set(returned)
+      const extra = (returned as Value[]).filter((value) => !state.has(value))
+      const [value] = [...extra, ...[...state].filter((stored) => !listed.has(stored))]
       if (value === undefined) continue
       // The reply may contain any JSON.
       const reported = typeof value === 'string' || typeof value === 'number' ? value : undefined
