@@ -17,8 +17,11 @@ const maxDelayMs = 50
 /** Allows for programs that round fractional times to whole milliseconds. */
 const slackMs = 1
 
-/** The probability that each statistical test rejects a correct program. */
-const errorRates = { coverage: 5e-7, uniformity: 1e-7 }
+/**
+ * The probability that each statistical test rejects a correct program. A grading has one test of coverage, four of
+ * uniformity and two of independence, which add up to 9.4·10⁻⁷.
+ */
+export const errorRates = { coverage: 5e-7, uniformity: 1e-7, independence: 2e-8 }
 
 /** The χ² approximation needs this expected count in every cell. Smaller samples aren't tested. */
 const minExpectedCount = { peer: 5, pair: 20 }
@@ -44,6 +47,7 @@ function startWave(receipt: EventOf<'deliver'>, value: Value, candidates: string
 export const getWaves = memoizePerRun((run) => {
   const waves: Wave[] = []
   const wavesAt = new Map(run.nodes.map((node) => [node, new Map<Value, Wave>()]))
+  const candidatesByLink = new Map<string, string[]>()
   const fanouts = new Map<string, number>()
   for (const event of run.events('send', 'deliver')) {
     const { src, dest } = event
@@ -57,7 +61,10 @@ export const getWaves = memoizePerRun((run) => {
       wave?.sends.push(sent)
       wave?.targets.push(dest)
     } else if (!wavesAt.get(dest)?.has(value)) {
-      const candidates = run.nodes.filter((other) => other !== dest && other !== src)
+      const link = `${src}>${dest}`
+      const candidates =
+        candidatesByLink.get(link) ?? run.nodes.filter((other) => other !== dest && other !== src)
+      candidatesByLink.set(link, candidates)
       const wave = startWave(event, value, candidates, fanouts.get(dest))
       wavesAt.get(dest)?.set(value, wave)
       waves.push(wave)
@@ -68,9 +75,15 @@ export const getWaves = memoizePerRun((run) => {
 
 /** Whether the wave went to the right number of distinct candidates. */
 export const isValidWave = ({ targets, candidates, size }: Wave) =>
-  targets.length === size && new Set(targets.filter((target) => candidates.includes(target))).size === size
+  targets.length === size &&
+  targets.every((target, index) => candidates.includes(target) && targets.indexOf(target) === index)
 
-const describeReceipt = ({ node, value, receipt }: Wave) =>
+/** The valid waves in which the node had a choice. */
+export const getChoices = memoizePerRun((run) =>
+  getWaves(run).filter((wave) => wave.size < wave.candidates.length && isValidWave(wave)),
+)
+
+export const describeReceipt = ({ node, value, receipt }: Wave) =>
   step.event(receipt, `${node} first received ${format.value(value)}, from ${receipt.src}.`, value)
 
 /** A read must return exactly the values that the node has received, once each. */
@@ -220,8 +233,7 @@ export function* selectsPeersUniformly(run: Run) {
 
 /** How often each node selected each peer, in the valid waves that left it a choice, and the uniform expectation. */
 export function countPeerSelections(run: Run) {
-  const choices = getWaves(run).filter((wave) => wave.size < wave.candidates.length && isValidWave(wave))
-  const byNode = groupBy(choices, ({ node }) => node)
+  const byNode = groupBy(getChoices(run), ({ node }) => node)
   return run.nodes.map((node) => {
     const waves: Wave[] = byNode.get(node) ?? []
     const peers = run.nodes.filter((peer) => peer !== node)

@@ -10,13 +10,14 @@ import {
   sendsOnlyGossip,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { selectsIndependently, selectsUniformlyForEachSender } from './independence.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const uniformityCheck = (rule: Rule, options: CheckOptions) =>
   check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', rule, {
-    ...options,
     picture: 'peers',
+    ...options,
   })
 
 /** Forward-once gossip on a reliable network. The fanout K starts at 2, and `configure` changes it. */
@@ -50,6 +51,10 @@ export default defineGrader({
     // Shrinking would reduce the sample size.
     uniformityCheck(selectsPairsUniformly, { only: ['many-values'], modes: ['no-shrink'] }),
     uniformityCheck(matchesCoverageTheory, { only: ['many-values'], modes: ['no-shrink'] }),
+    // These biases cancel out in a picture of each peer's total.
+    ...[selectsUniformlyForEachSender, selectsIndependently].map((rule) =>
+      uniformityCheck(rule, { only: ['many-values'], modes: ['no-shrink'], picture: 'sequence' }),
+    ),
   ],
   mistakes,
   problem,
