@@ -54,12 +54,14 @@ export function planFailure(rng: Rng, nodes: string[], workload: Workload) {
   return plan({ contract, nodes, topology, requests, faults, polls, readAt, lingerMs: 100 })
 }
 
-/** Seeds are consecutive, so n runs make each of n nodes the victim once. */
+/** Seeds are consecutive, so n runs make each of n nodes the victim once. Several sizes take their sum. */
 const withVictim =
-  (size: number, drawWorkload: (rng: Rng, others: string[], victim: string) => Workload) =>
+  (sizes: number | number[], drawWorkload: (rng: Rng, others: string[], victim: string) => Workload) =>
   (rng: Rng, seed: number) => {
-    const nodes = nodeIds(size)
-    const victim = nodes[seed % size] as string
+    const cases = [sizes]
+      .flat()
+      .flatMap((size) => nodeIds(size).map((victim, _, nodes) => ({ nodes, victim })))
+    const { nodes, victim } = cases[seed % cases.length] as (typeof cases)[number]
     const others = toShuffled(rng, nodes).filter((node) => node !== victim)
     return planFailure(rng, nodes, drawWorkload(rng, others, victim))
   }
@@ -172,13 +174,14 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'crash-after-ack',
-    title: 'Seven nodes. One acks a value and crashes before sending anything else.',
-    seeds: 7,
-    plan: withVictim(7, (rng, others, victim) => {
+    title: 'Three, four or seven nodes. One acks a value and crashes before sending anything else.',
+    // Every tree of three nodes is a path, so its relay cuts off exactly one node. Larger trees lose several.
+    seeds: 3 + 4 + 7,
+    plan: withVictim([3, 4, 7], (rng, others, victim) => {
       const values = randomDistinctValues(rng, 3)
       const times = [1100, drawTime(rng, 2000, 2490), drawTime(rng, 3000, 3490)]
       return {
-        broadcasts: times.map((at, index) => [at, others[index], values[index]]),
+        broadcasts: times.map((at, index) => [at, others[index % others.length], values[index]]),
         faults: [{ kind: 'crash-after-sending', node: victim, type: 'broadcast_ack', from: 1900 }],
       }
     }),
