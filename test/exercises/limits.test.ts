@@ -70,6 +70,8 @@ const measures: Record<Quantity, (plan: Plan) => number> = {
   stalls: (plan) => countMostCommon(listFaults(plan, 'pause'), ({ node }) => node),
   downtime: (plan) =>
     findMax(listFaults(plan, 'crash').map(({ at, restartAt = at }) => restartAt - at)) / 1000,
+  uptime: ({ until }) => until / 1000,
+  seats: ({ operations }) => findMax(operations.map(({ body }) => Number(body.seats ?? 0))),
 }
 
 describe.each(allTasks(loadTrack()).filter(({ limits }) => limits.length > 0))('$number', (task) => {

@@ -170,7 +170,10 @@ export const scenarios: Scenario[] = [
 
 const limitNodes = nodeIds(4)
 
-/** One node restarts after each of these outages, and then has time to rejoin. */
+/**
+ * One node restarts after each of these outages, and then has time to rejoin. Last, it crashes permanently, which shows
+ * whether its peers still detect a failure after running for so long.
+ */
 function planOutages(durationsMs: number[]) {
   let at = 2000
   const faults = durationsMs.map((downMs): Fault => {
@@ -178,7 +181,8 @@ function planOutages(durationsMs: number[]) {
     at = crash.restartAt + recoveryMs
     return crash
   })
-  return plan({ nodes: limitNodes, faults, readAt: at + suspicionMs })
+  const lastCrash = { kind: 'crash', node: 'n2', at: at + suspicionMs } as const
+  return plan({ nodes: limitNodes, faults: [...faults, lastCrash], readAt: lastCrash.at + dropWithinMs })
 }
 
 export const limitRuns: LimitRuns = {

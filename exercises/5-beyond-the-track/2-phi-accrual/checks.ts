@@ -49,20 +49,29 @@ export function* hasValidEntries(run: Run) {
     else lastSent.set(src, { entry, id })
     if (entry && previous) {
       const [generation, version] = previous.entry
-      const change = `${src}'s own entry went from ${format.value(previous.entry)} to ${format.value(entry)}.`
+      const describeChange = () =>
+        `${src}'s own entry went from ${format.value(previous.entry)} to ${format.value(entry)}.`
       const hasRestarted = starts.some(
         (start) => start.node === src && previous.id < start.id && start.id < id,
       )
       if (hasRestarted && entry[0] <= generation)
         yield blame(
           'generation-not-increased',
-          `${change} The generation must increase after a restart.`,
+          `${describeChange()} The generation must increase after a restart.`,
           src,
         )
       if (!hasRestarted && entry[0] !== generation)
-        yield blame('generation-changed', `${change} The generation must not change without a restart.`, src)
+        yield blame(
+          'generation-changed',
+          `${describeChange()} The generation must not change without a restart.`,
+          src,
+        )
       if (!hasRestarted && entry[1] <= version)
-        yield blame('version-not-increased', `${change} The version must increase with every heartbeat.`, src)
+        yield blame(
+          'version-not-increased',
+          `${describeChange()} The version must increase with every heartbeat.`,
+          src,
+        )
     }
     for (const [node, relayed] of Object.entries(table ?? {})) {
       const original = lastSent.get(node)?.entry
@@ -96,8 +105,9 @@ export function* matchesNormalPhi(run: Run) {
 function computeNormalPhi({ peerState, at, expected }: PhiReading, besselCorrection: 0 | 1) {
   if (peerState === undefined || peerState.gaps.length < minGaps) return expected
   const { gaps } = peerState
-  const variance = sum(gaps.map((gap) => (gap - mean(gaps)) ** 2)) / (gaps.length - besselCorrection)
-  const z = (at - peerState.at - mean(gaps)) / Math.max(normalModel.minDeviationMs, Math.sqrt(variance))
+  const meanGap = mean(gaps)
+  const variance = sum(gaps.map((gap) => (gap - meanGap) ** 2)) / (gaps.length - besselCorrection)
+  const z = (at - peerState.at - meanGap) / Math.max(normalModel.minDeviationMs, Math.sqrt(variance))
   const tail = gammaTail(0.5, (z * z) / 2) / 2
   return Math.min(normalModel.maxPhi, -Math.log10(z > 0 ? tail : 1 - tail))
 }

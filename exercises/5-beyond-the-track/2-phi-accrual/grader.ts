@@ -10,7 +10,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 /** There are no requests to remove, and the first scenarios have only two or three nodes. */
 const modes: CheckOptions['modes'] = ['no-shrink']
@@ -26,6 +26,7 @@ export default defineGrader({
   contract,
   replySchemas,
   scenarios,
+  limitRuns,
   featuredScenario: 'relayed',
   checks: [
     repliesAsDocumented(replySchemas, { except: normalModel, modes }),

@@ -3,6 +3,7 @@ import {
   definePlans,
   type FaultModel,
   generatedScenario,
+  type LimitRuns,
   nodeIds,
   partition,
   partitionBetween,
@@ -112,6 +113,38 @@ export const scenarios: Scenario[] = [
     workload: (_, { nodes, endsAt }) => planPolls(nodes.length, endsAt + settleMs, [], 'normal'),
   }),
 ]
+
+/** Two nodes, with loss so that their gaps differ. Polls are rare until the last `settleMs`. */
+function planLongRun(until: number, faults: Fault[] = []) {
+  const draft = planPolls(2, until, faults)
+  const polls = (draft.polls ?? []).flatMap((poll) => [
+    { ...poll, from: settleMs / 2 + 100, everyMs: settleMs },
+    { ...poll, from: Math.max(0, until - settleMs) + poll.from },
+  ])
+  return { ...draft, polls, loss: 0.2 }
+}
+
+/**
+ * The nodes record gaps before and after the outage. task.md keeps it below 745 gaps, where a φ that is computed from its
+ * definition, −log₁₀ e^(−t/m), becomes infinite.
+ */
+function planOutage(seconds: number, createFault: (from: number, to: number) => Fault) {
+  const to = settleMs + 1000 * seconds
+  return planLongRun(to + settleMs, [createFault(settleMs, to)])
+}
+
+export const limitRuns: LimitRuns = {
+  uptime: { judgedAs: 'generated', plan: (seconds) => planLongRun(1000 * seconds) },
+  partition: {
+    judgedAs: 'generated',
+    plan: (seconds) =>
+      planOutage(seconds, (from, to) => partition('n1-n2', from, to, partitionBetween(['n1'], ['n2']))),
+  },
+  downtime: {
+    judgedAs: 'generated',
+    plan: (seconds) => planOutage(seconds, (at, restartAt) => ({ kind: 'crash', node: 'n2', at, restartAt })),
+  },
+}
 
 const slowLatencyMs = 700
 

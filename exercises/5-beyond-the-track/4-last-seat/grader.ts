@@ -4,13 +4,14 @@ import { protocolCheck, readValidator, repliesAsDocumented } from '../../shared/
 import { neverOversells, sellsOut, sellsOwnShares, sellsPooledShares, servesLoneBuyers } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, problem, replySchemas, scenarios, script } from './scenarios.ts'
+import { contract, limitRuns, problem, replySchemas, scenarios, script } from './scenarios.ts'
 
 /** A bounded counter. Each node sells seats from its own balance, and nodes transfer seats over a faulty network. */
 export default defineGrader({
   contract,
   replySchemas,
   scenarios,
+  limitRuns,
   featuredScenario: 'partition-hot-nodes',
   checks: [
     // The burst checks only for overselling, so slow replies are allowed there.

@@ -5,10 +5,12 @@ import {
   evenlySpacedTimes,
   type FaultModel,
   generatedScenario,
+  type LimitRuns,
   nodeIds,
   type PlanSetup,
   partition,
   partitionInHalf,
+  partitionOneWay,
   pickRandom,
   type ReplySchemas,
   type Rng,
@@ -107,6 +109,10 @@ function planLoneBuyers(rng: Rng, { nodes, slots }: Swarm) {
   return planSale(randInt(rng, 1, slots.length + 1), buys, { nodes })
 }
 
+/** Transfers get 10 s to recover. Then there are buyers for every seat, and spare ones in case a reply is slow. */
+const buyEverySeat = (seller: string, from: number, seats: number) =>
+  buysAt([seller], from + 500, from + 10_500 + 750 * seats, 500)
+
 /** Seats are scarce enough that nodes run out during the faults. */
 function planRush(rng: Rng, { nodes, phases, slots, endsAt }: Swarm) {
   const seats = randInt(rng, 1, Math.min(150, 2 * (slots.length + nodes.length)))
@@ -115,8 +121,7 @@ function planRush(rng: Rng, { nodes, phases, slots, endsAt }: Swarm) {
   const sellOuts = phases
     .filter(() => rng() < 0.75)
     .flatMap(({ from }) => buysAt([pickRandom(rng, nodes)], from - 20 - share, from - 18, 1))
-  // Transfers get 10 s to recover. Then there are buyers for every seat, and spare ones in case a reply is slow.
-  const lateBuys = buysAt([pickRandom(rng, nodes)], endsAt + 500, endsAt + 10_500 + 750 * seats, 500)
+  const lateBuys = buyEverySeat(pickRandom(rng, nodes), endsAt, seats)
   const buys = [...sellOuts, ...slots.map(({ at, node }) => buy(at, node)), ...lateBuys]
   return planSale(
     seats,
@@ -189,6 +194,27 @@ export const scenarios: Scenario[] = [
     workload: planRush,
   }),
 ]
+
+export const limitRuns: LimitRuns = {
+  // Half of the seats must move, which takes either large totals or many transfers.
+  seats: {
+    judgedAs: 'generated',
+    plan: (seats) => planSale(seats, buyEverySeat('n1', 0, seats), { nodes: nodeIds(2) }),
+  },
+  // n1 sells out, and its requests reach n2. The seats that n2 sends are lost until the partition heals.
+  partition: {
+    judgedAs: 'generated',
+    plan(seconds) {
+      const [seats, from] = [6, 200]
+      const to = from + 1000 * seconds
+      const buys = [...buysAt(['n1'], from + 100, from + 500, 100), ...buyEverySeat('n1', to, seats)]
+      return planSale(seats, buys, {
+        nodes: nodeIds(2),
+        faults: [partition('n2 to n1', from, to, partitionOneWay(['n2'], ['n1']))],
+      })
+    },
+  },
+}
 
 export const problem: Problem = {
   name: 'Never oversells',

@@ -35,6 +35,8 @@ export const quantities = {
   restarts: { max: 20, describe: count('restarts of one node') },
   stalls: { max: 30, describe: count('stalls of one node') },
   downtime: { max: 16 * minute, describe: (seconds) => `a node that is down for ${formatSeconds(seconds)}` },
+  uptime: { max: 20 * minute, describe: (seconds) => `${formatSeconds(seconds)} of uptime` },
+  seats: { max: 600, describe: count('seats') },
 } satisfies Record<string, { max: number; describe(amount: number): string }>
 
 export type Quantity = keyof typeof quantities
