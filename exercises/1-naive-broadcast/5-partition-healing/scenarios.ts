@@ -203,8 +203,9 @@ export const scenarios: Scenario[] = [
       startMs: { min: 100, max: 3000 },
       partitions: { durationMs: { min: 1000, max: 60_000 }, oneWay: true },
       loss: 0.2,
+      valueDeadlineMs: healWithinMs,
     },
-    workload(rng, { nodes, phases, slots, endsAt }) {
+    workload(rng, { nodes, phases, slots, endsAt, faultFreeAt }) {
       // A value waits for a round at each hop, so a long line would leave slow gossip no time to converge.
       const shapes =
         nodes.length <= 5
@@ -222,7 +223,7 @@ export const scenarios: Scenario[] = [
         topology: pickRandom(rng, shapes)(nodes.length),
         requests: [...writes, ...reads].sort((a, b) => a.at - b.at),
         settleMs: finalReadsMs,
-        faultFreeAt: endsAt,
+        faultFreeAt,
         until: endsAt + finalReadsMs + 2000,
       })
     },

@@ -136,9 +136,10 @@ export const scenarios: Scenario[] = [
       startMs: { min: 50, max: 2000 },
       maxPhases: 2,
       partitions: { durationMs: { min: 200, max: 60_000 } },
+      valueDeadlineMs: deadlineMs,
       loss,
     },
-    workload(rng, { nodes, slots, endsAt }) {
+    workload(rng, { nodes, slots, endsAt, faultFreeAt }) {
       // No setting is slower than the defaults, so the deadline still applies.
       const settings = times(pickRandom(rng, [0, 0, 1, 4]), () =>
         configureRequest(
@@ -149,7 +150,7 @@ export const scenarios: Scenario[] = [
         ),
       )
       const requests = sortByTime([...settings, ...toBroadcasts(slots)])
-      return plan({ nodes, requests, faultFreeAt: endsAt, readAt: afterDeadline(endsAt), lingerMs: 100 })
+      return plan({ nodes, requests, faultFreeAt, readAt: afterDeadline(endsAt), lingerMs: 100 })
     },
   }),
   generatedScenario({

@@ -259,6 +259,7 @@ export const scenarios: Scenario[] = [
       startMs: { min: 50, max: 2000 },
       maxPhases: 3,
       partitions: { durationMs: { min: 200, max: 60_000 } },
+      valueDeadlineMs: deadlineMs,
     },
     workload(rng, { nodes, phases, slots, endsAt }) {
       // These arrive while nodes are repairing each other.

@@ -173,6 +173,7 @@ export const scenarios: Scenario[] = [
       startMs: { min: 500, max: 2000 },
       maxPhases: 3,
       partitions: { durationMs: { min: 200, max: 60_000 } },
+      valueDeadlineMs: healWithinMs,
     },
     workload(rng, { nodes, slots, endsAt }) {
       const topology = Object.fromEntries(

@@ -77,6 +77,7 @@ const network: FaultModel = {
 
 const faultModel: FaultModel = {
   ...network,
+  valueDeadlineMs: deliveryDeadlineMs,
   gapMs: { min: 20, max: 10_000 },
   pauses: { durationMs: { min: 1000, max: 8000 } },
 }

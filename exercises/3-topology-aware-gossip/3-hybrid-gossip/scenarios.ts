@@ -74,9 +74,15 @@ function planAroundFaults(rng: Rng, { nodes, slots, endsAt, network }: Swarm) {
   const survivors = nodes.filter((node) => !down.includes(node))
   const writes = slots.map(({ at, node, item }) => broadcastRequest(at, node, item))
   const topology = shuffleNodeOrder(rng, lineTopology(nodes.length))
+  // The origin crashes just after its ack, so it can't repair what the network loses.
+  const lastWrites = network.faults.flatMap((fault) =>
+    fault.kind === 'crash'
+      ? broadcastRequest(fault.at - 25, fault.node, randomDistinctValues(rng, 1)[0] as number)
+      : [],
+  )
   return plan({
     topology,
-    requests: [...writes, ...finalReads(survivors, endsAt)],
+    requests: [...writes, ...lastWrites, ...finalReads(survivors, endsAt)],
     readAt: 'never',
     faultFreeAt: endsAt,
   })

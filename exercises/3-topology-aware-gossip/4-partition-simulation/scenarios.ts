@@ -134,6 +134,7 @@ export const scenarios: Scenario[] = [
       startMs: { min: 300, max: 1500 },
       maxPhases: 3,
       partitions: { durationMs: { min: 500, max: 60_000 }, oneWay: true },
+      valueDeadlineMs: convergeWithinMs,
     },
     faultsAreRequests: true,
     // A node wastes rounds on peers that block it without its knowledge, so only small clusters have one-sided blocks.

@@ -1,6 +1,7 @@
 import { fail, format, type Problem, step } from '#checks'
 import {
   type ClientRequest,
+  convergeWithinMs,
   definePlans,
   evenlySpacedTimes,
   generatedSetScenarios,
@@ -153,7 +154,12 @@ export const scenarios: Scenario[] = [
     plan({ nodes, requests: writes.map(({ at, node, value }) => ({ at, node, body: add(value) })) }),
   ),
   staleAckScenario(schedules, add),
-  ...generatedSetScenarios({ contract, canRemove: false, buildMerge: merge }),
+  ...generatedSetScenarios({
+    valueDeadlineMs: convergeWithinMs,
+    contract,
+    canRemove: false,
+    buildMerge: merge,
+  }),
   searchScenario(schedules),
 ]
 

@@ -195,7 +195,12 @@ export const scenarios: Scenario[] = [
   },
   ...twoReplicaScenarios('set', ({ nodes, writes }) => plan({ nodes, requests: toSetRequests(writes) })),
   staleAckScenario(schedules, add),
-  ...generatedSetScenarios({ contract, canRemove: true, buildMerge: merge }),
+  ...generatedSetScenarios({
+    valueDeadlineMs: convergeWithinMs,
+    contract,
+    canRemove: true,
+    buildMerge: merge,
+  }),
   searchScenario(schedules),
 ]
 

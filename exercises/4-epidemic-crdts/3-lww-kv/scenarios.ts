@@ -206,7 +206,7 @@ function planGenerated(rng: Rng, swarm: Swarm) {
   const requests: ClientRequest[] = []
   for (const { at, node, key, value } of slots) {
     const type = drawType()
-    const ts = fixedTs ?? at / 1000 + pickRandom(rng, [-60, 0, 60])
+    const ts = (swarm.epochMs - epochMs) / 1000 + (fixedTs ?? at / 1000 + pickRandom(rng, [-60, 0, 60]))
     const drawEntry = (number: number) => entry(drawValue(number), ts, writers.shift() as string)
     if (type === 'merge' || type === 'tie') addMerge(requests, at, node, key, drawEntry(value))
     else requests.push({ at, node, ...write(key, drawValue(value)) })
@@ -315,8 +315,8 @@ export const scenarios: Scenario[] = [
 ]
 
 /** Low timestamps, such as 9 and 10, test numeric comparison and aren't dates, so they stay. */
-export function shiftTimestamps(request: Body, dateMs: number): Body {
-  const seconds = Math.round((dateMs - epochMs) / 1000)
+export function shiftTimestamps(request: Body, byMs: number): Body {
+  const seconds = byMs / 1000
   return JSON.parse(JSON.stringify(request), (field, value) =>
     field === 'ts' && typeof value === 'number' && value > 1e9 ? Number((value + seconds).toFixed(6)) : value,
   )

@@ -1,4 +1,14 @@
-import { fail, failRequest, format, groupBy, memoizePerRun, type Run, step, sum } from '#checks'
+import {
+  fail,
+  failRequest,
+  findSettledIntervals,
+  format,
+  groupBy,
+  memoizePerRun,
+  type Run,
+  step,
+  sum,
+} from '#checks'
 import { getDelta, getStoreHistory, sumDeltas } from '#stores'
 import { getBodyBytes, getContentKey, type Operation, type SentMessage, withoutIds } from '#trace'
 
@@ -52,12 +62,18 @@ export function* readsSumOfAdds(run: Run) {
 
 export function* convergesToTotal(run: Run) {
   const adds = run.requests('add')
-  const total = sumDeltas(adds)
   const quietAt = Math.max(run.healedAt ?? 0, run.plan.faultFreeAt ?? 0, adds.at(-1)?.invokedAt ?? 0)
-  const deadline = quietAt + convergeWithinMs
+  yield* keepsTotal(run, quietAt + convergeWithinMs, Infinity)
+  for (const { deadline, until } of findSettledIntervals(run, adds, convergeWithinMs))
+    yield* keepsTotal(run, deadline, until)
+}
+
+function* keepsTotal(run: Run, deadline: number, endsAt: number) {
+  const adds = run.requests('add').filter(({ invokedAt }) => invokedAt < endsAt)
+  const total = sumDeltas(adds)
   for (const change of getChanges(run)) {
     const { node, after, until } = change
-    if (after === total || until <= deadline) continue
+    if (after === total || until <= deadline || change.at >= endsAt) continue
     const at = Math.max(deadline, change.at)
     const sent = run.messages({ to: node }).filter(({ event }) => event.at > change.at && event.at < at)
     const lastMessage = sent.findLast(hasPayload)
@@ -69,7 +85,11 @@ export function* convergesToTotal(run: Run) {
       actual: after,
       steps: [
         ...explainChange(adds, change),
-        ...run.events('partition', 'heal').slice(-2).map(step.fault),
+        ...run
+          .events('partition', 'heal')
+          .filter((fault) => fault.at < endsAt)
+          .slice(-2)
+          .map(step.fault),
         lastMessage && step.sent(lastMessage),
         step.missing(at, `${node}'s value should have been ${total} by now.`, { node }),
       ],

@@ -8,6 +8,7 @@ import {
   type UnsupportedFault,
 } from '../../runtime/process/unsupported-faults.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import { getEpochMs } from '../../simulator/trace/clock.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { addDebrief, testOriginalExercise } from '../grade/amend-result.ts'
 import { buildJob, type GradeOptions } from '../grade/job.ts'
@@ -27,7 +28,7 @@ export async function gradeInRealTime(
     const date = options.date()
     const operations = plan.operations.map((operation) => ({
       ...operation,
-      body: grader.shiftTimestamps?.(operation.body, date) ?? operation.body,
+      body: grader.shiftTimestamps?.(operation.body, date - getEpochMs(plan)) ?? operation.body,
     }))
     return { ...plan, operations }
   }

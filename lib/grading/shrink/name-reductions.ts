@@ -5,7 +5,7 @@ import { times } from '../../rules/scenarios/sampling.ts'
 import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
 import type { FieldKind } from '../../simulator/protocol/contract.ts'
 import { type Body, isClient, isRecord, type Json } from '../../simulator/protocol/message.ts'
-import { epochMs } from '../../simulator/trace/clock.ts'
+import { getEpochMs } from '../../simulator/trace/clock.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 
 /** Makes a plan easier to read without changing its structure. Returns an equal plan if there is nothing to change. */
@@ -113,13 +113,14 @@ function renumberClients(plan: Plan): Plan {
 
 /** Clock readings from around the time of the run start with the same digits, in seconds or in milliseconds. */
 function hasTimestamps(run: Run): boolean {
-  return run.events('send').some(({ body }) => JSON.stringify(body).includes(String(epochMs).slice(0, 6)))
+  const digits = String(getEpochMs(run.plan)).slice(0, 6)
+  return run.events('send').some(({ body }) => JSON.stringify(body).includes(digits))
 }
 
 function shortenTimestamps(plan: Plan, { shiftTimestamps = (request) => request }: Grader): Plan {
   const operations = plan.operations.map((operation) => ({
     ...operation,
-    body: shiftTimestamps(operation.body, shortEpochMs),
+    body: shiftTimestamps(operation.body, shortEpochMs - getEpochMs(plan)),
   }))
   return { ...plan, operations, epochMs: shortEpochMs }
 }

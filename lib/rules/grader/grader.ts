@@ -50,8 +50,8 @@ export type Grader = {
   expectedStubFailure?: string
   /** Set by `toIntegerGrader`. */
   integersOnly?: boolean
-  /** Rebases a request's timestamps for a real-time or shrunk run that starts at `dateMs` (Unix time). */
-  shiftTimestamps?(request: Body, dateMs: number): Body
+  /** Moves a request's timestamps, for a real-time or shrunk run that starts `byMs` later than planned. */
+  shiftTimestamps?(request: Body, byMs: number): Body
   /** Makes a plan a possible history again after shrinking removed requests that later ones depend on. */
   repairPlan?(plan: Plan): Plan
 }

@@ -16,6 +16,8 @@ export type FaultSchedule = {
   requestsFrom: number
   /** The end of the last phase. By then partitions have healed, loss has stopped and no more nodes crash. */
   endsAt: number
+  /** The end of the last fault, including loss. Requests may continue until `endsAt`. */
+  faultFreeAt: number
   network: Pick<Plan, 'latency' | 'faults' | 'duplicate' | 'reorder' | 'reorderMs' | 'skew'>
 }
 
@@ -25,8 +27,13 @@ const quietPhaseMs: Range = { min: 200, max: 3000 }
 const defaultGapMs: Range = { min: 20, max: 6000 }
 /** Long enough for a program to back off, expire its state or stop its timers. */
 const longGapMs: Range = { min: 10_000, max: 60_000 }
+
 /** How long a steady run's load continues after its fault. */
-const steadyRecoveryMs = 2500
+const getRecoveryMs = ({ valueDeadlineMs }: FaultModel) =>
+  valueDeadlineMs === undefined ? 2500 : valueDeadlineMs + 200
+
+/** A grading has few of these runs, so their load must not miss the fault by chance. */
+const isUnderLoad = ({ kind }: SwarmSize) => kind === 'deep' || kind === 'steady'
 
 /**
  * Draws a schedule from a fault model. Each run enables a random subset of the fault types, because one fault can mask
@@ -41,8 +48,15 @@ export function drawFaultSchedule(model: FaultModel, rng: Rng, size: SwarmSize):
     faults: phases.flatMap(({ fault }) => fault ?? []),
   }
   const { loss, duplicate, reorder, clockSkewMs } = model
-  if (loss !== undefined && rng() < 0.5)
-    network.faults.push({ kind: 'loss', from: 0, to: endsAt, probability: rng() < 0.5 ? loss : loss * rng() })
+  let faultFreeAt = phases.findLast(({ fault }) => fault)?.to ?? 0
+  const needsLoss = isUnderLoad(size) && network.faults.length === 0
+  if (loss !== undefined && (rng() < 0.5 || needsLoss)) {
+    // Loss during the recovery would postpone the deadline until the load has stopped.
+    const sparesRecovery = size.kind === 'steady' && model.valueDeadlineMs !== undefined
+    faultFreeAt = sparesRecovery ? endsAt - getRecoveryMs(model) : endsAt
+    const probability = rng() < 0.5 || needsLoss ? loss : loss * rng()
+    network.faults.push({ kind: 'loss', from: 0, to: faultFreeAt, probability })
+  }
   if (duplicate !== undefined && rng() < 0.5) network.duplicate = duplicate
   if (reorder !== undefined && rng() < 0.5) {
     network.reorder = reorder.probability
@@ -56,7 +70,7 @@ export function drawFaultSchedule(model: FaultModel, rng: Rng, size: SwarmSize):
     const at = randInt(rng, model.startMs.min, endsAt)
     network.faults.push({ kind: 'clock-step', node: pickRandom(rng, nodes), at, stepMs })
   }
-  return { nodes, phases, requestsFrom: model.requestsFromMs ?? 20, endsAt, network }
+  return { nodes, phases, requestsFrom: model.requestsFromMs ?? 20, endsAt, faultFreeAt, network }
 }
 
 /** Nodes share at most three clocks, because timestamps can't tie if every node has its own. */
@@ -121,7 +135,7 @@ function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] 
   }
   if (size.kind === 'steady') {
     const { to } = phases.at(-1) as FaultPhase
-    phases.push({ from: to, to: to + steadyRecoveryMs, fault: undefined, liveNodes: upNodes })
+    phases.push({ from: to, to: to + getRecoveryMs(model), fault: undefined, liveNodes: upNodes })
   }
   return phases
 }
@@ -129,7 +143,7 @@ function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] 
 /** Some runs have no phase faults, so that loss, duplication and skew are also tested on their own. */
 function drawPhaseKinds(model: FaultModel, rng: Rng, size: SwarmSize): PhaseKind[] {
   const allowed = (['partitions', 'pauses', 'crashes'] as const).filter((kind) => model[kind] !== undefined)
-  const needsFault = size.kind === 'deep' || size.kind === 'steady' || size.hasLongFault
+  const needsFault = isUnderLoad(size) || size.hasLongFault
   return !needsFault && rng() < 1 / 8
     ? []
     : toShuffled(rng, allowed).slice(0, randInt(rng, 1, allowed.length))

@@ -4,10 +4,11 @@ import type { FaultModel } from './fault-model.ts'
 import { drawFaultSchedule, type FaultSchedule } from './fault-schedule.ts'
 import { drawRequestSlots, type RequestSlot } from './request-slots.ts'
 import { toShuffled } from './sampling.ts'
+import { chooseStartDate } from './start-date.ts'
 import { drawSwarmSize, type SwarmSize } from './swarm-size.ts'
 
 /** One run's configuration. A task turns the slots into its own requests. */
-export type Swarm = FaultSchedule & { slots: RequestSlot[]; size: SwarmSize }
+export type Swarm = FaultSchedule & { slots: RequestSlot[]; size: SwarmSize; epochMs: number }
 
 type GeneratedScenarioSpec = {
   /** Defaults to "generated". Set it if the task has more than one fault model. */
@@ -37,9 +38,10 @@ export function generatedScenario(spec: GeneratedScenarioSpec) {
     plan(rng: Rng, seed: number): PlanDraft {
       const size = drawSwarmSize(faultModel, rng, seed)
       const schedule = drawFaultSchedule(faultModel, rng, size)
-      const swarm = { ...schedule, size, slots: drawRequestSlots(rng, schedule, size) }
+      const slots = drawRequestSlots(faultModel, rng, schedule, size)
+      const swarm = { ...schedule, size, slots, epochMs: chooseStartDate(seed, slots) }
       schedule.network.faults.push(...(spec.extraFaults?.(rng, swarm) ?? []))
-      const draft = workload(rng, swarm)
+      const draft = { ...workload(rng, swarm), epochMs: swarm.epochMs }
       const faults = spec.faultsAreRequests ? [] : schedule.network.faults
       return shuffleIds(rng, { ...draft, ...schedule.network, faults, caps: scaleCaps(draft) })
     },

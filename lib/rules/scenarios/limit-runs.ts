@@ -102,22 +102,36 @@ export function createLimitRuns(workload: LimitWorkload): LimitRuns {
       if (canRemove) script.remove('n1', removed)
       script.at = Math.max(script.at, (end ? from : script.lastWriteAt) + 1000 * seconds)
       end?.()
-      // A new write could set off the repair that the program should have made by itself.
+      // The deadline passes first, so that these writes can't set off the repair, or hide that an element came back.
       if (end) script.wait(spreadMs)
       script.write(last, old)
       script.write('n1', removed)
       script.write('n1', fresh)
     })
 
+  /** One long value takes the usual path. The others miss their first delivery, so they must go through repair together. */
+  const longValues = define(
+    minNodes,
+    (script, length) => {
+      const [first, second, third, short] = script.drawItems(4) as [Value, Value, Value, Value]
+      script.write('n1', first, 100, length)
+      const canRestart = workload.restartsJudgedAs !== undefined
+      const end = hasPartitions ? script.partition() : canRestart ? script.crash('n2') : undefined
+      // It differs from the first only at its end.
+      script.write('n1', second, 100, length)
+      // The backlog is larger than any one value, but the whole state still fits in a message several times.
+      if (end) script.write('n1', third, 400, Math.ceil(length / 3))
+      // A long value may block a queue. No write follows the fault, because it could set off the repair.
+      script.write('n1', short, 50)
+      end?.()
+    },
+    hasPartitions ? judgedAs : restartsJudgedAs,
+  )
+
   return {
     values: backlog,
     keys: backlog,
-    'value-size': define(minNodes, (script, length) => {
-      // The long values differ only at their ends, and a short one follows, in case one of them blocks a queue.
-      const [first, second, short] = script.drawItems(3) as [Value, Value, Value]
-      for (const item of [first, second]) script.write('n1', item, 100, length)
-      script.write('n1', short)
-    }),
+    'value-size': longValues,
     repeats: define(minNodes, (script, amount) => {
       const [item] = script.drawItems(1) as [Value]
       for (let count = 1; count < amount; count++)
@@ -132,7 +146,8 @@ export function createLimitRuns(workload: LimitWorkload): LimitRuns {
       Math.max(minNodes, 3),
       (script, amount) => {
         for (const item of script.drawItems(amount)) {
-          script.restart('n2')
+          const restart = script.crash('n2')
+          restart()
           script.write('n2', item, spreadMs)
         }
       },
@@ -149,6 +164,7 @@ class ScriptBuilder {
   /** Consecutive values are far apart, so that their order isn't the order of the writes. */
   readonly #toValue: (index: number) => number
   #drawnCount = 0
+  #faultFreeAt = 0
   readonly #writes: LimitWrite[] = []
   readonly #faults: Fault[] = []
 
@@ -186,16 +202,24 @@ class ScriptBuilder {
     this.wait(50)
     return () => {
       this.#faults.push(partition('n1 alone', from, this.at, partitionBetween(['n1'], this.nodes.slice(1))))
+      this.#faultFreeAt = this.at
     }
   }
 
-  restart(node: string): void {
-    this.#faults.push({ kind: 'crash', node, at: this.at, restartAt: this.at + 200 })
-    this.wait(300)
+  /** Returns the function that restarts the node. */
+  crash(node: string): () => void {
+    const at = this.at
+    this.wait(200)
+    return () => {
+      this.#faults.push({ kind: 'crash', node, at, restartAt: this.at })
+      this.#faultFreeAt = this.at
+      this.wait(100)
+    }
   }
 
   build(): LimitScript {
-    return { nodes: this.nodes, writes: this.#writes, faults: this.#faults, quietAt: this.lastWriteAt }
+    const quietAt = Math.max(this.lastWriteAt, this.#faultFreeAt)
+    return { nodes: this.nodes, writes: this.#writes, faults: this.#faults, quietAt }
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Rng } from '../../simulator/random.ts'
+import type { FaultModel } from './fault-model.ts'
 import type { FaultPhase, FaultSchedule } from './fault-schedule.ts'
 import { drawLogUniform, pickRandom, randInt, randomDistinctValues, times, toShuffled } from './sampling.ts'
 import type { SwarmSize } from './swarm-size.ts'
@@ -16,9 +17,14 @@ export type RequestSlot = {
 type Instant = { at: number; nodes: string[] }
 
 /** Draws how requests are timed, where they go and how often they collide, and then the slots, in time order. */
-export function drawRequestSlots(rng: Rng, schedule: FaultSchedule, size: SwarmSize): RequestSlot[] {
+export function drawRequestSlots(
+  model: FaultModel,
+  rng: Rng,
+  schedule: FaultSchedule,
+  size: SwarmSize,
+): RequestSlot[] {
   const { requests } = size
-  if (size.kind === 'steady') return drawSteadySlots(rng, schedule, requests)
+  if (size.kind === 'steady') return drawSteadySlots(model, rng, schedule, size)
   if (size.hasBusyNode) return drawBusyNodeSlots(rng, schedule, requests)
   const isDeep = size.kind === 'deep'
   // Fewer instants than requests make bursts within one millisecond.
@@ -35,23 +41,62 @@ export function drawRequestSlots(rng: Rng, schedule: FaultSchedule, size: SwarmS
     : pickRandom(rng, [1, 2, 3, requests, requests, requests])
   const items = randomDistinctValues(rng, Math.min(itemCount, requests) + requests)
   const values = items.splice(-requests)
-  return values
-    .map((value, index) => {
-      const { at, nodes } = instants[index % instants.length] as Instant
-      const writers = preference.filter((node) => nodes.includes(node)).slice(0, writerCount)
-      const item = items.length === requests ? (items[index] as number) : pickRandom(rng, items)
-      return { at, node: pickRandom(rng, writers), item, value }
-    })
-    .sort((a, b) => a.at - b.at)
+  const slots = values.map((value, index) => {
+    const { at, nodes } = instants[index % instants.length] as Instant
+    const writers = preference.filter((node) => nodes.includes(node)).slice(0, writerCount)
+    const item = items.length === requests ? (items[index] as number) : pickRandom(rng, items)
+    return { at, node: pickRandom(rng, writers), item, value }
+  })
+  const shaped = isDeep && !size.isHot ? drawBurstAndHotItem(rng, schedule, slots) : slots
+  return shaped.sort((a, b) => a.at - b.at)
 }
 
-/** The node is never idle for long, so a timer that each request resets never fires. */
-function drawSteadySlots(rng: Rng, { phases, endsAt }: FaultSchedule, count: number): RequestSlot[] {
-  const { from, liveNodes } = phases[0] as FaultPhase
-  const node = pickRandom(rng, liveNodes)
+/** The live nodes whose messages the fault hits. That excludes the receiving side of a one-way partition. */
+function findAffectedNodes({ fault, liveNodes }: FaultPhase): string[] {
+  if (fault?.kind !== 'partition') return liveNodes
+  return liveNodes.filter((node) => fault.links.some(({ from }) => from.includes(node)))
+}
+
+/** Overflows a batch or a counter that is sized for 32 updates. */
+const burstSize = 36
+
+/** Turns some slots into a burst of distinct items, and as many into rapid updates of one item, in the middle of the fault. */
+function drawBurstAndHotItem(rng: Rng, { phases }: FaultSchedule, slots: RequestSlot[]): RequestSlot[] {
+  const phase = phases[0] as FaultPhase
+  const { node: writer, item } = slots[0] as RequestSlot
+  const affected = findAffectedNodes(phase)
+  const node = affected.includes(writer) ? writer : pickRandom(rng, affected)
+  const count = Math.min(burstSize, Math.floor(slots.length / 3))
+  const at = Math.floor((phase.from + phase.to) / 2)
+  return slots.map((slot, index) => {
+    if (index < count) return { ...slot, at: Math.min(at + index, phase.to - 1), node, item }
+    return index < 2 * count ? { ...slot, at, node } : slot
+  })
+}
+
+/** Even with jitter, a busy node never has 100 ms without a request. */
+const starvingIntervalMs = 80
+/** A load on every node is expensive, so it starts only this long before the fault ends. */
+const everyNodeLeadMs = 1000
+
+/** A busy node is never idle for long, so a timer that each request resets never fires. */
+function drawSteadySlots(
+  model: FaultModel,
+  rng: Rng,
+  { phases, endsAt }: FaultSchedule,
+  size: SwarmSize,
+): RequestSlot[] {
+  const phase = phases[0] as FaultPhase
+  const writers = size.isEveryNodeBusy ? phase.liveNodes : [pickRandom(rng, findAffectedNodes(phase))]
+  const from = size.isEveryNodeBusy ? Math.max(phase.from, phase.to - everyNodeLeadMs) : phase.from
+  const starvingCount = writers.length * Math.ceil((endsAt - from) / starvingIntervalMs)
+  const count =
+    model.valueDeadlineMs === undefined
+      ? size.requests
+      : Math.min(starvingCount, model.maxRequests ?? Infinity)
   return randomDistinctValues(rng, count).map((value, index) => {
     const at = from + Math.floor(((index + 0.5) * (endsAt - from)) / count)
-    return { at, node, item: value, value }
+    return { at, node: writers[index % writers.length] as string, item: value, value }
   })
 }
 

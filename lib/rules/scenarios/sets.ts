@@ -13,6 +13,8 @@ type SetScenarioSpec = {
   /** Defaults to 25. */
   maxNodes?: number
   clockSkewMs?: Range
+  /** See `FaultModel`. */
+  valueDeadlineMs?: number
   canRemove: boolean
   /** Set if clients can send several updates in one request. */
   buildMerge?(added: Value[], removed: Value[]): Body
@@ -28,8 +30,12 @@ const caps = { ...replicaCaps, bytes: 64_000_000 }
  * minute of gossip is slow to simulate.
  */
 export function generatedSetScenarios(spec: SetScenarioSpec) {
-  const { maxNodes = replicaFaultModel.nodes.max, clockSkewMs } = spec
-  const faults = { ...replicaFaultModel, ...(clockSkewMs && { clockSkewMs }) }
+  const { maxNodes = replicaFaultModel.nodes.max, clockSkewMs, valueDeadlineMs } = spec
+  const faults = {
+    ...replicaFaultModel,
+    ...(clockSkewMs && { clockSkewMs }),
+    ...(valueDeadlineMs && { valueDeadlineMs }),
+  }
   const workload = (rng: Rng, swarm: Swarm) => planUpdates(rng, swarm, spec)
   return [
     generatedScenario({
@@ -47,6 +53,7 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
       faultModel: {
         ...faults,
         nodes: { min: 2, max: 3 },
+        maxRequests: 160,
         partitions: { durationMs: { min: 15_000, max: 60_000 } },
       },
       workload,
@@ -55,13 +62,16 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
 }
 
 /** Each slot becomes a short history of conflicting updates to its element. */
-function planUpdates(rng: Rng, swarm: Swarm, { contract, canRemove, buildMerge }: SetScenarioSpec) {
-  const { nodes, endsAt } = swarm
-  const histories = drawHistories(rng, swarm, canRemove)
+function planUpdates(rng: Rng, swarm: Swarm, spec: SetScenarioSpec) {
+  const { contract, canRemove, buildMerge, valueDeadlineMs } = spec
+  const { nodes, endsAt, faultFreeAt, size } = swarm
+  const keepsPace = size.kind === 'steady' && valueDeadlineMs !== undefined
+  const histories = keepsPace ? toSteadyUpdates(swarm.slots, canRemove) : drawHistories(rng, swarm, canRemove)
   const updates = [...histories, ...(canRemove ? drawEnding(rng, histories, swarm) : [])]
-  const requests = toRequests(rng, updates, buildMerge).sort((a, b) => a.at - b.at)
+  // A merge in place of an add would also be a gap in a steady load.
+  const requests = toRequests(rng, updates, keepsPace ? undefined : buildMerge).sort((a, b) => a.at - b.at)
   const readAt = Math.max(endsAt, requests.at(-1)?.at ?? 0) + replicaDefaults.settleMs
-  return definePlans({ ...replicaDefaults, contract })({ nodes, requests, caps, faultFreeAt: endsAt, readAt })
+  return definePlans({ ...replicaDefaults, contract })({ nodes, requests, caps, faultFreeAt, readAt })
 }
 
 /** Elements that are falsy, equal as strings, or inherited by plain objects. */
@@ -120,6 +130,14 @@ function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdat
   })
 }
 
+/** Histories would move requests, and leave gaps in the load. Each node removes a few of its own elements. */
+function toSteadyUpdates(slots: RequestSlot[], canRemove: boolean): ElementUpdate[] {
+  return slots.flatMap(({ at, node, item }, index): ElementUpdate[] => {
+    const add: ElementUpdate = { at, node, type: 'add', element: item }
+    return canRemove && index % 5 === 0 ? [add, { ...add, at: at + 300, type: 'remove' }] : [add]
+  })
+}
+
 /** From less than a network delay to a few rounds of gossip. */
 const followUpMs = { min: 2, max: 600 }
 
@@ -160,8 +178,9 @@ function drawRoundTimes(
 }
 
 /** After the other updates, some runs remove every element, and some add removed elements again on any node. */
-function drawEnding(rng: Rng, updates: ElementUpdate[], { nodes, endsAt }: Swarm): ElementUpdate[] {
-  // An ending hides the outcome of the histories that it touches, so many are left alone.
+function drawEnding(rng: Rng, updates: ElementUpdate[], { nodes, endsAt, size }: Swarm): ElementUpdate[] {
+  // An ending can hide the outcome of the histories that it touches. A grading has too few large runs to spare one.
+  if (size.kind !== 'tiny' && size.kind !== 'medium') return []
   const undone = pickRandom(rng, ['add', 'remove', 'nothing'])
   // Only an add after the deadline shows whether a tombstone has reached a node that never had the element.
   const quietMs = undone === 'remove' && rng() < 0.75 ? replicaDefaults.settleMs : randInt(rng, 100, 1500)

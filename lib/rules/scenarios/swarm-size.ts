@@ -4,7 +4,7 @@ import { drawLogUniform, randInt } from './sampling.ts'
 
 /**
  * A run is large in one dimension at most, because its cost is the product of all of them. `wide` has many nodes, and
- * `deep` has many requests. Only `tiny` and `medium` last long. In `steady`, one node gets requests at a constant rate,
+ * `deep` has many requests. Only `tiny` has long faults. In `steady`, requests come at a constant rate,
  * through a fault and its recovery.
  */
 export type SwarmSize = {
@@ -15,6 +15,8 @@ export type SwarmSize = {
   isHot: boolean
   /** Whether every node of a wide run gets one request, and the first node gets the rest. */
   hasBusyNode: boolean
+  /** Whether a steady run's load goes to every node, so that no idle peer can make up for a starved one. */
+  isEveryNodeBusy: boolean
   /** Whether the first fault lasts nearly as long as the model allows. That's true of one tiny run in every ten runs. */
   hasLongFault: boolean
   maxPhases: number
@@ -31,32 +33,40 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
   const { min, max } = model.nodes
   const { maxRequests = defaultMaxRequests, maxPhases = 4 } = model
   const kind = kinds[seed % kinds.length] ?? 'tiny'
+  const turn = Math.floor(seed / kinds.length)
+  const hasLongFault = seed % kinds.length === 4
   const create = (nodes: Range, requests: Range, phases: number, maxIntervalMs: number): SwarmSize => ({
     kind,
     nodes: randInt(rng, Math.max(min, nodes.min), Math.max(min, Math.min(max, nodes.max))),
     requests: Math.min(maxRequests, drawLogUniform(rng, requests)),
-    isHot: kind === 'deep' && Math.floor(seed / kinds.length) % 4 === 0,
+    isHot: kind === 'deep' && turn % 4 === 0,
     hasBusyNode: false,
-    hasLongFault: seed % kinds.length === 4,
+    isEveryNodeBusy: false,
+    hasLongFault,
     maxPhases: Math.min(maxPhases, phases),
     maxIntervalMs,
   })
   switch (kind) {
     case 'tiny':
-      return create({ min, max: min + 2 }, { min: 1, max: 12 }, maxPhases, Infinity)
+      return create({ min, max: min + (hasLongFault ? 1 : 2) }, { min: 1, max: 12 }, maxPhases, Infinity)
     case 'medium':
-      return create({ min: Math.min(max, 4), max: 9 }, { min: 12, max: 120 }, maxPhases, 20_000)
-    case 'steady':
-      return create({ min: Math.min(max, 6), max: 8 }, { min: 35, max: 50 }, 1, 4000)
+      return create({ min: Math.min(max, 4), max: 9 }, { min: 12, max: 120 }, maxPhases, 8000)
+    case 'steady': {
+      const size = create({ min: Math.min(max, 6), max: 8 }, { min: 35, max: 50 }, 1, 4000)
+      const isEveryNodeBusy = model.valueDeadlineMs !== undefined && (turn % 2 === 1 || max <= 3)
+      return isEveryNodeBusy ? { ...size, isEveryNodeBusy, nodes: min } : size
+    }
     case 'wide': {
       // From 10 nodes, IDs sort differently as strings and as numbers. From 11, "n1" + "11" equals "n11" + "1".
-      const isFirst = Math.floor(seed / kinds.length) % 10 === 0
+      const isFirst = turn % 10 === 0
       const fewest = isFirst && model.reachesMaxNodes ? max : Math.min(max, 11)
       const size = create({ min: fewest, max }, { min: 8, max: 40 }, 2, 2000)
-      const hasBusyNode = Math.floor(seed / kinds.length) % 2 === 0
+      const hasBusyNode = turn % 2 === 0
       return hasBusyNode ? { ...size, hasBusyNode, requests: Math.min(maxRequests, size.nodes + 12) } : size
     }
     case 'deep': {
+      // A large backlog can set off a full sync, which hides what a moderate one exposes.
+      if (turn % 4 >= 2) return create({ min, max: min + 1 }, { min: 100, max: 150 }, 1, 8000)
       // Bounded buffers and slow drains fail first at the limit itself.
       const fewest = rng() < 0.5 ? maxRequests : Math.ceil(0.55 * maxRequests)
       return create({ min, max: min + 1 }, { min: fewest, max: maxRequests }, 1, 8000)

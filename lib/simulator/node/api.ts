@@ -107,8 +107,8 @@ export interface Node<
   filter(accept: (message: Message) => boolean): void
 
   /**
-   * Returns this node's wall-clock time in milliseconds since the Unix epoch. Simulations start at
-   * 2026-01-01T00:00:00Z, or earlier in a shrunk run. Clocks may be skewed between nodes and may jump backward.
+   * Returns this node's wall-clock time in milliseconds since the Unix epoch. The start date
+   * varies between runs. Clocks may be skewed between nodes and may jump backward.
    */
   now(): number
 

@@ -40,7 +40,7 @@ export type Plan = {
   deliveryDelays?: { [message: string]: number[] }
   /** When a generated or model-checked run stops injecting faults. Convergence deadlines start no earlier than this. */
   faultFreeAt?: number
-  /** Replaces the Unix time at which the run starts. Shrinking lowers it to shorten timestamps. */
+  /** Replaces the Unix time at which the run starts. Generated runs vary it, and shrinking lowers it to shorten timestamps. */
   epochMs?: number
   /** Each node's clock offset from true time. */
   skew?: { [node: string]: number }

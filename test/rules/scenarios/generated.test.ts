@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { groupBy, pairwise } from '../../../lib/common/collections.ts'
 import { buildSeededPlan } from '../../../lib/rules/grader/planned-runs.ts'
 import type { FaultModel } from '../../../lib/rules/scenarios/fault-model.ts'
 import { generatedScenario } from '../../../lib/rules/scenarios/generated.ts'
@@ -132,4 +133,54 @@ it('keeps one node busy through a fault and its recovery in a steady run', () =>
   expect(new Set(plan.operations.map(({ node }) => node)).size).toBe(1)
   expect(Math.max(...times.map((at, index) => at - (times[index - 1] ?? from)))).toBeLessThan(200)
   expect(times.at(-1)).toBeGreaterThan(to + 2000)
+})
+
+it.each([
+  [1007, 1],
+  [1017, 3],
+])('writes through the deadline in steady run %i, on %i nodes', (firstSeed, writerCount) => {
+  for (let seed = firstSeed; seed < 10_000; seed += 1000) {
+    const [plan] = drawPlans({ ...baseModel, loss: 0.2, valueDeadlineMs: 5000 }, 1, seed) as [Plan]
+    const healedAt = Math.max(...plan.faults.map((fault) => ('to' in fault ? fault.to : 0)))
+    const writers = [...groupBy(plan.operations, ({ node }) => node).values()]
+    expect(writers).toHaveLength(writerCount)
+    for (const own of writers) {
+      expect(own[0].at).toBeLessThan(healedAt)
+      expect(Math.max(...pairwise(own).map(([a, b]) => b.at - a.at))).toBeLessThan(100)
+      expect(own.at(-1)?.at).toBeGreaterThan(healedAt + 5000)
+    }
+  }
+})
+
+it.each<[string, FaultModel]>([
+  ['a partition', { ...baseModel, partitions: { durationMs: { min: 200, max: 60_000 }, oneWay: true } }],
+  ['loss', { nodes: baseModel.nodes, latency: baseModel.latency, startMs: baseModel.startMs, loss: 0.2 }],
+])('has a burst and a hot item during %s in every grading', (_, model) => {
+  for (let seed = 1010; seed < 20_000; seed += 1000) {
+    const [{ operations, faults }] = drawPlans(model, 1, seed) as [Plan]
+    const hit = operations.filter(({ at, node }) =>
+      faults.some(
+        (fault) =>
+          'to' in fault &&
+          fault.from <= at &&
+          at < fault.to &&
+          (!('links' in fault) || fault.links.some(({ from }) => from.includes(node))),
+      ),
+    )
+    for (const groups of [
+      groupBy(hit, ({ at, node }) => `${at} ${node}`),
+      groupBy(hit, ({ body }) => body.message),
+    ])
+      expect(Math.max(...[...groups.values()].map(({ length }) => length))).toBeGreaterThan(32)
+  }
+})
+
+it.each<[string, (ms: number) => number]>([
+  ['the month', (ms) => new Date(ms).getUTCMonth()],
+  ['a signed 32-bit clock', (ms) => ms | 0],
+  ['an unsigned 32-bit clock', (ms) => ms >>> 0],
+])('wraps %s between two requests', (_, truncate) => {
+  const wraps = ({ operations, epochMs = 0 }: Plan) =>
+    pairwise(operations).some(([a, b]) => truncate(epochMs + b.at) < truncate(epochMs + a.at))
+  expect(drawPlans(baseModel, 10, 1001).some(wraps)).toBe(true)
 })

@@ -3,6 +3,7 @@ import type { EventOf } from '../../../simulator/trace/event.ts'
 import { describeTrigger, isTrigger } from '../deviation.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
+import { findSettledIntervals } from '../settled-intervals.ts'
 import type { StateRow } from '../state-comparison.ts'
 import { type Step, step } from '../steps.ts'
 import { explainMissingValue } from '../values/missing-values.ts'
@@ -11,6 +12,7 @@ import { type ElementHistory, findElementHistories, hadElement } from './element
 import {
   type ElementVerdict,
   getReasonToKeep,
+  judgeElement,
   judgeElements,
   type SetDeviation,
   type SetSpec,
@@ -64,10 +66,22 @@ export function checkSetReads(run: Run, spec: SetSpec): Finding {
   })
 }
 
-/** From the deadline on, all nodes must agree on each element, and match the model if it predicts an outcome. */
+/** From each deadline on, all nodes must agree on each element, and match the model if it predicts an outcome. */
 export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
   const { plan } = run.trace
   const elements = judgeElements(run, spec)
+  const requests = run.requests().filter(({ request }) => request.type !== spec.workload.readType)
+  for (const { deadline, until } of findSettledIntervals(run, requests, spec.convergeWithinMs)) {
+    const soFar = elements.map(({ value, updates, changes }) =>
+      judgeElement(run, spec, {
+        value,
+        updates: updates.filter(({ arrival }) => arrival.at < until),
+        changes: changes.filter(({ at }) => at < until),
+      }),
+    )
+    const finding = checkAgreement(run, soFar, deadline)
+    if (finding.kind === 'fails') return finding
+  }
   const updateTimes = elements.flatMap(({ updates }) =>
     updates.map(({ ack, arrival }) => (ack ?? arrival).at),
   )
@@ -75,6 +89,11 @@ export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
   const deadline = Math.max(...updateTimes, ...faultEnds) + spec.convergeWithinMs
   if (plan.until < deadline)
     return { kind: 'skipped', skipReason: 'Not checked: the run ended before the deadline.' }
+  return checkAgreement(run, elements, deadline)
+}
+
+function checkAgreement(run: Run, elements: ElementVerdict[], deadline: number): Finding {
+  const { plan } = run
   const failures = elements.flatMap((element) => {
     const { outcome, changes, deviations } = element
     const hasBeen = (node: string, kind: 'learn' | 'forget') => {
@@ -128,7 +147,7 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
   const isUndelivered = !deviation && !lastChange && updates.every(({ kind }) => kind === 'add')
   if (isUndelivered && firstUpdate !== undefined)
     return fail({ ...failure, steps: explainMissingValue(run, value, [node], firstUpdate.operation) })
-  const faults = run.trace.events.filter((event) => event.kind === 'partition' || event.kind === 'heal')
+  const faults = run.events('partition', 'heal').filter(({ at }) => at <= deadline)
   const state = outcome === 'absent' ? 'still had' : "didn't have"
   return fail({
     ...failure,

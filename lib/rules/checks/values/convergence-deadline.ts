@@ -4,32 +4,54 @@ import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
+import { findSettledIntervals } from '../settled-intervals.ts'
 import type { Step } from '../steps.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
 import { findWrites } from './set-workload.ts'
+
+type Scope = 'restarted' | 'never-restarted'
 
 type OverdueValue = { value: Value; write: Operation; nodes: string[]; deadline: number }
 
 /**
  * Requires every live node to have every acknowledged value at its deadline, which is `withinMs` after the run's last
  * ack or the node's last restart, whichever is later. `scope` limits it to the nodes that restarted, or to the others.
+ * The same goes for each part of the run that ends with a pause of `withinMs`.
  */
 export function checkConvergenceDeadline(
   run: Run,
   workload: SetWorkload,
   withinMs: number,
-  scope?: 'restarted' | 'never-restarted',
+  scope?: Scope,
+): Finding {
+  const atEnd = checkUntil(Infinity, run, workload, withinMs, scope)
+  if (atEnd.kind === 'fails') return atEnd
+  const earlier = findSettledIntervals(run, run.requests(workload.writeType), withinMs).map(({ until }) =>
+    checkUntil(until, run, workload, withinMs, scope),
+  )
+  return earlier.find(({ kind }) => kind === 'fails') ?? holds
+}
+
+/** Ignores the writes and restarts from `until` on. */
+function checkUntil(
+  until: number,
+  run: Run,
+  workload: SetWorkload,
+  withinMs: number,
+  scope?: Scope,
 ): Finding {
   const history = run.replicas
   const acknowledged = [...findWrites(run, workload)].flatMap(([value, operations]) => {
-    const writes = operations.filter(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
+    const writes = operations.filter(
+      ({ reply }) => reply?.body.type === `${workload.writeType}_ok` && reply.at < until,
+    )
     return writes[0] === undefined ? [] : [{ value, write: writes[0], writes }]
   })
   const lastAckAt = Math.max(
     ...acknowledged.flatMap(({ writes }) => writes.map(({ reply }) => reply?.at ?? 0)),
   )
-  const restartTimes = findLastRestartTimes(run)
+  const restartTimes = findLastRestartTimes(run, until)
   const getDeadline = (node: string) => Math.max(lastAckAt, restartTimes.get(node) ?? 0) + withinMs
   const isLate = (node: string, value: Value) => {
     const deadline = getDeadline(node)
@@ -71,10 +93,10 @@ export function checkConvergenceDeadline(
   })
 }
 
-function findLastRestartTimes({ trace }: Run): Map<string, number> {
+function findLastRestartTimes({ trace }: Run, until: number): Map<string, number> {
   const restarts = new Map<string, number>()
   for (const event of trace.events)
-    if (event.kind === 'start' && event.isRestart) restarts.set(event.node, event.at)
+    if (event.kind === 'start' && event.isRestart && event.at < until) restarts.set(event.node, event.at)
   return restarts
 }
 
