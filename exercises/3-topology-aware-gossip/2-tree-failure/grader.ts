@@ -58,7 +58,7 @@ export default defineGrader({
     readsOnlyWrittenValues(workload),
     star('no-resends', 'A crash causes no resends to nodes that already have the value', avoidsResends, {
       judges: sentValues,
-      except: faultFree,
+      except: [...faultFree, 'backlog'],
       modes: ['exact-timing', 'searches-messages'],
     }),
     star('catch-up', 'Restarted nodes catch up within 2 s', catchesUp, {

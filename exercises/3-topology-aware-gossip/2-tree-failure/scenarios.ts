@@ -6,10 +6,12 @@ import {
   broadcastRequest,
   createLimitRuns,
   definePlans,
+  drawValues,
   type FaultModel,
   fullMeshTopology,
   generatedScenario,
   nodeIds,
+  originalCount,
   pickRandom,
   type ReplySchemas,
   type Rng,
@@ -174,6 +176,20 @@ export const scenarios: Scenario[] = [
     })),
   },
   {
+    // A generated run's victim is often a leaf, whose crash needs no fallback.
+    name: 'backlog',
+    title: 'Three nodes. One is down, and another gets a burst of values of every kind.',
+    seeds: 3,
+    plan: withVictim(3, (rng, [origin], victim) => ({
+      broadcasts: drawValues(rng, 'complete').map((value, index) => [
+        index < originalCount ? 1100 : 2100,
+        origin,
+        value,
+      ]),
+      faults: [{ kind: 'crash', node: victim, at: 2000 }],
+    })),
+  },
+  {
     name: 'crash-after-ack',
     title: 'Three, four or seven nodes. One acks a value and crashes before sending anything else.',
     // Every tree of three nodes is a path, so its relay cuts off exactly one node. Larger trees lose several.
@@ -272,13 +288,20 @@ export const scenarios: Scenario[] = [
   }),
 ]
 
-export const limitRuns = createLimitRuns({
-  judgedAs: 'generated-fault-free',
-  spreadMs: deliveryDeadlineMs,
-  startAt: treeReadyAt + 100,
-  plan: ({ nodes, writes }, rng) =>
-    planFailure(rng, nodes, { broadcasts: writes.map(({ at, node, element }) => [at, node, element]) }),
-})
+/** n1 relays in most trees of three nodes. It crashes before the write with this index, so the rest need the fallback. */
+const crashRelayBefore = (index: number) =>
+  createLimitRuns({
+    judgedAs: 'generated-no-restarts',
+    spreadMs: deliveryDeadlineMs,
+    startAt: treeReadyAt + 100,
+    plan: ({ writes }, rng) =>
+      planFailure(rng, nodeIds(3), {
+        broadcasts: writes.map(({ at, node, element }) => [at, node === 'n1' ? 'n3' : node, element]),
+        faults: [{ kind: 'crash', node: 'n1', at: writes.at(index)?.at ?? 0 }],
+      }),
+  })
+
+export const limitRuns = { ...crashRelayBefore(1), 'idle-time': crashRelayBefore(-1)['idle-time'] }
 
 export const problem: Problem = {
   task: '3.1',

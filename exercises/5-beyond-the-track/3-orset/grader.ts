@@ -43,7 +43,7 @@ export default defineGrader({
     }),
     check(
       'convergence',
-      'Converges within 5 s of a write or of healing, and adds win',
+      'Converges within 5 s of the last write or of healing, and adds win',
       (run) => checkSetConvergence(run, orSet),
       { judges: subjects.writesToSpread('add'), deadlineMs: convergeWithinMs },
     ),

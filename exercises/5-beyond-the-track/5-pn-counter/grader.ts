@@ -41,10 +41,15 @@ export default defineGrader({
       except: ['many-adds'],
       modes: ['partial-runs'],
     }),
-    check('convergence', 'Converges to the total within 5 s of an add or of healing', convergesToTotal, {
-      judges: subjects.all(subjects.writesToSpread('add'), subjects.storedValues),
-      deadlineMs: convergeWithinMs,
-    }),
+    check(
+      'convergence',
+      'Converges to the total within 5 s of the last add or of healing',
+      convergesToTotal,
+      {
+        judges: subjects.all(subjects.writesToSpread('add'), subjects.storedValues),
+        deadlineMs: convergeWithinMs,
+      },
+    ),
     check('bounded-state', 'Catches up on 1,000 missed adds from under 3 kB of messages', catchesUpCheaply, {
       judges: catchUps,
       only: ['many-adds'],

@@ -12,7 +12,7 @@ export {
   buildStorageScript,
   readStep,
 } from '../../rules/scenarios/broadcast.ts'
-export { drawOverwrites, drawValues, edgeCaseValues } from '../../rules/scenarios/data.ts'
+export { drawOverwrites, drawValues, edgeCaseValues, originalCount } from '../../rules/scenarios/data.ts'
 export {
   type ClientRequest,
   definePlans,

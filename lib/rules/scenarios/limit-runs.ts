@@ -50,7 +50,7 @@ export type LimitWorkload = {
  * The limit runs of a task that replicates writes. Each pushes one quantity on a small cluster, and then does what exposes
  * a program that has forgotten something: it repeats the oldest write, or heals the partition that held the writes back.
  */
-export function createLimitRuns(workload: LimitWorkload): LimitRuns {
+export function createLimitRuns(workload: LimitWorkload) {
   const {
     judgedAs,
     restartsJudgedAs = judgedAs,
@@ -153,7 +153,7 @@ export function createLimitRuns(workload: LimitWorkload): LimitRuns {
       },
       restartsJudgedAs,
     ),
-  }
+  } satisfies LimitRuns
 }
 
 class ScriptBuilder {
