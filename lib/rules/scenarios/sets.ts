@@ -5,7 +5,7 @@ import { type ClientRequest, definePlans } from './define-plans.ts'
 import type { Range } from './fault-model.ts'
 import { generatedScenario, type Swarm } from './generated.ts'
 import { replicaCaps, replicaDefaults, replicaFaultModel } from './replicas.ts'
-import { drawOperationMix } from './request-slots.ts'
+import { drawOperationMix, type RequestSlot } from './request-slots.ts'
 import { drawLogUniform, pickRandom, randInt, randomDistinctValues, times, toShuffled } from './sampling.ts'
 
 type SetScenarioSpec = {
