@@ -15,18 +15,21 @@ import {
 import { convergeWithinMs } from '#scenarios'
 import {
   checkCausalPaths,
+  checkSettledReads,
   compareEntries,
   compareKey,
   describeDeviation,
   describeStoreChange,
   describeWrite,
   explainMissingWrite,
-  findSearchToken,
+  findEntryToken,
   findUnreadableStore,
   formatKeyValue,
   getStoreHistory,
   getWritesByEntry,
   isKeyNotFound,
+  listSettledKeys,
+  type SettledKey,
 } from '#stores'
 import { canonicalJson, createClockReader, formatStoreEntry, type Json, type TraceEvent } from '#trace'
 import {
@@ -80,6 +83,7 @@ export function* readsMatchStore(run: Run) {
         message: `${node} returned ${formatKeyValue(update)} with ts ${ts}. The entry must keep its original ts, ${update.entry.ts}, on every node.`,
         // An entry ID only identifies events for an observed key.
         value: getStoreHistory(run).observedKeys.includes(update.key) ? update.entryId : undefined,
+        key: update.key,
         expected: update.entry.ts,
         actual: ts,
         steps: [describeUpdate(update)],
@@ -188,7 +192,7 @@ export function* timestampsFollowClock(run: Run) {
   const readClock = createClockReader(run.trace)
   let highestTs = 0
   for (const update of getUpdates(run)) {
-    const { node, received, acknowledged, entryId, isMerge } = update
+    const { node, key, received, acknowledged, entryId, isMerge } = update
     const { ts } = update.entry
     const readSeconds = (id: string) => [readClock(id, received) / 1000, readClock(id, acknowledged) / 1000]
     const clock = Math.min(...readSeconds(node))
@@ -198,7 +202,7 @@ export function* timestampsFollowClock(run: Run) {
     const blame = (reason: string, rule: string) => {
       const message = `${node} assigned ts ${ts} when its clock read ${clock.toFixed(3)} s. ${rule}`
       const steps = [describeUpdate(update)]
-      return fail({ reason, message, at: acknowledged.at, value: entryId, actual: ts, steps })
+      return fail({ reason, message, at: acknowledged.at, key, value: entryId, actual: ts, steps })
     }
     if (ts < clock - toleranceSeconds)
       yield blame('timestamp-too-low', 'A timestamp must not be behind the clock.')
@@ -241,14 +245,16 @@ export function* neverRegresses(run: Run) {
   }
 }
 
+const getUpdatesByKey = memoizePerRun((run) => groupBy(getUpdates(run), ({ key }) => key))
+
 /** The writes that fail to beat an entry that their node had already seen. */
 export const getLosingWrites = memoizePerRun((run) =>
   getUpdates(run).flatMap((write) => {
     const { node, key, received, acknowledged, isMerge } = write
     if (isMerge) return []
     // Concurrent requests have no defined order, so only completed ones count.
-    const completed = getUpdates(run).filter(
-      (update) => update.node === node && update.key === key && update.acknowledged.id < received.id,
+    const completed = (getUpdatesByKey(run).get(key) ?? []).filter(
+      (update) => update.node === node && update.acknowledged.id < received.id,
     )
     const stored = findStoredUpdates(run, node, key)
       .filter(({ update, event }) => update !== write && event.id < acknowledged.id)
@@ -268,6 +274,7 @@ export function* writesWin(run: Run) {
       reason: 'write-loses',
       message: `The write ${formatKeyValue(write)} must beat ${format.value(winner.value)}, which ${node} had already seen, but ${explainOrder(winner.entry, write.entry)}.`,
       at: acknowledged.at,
+      key: write.key,
       value: write.entryId,
       actual: write.entry,
       steps: [
@@ -304,56 +311,53 @@ export function* findInvisibleUpdates(run: Run) {
   }
 }
 
-/** By the deadline, every node must store the winning entry of each key, and then keep it. */
+/** By each of a key's deadlines, every node must store the winning entry, and then keep it until the next update. */
 export function* converges(run: Run) {
   const updates = getUpdates(run)
-  const updatedAt = Math.max(0, ...updates.map(({ received }) => received.at))
-  const { healedAt = 0, plan } = run
-  // Shrinking can remove the last updates but keep the message loss that accompanied them.
-  const lossEnds = plan.faults.flatMap((fault) => (fault.kind === 'loss' ? fault.to - extraLossMs : []))
-  const deadline = Math.max(updatedAt, healedAt, ...lossEnds) + convergeWithinMs
-  if (plan.until < deadline) {
-    yield skip('the run ends before the convergence deadline')
-    return
-  }
+  const settledKeys = listSettledKeys(run, updates, { withinMs: convergeWithinMs, lossyMs: extraLossMs })
   if (updates.length === 0) yield skip('no "write" or "kv_merge" was acknowledged')
-  const deadlineId = run.trace.events.find(({ at }) => at > deadline)?.id
-  for (const [key, keyUpdates] of groupBy(updates, ({ key }) => key)) {
-    if (!getStoreHistory(run).observedKeys.includes(key)) continue
-    const winner = findWinner(keyUpdates) as Update
-    for (const node of run.nodes) {
-      const hasWinner = (eventId?: number) => findStoredCandidates(run, node, key, eventId).includes(winner)
-      if (hasWinner(deadlineId) && hasWinner()) continue
-      const wrongAtId = hasWinner(deadlineId) ? undefined : deadlineId
-      const stored = storedUpdateAt(run, node, key, wrongAtId)
-      const [actual] = storedVersionsAt(run, node, key, wrongAtId)
-      yield fail({
-        reason: 'not-converged',
-        message: `${format.time(convergeWithinMs)} after the last ${healedAt > updatedAt ? 'partition healed' : 'update'}, every node should have the winning entry for ${format.value(key)}, ${formatEntry(winner.entry)}. ${node} had ${formatEntry(actual)}.`,
-        at: deadline,
-        value: winner.entryId,
-        expected: winner.entry,
-        actual,
-        steps: [
-          stored && describeUpdate(stored),
-          describeUpdate(winner),
-          ...explainMissingWinner(run, winner, node, deadline),
-        ],
-      })
-    }
-    yield* findOutdatedTimestamps(run, winner, keyUpdates, deadline)
+  if (settledKeys.length === 0) yield skip('the run ends before the convergence deadline')
+  for (const settled of settledKeys) {
+    const winner = findWinner(settled.writes) as Update
+    if (settled.isObserved) yield* findMissingWinners(run, settled, winner)
+    else yield checkSettledReads(settled, [winner])
+    yield* findOutdatedTimestamps(settled, winner)
+  }
+}
+
+function* findMissingWinners(run: Run, { key, deadline, fromId, toId }: SettledKey, winner: Update) {
+  const isAfterHeal = run.partitions.some(({ to }) => to + convergeWithinMs === deadline)
+  for (const node of run.nodes) {
+    const wrongAtId = [fromId, toId].find((id) => !findStoredCandidates(run, node, key, id).includes(winner))
+    if (wrongAtId === undefined) continue
+    const stored = storedUpdateAt(run, node, key, wrongAtId)
+    const [actual] = storedVersionsAt(run, node, key, wrongAtId)
+    yield fail({
+      reason: 'not-converged',
+      message: `${format.time(convergeWithinMs)} after the ${isAfterHeal ? 'last partition healed' : "key's last update"}, every node should have the winning entry for ${format.value(key)}, ${formatEntry(winner.entry)}. ${node} had ${formatEntry(actual)}.`,
+      at: deadline,
+      value: winner.entryId,
+      expected: winner.entry,
+      actual,
+      steps: [
+        stored && describeUpdate(stored),
+        describeUpdate(winner),
+        ...explainMissingWinner(run, winner, node, deadline),
+      ],
+    })
   }
 }
 
 /** The observer sees only values, so it takes a read to tell the winner from an older entry with the same value. */
-function* findOutdatedTimestamps(run: Run, winner: Update, updates: Update[], deadline: number) {
-  for (const { operation, node, request, reply, arrival } of run.exchanges('kv_read')) {
-    if (request.key !== winner.key || arrival.at <= deadline || reply.ts === winner.entry.ts) continue
-    const older = updates.find(({ entryId, entry }) => entryId === winner.entryId && entry.ts === reply.ts)
-    if (older === undefined) continue
+function* findOutdatedTimestamps({ key, writes, reads, deadline }: SettledKey<Update>, winner: Update) {
+  for (const operation of reads) {
+    const ts = operation.reply?.body.ts
+    const older = writes.find(({ entryId, entry }) => entryId === winner.entryId && entry.ts === ts)
+    if (older === undefined || ts === winner.entry.ts) continue
     yield fail({
       reason: 'outdated-timestamp',
-      message: `By ${format.time(deadline)}, every node should have the winning entry for ${format.value(winner.key)}, ${formatEntry(winner.entry)}. ${node} had the same value, but with the older ts ${older.entry.ts}.`,
+      message: `By ${format.time(deadline)}, every node should have the winning entry for ${format.value(key)}, ${formatEntry(winner.entry)}. ${operation.node} had the same value, but with the older ts ${older.entry.ts}.`,
+      key,
       value: winner.entryId,
       expected: winner.entry,
       actual: older.entry,
@@ -367,7 +371,7 @@ function explainMissingWinner(run: Run, winner: Update, node: string, deadline: 
   // A message that carries a repeated value may be about another update.
   if (findUpdate(run, winner.entryId) === undefined) return []
   const steps = explainMissingWrite(run, winner, node, deadline)
-  const token = findSearchToken(winner.value)
+  const token = findEntryToken(run, winner)
   if (token === undefined) return steps
   const messages = run.messages({ to: node, carrying: token })
   const first = messages.find(({ deliveries }) => deliveries.length > 0)
@@ -378,7 +382,9 @@ function explainMissingWinner(run: Run, winner: Update, node: string, deadline: 
 }
 
 function findWinner(updates: Update[]): Update | undefined {
-  return updates.toSorted((a, b) => compareEntries(b.entry, a.entry))[0]
+  let [winner] = updates
+  for (const update of updates) if (winner && compareEntries(update.entry, winner.entry) > 0) winner = update
+  return winner
 }
 
 /** A clause that names the field that decides between two entries. */

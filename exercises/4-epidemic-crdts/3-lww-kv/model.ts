@@ -46,15 +46,17 @@ export function findRestampedUpdate(run: Run, { request, reply }: Operation): Up
   return update?.entry.ts === reply.body.ts ? undefined : update
 }
 
+const getStoredUpdates = memoizePerRun((run) => {
+  const stored = getStoreHistory(run).allSpans.flatMap(({ entryId, startEvent: event }) => {
+    const update = findUpdate(run, entryId)
+    return update ? { update, event } : []
+  })
+  return groupBy(stored, ({ update, event }) => `${event.node} ${update.key}`)
+})
+
 /** The updates that a node stored for a key, in order. */
-export function findStoredUpdates(run: Run, node: string, key: string) {
-  return getStoreHistory(run)
-    .spans(node, key)
-    .flatMap(({ entryId, startEvent: event }) => {
-      const update = findUpdate(run, entryId)
-      return update ? { update, event } : []
-    })
-}
+export const findStoredUpdates = (run: Run, node: string, key: string) =>
+  getStoredUpdates(run).get(`${node} ${key}`) ?? []
 
 /** The update that a node had stored just before an event, or by default at the end of the run. */
 export function storedUpdateAt(run: Run, node: string, key: string, eventId?: number): Update | undefined {

@@ -19,11 +19,13 @@ import {
   type Rng,
   randInt,
   randomDistinctValues,
+  readEveryKey,
   replicaDefaults,
   replicaFaultModel,
   type Scenario,
   type Swarm,
   sampleKeys,
+  stepHotClock,
   times,
   toShuffled,
   twoReplicaScenarios,
@@ -50,6 +52,8 @@ export function observeKeys(keys: string[]): ObserverConfig {
 /** The largest clock offset, not counting clock jumps. */
 const maxSkewMs = 2000
 
+const clockStepMs = { min: -5000, max: -1000 }
+
 /** Two ordinary keys, a falsy one, and one that breaks plain objects. */
 const keys = ['x', 'y', '', '__proto__']
 
@@ -67,18 +71,19 @@ const entry = (value: Json, at: number, node: string): Json => ({ value, ts: epo
 /** Sends the request as soon as the previous one completes, within the same millisecond. */
 const immediately = (request: HistoryRequest) => ({ ...request, at: 0 })
 
-const plan = definePlans({ contract, lingerMs: 400 })
+const lingerMs = 400
+
+const plan = definePlans({ contract, lingerMs })
 
 const planIsolated = (histories: HistoryRequest[][], observedKeys: string[], until: number) =>
   plan({ ...isolatedSetup(histories, until), observe: observeKeys(observedKeys) })
 
 /** Sends the requests, then reads every key on every node after the convergence deadline. */
 export function planCluster(setup: PlanSetup, observedKeys = keys) {
-  const { nodes = [], requests = [], faults = [], faultFreeAt = 0 } = setup
+  const { requests = [], faults = [], faultFreeAt = 0 } = setup
   const healTimes = faults.flatMap((fault) => (fault.kind === 'partition' ? fault.to : []))
   const at = Math.max(...requests.map(({ at }) => at), ...healTimes, faultFreeAt) + replicaDefaults.settleMs
-  const reads = nodes.flatMap((node) => observedKeys.map((key) => ({ at, node, ...read(key) })))
-  return plan({ ...setup, requests: [...requests, ...reads], observe: observeKeys(observedKeys) })
+  return readEveryKey(plan({ ...setup, observe: observeKeys(observedKeys), until: at + lingerMs }), at)
 }
 
 /** Keys that are falsy, inherited by plain objects, or otherwise unusual. */
@@ -184,32 +189,22 @@ function addMerge(requests: ClientRequest[], at: number, node: string, key: stri
   requests.push({ at, node, ...merge(...(joinsBatch ? batch : []), [key, merged]) })
 }
 
-/** Returns a sampler of values. In some runs they repeat, and in others a few are falsy. */
-function drawValueStyle(rng: Rng): (number: number) => Json {
-  const style = pickRandom(rng, ['distinct', 'distinct', 'falsy', 'repeated'])
-  const repeated = randomDistinctValues(rng, 2)
-  if (style === 'repeated') return () => pickRandom(rng, repeated)
-  const falsy = style === 'falsy' ? toShuffled(rng, falsyValues) : []
-  return (number) => (falsy.length > 0 && rng() < 0.5 ? (falsy.pop() as Json) : wrapNumber(number, number))
-}
-
 /** Merged entries are old, current or far ahead. After a "tie", another entry with the same ts arrives a little later. */
 function planGenerated(rng: Rng, swarm: Swarm) {
   const { nodes, endsAt } = swarm
-  const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys })
+  const { slots, observedKeys, isScripted } = drawKeySlots(rng, swarm, { keys: ['x', 'y', 'z', 'w'] })
   const drawType = drawOperationMix(rng, ['write', 'write', 'write and read', 'merge', 'tie', 'tie'] as const)
-  const drawValue = drawValueStyle(rng)
   const fixedTs = rng() < 0.5 ? randInt(rng, past, future) : undefined
   // Each merged entry has its own writer outside the cluster, because two entries must not share both a ts and a node.
   const outsiders = times(2 * slots.length + 10, (index) => `n${nodes.length + 1 + index}`)
   const writers = pickRandom(rng, [toShuffled(rng, outsiders), outsiders.toSorted()])
   const requests: ClientRequest[] = []
   for (const { at, node, key, value } of slots) {
-    const type = drawType()
+    const type = isScripted ? 'write' : drawType()
     const ts = fixedTs ?? at / 1000 + pickRandom(rng, [-60, 0, 60])
-    const drawEntry = (number: number) => entry(drawValue(number), ts, writers.shift() as string)
+    const drawEntry = (value: Json) => entry(value, ts, writers.shift() as string)
     if (type === 'merge' || type === 'tie') addMerge(requests, at, node, key, drawEntry(value))
-    else requests.push({ at, node, ...write(key, drawValue(value)) })
+    else requests.push({ at, node, ...write(key, value) })
     if (type === 'write and read') requests.push({ at, node, ...read(key) })
     if (type === 'tie')
       addMerge(
@@ -221,7 +216,7 @@ function planGenerated(rng: Rng, swarm: Swarm) {
       )
   }
   requests.sort((a, b) => a.at - b.at)
-  return planCluster({ nodes, requests, faultFreeAt: endsAt }, observedKeys)
+  return planCluster({ nodes, requests, faults: swarm.network.faults, faultFreeAt: endsAt }, observedKeys)
 }
 
 export const scenarios: Scenario[] = [
@@ -306,11 +301,14 @@ export const scenarios: Scenario[] = [
       reachesMaxNodes: true,
       ...replicaFaultModel,
       maxRequests: 300,
+      hasHotKeys: true,
+      valueDeadlineMs: convergeWithinMs,
       reorder: { probability: 0.2, maxDelayMs: 300 },
       clockSkewMs: { min: -maxSkewMs, max: maxSkewMs },
-      clockStepMs: { min: -5000, max: -1000 },
+      clockStepMs,
     },
     workload: planGenerated,
+    extraFaults: (_, swarm) => stepHotClock(swarm, clockStepMs.min),
   }),
 ]
 
@@ -334,7 +332,7 @@ export const limitRuns: LimitRuns = {
           faults: script.faults,
           requests: script.writes.map(({ at, node, key, value }) => ({ at, node, ...write(key, value) })),
         },
-        sampleKeys(script),
+        sampleKeys(script.writes),
       ),
   }),
   'timestamp-range': {

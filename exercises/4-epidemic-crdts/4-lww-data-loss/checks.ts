@@ -1,4 +1,4 @@
-import { fail, format, formatExcerpt, type Run, type Step, skip, step } from '#checks'
+import { fail, format, formatExcerpt, groupBy, memoizePerRun, type Run, type Step, skip, step } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import {
   areVectorsEqual,
@@ -16,6 +16,7 @@ import {
   isKeyNotFound,
   isLwwMode,
   isVersionVector,
+  listSettledKeys,
   mergeVectors,
   type VersionedValue,
 } from '#stores'
@@ -51,6 +52,7 @@ export function* assignsVectors(run: Run) {
       reason: reportedVc ? 'wrong-vector' : 'malformed-vector',
       message: `The vector for ${formatKeyValue(write)} should be ${formatVector(vc)}, but was ${formatVectorField(actual)}. Copy the context and set ${operation.client}'s entry to its number of writes to this key, including this one.`,
       at: received.at,
+      key,
       value: write.entryId,
       expected: vc,
       actual,
@@ -268,12 +270,8 @@ function explainOverwrite(write: Write, old: Write): string {
 export function* converges(run: Run) {
   const finalReads = findFinalReads(run)
   if (finalReads.length === 0) yield skip('no client read a key after the convergence deadline')
-  for (const { read, quietMs } of finalReads) {
+  for (const { read, quietMs, expected } of finalReads) {
     const { versions = [], earlierWrites, node, key, received } = read
-    const chosen = finalReads
-      .filter(({ read: other }) => other.key === key && other.earlierWrites.length === earlierWrites.length)
-      .flatMap(({ read: other }) => earlierWrites.filter((write) => returnsWrite(other, write)))
-    const expected = findSurvivors(run, earlierWrites, chosen)
     const missing = expected.find((write) => !returnsWrite(read, write))
     const hasExtra = versions.some((version) => !expected.some((write) => isSameVersion(write, version)))
     if (!missing && !hasExtra) continue
@@ -290,6 +288,7 @@ export function* converges(run: Run) {
       reason: missing ? 'missing-version' : 'extra-version',
       message: `After ${format.time(quietMs)} without writes to ${format.value(key)} or faults, ${detail}`,
       at: received.at,
+      key,
       value: missing?.entryId,
       winners: rival && winners.map(({ entryId }) => entryId),
       expected: expected.map(({ value, vc }) => ({ value, vc })),
@@ -299,15 +298,24 @@ export function* converges(run: Run) {
   }
 }
 
-/** The reads of written keys after the convergence deadline. `quietMs` is the time since the last write or fault. */
+/** The reads after a key's deadline, with the versions that they should return. The key had `quietMs` to converge. */
 export function findFinalReads(run: Run) {
-  const faults = [...run.partitions, ...run.plan.faults.filter((fault) => fault.kind === 'loss')]
-  return getReads(run).flatMap((read) => {
-    const { received, earlierWrites } = read
-    const healTimes = faults.filter(({ from }) => from <= received.at).map(({ to }) => to)
-    const quietSince = Math.max(earlierWrites.at(-1)?.received.at ?? Infinity, ...healTimes)
-    return received.at >= quietSince + convergeWithinMs ? { read, quietMs: received.at - quietSince } : []
-  })
+  const readsByOperation = new Map(getReads(run).map((read) => [read.operation, read]))
+  return listSettledKeys(run, getWrites(run), { withinMs: convergeWithinMs, lossyMs: 0 }).flatMap(
+    (settled) => {
+      const { writes, deadline } = settled
+      const reads = settled.reads.flatMap((operation) => readsByOperation.get(operation) ?? [])
+      const chosen = reads.flatMap((read) => writes.filter((write) => returnsWrite(read, write)))
+      const expected = findSurvivors(run, writes, chosen)
+      const nextFaultAt = run.partitions.find(({ from }) => from > deadline)?.from ?? Infinity
+      const quietSince = deadline - convergeWithinMs
+      return reads.map((read) => ({
+        read,
+        expected,
+        quietMs: Math.min(read.received.at, nextFaultAt) - quietSince,
+      }))
+    },
+  )
 }
 
 function explainSurvivors(run: Run, [winner, ...siblings]: Write[], read: Read): string {
@@ -344,11 +352,16 @@ const getLocalWrites = ({ earlierWrites, node }: Read) => earlierWrites.filter((
 const getAckedWrites = (read: Read) =>
   getLocalWrites(read).filter(({ operation: { reply } }) => reply && reply.at <= read.received.at)
 
+const getPeerDeliveries = memoizePerRun((run) =>
+  groupBy(
+    run.messages().flatMap(({ deliveries }) => deliveries),
+    ({ dest }) => dest,
+  ),
+)
+
 /** Whether the node received a message from a peer between event `sinceId` and the read. */
 const hasHeardFromPeer = (run: Run, { node, received }: Read, sinceId = -1) =>
-  run
-    .messages({ to: node })
-    .some(({ deliveries }) => deliveries.some(({ id }) => sinceId < id && id < received.id))
+  (getPeerDeliveries(run).get(node) ?? []).some(({ id }) => sinceId < id && id < received.id)
 
 /** The first candidate that strictly dominates the version. */
 const findNewerVersion = ({ vc }: VersionedValue, candidates: VersionedValue[]) =>
@@ -362,7 +375,7 @@ function failRead(run: Run, read: Read, reason: string, message: string, write?:
     ...(deviation ?? []),
     describeRead(read),
   ]
-  return fail({ reason, message, at: read.received.at, value: write?.entryId, steps })
+  return fail({ reason, message, at: read.received.at, key: read.key, value: write?.entryId, steps })
 }
 
 /** The last four writes to a key, up to and including `until`. Always includes `failing`, however old it is. */

@@ -26,6 +26,7 @@ const getMaxTimestamps = memoizePerRun((run) => {
   const readMaxClock = (node: string, point: TracePoint) =>
     Math.floor(readClock(node, point)) - getEpochMs(run.plan) + logicalStepMs
   const maxTimestamps = new Map<Write, number>()
+  const jumps = run.events('clock')
   for (const write of getWrites(run)) {
     const { node, key, received, clock } = write
     const delivered = run
@@ -39,8 +40,7 @@ const getMaxTimestamps = memoizePerRun((run) => {
         earlier.key === key && timestamp + maxStepMs > clock ? Infinity : timestamp + maxStepMs,
       )
     const peerClocks = lastSend ? run.nodes.map((peer) => readMaxClock(peer, lastSend)) : []
-    const clocksBeforeJumps = run
-      .events('clock')
+    const clocksBeforeJumps = jumps
       .filter(({ id }) => id < received.id)
       .map((jump) => readMaxClock(jump.node, { at: jump.at, id: jump.id - 1 }))
     maxTimestamps.set(write, Math.max(clock, ...raised, ...peerClocks, ...clocksBeforeJumps))
@@ -56,7 +56,7 @@ export function winsByClock(run: Run, a: Write, b: Write): boolean {
 
 /** The writes to one key that could win in a correct program. */
 export function findPossibleWinners(run: Run, writes: Write[]): Write[] {
-  return writes.filter(
-    (write) => !writes.some((other) => overwrites(run, other, write) || winsByClock(run, other, write)),
-  )
+  const beats = (a: Write, b: Write) => a !== b && (overwrites(run, a, b) || winsByClock(run, a, b))
+  // The newest write usually beats the others, so the search starts there.
+  return writes.filter((write) => !writes.findLast((other) => beats(other, write)))
 }

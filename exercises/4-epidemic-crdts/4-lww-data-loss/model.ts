@@ -5,8 +5,8 @@ import {
   areVectorsEqual,
   describeDeviation,
   describeWrite,
+  findEntryToken,
   findMaximalVersions,
-  findSearchToken,
   formatVector,
   getStoreHistory,
   isKeyNotFound,
@@ -16,13 +16,13 @@ import {
 } from '#stores'
 import { canonicalJson, isClient, type TracePoint } from '#trace'
 import { findPossibleWinners, winsByClock } from './lww-order.ts'
-import { getWrites, type Write } from './writes.ts'
+import { getKeyWrites, type Write } from './writes.ts'
 
 export type Read = ReturnType<typeof getReads>[number]
 
 /** The writes to a key on any node, up to and including an event. */
 export const getWritesUntil = (run: Run, key: string, { id }: TracePoint) =>
-  getWrites(run).filter((write) => write.key === key && write.received.id <= id)
+  getKeyWrites(run, key).filter((write) => write.received.id <= id)
 
 /** The reads that got a reply, in order of arrival. `versions` is empty for error 20, and undefined if malformed. */
 export const getReads = memoizePerRun((run) => {
@@ -46,7 +46,7 @@ export const returnsWrite = ({ versions = [] }: Read, write: Write) =>
 /** The writes whose values a node had stored for a key just after an event. */
 export function findStoredWrites(run: Run, node: string, key: string, event: TracePoint): Write[] {
   const entries = getStoreHistory(run).entriesAt(node, key, event.id + 1)
-  return getWrites(run).filter((write) => entries.some(({ entryId }) => entryId === write.entryId))
+  return getKeyWrites(run, key).filter((write) => entries.some(({ entryId }) => entryId === write.entryId))
 }
 
 /**
@@ -54,6 +54,7 @@ export function findStoredWrites(run: Run, node: string, key: string, event: Tra
  * the first of them in `chosen`, the writes that the program kept, is correct.
  */
 export function findSurvivors(run: Run, writes: Write[], chosen: Write[]): Write[] {
+  if (writes.length === 1) return writes
   if (!isLwwMode(run)) return findMaximalVersions(writes)
   const winners = findPossibleWinners(run, writes)
   const winner = chosen.find((write) => winners.includes(write)) ?? winners.at(-1)
@@ -67,7 +68,7 @@ export function findSurvivors(run: Run, writes: Write[], chosen: Write[]): Write
  */
 export function findTransitions(run: Run, key: string, node: string) {
   const history = getStoreHistory(run)
-  const writes = getWrites(run).filter((write) => write.key === key)
+  const writes = getKeyWrites(run, key)
   const byEntry = new Map(writes.map((write) => [write.entryId, write]))
   const spans = history.spans(node, key)
   // The model needs to match each stored value with exactly one write.
@@ -101,7 +102,7 @@ export function findTransitions(run: Run, key: string, node: string) {
 /** Infinite if the write never reached the node. */
 function findFirstArrivalId(run: Run, write: Write, node: string): number {
   if (write.node === node) return write.received.id
-  const token = findSearchToken(write.value)
+  const token = findEntryToken(run, write)
   const messages = token === undefined ? [] : run.messages({ to: node, carrying: token })
   const deliveries = messages.flatMap(({ deliveries, drops }) => (drops.length > 0 ? [] : deliveries))
   return Math.min(...deliveries.map(({ id }) => id))

@@ -18,11 +18,13 @@ import {
   type Rng,
   randInt,
   randomDistinctValues,
+  readEveryKey,
   replicaFaultModel,
   type Scenario,
   type ScheduleSpace,
   type Swarm,
   sampleKeys,
+  stepHotClock,
   toShuffled,
   twoReplicaScenarios,
   VersionedWorkload,
@@ -40,7 +42,9 @@ import type { Fault } from '#trace'
 import { findStoreWrites, type Json } from '#trace'
 import { faultyNetwork, searchScenario, searchScenarioName } from '../../shared/schedules.ts'
 
-const plan = definePlans({ contract: versionsContract, lingerMs: 100 })
+const lingerMs = 100
+
+const plan = definePlans({ contract: versionsContract, lingerMs })
 
 /** Just past the convergence deadline. */
 const readDelayMs = convergeWithinMs + 100
@@ -178,12 +182,16 @@ function planOverwrites(rng: Rng) {
   return plan({ ...workload.setup, latency, skew: { [fast]: 2 * convergeWithinMs } })
 }
 
+const clockStepMs = { min: -5000, max: -1000 }
+
 const faultModel: FaultModel = {
   ...replicaFaultModel,
   maxRequests: 300,
+  hasHotKeys: true,
+  valueDeadlineMs: convergeWithinMs,
   partitions: { durationMs: { min: 300, max: 30_000 }, oneWay: true },
   clockSkewMs: { min: -2 * maxSkewMs, max: 2 * maxSkewMs },
-  clockStepMs: { min: -5000, max: -1000 },
+  clockStepMs,
 }
 
 const generatedKeys = ['cart', 'name', 'city', 'note', 'list']
@@ -206,27 +214,30 @@ const planGenerated = (mode: ConflictMode) => (rng: Rng, swarm: Swarm) => {
   const { nodes, endsAt } = swarm
   // A merge may compare every pair of a key's versions, and a larger cluster merges more often.
   const maxPerKey = Math.ceil((mode === 'vv' ? 150 : 300) / Math.max(4, nodes.length))
-  const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys: generatedKeys, maxPerKey })
-  const drawReadStyle = drawOperationMix(rng, readStyles)
-  const clientsPerNode = randInt(rng, 1, 3)
+  const { slots, observedKeys, isScripted } = drawKeySlots(rng, swarm, { keys: generatedKeys, maxPerKey })
+  // A single client's blind writes replace each other.
+  const drawReadStyle = drawOperationMix(rng, isScripted ? readStyles.slice(0, 1) : readStyles)
+  const clientsPerNode = isScripted ? 1 : randInt(rng, 1, 3)
   const readProbability = pickRandom(rng, [0, 0.3])
-  // Equal values would hide which of many nodes' writes won.
-  const repeatsValues = swarm.size.kind !== 'wide' && rng() < 0.2
   const workload = new VersionedWorkload(nodes)
   workload.setMode(mode)
   const writes: PlannedWrite[] = []
-  for (const { at, node, key, value: distinct } of slots) {
+  for (const { at, node, key, value } of slots) {
     const client = `c${nodes.indexOf(node) + 1 + nodes.length * randInt(rng, 0, clientsPerNode - 1)}`
     const earlier = writes.filter((write) => write.key === key && write.arrivesBy < at)
     const context = mergeVectors(drawReadStyle()(rng, earlier, client).map(({ vc }) => vc))
-    const value = repeatsValues ? pickRandom(rng, ['milk', 'bread']) : distinct
     const vc = workload.write({ at, node, client, key, value, context })
     const previousBy = writes.findLast((write) => write.client === client)?.arrivesBy ?? -Infinity
     writes.push({ key, client, vc, arrivesBy: Math.max(at, previousBy + turnaroundMs) })
     if (rng() < readProbability) workload.read(at, pickRandom(rng, [node, pickRandom(rng, nodes)]), key)
   }
-  for (const key of observedKeys) for (const node of nodes) workload.read(endsAt + readDelayMs, node, key)
-  return plan({ ...workload.setup, observe: observeVersions(observedKeys), lingerMs: replyWithinMs })
+  return planReadsAfter(
+    workload,
+    Math.max(endsAt, slots.at(-1)?.at ?? 0),
+    observedKeys,
+    swarm.network.faults,
+    replyWithinMs,
+  )
 }
 
 /** In vv mode: two blind writes, one that dominates the first, and one that dominates all three. */
@@ -286,8 +297,7 @@ export const scenarios: Scenario[] = [
     workload.setMode('vv')
     for (const { at, node, key, value } of writes)
       workload.write({ at, ...via(node), key, value, context: workload.contextAt(node, key) })
-    for (const key of keys) for (const node of nodes) workload.read(lastAt + readDelayMs, node, key)
-    return plan({ ...workload.setup, observe: observeVersions(keys) })
+    return planReadsAfter(workload, lastAt, keys)
   }),
   {
     name: 'ambiguous-names-vv',
@@ -300,7 +310,13 @@ export const scenarios: Scenario[] = [
     faultModel: { ...faultModel, reachesMaxNodes: true },
     workload: planGenerated('vv'),
   }),
-  generatedScenario({ name: 'generated-lww', seeds: 20, faultModel, workload: planGenerated('lww') }),
+  generatedScenario({
+    name: 'generated-lww',
+    seeds: 20,
+    faultModel,
+    workload: planGenerated('lww'),
+    extraFaults: (_, swarm) => stepHotClock(swarm, clockStepMs.min),
+  }),
   searchScenario(schedules),
 ]
 
@@ -316,9 +332,15 @@ export function planCartRace(mode: ConflictMode) {
   return plan({ ...workload.setup, faults })
 }
 
-function planReadsAfter(workload: VersionedWorkload, lastAt: number, keys: string[], faults: Fault[] = []) {
-  for (const key of keys) for (const node of workload.nodes) workload.read(lastAt + readDelayMs, node, key)
-  return plan({ ...workload.setup, faults, observe: observeVersions(keys) })
+function planReadsAfter(
+  workload: VersionedWorkload,
+  lastAt: number,
+  observedKeys: string[],
+  faults: Fault[] = [],
+  waitMs = lingerMs,
+) {
+  const [readAt, observe] = [lastAt + readDelayMs, observeVersions(observedKeys)]
+  return readEveryKey(plan({ ...workload.setup, faults, observe, until: readAt + waitMs }), readAt)
 }
 
 export const limitRuns: LimitRuns = {
@@ -330,7 +352,7 @@ export const limitRuns: LimitRuns = {
       const workload = new VersionedWorkload(script.nodes)
       for (const { at, node, key, value } of script.writes)
         workload.write({ at, ...via(node), key, value, context: workload.contextAt(node, key) })
-      return planReadsAfter(workload, script.quietAt, sampleKeys(script), script.faults)
+      return planReadsAfter(workload, script.quietAt, sampleKeys(script.writes), script.faults)
     },
   }),
   // Each client writes once without a context. Then one resolves all of those siblings, and overwrites the result.

@@ -16,6 +16,10 @@ export const getWrites = memoizePerRun((run) => {
   )
 })
 
+const getWritesByKey = memoizePerRun((run) => groupBy(getWrites(run), ({ key }) => key))
+
+export const getKeyWrites = (run: Run, key: string): Write[] => getWritesByKey(run).get(key) ?? []
+
 const getWritesById = memoizePerRun((run) =>
   groupBy(getWrites(run), ({ entryId }): Value | undefined => entryId),
 )

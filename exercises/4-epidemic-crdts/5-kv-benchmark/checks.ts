@@ -2,6 +2,7 @@ import { fail, failRequest, format, groupBy, memoizePerRun, type Run, type Step,
 import { convergeWithinMs } from '#scenarios'
 import {
   checkCausalPaths,
+  checkSettledReads,
   describeDeviation,
   describeStoreChange,
   describeWrite,
@@ -11,7 +12,10 @@ import {
   formatKeyValue,
   getStoreHistory,
   getWritesByEntry,
+  hasSeenWrite,
   isKeyNotFound,
+  listSettledKeys,
+  type SettledKey,
   type StoreEntry,
 } from '#stores'
 import {
@@ -38,7 +42,12 @@ export const getWrites = memoizePerRun((run) =>
 
 const groupWritesByEntry = memoizePerRun((run) => groupBy(getWrites(run), ({ entryId }) => entryId))
 
-const findWrite = (run: Run, entry?: StoreEntry) => entry && groupWritesByEntry(run).get(entry.entryId)?.[0]
+/** The writes of an entry before an event. There are several if clients repeated a value. */
+const listEntryWrites = (run: Run, { entryId }: StoreEntry, eventId: number) =>
+  (groupWritesByEntry(run).get(entryId) ?? []).filter(({ received }) => received.id < eventId)
+
+const findLastWrite = (run: Run, entry: StoreEntry | undefined, eventId: number) =>
+  entry && listEntryWrites(run, entry, eventId).at(-1)
 
 /** Reads must have no side effects, and must return the value that the observer saw. */
 export function* readsMatchStore(run: Run) {
@@ -90,8 +99,7 @@ export function* writesAreVisible(run: Run) {
 
 export function* storesOnlyWrittenValues(run: Run) {
   for (const span of getStoreHistory(run).allSpans) {
-    const write = findWrite(run, span)
-    if (write && write.received.id < span.startEvent.id) continue
+    if (findLastWrite(run, span, span.startEvent.id)) continue
     yield fail({
       reason: 'phantom-value',
       message: `${span.startEvent.node} had ${formatKeyValue(span)}, which no client had written.`,
@@ -102,57 +110,76 @@ export function* storesOnlyWrittenValues(run: Run) {
   }
 }
 
-/** Undefined if there were no writes, or if the run ended before the deadline. */
-function findDeadline(run: Run): number | undefined {
-  const lastWrite = getWrites(run).at(-1)
-  const deadline = lastWrite && Math.max(lastWrite.received.at, run.healedAt ?? 0) + convergeWithinMs
-  return deadline && deadline <= run.endsAt ? deadline : undefined
+/** Message loss never ends in a benchmark, so it doesn't extend a deadline. */
+const getSettledKeys = memoizePerRun((run) =>
+  listSettledKeys(run, getWrites(run), { withinMs: convergeWithinMs, lossyMs: Infinity }),
+)
+
+const convergenceRule = `Replicas should converge within ${format.time(convergeWithinMs)} of a key's last write or a heal`
+
+/** By each of a key's deadlines, all replicas must agree on it, and not change it until its next write. */
+export function* converges(run: Run) {
+  const settledKeys = getSettledKeys(run)
+  if (settledKeys.length === 0)
+    yield skip('there were no writes, or the run ended before the convergence deadline')
+  const observed = settledKeys.filter(({ isObserved }) => isObserved)
+  for (const settled of observed) yield checkAgreement(run, settled)
+  for (const settled of observed) yield checkUnchanged(run, settled)
+  for (const settled of settledKeys)
+    if (!settled.isObserved) yield checkSettledReads(settled, listPossibleWinners(settled))
 }
 
-/** By the deadline, all replicas must be equal and stop changing. */
-export function* converges(run: Run) {
-  const deadline = findDeadline(run)
-  if (!deadline) {
-    yield skip('there were no writes, or the run ended before the convergence deadline')
-    return
-  }
-  const rule = `Replicas should converge within ${format.time(convergeWithinMs)} of the last write or heal`
-  const deadlineId = run.trace.events.find(({ at }) => at > deadline)?.id
-  for (const key of getStoreHistory(run).observedKeys) {
-    const divergence = findDivergence(run, key, deadlineId)
-    if (divergence === undefined) continue
-    const { newest, holders, node, stale } = divergence
-    const [write, staleWrite] = [findWrite(run, newest), findWrite(run, stale)]
-    const steps = write
-      ? [describeWrite(write), ...explainMissingWrite(run, write, node, deadline)]
-      : [describeStoreChange(run, newest.startEvent)]
-    yield fail({
-      reason: 'not-converged',
-      message: `${rule}. ${format.list(holders)} had ${formatKeyValue(newest)}, but ${node} had ${formatKeyValue(stale)}.`,
-      at: deadline,
-      value: newest.entryId,
-      expected: newest.value,
-      actual: stale?.value,
-      steps: [staleWrite && describeWrite(staleWrite), ...steps],
-    })
-  }
-  for (const event of run.events('learn', 'forget').filter(({ at }) => at > deadline))
-    yield fail({
-      reason: 'changed-after-deadline',
-      message: `${rule}, but ${event.node}'s store changed after the deadline at ${format.time(deadline)}.`,
-      value: event.value,
-      steps: [describeStoreChange(run, event)],
-    })
+/** Without a key's history, a write is known to replace only a settled value, and its own node's earlier writes. */
+const listPossibleWinners = ({ recentWrites }: SettledKey) =>
+  recentWrites.filter((write) => !recentWrites.some((later) => hasSeenWrite(later, write)))
+
+function checkAgreement(run: Run, { key, deadline, fromId }: SettledKey) {
+  const divergence = findDivergence(run, key, fromId)
+  if (divergence === undefined) return undefined
+  const { newest, holders, node, stale } = divergence
+  const [write, staleWrite] = [findLastWrite(run, newest, fromId), findLastWrite(run, stale, fromId)]
+  const steps = write
+    ? explainWrite(run, write, node, deadline)
+    : [describeStoreChange(run, newest.startEvent)]
+  return fail({
+    reason: 'not-converged',
+    message: `${convergenceRule}. ${format.list(holders)} had ${formatKeyValue(newest)}, but ${node} had ${formatKeyValue(stale)}.`,
+    at: deadline,
+    value: newest.entryId,
+    expected: newest.value,
+    actual: stale?.value,
+    steps: [staleWrite && describeWrite(staleWrite), ...steps],
+  })
+}
+
+/** The write, and why the node lacks it. A message or a change with a repeated value may be about an earlier write. */
+function explainWrite(run: Run, write: StoreWrite, node: string, deadline: number): Step[] {
+  const isRepeat = findLastWrite(run, write, write.received.id) !== undefined
+  return [describeWrite(write), ...(isRepeat ? [] : explainMissingWrite(run, write, node, deadline))]
+}
+
+const getChanges = memoizePerRun((run) => run.events('learn', 'forget'))
+
+function checkUnchanged(run: Run, { key, deadline, fromId, toId }: SettledKey) {
+  const event = getChanges(run).find(({ id, record }) => fromId <= id && id < toId && record?.key === key)
+  if (event === undefined) return undefined
+  return fail({
+    reason: 'changed-after-deadline',
+    message: `${convergenceRule}, but ${event.node} changed ${format.value(key)} after the deadline at ${format.time(deadline)}.`,
+    value: event.value,
+    steps: [describeStoreChange(run, event)],
+  })
 }
 
 /**
  * The newest entry for the key that some node lacks, if there is one. A write that never reached the node comes first,
  * because one that did may have rightly lost a conflict.
  */
-function findDivergence(run: Run, key: string, eventId: number | undefined) {
+function findDivergence(run: Run, key: string, eventId: number) {
   const history = getStoreHistory(run)
   const getEntry = (node: string) => history.entryAt(node, key, eventId)
-  const getWriteOrder = (span: EntrySpan) => findWrite(run, span)?.received.id ?? span.startEvent.id
+  const getWriteOrder = (span: EntrySpan) =>
+    findLastWrite(run, span, eventId)?.received.id ?? span.startEvent.id
   const entries = run.nodes
     .flatMap((node) => getEntry(node) ?? [])
     .sort((a, b) => getWriteOrder(b) - getWriteOrder(a))
@@ -162,15 +189,21 @@ function findDivergence(run: Run, key: string, eventId: number | undefined) {
     return others.map((node) => ({ newest, holders, node, stale: getEntry(node) }))
   })
   const undelivered = gaps.find(({ newest, node }) => {
-    const write = findWrite(run, newest)
+    const write = findLastWrite(run, newest, eventId)
     return write && !history.everStored(node, newest) && findFirstDeliveryId(run, write, node) === undefined
   })
   return undelivered ?? gaps[0]
 }
 
-/** The first delivery to the node of a message that contains the write's value, even as part of a longer string. */
+/** The text that every message with this value contains. Escapes and the order of fields vary, so many values have none. */
+function toSearchText(value: Json): string {
+  const text = typeof value === 'object' ? '' : String(value)
+  return /^[\w ]*$/.test(text) ? text : ''
+}
+
+/** The first delivery to the node of a message that may contain the write's value, even as part of a longer string. */
 function findFirstDeliveryId(run: Run, { value, received }: StoreWrite, node: string): number | undefined {
-  const text = typeof value === 'string' ? value : JSON.stringify(value)
+  const text = toSearchText(value)
   let first: number | undefined
   for (const { event, deliveries } of run.messages({ to: node })) {
     const id = deliveries[0]?.id
@@ -185,8 +218,10 @@ export function* neverReverts(run: Run) {
   const history = getStoreHistory(run)
   for (const span of history.allSpans) {
     const { node, id, cause = -1 } = span.startEvent
-    const [original] = history.spansOfEntry(node, span)
-    if (!original || original === span) continue
+    const earlier = history.spansOfEntry(node, span).filter(({ startEvent }) => startEvent.id < id)
+    const original = earlier.at(-1)
+    // A value may appear once for each time that a client wrote it.
+    if (!original || earlier.length < listEntryWrites(run, span, id).length) continue
     const replacement = history.entryAt(node, span.key, id)
     const [before, after] = [formatKeyValue(replacement), formatKeyValue(span)]
     const had = replacement && [{ value: replacement.value }]
@@ -204,24 +239,21 @@ export function* neverReverts(run: Run) {
       ],
     })
   }
-  const deadline = findDeadline(run)
-  if (deadline) yield* findLostWrites(run, deadline)
+  for (const settled of getSettledKeys(run)) if (settled.isObserved) yield* findLostWrites(run, settled)
 }
 
-function* findLostWrites(run: Run, deadline: number) {
+function* findLostWrites(run: Run, { key, writes, deadline, toId }: SettledKey) {
   const history = getStoreHistory(run)
-  for (const write of getWrites(run).filter(({ acknowledged }) => acknowledged)) {
-    if (!history.observedKeys.includes(write.key)) continue
-    const explain = (node: string) => [
-      describeWrite(write),
-      ...explainMissingWrite(run, write, node, deadline),
-    ]
-    const finalEntries = run.nodes.flatMap((node) => history.entryAt(node, write.key) ?? [])
+  const finalEntries = run.nodes.flatMap((node) => history.entryAt(node, key, toId) ?? [])
+  const end = run.trace.events[toId]
+  const when = end ? `at ${format.time(end.at)}` : 'at the end of the run'
+  for (const write of writes.filter(({ acknowledged }) => acknowledged)) {
+    const explain = (node: string) => explainWrite(run, write, node, deadline)
     // A key that is missing on only some nodes is left to the convergence check.
     if (finalEntries.length === 0)
       yield fail({
         reason: 'key-lost',
-        message: `${write.node} acknowledged ${formatKeyValue(write)}, but no node had that key at the end of the run.`,
+        message: `${write.node} acknowledged ${formatKeyValue(write)}, but no node had that key ${when}.`,
         at: deadline,
         value: write.entryId,
         steps: explain(write.node),
@@ -231,9 +263,11 @@ function* findLostWrites(run: Run, deadline: number) {
     if (!previous || !stale || previous.entryId === write.entryId) continue
     // So is an old value on only some nodes. If it had come back on one of them, that would be reported first.
     if (finalEntries.some(({ entryId }) => entryId !== stale.entryId)) continue
+    // Another write of the same value may have rightly won.
+    if (listEntryWrites(run, stale, toId).length > 1) continue
     yield fail({
       reason: 'overwritten-value-kept',
-      message: `${stale.startEvent.node} ended the run with ${formatKeyValue(stale)}, although a client had overwritten that value with ${format.value(write.value)} on ${write.node}.`,
+      message: `${stale.startEvent.node} had ${formatKeyValue(stale)} ${when}, although a client had overwritten that value with ${format.value(write.value)} on ${write.node}.`,
       at: deadline,
       value: write.entryId,
       expected: write.value,
@@ -343,6 +377,10 @@ export function* reportsLagSummary(run: Run) {
 
 /** `convergence_ms` must summarize the node's replication lag, as of either the request or the reply. */
 export function* reportsLag(run: Run) {
+  if (groupWritesByEntry(run).size < getWrites(run).length) {
+    yield skip("a key got the same value twice, so reads don't show when a node stored each write")
+    return
+  }
   for (const { operation, node, reply, arrival, replyEvent } of run.exchanges('bench_report')) {
     const summary = reply.convergence_ms
     for (const [field, percent] of Object.entries(percentiles)) {
@@ -398,20 +436,32 @@ function isAccurate(actual: number, percent: number, lags: number[], optional: n
  * are the lags of the writes that the node could have stored in that way before `until`.
  */
 function measureHiddenLags(run: Run, node: string, until: TracePoint): number[] {
-  return getHiddenStores(run).flatMap(({ write, event }) =>
-    event.node === node && event.id < until.id ? event.at - write.received.at : [],
-  )
+  return getHiddenStores(run).flatMap(({ write, changes }) => {
+    const earlier = changes.filter((event) => event.node === node && event.id < until.id)
+    // The first and the last change bound the lag.
+    const bounds = earlier.filter((_, index) => index === 0 || index === earlier.length - 1)
+    return bounds.map(({ at }) => at - write.received.at)
+  })
 }
 
-/** Each write that reached a node but never appeared there, with the next change to its key. */
+/** Whether a message that has the text of this write's value must be about this write. */
+function isTraceable(run: Run, write: StoreWrite): boolean {
+  const text = toSearchText(write.value)
+  const isElsewhere = (other: StoreWrite) => (other === write ? other.key : other.entryId).includes(text)
+  return text.length >= 3 && /\d/.test(text) && !getWrites(run).some(isElsewhere)
+}
+
+/** Each write that reached a node but never appeared there, with the changes to its key that could have hidden it. */
 const getHiddenStores = memoizePerRun((run) => {
   const history = getStoreHistory(run)
   return getWrites(run).flatMap((write) =>
     run.nodes.flatMap((node) => {
       if (write.node === node || history.everStored(node, write)) return []
       const deliveryId = findFirstDeliveryId(run, write, node) ?? Infinity
-      const next = history.spans(node, write.key).find(({ startEvent }) => startEvent.id > deliveryId)
-      return next ? { write, event: next.startEvent } : []
+      const changes = history
+        .spans(node, write.key)
+        .flatMap(({ startEvent }) => (startEvent.id > deliveryId ? startEvent : []))
+      return { write, changes: isTraceable(run, write) ? changes.slice(0, 1) : changes }
     }),
   )
 })

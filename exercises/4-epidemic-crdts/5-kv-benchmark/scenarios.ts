@@ -17,6 +17,7 @@ import {
   type Rng,
   randInt,
   randomDistinctValues,
+  readEveryKey,
   replicaDefaults,
   replicaFaultModel,
   type Scenario,
@@ -28,7 +29,7 @@ import {
   twoReplicaScenarios,
 } from '#scenarios'
 import { describeWrite } from '#stores'
-import { type Contract, findStoreWrites, type Json } from '#trace'
+import { type Contract, type Fault, findStoreWrites, type Json } from '#trace'
 
 export const contract: Contract = {
   bench_write: { key: 'string', value: 'any' },
@@ -201,10 +202,23 @@ export function planFixedLoad(size: number, fault: DebriefFault, seed: number) {
   return { ...planStore(nodes, requests, { ...debriefFaults[fault](rng, nodes), until }), seed }
 }
 
-/** A key never gets the same value twice, because that would look like an overwritten value coming back. */
+/** Ends with reads of every key, once the cluster has had time to converge after `quietAt`. */
+function planReadsAfter(
+  quietAt: number,
+  nodes: string[],
+  requests: ClientRequest[],
+  observedKeys: string[],
+  faults: Fault[] = [],
+) {
+  const finalAt = quietAt + replicaDefaults.settleMs
+  const setup = { faults, observe: observeKeys(observedKeys), until: finalAt + 200 }
+  return readEveryKey(planStore(nodes, requests, setup), finalAt)
+}
+
 function planGenerated(rng: Rng, swarm: Swarm) {
   const { nodes, endsAt } = swarm
-  const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys, maxPerKey: 150 })
+  // With accurate clocks, only a burst can overflow an 8-bit counter of the writes in one millisecond.
+  const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys, maxPerKey: 150, burstSize: 260 })
   // The expected metrics depend on the history of every key.
   const canReport = slots.every(({ key }) => observedKeys.includes(key))
   const drawFollowUp = drawOperationMix(rng, ['none', 'read', 'report'])
@@ -218,10 +232,9 @@ function planGenerated(rng: Rng, swarm: Swarm) {
       ...(followUp === 'report' && canReport ? reports(laterAt, [target]) : []),
     ]
   })
-  const finalAt = endsAt + replicaDefaults.settleMs
-  const finalReports = canReport ? reports(finalAt, nodes) : []
-  const setup = { observe: observeKeys(observedKeys), until: finalAt + 200 }
-  return planStore(nodes, [...requests, ...finalReports], setup)
+  const quietAt = Math.max(endsAt, slots.at(-1)?.at ?? 0)
+  const finalReports = canReport ? reports(quietAt + replicaDefaults.settleMs, nodes) : []
+  return planReadsAfter(quietAt, nodes, [...requests, ...finalReports], observedKeys, swarm.network.faults)
 }
 
 export const scenarios: Scenario[] = [
@@ -230,9 +243,9 @@ export const scenarios: Scenario[] = [
     title: 'Three replicas with several writes in the same millisecond.',
     plan: planTiedWrites,
   },
-  ...twoReplicaScenarios('store', ({ nodes, writes, keys }) => {
+  ...twoReplicaScenarios('store', ({ nodes, writes, keys, lastAt }) => {
     const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
-    return planStore(nodes, requests, { observe: observeKeys(keys), lingerMs: convergeWithinMs + 300 })
+    return planReadsAfter(lastAt, nodes, requests, keys)
   }),
   ...benchmarks,
   generatedScenario({
@@ -242,6 +255,8 @@ export const scenarios: Scenario[] = [
       latency: replicaFaultModel.latency,
       startMs: { min: 300, max: 1000 },
       maxPhases: 3,
+      hasHotKeys: true,
+      valueDeadlineMs: convergeWithinMs,
       partitions: { durationMs: { min: 100, max: 30_000 }, oneWay: true },
       loss: 0.1,
     },
@@ -254,16 +269,12 @@ export const limitRuns = createLimitRuns({
   hasPartitions: true,
   plan: (script) => {
     const { nodes, writes, faults, quietAt } = script
-    const observed = sampleKeys(script)
+    const observed = sampleKeys(writes, 5)
     const finalAt = quietAt + replicaDefaults.settleMs
     // The expected metrics depend on the history of every key.
     const finalReports = writes.every(({ key }) => observed.includes(key)) ? reports(finalAt, nodes) : []
     const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
-    return planStore(nodes, [...requests, ...finalReports], {
-      faults,
-      observe: observeKeys(observed),
-      until: finalAt + 200,
-    })
+    return planReadsAfter(quietAt, nodes, [...requests, ...finalReports], observed, faults)
   },
 })
 

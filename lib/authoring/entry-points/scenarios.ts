@@ -30,12 +30,13 @@ export {
   permutations,
   withDuplicates,
 } from '../../rules/scenarios/isolated.ts'
+export { readEveryKey, sampleKeys } from '../../rules/scenarios/key-reads.ts'
+export { stepHotClock } from '../../rules/scenarios/key-scripts.ts'
 export { drawKeySlots } from '../../rules/scenarios/key-slots.ts'
 export {
   createLimitRuns,
   type LimitRuns,
   type LimitScript,
-  sampleKeys,
 } from '../../rules/scenarios/limit-runs.ts'
 export {
   isolateAll,

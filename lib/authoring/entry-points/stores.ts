@@ -7,7 +7,7 @@ export {
   describeStoreChange,
   describeWrite,
   explainMissingWrite,
-  findSearchToken,
+  findEntryToken,
   formatKeyValue,
 } from '../../rules/checks/store/explain.ts'
 export {
@@ -17,6 +17,8 @@ export {
   type StoreEntry,
 } from '../../rules/checks/store/history.ts'
 export { findUnreadableStore, isKeyNotFound } from '../../rules/checks/store/replies.ts'
+export { listSettledKeys, type SettledKey } from '../../rules/checks/store/settled-keys.ts'
+export { checkSettledReads } from '../../rules/checks/store/settled-reads.ts'
 export {
   type ConflictMode,
   parseReadVersions,

@@ -9,6 +9,7 @@ import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate
 import { keepIfFair } from '../evaluate/fairness.ts'
 import { limitCaps, maxCaps, superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
 import { addRun, createTally } from '../evaluate/tally.ts'
+import { observeFailingKeys } from '../evaluate/unobserved-keys.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeTally } from './judge.ts'
@@ -81,7 +82,8 @@ export async function fuzz(
     )
     const [doubted] = failed
     if (doubted === undefined) continue
-    const evaluation = await keepIfFair({ ...options, grader }, doubted.evaluation)
+    const observed = await observeFailingKeys({ sandbox, grader }, bundled.bundle, doubted.evaluation)
+    const evaluation = await keepIfFair({ ...options, grader }, observed)
     if (evaluation) return explain({ ...doubted, evaluation })
     unfairRuns++
   } while (coverage.runs + unfairRuns < maxRuns && !isTimeUp())

@@ -16,6 +16,7 @@ import {
 import { keepIfFair } from '../evaluate/fairness.ts'
 import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
+import { observeFailingKeys } from '../evaluate/unobserved-keys.ts'
 import type { GradingJob } from './job.ts'
 
 /**
@@ -29,14 +30,18 @@ export async function rerunLastFailure(job: GradingJob, program: Bundle): Promis
   const grader = await restrictGraderToPlan(job, plan)
   const supervision = { ...superviseHeavyRuns(grader), ...stopRunawaysEarly(grader, job) }
   const [trace] = (await runBundle(sandbox, program, [plan], supervision)) as [Trace]
-  const unchecked = evaluateRun(grader, new Run(trace))
+  const unchecked = await observeFailingKeys(
+    { sandbox, grader },
+    program,
+    evaluateRun(grader, new Run(trace)),
+  )
   const isDoubtful = isGeneratedPlan(grader, plan) && hasFailed(unchecked)
   const evaluation = isDoubtful ? await keepIfFair({ ...job, grader }, unchecked) : unchecked
   if (evaluation === undefined) return undefined
   onEvent({
     kind: 'rerun',
     id: runIdForPlan(task.number, plan),
-    trace,
+    trace: evaluation.run.trace,
     outcome: classifyRun(evaluation),
     failed: listFailedResults(evaluation, task.number),
   })

@@ -21,6 +21,7 @@ import {
   selectChecks,
   type Tally,
 } from '../evaluate/tally.ts'
+import { listUnobservedKeys, observeFailingKeys } from '../evaluate/unobserved-keys.ts'
 import type { GradingJob } from './job.ts'
 
 /** The run and tally stages: evaluates the runs in order, until the rest aren't worth waiting for. */
@@ -38,7 +39,7 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
   const scenarioCount = new Set(ordinaryRuns.map(({ scenario }) => scenario)).size
   const getRunLimit = () => (isFinal(tally) ? 0 : isDecided(tally) ? scenarioCount : runs.length)
 
-  /** Runs the remaining plans, but stops at a failure that may be unfair, and returns it uncounted. */
+  /** Runs the remaining plans, but stops at a failure that may be unfair or lacks a key's history, and returns it uncounted. */
   async function runUntilDoubt(bundle: Bundle): Promise<RunEvaluation | undefined> {
     const first = done
     let prepared: RunEvaluation | undefined
@@ -46,8 +47,9 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
     const onTrace = (trace: Trace) => {
       const evaluation = prepared ?? evaluateNext(tally, new Run(trace))
       prepared = undefined
+      const needsRerun = isNewGeneratedFailure(tally, evaluation) || listUnobservedKeys(evaluation).length > 0
       // Our solution can't run as real processes.
-      if (execution.kind !== 'real-time' && isNewGeneratedFailure(tally, evaluation)) doubted = evaluation
+      if (execution.kind !== 'real-time' && needsRerun) doubted = evaluation
       else count(evaluation)
     }
     const plans = runs.slice(first).map(({ plan }) => limitCaps(plan, caps))
@@ -75,7 +77,9 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
   while (done < getRunLimit()) {
     const doubted = await runUntilDoubt(bundled.bundle)
     if (doubted === undefined) break
-    const fair = await keepIfFair(job, doubted)
+    const context = { sandbox, grader: selectChecks(tally, doubted.run) }
+    const observed = await observeFailingKeys(context, bundled.bundle, doubted)
+    const fair = isNewGeneratedFailure(tally, observed) ? await keepIfFair(job, observed) : observed
     if (fair) count(fair)
     else tally = noteUnfairPlan(cancelRuns(tally, [runs[done++] as PlannedRun]), doubted.run.plan)
   }

@@ -7,6 +7,7 @@ import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { findEvidence } from '../evaluate/diagnose.ts'
 import { canEvaluate, evaluateCheck, type FailingRun, getRunSize } from '../evaluate/evaluate.ts'
+import { findUnobservedKey } from '../evaluate/unobserved-keys.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
 import { listNameReductions, type Renaming } from './name-reductions.ts'
 import type { ShrinkOptions } from './options.ts'
@@ -170,6 +171,9 @@ class Shrinker {
     if (!canEvaluate(check, run)) return undefined
     const finding = evaluateCheck(check, run)
     if (finding.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
+    // The table couldn't show a failure that has moved to an unobserved key.
+    const wasObserved = findUnobservedKey(this.best.run, this.best.finding) === undefined
+    if (wasObserved && findUnobservedKey(run, finding) !== undefined) return undefined
     if (mistake !== undefined && findEvidence(mistake, { run, finding }) === undefined) return undefined
     const [referenceTrace] = await runBundle(sandbox, reference, [trace.plan])
     if (referenceTrace?.end.kind !== 'finished') return undefined

@@ -3,6 +3,7 @@ import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
 import { runBundle } from '../../rules/grader/run-plans.ts'
 import { evaluateRun, type FailingRun, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
 import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { observeFailingKeys } from '../evaluate/unobserved-keys.ts'
 import type { ShrinkOptions } from './options.ts'
 
 /**
@@ -24,7 +25,7 @@ export async function shrinkToThreshold(options: ShrinkOptions): Promise<Failing
     const candidate = { ...plan, ...(amount > 1 && reached && { limit: reached }), shrunkFrom }
     const [trace] = await runBundle(sandbox, program, [candidate], superviseHeavyRuns(grader))
     if (trace === undefined) break
-    const evaluation = evaluateRun(grader, new Run(trace))
+    const evaluation = await observeFailingKeys(options, program, evaluateRun(grader, new Run(trace)))
     const finding = evaluation.findings.find((other) => other.check === check)?.finding
     if (finding?.kind === 'fails') {
       best = { ...best, run: evaluation.run, finding }

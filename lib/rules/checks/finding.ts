@@ -21,6 +21,8 @@ export type Violation = {
   at: number
   /** The value that the failure is about. For a store, the ID of the entry (see `ReplicaRecord`). */
   value?: Value | undefined
+  /** For a store, the key that the failure is about. If the run didn't observe it, grading repeats the run and does. */
+  key?: string | undefined
   /** The nodes that are wrong about `value` or, without one, at fault. The table marks them. */
   nodes?: string[] | undefined
   /** For a store whose timestamps don't decide: the entries that may win. Every replica must pick the same one. */

@@ -11,10 +11,17 @@ export type FaultModel = {
   nodes: Range
   /** Gives the first wide run of each grading `nodes.max` nodes. Set it if no other scenario reaches the task's limit. */
   reachesMaxNodes?: boolean
+  /** Makes every other deep run a hot one, so that 20 runs always include one. For tasks whose writes replace each other. */
+  hasHotKeys?: boolean
   /** Half of the runs replace a range with one constant from it, so that a burst arrives in a single millisecond. */
   latency: Latency
   /** The most request slots in one run. Defaults to 600. */
   maxRequests?: number
+  /**
+   * The convergence deadline, if later writes don't extend it. Steady runs then keep writing until it has passed. Omit it if
+   * the task's deadline starts at the last write.
+   */
+  valueDeadlineMs?: number
   /** The earliest request. Defaults to 20 ms. */
   requestsFromMs?: number
   /** When the first phase may start. Leave time for any setup requests. */
@@ -27,7 +34,7 @@ export type FaultModel = {
   pauses?: { durationMs: Range }
   /** Without `downMs`, a crashed node never restarts. */
   crashes?: { maxCount: number; downMs?: Range }
-  /** The highest probability of losing a message. Loss stops when the last phase ends. */
+  /** The highest probability of losing a message. Loss stops by the end of the last phase. */
   loss?: number
   duplicate?: number
   reorder?: { probability: number; maxDelayMs: number }

@@ -1,16 +1,25 @@
+import type { Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
+import { drawKeys, drawOverwrites, drawValues } from './data.ts'
 import type { Swarm } from './generated.ts'
+import { sampleKeys } from './key-reads.ts'
+import {
+  addDistinctValues,
+  drawCompleteWrites,
+  drawHotWrites,
+  drawSteadyWrites,
+  type KeySlot,
+} from './key-scripts.ts'
 import { drawOperationMix } from './request-slots.ts'
 import { pickRandom, randomDistinctValues, toShuffled } from './sampling.ts'
 
-/** A request to a key-value store, before a task gives it a body. `value` is unique in the run. */
-export type KeySlot = { at: number; node: string; key: string; value: number }
-
 type KeySlotSpec = {
-  /** Every observed key costs a read after each event, so only deep runs use more keys than these. */
+  /** The keys of a run with plain data. Only deep runs and runs with complete data have more keys than these. */
   keys: readonly string[]
-  /** Set if a correct program's work grows faster than the number of writes to one key. */
+  /** Limits random writes. Set it if a correct program's work grows faster than the number of writes to one key. */
   maxPerKey?: number
+  /** How many writes a hot key gets within one millisecond of a fault. */
+  burstSize?: number
 }
 
 /** How many other nodes may write a slot's key in the same millisecond. */
@@ -20,15 +29,30 @@ const rivalCounts = { tiny: [0, 0, 1, 2], medium: [0, 0, 1, 2], steady: [0], wid
 const minTieGapMs = 30
 
 /**
- * Turns a run's slots into requests for keys, in time order. Several nodes may contend for a slot's key in the same
- * millisecond. `observedKeys` has every key unless there are hundreds, and then the oldest, the newest and one other.
+ * Turns a run's slots into writes, in time order. If `isScripted` is set, the task must send each as an ordinary write
+ * that replaces its node's value.
  */
-export function drawKeySlots(rng: Rng, swarm: Swarm, { keys, maxPerKey = Infinity }: KeySlotSpec) {
-  const { nodes, size } = swarm
+export function drawKeySlots(rng: Rng, swarm: Swarm, spec: KeySlotSpec) {
+  const { keys, maxPerKey = Infinity, burstSize = 40 } = spec
+  const { kind, data, isHot } = swarm.size
+  const describe = (slots: KeySlot[], isScripted: boolean) => ({
+    slots,
+    isScripted,
+    observedKeys: sampleKeys(slots, keys.length),
+  })
+  if (data === 'complete') return describe(drawCompleteWrites(rng, swarm), true)
   // Tiny runs are the longest, so they can afford the fewest keys.
-  const names = toShuffled(rng, keys).slice(0, size.kind === 'tiny' ? 2 : keys.length)
+  const names = [...drawKeys(rng, data), ...toShuffled(rng, keys)].slice(0, kind === 'tiny' ? 2 : keys.length)
+  if (isHot) return describe(drawHotWrites(rng, swarm, names, burstSize), true)
+  if (kind === 'steady') return describe(drawSteadyWrites(rng, swarm, names.slice(0, 3)), true)
+  return describe(varyValues(rng, swarm, drawRandomWrites(rng, swarm, names, maxPerKey)), false)
+}
+
+/** Several nodes may contend for a slot's key in the same millisecond. */
+function drawRandomWrites(rng: Rng, swarm: Swarm, names: string[], maxPerKey: number): KeySlot[] {
+  const { nodes, size } = swarm
   const items = [...new Set(swarm.slots.map(({ item }) => item))]
-  const hasManyKeys = size.kind === 'deep' && rng() < 0.75
+  const hasManyKeys = size.kind === 'deep'
   const getKey = (item: number) => {
     // In a wide run, rivals already collide on each key.
     if (size.kind === 'wide') return pickRandom(rng, names)
@@ -49,9 +73,21 @@ export function drawKeySlots(rng: Rng, swarm: Swarm, { keys, maxPerKey = Infinit
       .slice(0, Math.min(room, 1 + drawRivalCount()))
     requests.push(...contenders.map((node) => ({ at, node, key })))
   }
-  const values = randomDistinctValues(rng, requests.length)
-  const slots = requests.map((request, index): KeySlot => ({ ...request, value: values[index] as number }))
-  const used = [...new Set(slots.map(({ key }) => key))]
-  const sample = [used[0], pickRandom(rng, used), used.at(-1)] as string[]
-  return { slots, observedKeys: used.length <= keys.length ? used : [...new Set(sample)] }
+  return addDistinctValues(rng, requests)
+}
+
+/** Gives the writes the values of the run's data style. In some small runs, two values repeat instead. */
+function varyValues(rng: Rng, { size: { kind, data } }: Swarm, slots: KeySlot[]): KeySlot[] {
+  const values: Json[] =
+    data === 'unusual' && rng() < 0.5 ? toShuffled(rng, drawOverwrites(rng)).flat() : drawValues(rng, data)
+  // Equal values would hide which of many nodes' writes won.
+  if (kind !== 'wide' && kind !== 'deep' && rng() < 0.25) {
+    const repeated = [...values, ...randomDistinctValues(rng, 2)].slice(0, 2)
+    return slots.map((slot) => ({ ...slot, value: pickRandom(rng, repeated) }))
+  }
+  // The last writes get them, because those are the ones that must reach every node.
+  const plainCount = Math.max(0, slots.length - values.length)
+  return slots.map((slot, index) =>
+    index < plainCount ? slot : { ...slot, value: values[index - plainCount] as Json },
+  )
 }

@@ -198,10 +198,3 @@ class ScriptBuilder {
     return { nodes: this.nodes, writes: this.#writes, faults: this.#faults, quietAt: this.lastWriteAt }
   }
 }
-
-/** The keys to observe. Each costs a read after every event, so of many keys, it's those written first, last and midway. */
-export function sampleKeys({ writes }: LimitScript): string[] {
-  const keys = [...new Set(writes.map(({ key }) => key))]
-  const middle = Math.floor(keys.length / 2)
-  return [...new Set([...keys.slice(0, 2), ...keys.slice(middle, middle + 1), ...keys.slice(-2)])]
-}

@@ -43,7 +43,7 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
     data,
     nodes: randInt(rng, Math.max(min, nodes.min), Math.max(min, Math.min(max, nodes.max))),
     requests: Math.min(maxRequests, drawLogUniform(rng, requests)),
-    isHot: kind === 'deep' && Math.floor(seed / kinds.length) % 4 === 0,
+    isHot: kind === 'deep' && Math.floor(seed / kinds.length) % (model.hasHotKeys ? 2 : 4) === 0,
     hasBusyNode: false,
     hasLongFault: seed % kinds.length === 4,
     maxPhases: Math.min(maxPhases, phases),

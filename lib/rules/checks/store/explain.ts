@@ -1,15 +1,16 @@
 import { formatType, formatValue } from '../../../common/format.ts'
 import { type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
-import type { ValueReplicas } from '../../../simulator/trace/trace-index.ts'
+import { containsValue, type ValueReplicas } from '../../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../../simulator/trace/writes.ts'
+import { memoizePerRun } from '../memoize-per-run.ts'
 import { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { usesCustomEncoding } from '../values/encoded-values.ts'
 import { findStalledLink } from '../values/missing-values.ts'
 import { explainStalledLink } from '../values/stalled-link.ts'
 import { explainUntracedWrite } from '../values/untraced-write.ts'
-import { getEventEntry, getStoreHistory, type StoreEntry } from './history.ts'
+import { getEventEntry, getStoreHistory, getWritesByEntry, type StoreEntry } from './history.ts'
 
 /** `"x" = 3` */
 export function formatKeyValue(entry: Pick<StoreEntry, 'key' | 'value'> | undefined): string {
@@ -46,8 +47,24 @@ export function findSearchToken(value: Json): Value | undefined {
     .find((token) => token !== undefined)
 }
 
+const getEntryWrites = memoizePerRun((run: Run) => getWritesByEntry(run))
+
+/** The entry's search token, unless a message could have it for another reason: as a key, or in another entry. */
+export function findEntryToken(run: Run, { value, entryId }: StoreEntry): Value | undefined {
+  const token = findSearchToken(value)
+  if (token === undefined) return undefined
+  const own = getEntryWrites(run).get(entryId) ?? []
+  const isShared = run
+    .requests()
+    .some((other) =>
+      own.includes(other) ? other.request.key === token : containsValue(other.request, token),
+    )
+  return isShared ? undefined : token
+}
+
 /** Explains why `node` lacks a write at the deadline: it was discarded, ignored, dropped or never sent. */
 export function explainMissingWrite(run: Run, write: StoreWrite, node: string, deadline: number): Step[] {
+  if (!getStoreHistory(run).observedKeys.includes(write.key)) return []
   const label = formatKeyValue(write)
   const value = write.entryId
   const spans = getStoreHistory(run).spansOfEntry(node, write)
@@ -56,7 +73,7 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
     return span.endEvent?.kind === 'forget' ? [step.cause(describeStoreChange(run, span.endEvent))] : []
 
   const notStored = step.missing(deadline, `${node} still hadn't stored ${label}.`, { node, value })
-  const token = findSearchToken(write.value)
+  const token = findEntryToken(run, write)
   if (node === write.node) return [notStored]
   const holders = getStoreHistory(run)
     .allSpans.filter((other) => other.entryId === value && other.startEvent.at <= deadline)

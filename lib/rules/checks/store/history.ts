@@ -17,11 +17,12 @@ export type EntrySpan = StoreEntry & {
 
 /** The contents of every replica of a key-value store over time, as seen by the observer. */
 class StoreHistory {
-  /** Nothing is known about any other key. */
+  /** Any other key is known only from the clients' reads. */
   readonly observedKeys: readonly string[]
   /** In order of their start. */
   readonly allSpans: EntrySpan[] = []
   readonly #byNodeAndKey = new Map<string, EntrySpan[]>()
+  readonly #byEntry = new Map<string, EntrySpan[]>()
 
   constructor({ trace: { plan, events } }: Run) {
     this.observedKeys = plan.observe !== undefined && 'keys' in plan.observe ? plan.observe.keys : []
@@ -30,6 +31,7 @@ class StoreHistory {
         const span = { ...getEventEntry(event), startEvent: event, endEvent: undefined }
         this.allSpans.push(span)
         this.#byNodeAndKey.set(`${event.node} ${span.key}`, [...this.spans(event.node, span.key), span])
+        this.#byEntry.set(span.entryId, [...(this.#byEntry.get(span.entryId) ?? []), span])
       } else if (event.kind === 'forget') {
         const span = this.spansOfEntry(event.node, getEventEntry(event)).at(-1)
         if (span !== undefined) span.endEvent ??= event
@@ -43,8 +45,8 @@ class StoreHistory {
     return this.#byNodeAndKey.get(`${node} ${key}`) ?? []
   }
 
-  spansOfEntry(node: string, { key, entryId }: StoreEntry): EntrySpan[] {
-    return this.spans(node, key).filter((span) => span.entryId === entryId)
+  spansOfEntry(node: string, { entryId }: StoreEntry): EntrySpan[] {
+    return (this.#byEntry.get(entryId) ?? []).filter(({ startEvent }) => startEvent.node === node)
   }
 
   everStored(node: string, entry: StoreEntry): boolean {
