@@ -16,7 +16,7 @@ import {
 } from '#stores'
 import { canonicalJson, isClient, type TracePoint } from '#trace'
 import { findPossibleWinners, winsByClock } from './lww-order.ts'
-import { getKeyWrites, type Write } from './writes.ts'
+import { getKeyWrites, getWritesById, type Write } from './writes.ts'
 
 export type Read = ReturnType<typeof getReads>[number]
 
@@ -46,7 +46,9 @@ export const returnsWrite = ({ versions = [] }: Read, write: Write) =>
 /** The writes whose values a node had stored for a key just after an event. */
 export function findStoredWrites(run: Run, node: string, key: string, event: TracePoint): Write[] {
   const entries = getStoreHistory(run).entriesAt(node, key, event.id + 1)
-  return getKeyWrites(run, key).filter((write) => entries.some(({ entryId }) => entryId === write.entryId))
+  return entries
+    .flatMap(({ entryId }) => getWritesById(run).get(entryId) ?? [])
+    .sort((a, b) => a.received.id - b.received.id)
 }
 
 /**

@@ -231,13 +231,7 @@ const planGenerated = (mode: ConflictMode) => (rng: Rng, swarm: Swarm) => {
     writes.push({ key, client, vc, arrivesBy: Math.max(at, previousBy + turnaroundMs) })
     if (rng() < readProbability) workload.read(at, pickRandom(rng, [node, pickRandom(rng, nodes)]), key)
   }
-  return planReadsAfter(
-    workload,
-    Math.max(endsAt, slots.at(-1)?.at ?? 0),
-    observedKeys,
-    swarm.network.faults,
-    replyWithinMs,
-  )
+  return planReadsAfter(workload, Math.max(endsAt, slots.at(-1)?.at ?? 0), observedKeys, swarm.network.faults)
 }
 
 /** In vv mode: two blind writes, one that dominates the first, and one that dominates all three. */
@@ -337,10 +331,9 @@ function planReadsAfter(
   lastAt: number,
   observedKeys: string[],
   faults: Fault[] = [],
-  waitMs = lingerMs,
 ) {
   const [readAt, observe] = [lastAt + readDelayMs, observeVersions(observedKeys)]
-  return readEveryKey(plan({ ...workload.setup, faults, observe, until: readAt + waitMs }), readAt)
+  return readEveryKey(plan({ ...workload.setup, faults, observe, until: readAt + lingerMs }), readAt)
 }
 
 export const limitRuns: LimitRuns = {

@@ -20,7 +20,7 @@ const getWritesByKey = memoizePerRun((run) => groupBy(getWrites(run), ({ key }) 
 
 export const getKeyWrites = (run: Run, key: string): Write[] => getWritesByKey(run).get(key) ?? []
 
-const getWritesById = memoizePerRun((run) =>
+export const getWritesById = memoizePerRun((run) =>
   groupBy(getWrites(run), ({ entryId }): Value | undefined => entryId),
 )
 

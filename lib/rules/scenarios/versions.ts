@@ -101,7 +101,7 @@ export class VersionedWorkload {
     const versions = this.#get(meta.node, key)
     const counter = mergeVectors([context, ...versions.map(({ vc }) => vc)])[meta.client] ?? 0
     const vc = { ...context, [meta.client]: counter + 1 }
-    this.#set(meta.node, key, [...versions, { vc, value }])
+    this.#set(meta.node, key, [...versions.filter((old) => !dominates(vc, old.vc)), { vc, value }])
     this.#keys.add(key)
     this.#addRequest(meta, { type: 'vv_write', key, value, context })
     return vc
@@ -144,7 +144,7 @@ export class VersionedWorkload {
   }
 
   #set(node: string, key: string, versions: Version[]): void {
-    this.#versions.set(`${node} ${key}`, findMaximalVersions(versions))
+    this.#versions.set(`${node} ${key}`, versions)
   }
 }
 

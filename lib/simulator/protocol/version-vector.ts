@@ -23,8 +23,10 @@ export function mergeVectors(vectors: readonly VersionVector[]): VersionVector {
 
 /** The versions that no other version strictly dominates. */
 export function findMaximalVersions<T extends { vc: VersionVector }>(versions: readonly T[]): T[] {
-  return versions.filter(({ vc }) =>
-    versions.every((other) => !dominates(other.vc, vc) || dominates(vc, other.vc)),
+  // The newest version usually dominates the others, so the search starts there.
+  return versions.filter(
+    ({ vc }) =>
+      !versions.findLast((other) => other.vc !== vc && dominates(other.vc, vc) && !dominates(vc, other.vc)),
   )
 }
 

@@ -11,6 +11,8 @@ const minCopies = 5
  * itself too, but it carries the sender's whole set, or needs no reply, or gets one and then uses a new `msg_id`.
  */
 export function describeEndlessRetries(run: Run): string | undefined {
+  // A store's entries have IDs that no message contains, so comparing its large bodies would find nothing.
+  if (run.plan.replicas?.kind === 'register-store') return undefined
   const requests = run.forwards().filter(({ event, deliveries }) => event.body.msg_id && deliveries[0])
   const groups = groupBy(requests, ({ event }) => `${event.src} ${event.dest} ${getContentKey(event.body)}`)
   const retries = [...groups.values()].flatMap((group) => {
