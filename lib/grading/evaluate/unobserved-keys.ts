@@ -1,9 +1,10 @@
 import type { Finding } from '../../rules/checks/finding.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { getStoreHistory } from '../../rules/checks/store/history.ts'
-import type { GradingContext } from '../../rules/grader/restrict-grader.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
 import { runBundle } from '../../rules/grader/run-plans.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
 import { superviseHeavyRuns } from './heavy-runs.ts'
 
@@ -25,7 +26,7 @@ export function listUnobservedKeys({ run, findings }: RunEvaluation): string[] {
  * with that key observed. If the extra reads make the failure go away, as in an LRU cache, the first run stands.
  */
 export async function observeFailingKeys(
-  { grader, sandbox }: Pick<GradingContext, 'grader' | 'sandbox'>,
+  { grader, sandbox }: { grader: Grader; sandbox: ProgramRunner },
   program: Bundle,
   evaluation: RunEvaluation,
 ): Promise<RunEvaluation> {

@@ -1,5 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Run } from '../../rules/checks/run.ts'
+import { findEntryToken } from '../../rules/checks/store/explain.ts'
+import { getStoreHistory } from '../../rules/checks/store/history.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import { runBundle } from '../../rules/grader/run-plans.ts'
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
@@ -140,7 +142,12 @@ class Shrinker {
     const outline = outlineFailure(this.best, this.#options.mistake)
     const hasSameOutline = (failingRun: FailingRun) =>
       isDeepStrictEqual(outlineFailure(failingRun, this.#options.mistake), outline)
-    return (await this.#tryPlans([plan], hasSameOutline)) !== undefined
+    // The steps rightly change once the entry can be found in messages.
+    const becomesTraceable = (failingRun: FailingRun) =>
+      isAboutUntracedEntry(this.best) && !isAboutUntracedEntry(failingRun)
+    const isAcceptable = (failingRun: FailingRun) =>
+      hasSameOutline(failingRun) || (this.isGenerated && becomesTraceable(failingRun))
+    return (await this.#tryPlans([plan], isAcceptable)) !== undefined
   }
 
   /** Accepts the first plan that reproduces the failure, and returns its index. */
@@ -194,6 +201,12 @@ function outlineFailure({ run, finding }: FailingRun, mistake: Mistake | undefin
   }))
   const evidence = mistake && findEvidence(mistake, { run, finding })?.events.map(({ at }) => at)
   return { steps, evidence }
+}
+
+function isAboutUntracedEntry({ run, finding }: FailingRun): boolean {
+  if (run.plan.replicas?.kind !== 'register-store') return false
+  const entry = getStoreHistory(run).allSpans.find(({ entryId }) => entryId === finding.value)
+  return entry !== undefined && findEntryToken(run, entry) === undefined
 }
 
 function areNodesIsolated({ index: { serverMessages } }: Run): boolean {

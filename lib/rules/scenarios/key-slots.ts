@@ -52,12 +52,11 @@ export function drawKeySlots(rng: Rng, swarm: Swarm, spec: KeySlotSpec) {
 function drawRandomWrites(rng: Rng, swarm: Swarm, names: string[], maxPerKey: number): KeySlot[] {
   const { nodes, size } = swarm
   const items = [...new Set(swarm.slots.map(({ item }) => item))]
-  const hasManyKeys = size.kind === 'deep'
   const getKey = (item: number) => {
     // In a wide run, rivals already collide on each key.
     if (size.kind === 'wide') return pickRandom(rng, names)
     const index = items.indexOf(item)
-    return names[hasManyKeys ? index : index % names.length] ?? `key ${index + 1}`
+    return names[size.kind === 'deep' ? index : index % names.length] ?? `key ${index + 1}`
   }
   const drawRivalCount = drawOperationMix(rng, rivalCounts[size.kind])
   const requests: Omit<KeySlot, 'value'>[] = []

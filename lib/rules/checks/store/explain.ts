@@ -79,7 +79,13 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
     .allSpans.filter((other) => other.entryId === value && other.startEvent.at <= deadline)
     .filter(({ endEvent }) => endEvent === undefined || endEvent.at > deadline)
     .map(({ startEvent }) => startEvent)
-  if (token === undefined) return [...explainUntracedWrite(run, holders, node, deadline), notStored]
+  if (token === undefined) {
+    const carrier = findLikelyCarrier(run, write, node, deadline)
+    return [
+      ...(carrier ? [step.received(carrier)] : explainUntracedWrite(run, holders, node, deadline)),
+      notStored,
+    ]
+  }
 
   const messages = run.messages({ to: node, carrying: token }).filter(({ event }) => event.at <= deadline)
   const delivered = messages.find(({ deliveries }) => deliveries.some(({ at }) => at <= deadline))
@@ -93,6 +99,16 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
   const isEncoded = encodesTokens(run)
   const steps = explainStalledLink(run, { ...link, value: token, until: deadline, isEncoded })
   return steps.map((other) => (other.value === token ? { ...other, value } : other))
+}
+
+/** The first message since a write to bring `node` both its key and its value. A number or a string could be any field. */
+function findLikelyCarrier(run: Run, { key, value, received }: StoreWrite, node: string, deadline: number) {
+  if (typeof value === 'number' || typeof value === 'string') return undefined
+  return run.messages({ to: node }).find(({ event, deliveries: [delivery], drops }) => {
+    if (event.id < received.id || !delivery || delivery.at > deadline || drops.length > 0) return false
+    const json = JSON.stringify(event.body)
+    return json.includes(JSON.stringify(key)) && json.includes(JSON.stringify(value))
+  })
 }
 
 /** Whether messages may hide search tokens. `usesCustomEncoding` expects replica state to be indexed by such tokens. */

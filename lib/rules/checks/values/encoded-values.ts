@@ -37,7 +37,10 @@ export const customEncodingNote =
 
 function embeds(part: unknown, value: Value): boolean {
   const text = String(value)
-  if (typeof part === 'string') return part !== text && part.includes(text)
+  // A timestamp may have an integer's digits by coincidence.
+  const hasText = (whole: string) =>
+    whole.includes(text) && (!/^\d+$/.test(text) || whole.split(/\D+/).includes(text))
+  if (typeof part === 'string') return part !== text && hasText(part)
   if (typeof part !== 'object' || part === null) return false
-  return Object.entries(part).some(([field, inner]) => field.includes(text) || embeds(inner, value))
+  return Object.entries(part).some(([field, inner]) => hasText(field) || embeds(inner, value))
 }
