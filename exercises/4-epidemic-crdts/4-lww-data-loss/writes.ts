@@ -16,7 +16,11 @@ export const getWrites = memoizePerRun((run) => {
   )
 })
 
-const getWritesById = memoizePerRun((run) =>
+const getWritesByKey = memoizePerRun((run) => groupBy(getWrites(run), ({ key }) => key))
+
+export const getKeyWrites = (run: Run, key: string): Write[] => getWritesByKey(run).get(key) ?? []
+
+export const getWritesById = memoizePerRun((run) =>
   groupBy(getWrites(run), ({ entryId }): Value | undefined => entryId),
 )
 

@@ -11,6 +11,8 @@ export type FaultModel = {
   nodes: Range
   /** Gives the first wide run of each grading `nodes.max` nodes. Set it if no other scenario reaches the task's limit. */
   reachesMaxNodes?: boolean
+  /** Makes every other deep run a hot one, so that 20 runs always include one. For tasks whose writes replace each other. */
+  hasHotKeys?: boolean
   /** Half of the runs replace a range with one constant from it, so that a burst arrives in a single millisecond. */
   latency: Latency
   /** The most request slots in one run. Defaults to 600. */

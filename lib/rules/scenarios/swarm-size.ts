@@ -47,7 +47,7 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
     data,
     nodes: randInt(rng, Math.max(min, nodes.min), Math.max(min, Math.min(max, nodes.max))),
     requests: Math.min(maxRequests, drawLogUniform(rng, requests)),
-    isHot: kind === 'deep' && turn % 4 === 0,
+    isHot: kind === 'deep' && turn % (model.hasHotKeys ? 2 : 4) === 0,
     hasBusyNode: false,
     isEveryNodeBusy: false,
     hasLongFault,

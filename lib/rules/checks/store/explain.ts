@@ -1,15 +1,16 @@
 import { formatType, formatValue } from '../../../common/format.ts'
 import { type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
-import type { ValueReplicas } from '../../../simulator/trace/trace-index.ts'
+import { containsValue, type ValueReplicas } from '../../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../../simulator/trace/writes.ts'
+import { memoizePerRun } from '../memoize-per-run.ts'
 import { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { usesCustomEncoding } from '../values/encoded-values.ts'
 import { findStalledLink } from '../values/missing-values.ts'
 import { explainStalledLink } from '../values/stalled-link.ts'
 import { explainUntracedWrite } from '../values/untraced-write.ts'
-import { getEventEntry, getStoreHistory, type StoreEntry } from './history.ts'
+import { getEventEntry, getStoreHistory, getWritesByEntry, type StoreEntry } from './history.ts'
 
 /** `"x" = 3` */
 export function formatKeyValue(entry: Pick<StoreEntry, 'key' | 'value'> | undefined): string {
@@ -46,8 +47,24 @@ export function findSearchToken(value: Json): Value | undefined {
     .find((token) => token !== undefined)
 }
 
+const getEntryWrites = memoizePerRun((run: Run) => getWritesByEntry(run))
+
+/** The entry's search token, unless a message could have it for another reason: as a key, or in another entry. */
+export function findEntryToken(run: Run, { value, entryId }: StoreEntry): Value | undefined {
+  const token = findSearchToken(value)
+  if (token === undefined) return undefined
+  const own = getEntryWrites(run).get(entryId) ?? []
+  const isShared = run
+    .requests()
+    .some((other) =>
+      own.includes(other) ? other.request.key === token : containsValue(other.request, token),
+    )
+  return isShared ? undefined : token
+}
+
 /** Explains why `node` lacks a write at the deadline: it was discarded, ignored, dropped or never sent. */
 export function explainMissingWrite(run: Run, write: StoreWrite, node: string, deadline: number): Step[] {
+  if (!getStoreHistory(run).observedKeys.includes(write.key)) return []
   const label = formatKeyValue(write)
   const value = write.entryId
   const spans = getStoreHistory(run).spansOfEntry(node, write)
@@ -56,13 +73,19 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
     return span.endEvent?.kind === 'forget' ? [step.cause(describeStoreChange(run, span.endEvent))] : []
 
   const notStored = step.missing(deadline, `${node} still hadn't stored ${label}.`, { node, value })
-  const token = findSearchToken(write.value)
+  const token = findEntryToken(run, write)
   if (node === write.node) return [notStored]
   const holders = getStoreHistory(run)
     .allSpans.filter((other) => other.entryId === value && other.startEvent.at <= deadline)
     .filter(({ endEvent }) => endEvent === undefined || endEvent.at > deadline)
     .map(({ startEvent }) => startEvent)
-  if (token === undefined) return [...explainUntracedWrite(run, holders, node, deadline), notStored]
+  if (token === undefined) {
+    const carrier = findLikelyCarrier(run, write, node, deadline)
+    return [
+      ...(carrier ? [step.received(carrier)] : explainUntracedWrite(run, holders, node, deadline)),
+      notStored,
+    ]
+  }
 
   const messages = run.messages({ to: node, carrying: token }).filter(({ event }) => event.at <= deadline)
   const delivered = messages.find(({ deliveries }) => deliveries.some(({ at }) => at <= deadline))
@@ -76,6 +99,16 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
   const isEncoded = encodesTokens(run)
   const steps = explainStalledLink(run, { ...link, value: token, until: deadline, isEncoded })
   return steps.map((other) => (other.value === token ? { ...other, value } : other))
+}
+
+/** The first message since a write to bring `node` both its key and its value. A number or a string could be any field. */
+function findLikelyCarrier(run: Run, { key, value, received }: StoreWrite, node: string, deadline: number) {
+  if (typeof value === 'number' || typeof value === 'string') return undefined
+  return run.messages({ to: node }).find(({ event, deliveries: [delivery], drops }) => {
+    if (event.id < received.id || !delivery || delivery.at > deadline || drops.length > 0) return false
+    const json = JSON.stringify(event.body)
+    return json.includes(JSON.stringify(key)) && json.includes(JSON.stringify(value))
+  })
 }
 
 /** Whether messages may hide search tokens. `usesCustomEncoding` expects replica state to be indexed by such tokens. */
