@@ -1,78 +1,46 @@
-// Grades one-edit mutants of the solutions, and records those that pass in survivors.csv. Fails if one has no `why`.
-// Usage: npm run mutants -- [task…]
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+// Tests the graders with buggy programs. Exits with 1 if one passes that no reviewer has explained.
 import path from 'node:path'
-import Papa from 'papaparse'
+import { Command, Option } from 'commander'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { solutionFile } from '../../lib/course/track/solutions.ts'
-import type { Task } from '../../lib/course/track/task.ts'
-import { evaluateRun, findMissedGoal } from '../../lib/grading/evaluate/evaluate.ts'
-import { Run } from '../../lib/rules/checks/run.ts'
-import type { Grader } from '../../lib/rules/grader/grader.ts'
-import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
-import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
-import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
-import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import { selectTasks } from '../support/select-tasks.ts'
-import { listMutants } from './mutate.ts'
+import { defects } from './defects/index.ts'
+import { auditDefects } from './matrix/audit.ts'
+import { auditEdits } from './one-edit/audit.ts'
 
-/** `why` is a reviewer's reason that the mutant may pass. */
-type Survivor = { task: string; code: string; edit: string; why: string }
+const command = new Command('npm run mutants --')
+  .argument('[tasks...]', 'task numbers (default: all)')
+  .addOption(
+    new Option('--only <kind>', 'run only the defect matrix or the one-edit mutants').choices([
+      'matrix',
+      'edits',
+    ]),
+  )
+  .addOption(new Option('--defects <names>', 'a comma-separated list').implies({ only: 'matrix' }))
+  .addOption(
+    new Option('--runs', "list all runs that catch each defect, and each run's cost").implies({
+      only: 'matrix',
+    }),
+  )
+  .option('--seed <n>', 'the grading seed; only the results of seed 1 are recorded', Number, 1)
+  .parse()
+const options = command.opts<{ only?: string; defects?: string; runs?: boolean; seed: number }>()
+const { only, seed, runs: runsAll = false } = options
+if (!Number.isSafeInteger(seed) || seed < 0) command.error('--seed must be a whole number.')
+const findDefect = (name: string) =>
+  defects.find((defect) => defect.name === name) ?? command.error(`There is no defect "${name}".`)
+const selected = options.defects?.split(',').map(findDefect) ?? defects
+const records = seed === 1
 
-const root = findPackageRoot()
-const listFile = path.join(root, 'test/mutants/survivors.csv')
-const folder = mkdtempSync(path.join(tmpdir(), 'mutants-'))
-const sandbox = new Sandbox(path.join(root, 'dist'), 1)
+const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
 try {
-  for (const task of selectTasks(process.argv.slice(2))) await audit(task)
+  let unreviewed = 0
+  for (const task of selectTasks(command.args)) {
+    if (only !== 'edits')
+      unreviewed += await auditDefects(sandbox, task, { defects: selected, seed, records, runsAll })
+    if (only !== 'matrix') unreviewed += await auditEdits(sandbox, task, { seed, records })
+  }
+  if (unreviewed > 0) process.exitCode = 1
 } finally {
   sandbox.close()
-  rmSync(folder, { recursive: true })
-}
-
-async function audit(task: Task) {
-  const grader = await loadGrader(root, task)
-  const solution = readFileSync(solutionFile(task), 'utf8')
-  if (!(await survives(grader, solution))) throw new Error(`The solution of ${task.number} must pass.`)
-  const mutants = await listMutants(solution)
-  const reviewed = readSurvivors().filter((row) => row.task === task.number)
-  const survivors: Survivor[] = []
-  for (const { code, edit, source } of mutants) {
-    if (!(await survives(grader, source))) continue
-    const why = reviewed.find((row) => row.code === code && row.edit === edit)?.why ?? ''
-    survivors.push({ task: task.number, code, edit, why })
-  }
-  const rows = [...readSurvivors().filter((row) => row.task !== task.number), ...survivors]
-  rows.sort((a, b) => a.task.localeCompare(b.task))
-  writeFileSync(listFile, `${Papa.unparse(rows, { newline: '\n' })}\n`)
-  const unreviewed = survivors.filter(({ why }) => why === '').length
-  if (unreviewed > 0) process.exitCode = 1
-  process.stdout.write(
-    `${task.number}: ${mutants.length} mutants, ${survivors.length} survived, ${unreviewed} to review\n`,
-  )
-}
-
-function readSurvivors(): Survivor[] {
-  return Papa.parse<Survivor>(readFileSync(listFile, 'utf8'), { header: true, skipEmptyLines: true }).data
-}
-
-/** Whether the program passes the runs of `grade --seed 1` with every star. The schedule search is left out. */
-async function survives(grader: Grader, source: string): Promise<boolean> {
-  const file = path.join(folder, 'mutant.ts')
-  writeFileSync(file, source)
-  const bundled = await bundleProgram(file)
-  if (bundled.kind !== 'built') return false
-  const plans = planRuns(grader, 1).map(({ plan }) => plan)
-  let isKilled = false
-  const onTrace = (trace: Trace) => {
-    const run = new Run(trace)
-    isKilled ||=
-      trace.end.kind !== 'finished' ||
-      evaluateRun(grader, run).findings.some(({ finding }) => finding.kind === 'fails') ||
-      findMissedGoal(grader, run) !== undefined
-  }
-  await sandbox.run(bundled.bundle, plans, onTrace, { getRunLimit: () => (isKilled ? 0 : plans.length) })
-  return !isKilled
 }
