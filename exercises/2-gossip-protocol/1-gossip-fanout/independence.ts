@@ -1,7 +1,7 @@
 // A choice of peers can be even overall, and still depend on the value's sender or on an earlier choice.
 import { fail, format, groupBy, maxBy, pairwise, type Run, step, sum } from '#checks'
-import { countBound } from '#statistics'
 import { describeReceipt, errorRates, getChoices, type Wave } from './checks.ts'
+import { countBound } from './count-bound.ts'
 
 const odds = `Uniform sampling deviates this much less than once in ${format.number(Math.round(1 / errorRates.independence))} runs.`
 

@@ -8,7 +8,6 @@ export {
   chiSquareTail,
   pearsonChiSquare,
 } from '../../theory/statistics/chi-square.ts'
-export { countBound } from '../../theory/statistics/count-bound.ts'
 export { gammaTail } from '../../theory/statistics/gamma-tail.ts'
 export { studentInterval } from '../../theory/statistics/mean-interval.ts'
 export { wilsonInterval } from '../../theory/statistics/wilson-interval.ts'

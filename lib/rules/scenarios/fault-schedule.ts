@@ -104,7 +104,9 @@ function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] 
     // A fault-free phase after a fault tests what the program does once it has recovered.
     const isFaultFree = available.length === 0 || (index > 0 && rng() < (isAfterLongGap ? 0.7 : 0.15))
     const kind = isFaultFree ? undefined : pickRandom(rng, available)
-    const quantile = index === 0 && size.hasLongFault ? 1 - rng() / 10 : rng()
+    // A brief fault is over before a program's first retry, and so wouldn't test its repair.
+    const isLong = size.hasLongFault || isUnderLoad(size)
+    const quantile = index === 0 && isLong ? 1 - rng() / 10 : rng()
     const to = from + scaleLogarithmically(limit(getDurationRange(model, kind)), quantile)
     const node = upNodes.includes(preferredNode) && rng() < 0.75 ? preferredNode : pickRandom(rng, upNodes)
     const others = upNodes.filter((other) => other !== node)

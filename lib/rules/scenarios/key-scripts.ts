@@ -32,7 +32,7 @@ export function addDistinctValues(rng: Rng, writes: Omit<KeySlot, 'value'>[]): K
 export function drawCompleteWrites(rng: Rng, swarm: Swarm): KeySlot[] {
   const { from, to, writer, peer } = describeFault(swarm)
   const early = swarm.requestsFrom
-  const drawTime = () => randInt(rng, from + 1, to - 1)
+  const drawTime = () => randInt(rng, from + 1, from + Math.ceil((to - from) / 5))
   const keys = drawKeys(rng, 'complete')
   const entries = drawValues(rng, 'complete').map((value, index) => ({
     at: index < originalCount ? early : drawTime(),
@@ -91,8 +91,12 @@ export function stepHotClock(swarm: Swarm, stepMs: number): Fault[] {
 
 /** One key stays busy. The others get no writes after the fault, so they must converge under load. */
 export function drawSteadyWrites(rng: Rng, swarm: Swarm, [busy = '', ...quiet]: string[]): KeySlot[] {
-  const { to } = describeFault(swarm)
-  const getKey = (at: number, index: number) => (at < to ? (quiet[index % quiet.length] as string) : busy)
+  const { from, to } = describeFault(swarm)
+  const getKey = (at: number, index: number) => {
+    // No later write may replace a node's first one, which it gets as the fault starts.
+    if (at === from + 1) return `key ${index + 1}`
+    return at < to ? (quiet[index % quiet.length] as string) : busy
+  }
   return addDistinctValues(
     rng,
     swarm.slots.map(({ at, node }, index) => ({ at, node, key: getKey(at, index) })),

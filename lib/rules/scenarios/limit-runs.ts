@@ -46,6 +46,9 @@ export type LimitWorkload = {
   canRunAlone?: boolean
 }
 
+/** Outlasts the first retries, so that a value is left to a program's repair. */
+const heldBackMs = 2000
+
 /**
  * The limit runs of a task that replicates writes. Each pushes one quantity on a small cluster, and then does what exposes
  * a program that has forgotten something: it repeats the oldest write, or heals the partition that held the writes back.
@@ -120,9 +123,9 @@ export function createLimitRuns(workload: LimitWorkload) {
       // It differs from the first only at its end.
       script.write('n1', second, 100, length)
       // The backlog is larger than any one value, but the whole state still fits in a message several times.
-      if (end) script.write('n1', third, 400, Math.ceil(length / 3))
+      if (end) script.write('n1', third, 100, Math.ceil(length / 3))
       // A long value may block a queue. No write follows the fault, because it could set off the repair.
-      script.write('n1', short, 50)
+      script.write('n1', short, heldBackMs)
       end?.()
     },
     hasPartitions ? judgedAs : restartsJudgedAs,

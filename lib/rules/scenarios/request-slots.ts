@@ -62,14 +62,14 @@ function findAffectedNodes({ fault, liveNodes }: FaultPhase): string[] {
 /** Overflows a batch or a counter that is sized for 32 updates. */
 const burstSize = 36
 
-/** Turns some slots into a burst of distinct items, and as many into rapid updates of one item, in the middle of the fault. */
+/** Turns some slots into a burst of distinct items, and as many into rapid updates of one item, early in the fault. */
 function drawBurstAndHotItem(rng: Rng, { phases }: FaultSchedule, slots: RequestSlot[]): RequestSlot[] {
   const phase = phases[0] as FaultPhase
   const { node: writer, item } = slots[0] as RequestSlot
   const affected = findAffectedNodes(phase)
   const node = affected.includes(writer) ? writer : pickRandom(rng, affected)
   const count = Math.min(burstSize, Math.floor(slots.length / 3))
-  const at = Math.floor((phase.from + phase.to) / 2)
+  const at = phase.from + Math.ceil((phase.to - phase.from) / 5)
   return slots.map((slot, index) => {
     if (index < count) return { ...slot, at: Math.min(at + index, phase.to - 1), node, item }
     return index < 2 * count ? { ...slot, at, node } : slot
@@ -96,10 +96,19 @@ function drawSteadySlots(
     model.valueDeadlineMs === undefined
       ? size.requests
       : Math.min(starvingCount, model.maxRequests ?? Infinity)
-  return randomDistinctValues(rng, count).map((value, index) => {
-    const at = from + Math.floor(((index + 0.5) * (endsAt - from)) / count)
-    return { at, node: writers[index % writers.length] as string, item: value, value }
-  })
+  const load = times(count, (index) => ({
+    at: from + Math.floor(((index + 0.5) * (endsAt - from)) / count),
+    node: writers[index % writers.length] as string,
+  }))
+  // These leave every node, including a busy one, with an old value to catch up on.
+  const backlog =
+    model.valueDeadlineMs === undefined ? [] : phase.liveNodes.map((node) => ({ at: phase.from + 1, node }))
+  const requests = [...backlog, ...load]
+  return randomDistinctValues(rng, requests.length).map((value, index) => ({
+    ...(requests[index] as (typeof requests)[number]),
+    item: value,
+    value,
+  }))
 }
 
 /** The fault holds back every value but the first few, so each kind of value goes through the program's repair. */
@@ -112,7 +121,7 @@ function drawCompleteDataSlots(
   const { from, to } = phase
   const node = pickRandom(rng, findAffectedNodes(phase))
   return randomDistinctValues(rng, count).map((value, index) => {
-    const at = index < originalCount ? requestsFrom : from + Math.ceil((index * (to - from)) / (2 * count))
+    const at = index < originalCount ? requestsFrom : from + Math.ceil((index * (to - from)) / (5 * count))
     return { at, node, item: value, value }
   })
 }

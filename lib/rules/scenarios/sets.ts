@@ -36,7 +36,6 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
     ...(clockSkewMs && { clockSkewMs }),
     ...(valueDeadlineMs && { valueDeadlineMs }),
   }
-  const workload = (rng: Rng, swarm: Swarm) => planUpdates(rng, swarm, spec)
   return [
     generatedScenario({
       seeds: 10,
@@ -45,7 +44,7 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
         nodes: { min: 2, max: maxNodes },
         reachesMaxNodes: spec.maxNodes !== undefined,
       },
-      workload,
+      workload: (rng, swarm) => planUpdates(rng, swarm, spec, 'add'),
     }),
     generatedScenario({
       name: 'generated-long',
@@ -56,18 +55,21 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
         maxRequests: 160,
         partitions: { durationMs: { min: 15_000, max: 60_000 } },
       },
-      workload,
+      workload: (rng, swarm) => planUpdates(rng, swarm, spec, spec.canRemove ? 'remove' : 'add'),
     }),
   ]
 }
 
 /** Each slot becomes a short history of conflicting updates to its element. */
-function planUpdates(rng: Rng, swarm: Swarm, spec: SetScenarioSpec) {
+function planUpdates(rng: Rng, swarm: Swarm, spec: SetScenarioSpec, heldBack: ElementUpdate['type']) {
   const { contract, canRemove, buildMerge, valueDeadlineMs } = spec
   const { nodes, endsAt, faultFreeAt, size } = swarm
   const keepsPace = size.kind === 'steady' && valueDeadlineMs !== undefined
   const histories = keepsPace ? toSteadyUpdates(swarm.slots, canRemove) : drawHistories(rng, swarm, canRemove)
-  const updates = [...histories, ...(canRemove ? drawEnding(rng, histories, swarm) : [])]
+  const updates =
+    size.data === 'complete'
+      ? holdBack(heldBack, swarm)
+      : [...histories, ...(canRemove ? drawEnding(rng, histories, swarm) : [])]
   // A merge in place of an add would also be a gap in a steady load.
   const requests = toRequests(rng, updates, keepsPace ? undefined : buildMerge).sort((a, b) => a.at - b.at)
   const readAt = Math.max(endsAt, requests.at(-1)?.at ?? 0) + replicaDefaults.settleMs
@@ -113,6 +115,19 @@ function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdat
       if (canRemove && rng() < 0.85) type = type === 'add' ? 'remove' : 'add'
       return round
     })
+  })
+}
+
+/** The fault holds back this update of every kind of value. Random histories would remove many values before they spread. */
+function holdBack(type: ElementUpdate['type'], { slots, requestsFrom }: Swarm): ElementUpdate[] {
+  return slots.flatMap(({ at, node, item }): ElementUpdate[] => {
+    const add: ElementUpdate = { at, node, type: 'add', element: item }
+    return type === 'add' || at === requestsFrom
+      ? [add]
+      : [
+          { ...add, at: requestsFrom },
+          { ...add, type },
+        ]
   })
 }
 

@@ -76,10 +76,10 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
     }
     case 'deep': {
       // A large backlog can set off a full sync, which hides what a moderate one exposes.
-      if (turn % 4 >= 2) return create({ min, max: min + 1 }, { min: 100, max: 150 }, 1, 8000)
+      if (turn % 4 >= 2) return create({ min, max: min + 1 }, { min: 100, max: 150 }, 1, 6000)
       // Bounded buffers and slow drains fail first at the limit itself.
       const fewest = rng() < 0.5 ? maxRequests : Math.ceil(0.55 * maxRequests)
-      return create({ min, max: min + 1 }, { min: fewest, max: maxRequests }, 1, 8000)
+      return create({ min, max: min + 1 }, { min: fewest, max: maxRequests }, 1, 4000)
     }
   }
 }

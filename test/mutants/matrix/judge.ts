@@ -94,7 +94,10 @@ function judgeTrace(grader: Grader, trace: Trace): Verdict {
 /** The recorded run comes first, then the rest of its scenario, and then the scenarios that caught the defect in other tasks. */
 function sortLikeliestFirst(plans: Plan[], previous: Cell | undefined, row: Cell[]): Plan[] {
   function rank({ scenario, seed, limit }: Plan): number {
-    if (scenario === previous?.scenario) return String(seed) === previous.seed ? 0 : 1
+    // A run's kind follows from its position in the grading, whatever the grading's seed.
+    const isSameRun = (cell: Cell) => Number(cell.seed) % 1000 === seed % 1000
+    if (scenario === previous?.scenario) return isSameRun(previous) ? 0 : 1
+    if (row.some((cell) => cell.scenario === scenario && isSameRun(cell))) return 1.5
     if (!row.some((cell) => cell.scenario === scenario)) return 4
     // A limit has one run, whereas a generated scenario has dozens.
     return limit ? 2 : 3

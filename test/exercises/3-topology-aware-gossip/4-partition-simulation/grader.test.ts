@@ -48,7 +48,7 @@ it('two-groups gives each group time to converge', () => {
 })
 
 it('generated runs partition the cluster with requests, and end with every node unblocked', () => {
-  const runs = [1, 2, 3, 4].map((seed) =>
+  const runs = [1, 2, 3, 4, 6, 9, 11, 12].map((seed) =>
     simulateProgram(eagerProgram, buildScenarioPlan(grader, 'generated', seed)),
   )
   expect(runs.flatMap(({ trace }) => trace.plan.faults)).toEqual([])

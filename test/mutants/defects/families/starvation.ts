@@ -11,10 +11,7 @@ export const starvation: Defect[] = [
     scopes: [
       hasTimers,
       except('5.1 5.2', 'Clients write nothing.'),
-      except(
-        '3.3 4.3 4.5 5.3 5.5',
-        'The deadline starts at the last write, and the solution has 600 ms to spare.',
-      ),
+      except('3.3 5.3 5.5', 'The deadline starts at the last write, and the solution has 600 ms to spare.'),
     ],
     createHooks() {
       let quietAt = 0
@@ -33,7 +30,7 @@ export const starvation: Defect[] = [
     source: 'https://github.com/podefr/react-debounce-render/issues/15',
     scopes: [
       ...repairsData,
-      except('3.3 4.3 4.5', 'The deadline starts at the last write, and the solution has 600 ms to spare.'),
+      except('3.3', 'The deadline starts at the last write, and the solution has 600 ms to spare.'),
       except('5.3', 'The deadline starts at the last request, and the solution merges only whole states.'),
     ],
     createHooks() {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { fillBinomialPmf } from '../../../lib/theory/exact/binomial.ts'
-import { countBound } from '../../../lib/theory/statistics/count-bound.ts'
+import { countBound } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/count-bound.ts'
+import { fillBinomialPmf } from '../../../../lib/theory/exact/binomial.ts'
 
 /** The exact probability that a Binomial(n, p) count is rejected. */
 function computeRejectionRate(n: number, p: number, expected: number, alpha: number) {
