@@ -134,7 +134,7 @@ function planOutage(seconds: number, createFault: (from: number, to: number) => 
 }
 
 export const limitRuns: LimitRuns = {
-  uptime: { judgedAs: 'generated', plan: (seconds) => planLongRun(1000 * seconds) },
+  uptime: { judgedAs: 'clock-jump', plan: (seconds) => planLongRun(1000 * seconds) },
   partition: {
     judgedAs: 'generated',
     plan: (seconds) =>

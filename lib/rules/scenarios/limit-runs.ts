@@ -46,6 +46,9 @@ export type LimitWorkload = {
   canRunAlone?: boolean
 }
 
+/** Before a long partition, a link carries over 256 rounds of even slow gossip, so that per-link counters can wrap. */
+const connectedMs = 270_000
+
 /** Outlasts the first retries, so that a value is left to a program's repair. */
 const heldBackMs = 2000
 
@@ -97,7 +100,7 @@ export function createLimitRuns(workload: LimitWorkload) {
       const last = script.nodes.at(-1) as string
       script.write('n1', old)
       script.write('n1', removed)
-      script.wait(spreadMs)
+      script.wait(interrupt ? connectedMs : spreadMs)
       const from = script.at
       const end = interrupt?.(script)
       script.write('n1', first)

@@ -58,9 +58,11 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
     case 'tiny':
       if (data === 'complete')
         return create({ min: min + 1, max: min + 2 }, { min: completeCount, max: completeCount }, 1, 4000)
-      return create({ min, max: min + (hasLongFault ? 1 : 2) }, { min: 1, max: 12 }, maxPhases, Infinity)
+      if (hasLongFault) return create({ min, max: min + 1 }, { min: 1, max: 12 }, 2, Infinity)
+      // That run and the limit runs cover long partitions and idle time. What a restart tests depends on the downtime.
+      return create({ min, max: min + 2 }, { min: 1, max: 12 }, maxPhases, model.crashes ? Infinity : 12_000)
     case 'medium':
-      return create({ min: Math.min(max, 4), max: 9 }, { min: 12, max: 120 }, maxPhases, 8000)
+      return create({ min: Math.min(max, 4), max: 9 }, { min: 12, max: 120 }, maxPhases, 5000)
     case 'steady': {
       const size = create({ min: Math.min(max, 6), max: 8 }, { min: 35, max: 50 }, 1, 4000)
       const isEveryNodeBusy = model.valueDeadlineMs !== undefined && (turn % 2 === 1 || max <= 3)
@@ -70,7 +72,7 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
       // From 10 nodes, IDs sort differently as strings and as numbers. From 11, "n1" + "11" equals "n11" + "1".
       const isFirst = turn % 10 === 0
       const fewest = isFirst && model.reachesMaxNodes ? max : Math.min(max, 11)
-      const size = create({ min: fewest, max }, { min: 8, max: 40 }, 2, 2000)
+      const size = create({ min: fewest, max: isFirst ? max : 14 }, { min: 8, max: 40 }, 2, 2000)
       const hasBusyNode = turn % 2 === 0
       return hasBusyNode ? { ...size, hasBusyNode, requests: Math.min(maxRequests, size.nodes + 12) } : size
     }
