@@ -96,7 +96,7 @@ export const rejectsRemovesOfAbsentElements = protocolCheck(
   repliesToRemoves,
 )
 
-/** The limit runs of a set. `plan` must read every replica after the deadline. */
+/** The limit runs of a set. */
 export const createSetLimitRuns = (
   plan: (setup: PlanSetup) => PlanDraft,
   { canRemove }: { canRemove: boolean },
@@ -106,10 +106,11 @@ export const createSetLimitRuns = (
     hasPartitions: true,
     canRunAlone: true,
     canRemove,
-    plan: ({ nodes, writes, faults }) =>
+    plan: ({ nodes, writes, faults, quietAt }) =>
       plan({
         nodes,
         faults,
+        readAt: afterDeadline(quietAt),
         requests: writes.map(({ at, node, element, isRemove }) => ({
           at,
           node,

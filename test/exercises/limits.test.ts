@@ -82,5 +82,14 @@ describe.each(allTasks(loadTrack()).filter(({ limits }) => limits.length > 0))('
       amount: findMax(plans.map(measures[quantity])),
     }))
     expect(reached).toEqual(task.limits)
+    // A run that ends before its deadline reaches the limit without judging it.
+    const unjudged = plans.filter((plan) => {
+      const recoveries = [
+        ...listFaults(plan, 'partition').map(({ to }) => to),
+        ...listFaults(plan, 'crash').map(({ restartAt = 0 }) => restartAt),
+      ]
+      return plan.limit && plan.until < findMax(recoveries) + (plan.expects?.convergeWithinMs ?? 0)
+    })
+    expect(unjudged.map(({ scenario }) => scenario)).toEqual([])
   })
 })

@@ -204,7 +204,12 @@ export const limitRuns = createLimitRuns({
   judgedAs: 'generated',
   restartsJudgedAs: 'generated-restarts',
   plan: (script) =>
-    plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), lingerMs: 500 }),
+    plan({
+      ...toBroadcastSetup(script),
+      topology: fullMeshTopology(script.nodes.length),
+      readAt: script.quietAt + convergenceMs + 100,
+      lingerMs: 500,
+    }),
 })
 
 export const problem: Problem = {

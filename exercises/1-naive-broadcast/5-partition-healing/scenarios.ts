@@ -238,7 +238,7 @@ export const limitRuns = createLimitRuns({
     plan({
       ...toBroadcastSetup(script),
       topology: fullMeshTopology(script.nodes.length),
-      settleMs: finalReadsMs,
+      readAt: script.quietAt + finalReadsMs,
       lingerMs: 1100,
     }),
 })

@@ -115,7 +115,7 @@ function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] 
         phases.push({ from, to, fault: undefined, liveNodes: upNodes })
         break
       case 'partitions': {
-        const links = drawPartitionLinks(rng, nodes, model.partitions?.oneWay === true)
+        const links = drawPartitionLinks(rng, nodes, model.partitions?.oneWay === true, !isUnderLoad(size))
         const fault: Fault = { kind: 'partition', name: `split ${index + 1}`, from, to, links }
         phases.push({ from, to, fault, liveNodes: upNodes })
         break
@@ -157,14 +157,15 @@ function getDurationRange(model: FaultModel, kind: PhaseKind | undefined): Range
   return (kind === 'crashes' ? model.crashes?.downMs : model[kind]?.durationMs) ?? quietPhaseMs
 }
 
-function drawPartitionLinks(rng: Rng, nodes: string[], allowOneWay: boolean) {
+function drawPartitionLinks(rng: Rng, nodes: string[], allowOneWay: boolean, allowRing: boolean) {
   const order = toShuffled(rng, nodes)
   const size = randInt(rng, 1, nodes.length - 1)
   const [left, right] = [order.slice(0, size), order.slice(size)]
   const split = partitionBetween(left, right)
   const shapes = [split, split, split]
   if (nodes.length > 2) shapes.push(left.flatMap((node) => isolateNode(nodes, node)))
-  if (nodes.length > 3) shapes.push(majoritiesRing(order))
+  // A ring stays connected, so it holds nothing back.
+  if (nodes.length > 3 && allowRing) shapes.push(majoritiesRing(order))
   if (allowOneWay) shapes.push(partitionOneWay(left, right))
   return pickRandom(rng, shapes)
 }

@@ -46,8 +46,11 @@ export type LimitWorkload = {
   canRunAlone?: boolean
 }
 
-/** Before a long partition, a link carries over 256 rounds of even slow gossip, so that per-link counters can wrap. */
-const connectedMs = 270_000
+/**
+ * A link fails briefly many times before its long partition, which exposes a backoff that never resets. In between, it
+ * carries over 256 rounds of even slow gossip, so that its counters can wrap.
+ */
+const flapping = { count: 10, downMs: 3000, upMs: 26_000 }
 
 /** Outlasts the first retries, so that a value is left to a program's repair. */
 const heldBackMs = 2000
@@ -100,7 +103,14 @@ export function createLimitRuns(workload: LimitWorkload) {
       const last = script.nodes.at(-1) as string
       script.write('n1', old)
       script.write('n1', removed)
-      script.wait(interrupt ? connectedMs : spreadMs)
+      script.wait(spreadMs)
+      for (const item of script.drawItems(interrupt ? flapping.count : 0)) {
+        const recover = interrupt?.(script)
+        // New keys would make each round of a store's gossip several times as expensive.
+        script.write('n1', item, Math.min(flapping.downMs, 1000 * seconds - 50), { key: `k${old}` })
+        recover?.()
+        script.wait(flapping.upMs)
+      }
       const from = script.at
       const end = interrupt?.(script)
       script.write('n1', first)
@@ -120,13 +130,14 @@ export function createLimitRuns(workload: LimitWorkload) {
     minNodes,
     (script, length) => {
       const [first, second, third, short] = script.drawItems(4) as [Value, Value, Value, Value]
-      script.write('n1', first, 100, length)
+      script.write('n1', first, 100, { length })
       const canRestart = workload.restartsJudgedAs !== undefined
       const end = hasPartitions ? script.partition() : canRestart ? script.crash('n2') : undefined
       // It differs from the first only at its end.
-      script.write('n1', second, 100, length)
+      script.write('n1', second, 100, { length })
       // The backlog is larger than any one value, but the whole state still fits in a message several times.
-      if (end) script.write('n1', third, 100, Math.ceil(length / 3))
+      // Cutting this value into frames splits a character, whether they count bytes or UTF-16 units.
+      script.write('n1', third, 100, { length: length / 3, filler: '🙂.' })
       // A long value may block a queue. No write follows the fault, because it could set off the repair.
       script.write('n1', short, heldBackMs)
       end?.()
@@ -162,6 +173,9 @@ export function createLimitRuns(workload: LimitWorkload) {
   } satisfies LimitRuns
 }
 
+/** With `length`, the element and the value are strings that `filler` pads to that many UTF-16 units. */
+type WriteOptions = { key?: string; length?: number; filler?: string; isRemove?: boolean }
+
 class ScriptBuilder {
   readonly nodes: string[]
   /** When the next action happens. */
@@ -189,17 +203,20 @@ class ScriptBuilder {
     this.at += ms
   }
 
-  /** With `length`, the element and the value are strings of that many characters. */
-  write(node: string, item: Value, thenWaitMs = 100, length?: number, isRemove = false): void {
-    const pad = (value: Value) => (length === undefined ? value : String(value).padStart(length, '.'))
+  write(node: string, item: Value, thenWaitMs = 100, options: WriteOptions = {}): void {
+    const { key = `k${item}`, length, filler = '.', isRemove = false } = options
+    const pad = (value: Value) =>
+      length === undefined
+        ? value
+        : filler.repeat(Math.max(0, length - String(value).length) / filler.length) + value
     const [value = 0] = this.drawItems(1)
-    this.#writes.push({ at: this.at, node, element: pad(item), key: `k${item}`, value: pad(value), isRemove })
+    this.#writes.push({ at: this.at, node, element: pad(item), key, value: pad(value), isRemove })
     this.lastWriteAt = this.at
     this.wait(thenWaitMs)
   }
 
   remove(node: string, item: Value, thenWaitMs?: number): void {
-    this.write(node, item, thenWaitMs, undefined, true)
+    this.write(node, item, thenWaitMs, { isRemove: true })
   }
 
   /** Isolates n1. Returns the function that heals the partition. */

@@ -80,7 +80,7 @@ const lookalikeScenario = (buildPlan: BuildPlan, pairs: typeof lookalikes) => ({
   plan(_: unknown, seed: number) {
     const at = 110
     const writes = (pairs[seed % pairs.length] ?? []).flatMap((values, side) =>
-      values.map((value) => ({ at, node: `n${side + 1}`, key: 'x', value })),
+      values.map((value, index) => ({ at, node: `n${side + 1}`, key: index === 0 ? 'x' : 'y', value })),
     )
     return planPartitionedWrites(planWrites(buildPlan, writes), 0, at)
   },
@@ -111,9 +111,11 @@ export const backlogScenario = (buildPlan: BuildPlan, { withRemoves = false } = 
   },
 })
 
-/** A store has one value per key and node, so only single values can look alike. */
+/** A store compares one value per key. Equal entries under two keys cancel in a digest that leaves out the keys. */
+const storeLookalikes: typeof lookalikes = [...lookalikes.slice(0, 2), [[7777, 7777], []]]
+
 export const twoReplicaScenarios = (kind: 'set' | 'store', buildPlan: BuildPlan) => [
   inFlightScenario(buildPlan),
-  lookalikeScenario(buildPlan, kind === 'set' ? lookalikes : lookalikes.slice(0, 2)),
+  lookalikeScenario(buildPlan, kind === 'set' ? lookalikes : storeLookalikes),
   backlogScenario(buildPlan, { withRemoves: kind === 'set' }),
 ]

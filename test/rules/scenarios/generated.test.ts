@@ -52,10 +52,10 @@ it('draws only the faults in the model, within its bounds', () => {
 })
 
 it('draws durations on a log scale', () => {
-  // Larger runs have shorter faults, and one tiny run always has a long one.
+  // Larger runs have shorter faults, and only one tiny run has faults of over 12 s.
   const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 3, 4, 5, 7, 8].includes((index + 1) % 10))
   const durations = tiny.flatMap(getPartitionMs)
-  const belowGeometricMean = durations.filter((ms) => ms < Math.sqrt(200 * 60_000))
+  const belowGeometricMean = durations.filter((ms) => ms < Math.sqrt(200 * 12_000))
   expect(belowGeometricMean.length / durations.length).toBeCloseTo(0.5, 1)
 })
 
@@ -142,7 +142,14 @@ it.each([
   for (let seed = firstSeed; seed < 10_000; seed += 1000) {
     const [plan] = drawPlans({ ...baseModel, loss: 0.2, valueDeadlineMs: 5000 }, 1, seed) as [Plan]
     const healedAt = Math.max(...plan.faults.map((fault) => ('to' in fault ? fault.to : 0)))
-    const writers = [...groupBy(plan.operations, ({ node }) => node).values()]
+    const [backlog, load] = [
+      plan.operations.slice(0, plan.nodes.length),
+      plan.operations.slice(plan.nodes.length),
+    ]
+    expect(new Set(backlog.flatMap(({ at, node }) => (at < healedAt - 2000 ? node : [])))).toEqual(
+      new Set(plan.nodes),
+    )
+    const writers = [...groupBy(load, ({ node }) => node).values()]
     expect(writers).toHaveLength(writerCount)
     for (const own of writers) {
       expect(own[0].at).toBeLessThan(healedAt)
