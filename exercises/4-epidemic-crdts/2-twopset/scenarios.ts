@@ -194,6 +194,21 @@ export const scenarios: Scenario[] = [
     },
   },
   ...twoReplicaScenarios('set', ({ nodes, writes }) => plan({ nodes, requests: toSetRequests(writes) })),
+  {
+    name: 'only-tombstones',
+    title: 'A replica removes its only element, and gets a tombstone for one that no replica has yet.',
+    plan(rng) {
+      const [only = 0, unseen = 0] = randomDistinctValues(rng, 2)
+      const requests = [
+        { at: 100, node: 'n1', body: add(only) },
+        { at: replicatedAt, node: 'n1', body: remove(only) },
+        { at: replicatedAt, node: 'n1', body: merge([], [unseen]) },
+        // Only an add shows whether that tombstone has arrived.
+        { at: afterDeadline(replicatedAt), node: 'n2', body: add(unseen) },
+      ]
+      return plan({ nodes: ['n1', 'n2'], requests })
+    },
+  },
   staleAckScenario(schedules, add),
   ...generatedSetScenarios({
     valueDeadlineMs: convergeWithinMs,
