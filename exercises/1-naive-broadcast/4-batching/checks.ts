@@ -86,7 +86,7 @@ export function* flushesInTime(run: Run) {
       const arrivalId = sent.deliveries[0]?.id ?? 0
       return target === node && arrivalId > learned.id && arrivalId < flush.event.id
     })
-    if (isRepeated) continue
+    if (isRepeated || meetsOldDeadline(run, learned, flush)) continue
     const received = run.replicas.learned(value).get(flush.event.dest)
     const wasNewToReceiver = received && run.triggerOf(received).message === flush
     if (!isFromClient && !wasNewToReceiver) continue
@@ -101,6 +101,18 @@ export function* flushesInTime(run: Run) {
       steps: explainDelay(run, learned, flush),
     })
   }
+}
+
+/** A full batch needn't leave early. If it's still waiting when `configure` lowers the delay, later values may join it. */
+function meetsOldDeadline(run: Run, { node, id }: EventOf<'learn'>, { event }: SentMessage): boolean {
+  return getBufferEntries(run).some(
+    (older) =>
+      older.node === node &&
+      older.learned.id < id &&
+      older.flush !== undefined &&
+      getLimitsAt(run, node, older.flush.event).maxDelayMs < older.maxDelayMs &&
+      event.at <= older.learned.at + older.maxDelayMs + slackMs,
+  )
 }
 
 function explainDelay(run: Run, learned: EventOf<'learn'>, { event: flush }: SentMessage) {

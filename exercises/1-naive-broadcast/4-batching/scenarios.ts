@@ -162,10 +162,14 @@ export const scenarios: Scenario[] = [
     plan(rng) {
       const high = { maxBatch: randInt(rng, 12, 16), maxDelayMs: randInt(rng, 80, 200) }
       const drawLow = () => ({ maxBatch: randInt(rng, 1, 5), maxDelayMs: randInt(rng, 10, 40) })
+      const maxBatch = randInt(rng, 2, 5)
       const configure = [
         ...configureAll(50, nodeIds(5), drawLow),
         ...configureAll(1000, nodeIds(5), () => high),
         ...configureAll(3000, nodeIds(5), drawLow),
+        // A full batch leaves early between these two, so its slow timer may still be pending afterward.
+        ...configureAll(3300, ['n1'], () => ({ maxBatch, maxDelayMs: 500 })),
+        ...configureAll(3350, ['n1'], () => ({ maxBatch, maxDelayMs: 10 })),
       ]
       const writes = fillSlots(rng, [
         ...times(8, () => ({ at: 200, node: 'n1' })),
@@ -173,6 +177,8 @@ export const scenarios: Scenario[] = [
         ...times(high.maxBatch, () => ({ at: 1200, node: 'n2' })),
         { at: 2000, node: 'n2' },
         { at: 3001, node: 'n3' },
+        ...times(maxBatch, () => ({ at: 3310, node: 'n1' })),
+        { at: 3360, node: 'n1' },
       ])
       return plan({ topology: lineTopology(5), requests: [...configure, ...writes] })
     },

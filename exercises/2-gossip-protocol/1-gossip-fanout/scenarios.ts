@@ -27,6 +27,7 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
+import { listEdgeFanouts } from '../../shared/settings.ts'
 import { getWaves } from './checks.ts'
 
 export { periodicReplySchemas as replySchemas } from '#scenarios'
@@ -109,7 +110,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'reconfigured',
     title: 'Ten nodes, each with its own fanout, reconfigured halfway through.',
-    seeds: 3,
+    seeds: 2,
     coverageGoals: [
       { name: 'a node receives a duplicate', isMet: (run) => run.messages().length > getWaves(run).length },
     ],
@@ -120,6 +121,19 @@ export const scenarios: Scenario[] = [
         ...broadcasts(rng, nodeIds(10), values.splice(0, 8), (index) => from + 100 + 50 * index),
       ])
       return planMesh(10, requests)
+    },
+  },
+  {
+    name: 'wide-fanout',
+    title: 'Twenty-five nodes whose fanouts are close to their number of peers.',
+    plan(rng) {
+      const nodes = nodeIds(25)
+      // A relay can pick neither itself nor the sender.
+      const fanouts = listEdgeFanouts(nodes.length - 2)
+      return planMesh(nodes.length, [
+        ...nodes.flatMap((node, index) => configure(50, [node], fanouts[index] ?? fanouts[0])),
+        ...randomBroadcasts(rng, nodes, { count: 2, from: 100, everyMs: 50 }),
+      ])
     },
   },
   {

@@ -25,6 +25,7 @@ import {
   toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
 import { messageLossGoal, secondRestartScenario } from '../../shared/scenarios.ts'
+import { listEdgeFanouts } from '../../shared/settings.ts'
 import { deadlineMs, pullDeadlineMs } from './checks.ts'
 
 export const loss = 0.3
@@ -149,8 +150,15 @@ export const scenarios: Scenario[] = [
           randInt(rng, 80, 200),
         ),
       )
-      const requests = sortByTime([...settings, ...toBroadcasts(slots)])
-      return plan({ nodes, requests, faultFreeAt, readAt: afterDeadline(endsAt), lingerMs: 100 })
+      const readAt = afterDeadline(endsAt)
+      const fanouts = listEdgeFanouts(nodes.length - 1)
+      // Wide rounds come last, where they cost little and can't help a value meet its deadline.
+      const wide =
+        nodes.length < 10
+          ? []
+          : nodes.map((node, index) => configureRequest(readAt, node, fanouts[index] ?? fanouts[0], 80))
+      const requests = sortByTime([...settings, ...wide, ...toBroadcasts(slots)])
+      return plan({ nodes, requests, faultFreeAt, readAt, lingerMs: 100 })
     },
   }),
   generatedScenario({

@@ -28,6 +28,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import { drawQueries, sortByTime, toBroadcastSetup, toBroadcasts } from '../../shared/generated-broadcasts.ts'
+import { listEdgeFanouts } from '../../shared/settings.ts'
 import { healWithinMs, limits } from './checks.ts'
 
 export const contract = { ...broadcastContract, ...periodicContract, gossip_stats: {} }
@@ -115,11 +116,20 @@ export const scenarios: Scenario[] = [
     title: 'Nine nodes that each get a value every 100 ms. Clients change their fanouts and intervals twice.',
     plan(rng) {
       const nodes = nodeIds(9)
+      const [allButOne, all] = listEdgeFanouts(nodes.length - 1)
+      // Each node moves from one row to the next.
       const settings = [
         [1, 500],
         [2, 120],
         [4, 250],
         [20, 1000],
+        // This wait is still pending when the next `configure` arrives.
+        [2, 600_000],
+        [allButOne, 250],
+        // Repeating a setting must not start a second timer.
+        [1, 120],
+        [1, 120],
+        [all, 1000],
       ] as const
       const changes = [0, 1].flatMap((phase) =>
         nodes.map((node, index) => {

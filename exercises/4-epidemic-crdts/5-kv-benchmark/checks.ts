@@ -299,6 +299,21 @@ export function listCounted(run: Run, node: string, { id }: TracePoint) {
   }
 }
 
+/** If a run has any, the workbench knows only bounds on `keys_stored` and on the lags. */
+const getUnobservedKeys = memoizePerRun((run) => {
+  const { observedKeys } = getStoreHistory(run)
+  return new Set(getWrites(run).flatMap(({ key }) => (observedKeys.includes(key) ? [] : key)))
+})
+
+/** A node stores at least the unobserved keys that it has returned to clients. */
+function countUnobservedKeysRead(run: Run, node: string, until: TracePoint): number {
+  const reads = run
+    .exchanges('bench_read')
+    .filter((read) => read.node === node && read.replyEvent.id < until.id)
+  const keys = reads.map(({ request }) => String(request.key))
+  return new Set(keys.filter((key) => getUnobservedKeys(run).has(key))).size
+}
+
 /** A counter may have any value that it had between the request and the reply. `msgs_per_write` may be rounded. */
 export function* reportsExactCounts(run: Run) {
   for (const { operation, node, reply, arrival, replyEvent } of run.exchanges('bench_report')) {
@@ -314,8 +329,18 @@ export function* reportsExactCounts(run: Run) {
     )
     for (const field of Object.keys(counters) as Counter[]) {
       const [min, count] = [(field === 'total_writes' ? acked : before[field]).length, Number(reply[field])]
-      if (Number.isInteger(reply[field]) && count >= min && count <= after[field].length) continue
-      yield blame(field, min, `the number of ${counters[field]}`, describeCounted(run, node, arrival, field))
+      const unobserved = field === 'keys_stored' ? getUnobservedKeys(run).size : 0
+      const lowest = min + (unobserved > 0 ? countUnobservedKeysRead(run, node, arrival) : 0)
+      const highest = after[field].length + unobserved
+      if (Number.isInteger(reply[field]) && count >= lowest && count <= highest) continue
+      const meaning = `the number of ${counters[field]}`
+      if (unobserved === 0) yield blame(field, min, meaning, describeCounted(run, node, arrival, field))
+      else
+        yield blame(
+          field,
+          lowest,
+          lowest < highest ? `or up to ${format.number(highest)}, ${meaning}` : meaning,
+        )
     }
     const [writes, messages] = [Number(reply.total_writes), Number(reply.total_gossip_msgs)]
     const ratio = writes === 0 ? 0 : messages / writes
@@ -381,6 +406,7 @@ export function* reportsLag(run: Run) {
     yield skip("a key got the same value twice, so reads don't show when a node stored each write")
     return
   }
+  if (getUnobservedKeys(run).size > 0) return yield* coversObservedLags(run)
   for (const { operation, node, reply, arrival, replyEvent } of run.exchanges('bench_report')) {
     const summary = reply.convergence_ms
     for (const [field, percent] of Object.entries(percentiles)) {
@@ -406,6 +432,22 @@ export function* reportsLag(run: Run) {
         actual,
       })
     }
+  }
+}
+
+/** A sample of the keys says nothing certain about a percentile, but it's a lower bound on the maximum. */
+function* coversObservedLags(run: Run) {
+  for (const { operation, node, reply, arrival } of run.exchanges('bench_report')) {
+    const actual = readNumber(reply.convergence_ms, 'max')
+    const expected = findPercentile(measureLags(run, node, arrival), 100)
+    if (actual === undefined || actual >= expected - lagToleranceMs) continue
+    yield failRequest(operation, {
+      reason: 'wrong-lag-max',
+      replyField: 'convergence_ms',
+      message: `${node} reported convergence_ms.max: ${format.value(actual)}, but it had stored a write ${format.number(expected)} ms after the client wrote it. The maximum covers every write since the node started.`,
+      expected,
+      actual,
+    })
   }
 }
 

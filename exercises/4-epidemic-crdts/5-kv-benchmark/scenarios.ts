@@ -215,12 +215,14 @@ function planReadsAfter(
   return readEveryKey(planStore(nodes, requests, setup), finalAt)
 }
 
+/** The final reads come first, because they show which unobserved keys a node must count. */
+const reportAfterReads = (quietAt: number, nodes: string[]) =>
+  reports(quietAt + replicaDefaults.settleMs + 1, nodes)
+
 function planGenerated(rng: Rng, swarm: Swarm) {
   const { nodes, endsAt } = swarm
   // With accurate clocks, only a burst can overflow an 8-bit counter of the writes in one millisecond.
   const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys, maxPerKey: 150, burstSize: 260 })
-  // The expected metrics depend on the history of every key.
-  const canReport = slots.every(({ key }) => observedKeys.includes(key))
   const drawFollowUp = drawOperationMix(rng, ['none', 'read', 'report'])
   const followUpProbability = Math.min(1, 20 / slots.length)
   const requests = slots.flatMap(({ at, node, key, value }): ClientRequest[] => {
@@ -229,11 +231,11 @@ function planGenerated(rng: Rng, swarm: Swarm) {
     return [
       write(at, node, key, value),
       ...(followUp === 'read' ? [read(laterAt, target, key)] : []),
-      ...(followUp === 'report' && canReport ? reports(laterAt, [target]) : []),
+      ...(followUp === 'report' ? reports(laterAt, [target]) : []),
     ]
   })
   const quietAt = Math.max(endsAt, slots.at(-1)?.at ?? 0)
-  const finalReports = canReport ? reports(quietAt + replicaDefaults.settleMs, nodes) : []
+  const finalReports = reportAfterReads(quietAt, nodes)
   return planReadsAfter(quietAt, nodes, [...requests, ...finalReports], observedKeys, swarm.network.faults)
 }
 
@@ -270,9 +272,7 @@ export const limitRuns = createLimitRuns({
   plan: (script) => {
     const { nodes, writes, faults, quietAt } = script
     const observed = sampleKeys(writes, 5)
-    const finalAt = quietAt + replicaDefaults.settleMs
-    // The expected metrics depend on the history of every key.
-    const finalReports = writes.every(({ key }) => observed.includes(key)) ? reports(finalAt, nodes) : []
+    const finalReports = reportAfterReads(quietAt, nodes)
     const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
     return planReadsAfter(quietAt, nodes, [...requests, ...finalReports], observed, faults)
   },

@@ -128,21 +128,28 @@ function planLongRun(until: number, faults: Fault[] = []) {
  * The nodes record gaps before and after the outage. task.md keeps it below 745 gaps, where a φ that is computed from its
  * definition, −log₁₀ e^(−t/m), becomes infinite.
  */
-function planOutage(seconds: number, createFault: (from: number, to: number) => Fault) {
+function planOutage(seconds: number, createFaults: (from: number, to: number) => Fault[]) {
   const to = settleMs + 1000 * seconds
-  return planLongRun(to + settleMs, [createFault(settleMs, to)])
+  return planLongRun(to + settleMs, createFaults(settleMs, to))
 }
+
+const twoYearsMs = 2 * 365 * 24 * 3_600_000
 
 export const limitRuns: LimitRuns = {
   uptime: { judgedAs: 'clock-jump', plan: (seconds) => planLongRun(1000 * seconds) },
   partition: {
     judgedAs: 'generated',
     plan: (seconds) =>
-      planOutage(seconds, (from, to) => partition('n1-n2', from, to, partitionBetween(['n1'], ['n2']))),
+      planOutage(seconds, (from, to) => [partition('n1-n2', from, to, partitionBetween(['n1'], ['n2']))]),
   },
   downtime: {
     judgedAs: 'generated',
-    plan: (seconds) => planOutage(seconds, (at, restartAt) => ({ kind: 'crash', node: 'n2', at, restartAt })),
+    plan: (seconds) =>
+      planOutage(seconds, (at, restartAt) => [
+        // The next generation is then far ahead of the last, as if the node had been down for years.
+        { kind: 'clock-step', node: 'n2', at: at - 1, stepMs: twoYearsMs },
+        { kind: 'crash', node: 'n2', at, restartAt },
+      ]),
   },
 }
 

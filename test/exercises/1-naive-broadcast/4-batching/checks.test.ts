@@ -256,3 +256,35 @@ describe('keepsAckedValues', () => {
     })
   })
 })
+
+describe('a timer that outlives a configure', () => {
+  it.each([
+    { flushesFullBatch: true, kind: 'fails' },
+    { flushesFullBatch: false, kind: 'holds' },
+  ])('may delay a new value only if a batch still waits for it: %j', ({ flushesFullBatch, kind }) => {
+    const main: ProgramMain = (node) => {
+      const buffer: Json[] = []
+      const flush = () => {
+        while (buffer.length > 0) node.send('n2', { type: 'batch', messages: buffer.splice(0, 2) })
+      }
+      installBroadcastHandlers(node, (message) => {
+        if (buffer.push(message) === 2 && flushesFullBatch) flush()
+      })
+      node.on('configure', () => ({ type: 'configure_ok' }))
+      node.on('batch', () => {})
+      node.after(550, flush)
+    }
+    const configure = (at: number, delayMs: number) => ({
+      ...broadcast(at, 'n1', 0),
+      body: { type: 'configure', max_batch: 2, max_delay_ms: delayMs },
+    })
+    const operations = [
+      configure(50, 500),
+      broadcast(100, 'n1', 41),
+      broadcast(110, 'n1', 42),
+      configure(150, 10),
+      broadcast(160, 'n1', 43),
+    ]
+    expect(applyRule(flushesInTime, simulateProgram(main, { operations, until: 1000 })).kind).toBe(kind)
+  })
+})

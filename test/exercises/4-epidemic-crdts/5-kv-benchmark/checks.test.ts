@@ -355,3 +355,30 @@ describe('reportsLag', () => {
     })
   })
 })
+
+describe('a report in a run with unobserved keys', () => {
+  const writes = ['x', 'y', 'z'].map((key, index) => write(1000, 'n1', key, 1001 + index))
+  const runReporting = (report: object) =>
+    runKvStore(
+      { overrideReport: () => report },
+      [...writes, readKey(2000, 'n2', 'y'), reportRequest(2001, 'n2')],
+      {
+        observe: { request: { type: 'bench_read' }, reply: 'bench_read_ok', field: 'value', keys: ['x'] },
+        latency: { kind: 'constant', ms: 50 },
+      },
+    )
+
+  it('counts at least the keys that were observed or read, and at most the keys that were written', () => {
+    const kinds = [1, 2, 3, 4].map(
+      (count) => applyRule(reportsExactCounts, runReporting({ keys_stored: count })).kind,
+    )
+    expect(kinds).toEqual(['fails', 'holds', 'holds', 'fails'])
+  })
+
+  it('has a maximum of at least the longest observed lag', () => {
+    const kinds = [47, 50, 500].map(
+      (max) => applyRule(reportsLag, runReporting({ convergence_ms: { max } })).kind,
+    )
+    expect(kinds).toEqual(['fails', 'holds', 'holds'])
+  })
+})
