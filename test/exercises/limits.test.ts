@@ -62,6 +62,12 @@ const measures: Record<Quantity, (plan: Plan) => number> = {
   partition: (plan) =>
     findMax([...listFaults(plan, 'partition').map(({ from, to }) => to - from), ...listBlockedMs(plan)]) /
     1000,
+  'partition-count': (plan) =>
+    countDistinct(listFaults(plan, 'partition').map(({ from }) => from)) +
+    countMostCommon(
+      plan.operations.filter(({ body }) => body.type === 'partition'),
+      ({ node }) => node,
+    ),
   restarts: (plan) =>
     countMostCommon(
       listFaults(plan, 'crash').filter(({ restartAt }) => restartAt),

@@ -112,10 +112,11 @@ export const scenarios: Scenario[] = [
 export const limitRuns = createLimitRuns({
   judgedAs: 'many-adds',
   hasPartitions: true,
-  plan: ({ nodes, writes, faults }) =>
+  plan: ({ nodes, writes, faults, quietAt }) =>
     plan({
       nodes,
       faults,
+      readAt: quietAt + convergeWithinMs + 100,
       requests: writes.map(({ at, node }, index) => add(at, node, index % 3 === 2 ? -1 : 2)),
     }),
 })

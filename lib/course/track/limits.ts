@@ -1,4 +1,4 @@
-import { formatBytes, formatNumber } from '../../common/format.ts'
+import { formatBytes, formatNumber, pluralize } from '../../common/format.ts'
 import { ContentError } from './content-error.ts'
 
 const minute = 60
@@ -32,6 +32,7 @@ export const quantities = {
   },
   'idle-time': { max: 65 * minute, describe: (seconds) => `${formatSeconds(seconds)} without requests` },
   partition: { max: 16 * minute, describe: (seconds) => `a partition of ${formatSeconds(seconds)}` },
+  'partition-count': { max: 10, describe: (amount) => `${pluralize(amount, 'partition')} in a row` },
   restarts: { max: 20, describe: count('restarts of one node') },
   stalls: { max: 30, describe: count('stalls of one node') },
   downtime: { max: 16 * minute, describe: (seconds) => `a node that is down for ${formatSeconds(seconds)}` },

@@ -46,12 +46,6 @@ export type LimitWorkload = {
   canRunAlone?: boolean
 }
 
-/**
- * A link fails briefly many times before its long partition, which exposes a backoff that never resets. In between, it
- * carries over 256 rounds of even slow gossip, so that its counters can wrap.
- */
-const flapping = { count: 10, downMs: 3000, upMs: 26_000 }
-
 /** Outlasts the first retries, so that a value is left to a program's repair. */
 const heldBackMs = 2000
 
@@ -104,13 +98,6 @@ export function createLimitRuns(workload: LimitWorkload) {
       script.write('n1', old)
       script.write('n1', removed)
       script.wait(spreadMs)
-      for (const item of script.drawItems(interrupt ? flapping.count : 0)) {
-        const recover = interrupt?.(script)
-        // New keys would make each round of a store's gossip several times as expensive.
-        script.write('n1', item, Math.min(flapping.downMs, 1000 * seconds - 50), { key: `k${old}` })
-        recover?.()
-        script.wait(flapping.upMs)
-      }
       const from = script.at
       const end = interrupt?.(script)
       script.write('n1', first)
@@ -159,6 +146,16 @@ export function createLimitRuns(workload: LimitWorkload) {
     }),
     'idle-time': wait(canRunAlone ? 1 : minNodes),
     partition: wait(minNodes, (script) => script.partition()),
+    // Exposes a backoff that never resets. At the limit, the link has also carried over 256 rounds of even slow gossip.
+    'partition-count': define(minNodes, (script, amount) => {
+      for (const item of script.drawItems(amount)) {
+        script.wait(26_000)
+        const heal = script.partition()
+        // New keys would make each round of a store's gossip several times as expensive.
+        script.write('n1', item, 3000, { key: 'x' })
+        heal()
+      }
+    }),
     restarts: define(
       Math.max(minNodes, 3),
       (script, amount) => {
