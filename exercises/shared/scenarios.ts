@@ -2,11 +2,13 @@ import {
   broadcastRequest,
   type ClientRequest,
   type CoverageGoal,
+  evenlySpacedTimes,
   nodeIds,
   type Rng,
   randomDistinctValues,
   replicaLossRate,
   type Scenario,
+  times,
   toShuffled,
 } from '#scenarios'
 import type { Fault } from '#trace'
@@ -31,27 +33,40 @@ type SecondRestartSetup = { nodes: string[]; requests: ClientRequest[]; faults: 
 
 /**
  * Both restarts look the same to the peer, which exposes a program that takes the second for a duplicate. There is only
- * one peer, so no other can make the repair. The final reads come just over `catchUpMs` after the second restart.
+ * one peer, so no other can make the repair. With `endsUnderLoad`, a third restart follows, and both nodes get writes
+ * until its deadline has passed. The final reads come just over `catchUpMs` after the last restart or write.
  */
 export function secondRestartScenario(
   catchUpMs: number,
   buildPlan: (setup: SecondRestartSetup, rng: Rng) => ReturnType<Scenario['plan']>,
+  { endsUnderLoad = false } = {},
 ): Scenario {
   return {
     name: 'second-restart',
-    title: 'Two nodes converge. Then one restarts twice, with no write in between.',
+    title: `Two nodes converge. Then one restarts twice, with no write in between${endsUnderLoad ? ', and again during steady writes' : ''}.`,
     plan(rng) {
       const nodes = nodeIds(2)
       const [node = '', origin = ''] = toShuffled(rng, nodes)
-      const requests = randomDistinctValues(rng, 2).map((value, index) =>
-        broadcastRequest(1100 + 600 * index, origin, value),
-      )
+      const writes = [1100, 1700].map((at) => ({ at, node: origin }))
       // A node can't know what it sent before it crashed, so it stays down for a whole window of 1.3's rate limit.
       const downMs = 1000
-      const first = 2050 + catchUpMs
-      const second = first + downMs + catchUpMs + 100
-      const faults = [first, second].map((at): Fault => ({ kind: 'crash', node, at, restartAt: at + downMs }))
-      return buildPlan({ nodes, requests, faults, readAt: second + downMs + catchUpMs + 100 }, rng)
+      const restarts = times(
+        endsUnderLoad ? 3 : 2,
+        (index) => 1950 + (index + 1) * (downMs + catchUpMs + 100),
+      )
+      const faults = restarts.map(
+        (restartAt): Fault => ({ kind: 'crash', node, at: restartAt - downMs, restartAt }),
+      )
+      const last = Math.max(...restarts)
+      if (endsUnderLoad)
+        for (const at of evenlySpacedTimes({ from: last + 50, to: last + catchUpMs, everyMs: 400 }))
+          writes.push({ at: at - 200, node: origin }, { at, node })
+      const values = randomDistinctValues(rng, writes.length)
+      const requests = writes.map(({ at, node }, index) =>
+        broadcastRequest(at, node, values[index] as number),
+      )
+      const readAt = Math.max(last, ...writes.map(({ at }) => at)) + catchUpMs + 100
+      return buildPlan({ nodes, requests, faults, readAt }, rng)
     },
   }
 }

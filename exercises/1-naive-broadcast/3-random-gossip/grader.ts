@@ -20,7 +20,6 @@ import { idleScenarios, limitRuns, problem, scenarios } from './scenarios.ts'
 
 const restartScenarios = ['restart', 'second-restart', 'generated-restarts']
 
-/** The deadline starts with the last write, or with a node's restart if that's later. */
 const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, convergenceMs, 'restarted')
 
 function* converges(run: Run) {

@@ -122,8 +122,10 @@ export const scenarios: Scenario[] = [
       })
     },
   },
-  secondRestartScenario(convergenceMs, (setup) =>
-    plan({ ...setup, topology: fullMeshTopology(setup.nodes.length) }),
+  secondRestartScenario(
+    convergenceMs,
+    (setup) => plan({ ...setup, topology: fullMeshTopology(setup.nodes.length) }),
+    { endsUnderLoad: true },
   ),
   {
     name: 'after-idle',

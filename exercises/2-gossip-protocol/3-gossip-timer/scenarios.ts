@@ -89,7 +89,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
-  secondRestartScenario(deadlineMs, plan),
+  secondRestartScenario(deadlineMs, plan, { endsUnderLoad: true }),
   {
     name: 'reconfigured',
     title: 'Six nodes converge. Then clients change fanouts and intervals.',

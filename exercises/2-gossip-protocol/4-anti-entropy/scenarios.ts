@@ -211,7 +211,7 @@ export const scenarios: Scenario[] = [
       return plan({ nodes, requests, faults: [{ kind: 'crash', node: restarted, at, restartAt }] })
     },
   },
-  secondRestartScenario(deadlineMs, plan),
+  secondRestartScenario(deadlineMs, plan, { endsUnderLoad: true }),
   {
     name: 'large-set',
     title: 'Ten nodes share 2,000 values. Much later, five of them receive three more.',

@@ -10,6 +10,7 @@ import {
   type FaultModel,
   fullMeshTopology,
   generatedScenario,
+  type LimitRuns,
   nodeIds,
   originalCount,
   pickRandom,
@@ -301,7 +302,30 @@ const crashRelayBefore = (index: number) =>
       }),
   })
 
-export const limitRuns = { ...crashRelayBefore(1), 'idle-time': crashRelayBefore(-1)['idle-time'] }
+export const limitRuns: LimitRuns = {
+  ...crashRelayBefore(1),
+  'idle-time': crashRelayBefore(-1)['idle-time'],
+  // n2 misses values for so long that a sender may give up on it. Once it's back, its relay crashes.
+  downtime: {
+    judgedAs: 'generated',
+    plan(seconds, rng) {
+      const at = 2000
+      const restartAt = at + 1000 * seconds
+      const relayCrashAt = restartAt + deliveryDeadlineMs + 100
+      // Most of the missed values come late, because a program may retry each one until the restart.
+      const missed = [0, 0.9, 0.95, 0.99].map((share) => at + 5 + Math.round(share * 1000) * seconds)
+      const times = [1100, ...missed, relayCrashAt + 100]
+      const values = randomDistinctValues(rng, times.length)
+      return planFailure(rng, nodeIds(3), {
+        broadcasts: times.map((time, index) => [time, 'n3', values[index]]),
+        faults: [
+          { kind: 'crash', node: 'n2', at, restartAt },
+          { kind: 'crash', node: 'n1', at: relayCrashAt },
+        ],
+      })
+    },
+  },
+}
 
 export const problem: Problem = {
   task: '3.1',

@@ -102,6 +102,9 @@ function planIsolatedWrites(rng: Rng, { size, crashCount, writers, count }: Isol
   return plan({ topology: lineTopology(size), requests, faults, readAt: 'never' })
 }
 
+/** From the start of a round to a crash: after one hop, after two, and while a node waits to request a value. */
+const repairCrashDelaysMs = [40, 65, 190]
+
 export const scenarios: Scenario[] = [
   {
     name: 'line-3',
@@ -180,6 +183,32 @@ export const scenarios: Scenario[] = [
       )
       const requests = [...writes, ...finalReads(survivors, healAt)]
       return plan({ topology: fullMeshTopology(6), requests, faults, readAt: 'never' })
+    },
+  },
+  {
+    name: 'crash-during-repair',
+    title: 'Six nodes. Four miss one value each in a partition, and the other two crash just after it heals.',
+    seeds: repairCrashDelaysMs.length,
+    plan(rng, seed) {
+      const nodes = nodeIds(6)
+      const survivors = toShuffled(rng, nodes)
+      // Most gossip intervals divide this time.
+      const roundAt = 3000
+      const healAt = roundAt - 10
+      const at = roundAt + (repairCrashDelaysMs[seed % repairCrashDelaysMs.length] as number)
+      const crashes = survivors.splice(0, 2).map((node): Fault => ({ kind: 'crash', node, at }))
+      // Every other node gets the value from a client, so any peer can offer it, and none forwards it as new.
+      const writes = randomDistinctValues(rng, survivors.length).flatMap((value, index) =>
+        nodes
+          .filter((node) => node !== survivors[index])
+          .map((node) => broadcastRequest(startAt, node, value)),
+      )
+      return plan({
+        topology: fullMeshTopology(6),
+        requests: [...writes, ...finalReads(survivors, healAt)],
+        faults: [isolateAll(nodes, startAt, healAt), ...crashes],
+        readAt: 'never',
+      })
     },
   },
   {

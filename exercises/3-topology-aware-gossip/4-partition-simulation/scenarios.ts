@@ -125,6 +125,24 @@ export const scenarios: Scenario[] = [
       return planMesh(5, requests, { latency: { kind: 'uniform', min: 40, max: 120 }, readAt: healAt + 3300 })
     },
   },
+  {
+    name: 'moving-partition',
+    title: "Three nodes. n1 is cut off and misses n10's write. Then n1 rejoins, and n10 is cut off instead.",
+    plan(rng) {
+      // One ID is a prefix of another. With all ten nodes, slow gossip would miss the deadline.
+      const all = ['n1', 'n2', 'n10']
+      const listPeers = (node: string) => all.filter((peer) => peer !== node)
+      const isolate = (at: number, isolated: string) =>
+        all.map((node) => partitionRequest(at, node, node === isolated ? listPeers(node) : [isolated]))
+      const [value = 0] = randomDistinctValues(rng, 1)
+      const movesAt = 500 + convergeWithinMs
+      return plan({
+        topology: Object.fromEntries(all.map((node) => [node, listPeers(node)])),
+        requests: [...isolate(100, 'n1'), broadcastRequest(300, 'n10', value), ...isolate(movesAt, 'n10')],
+        readAt: movesAt + convergeWithinMs + 200,
+      })
+    },
+  },
   // With more than five nodes, gossip with one random peer per round would sometimes miss the 3 s deadlines.
   generatedScenario({
     seeds: 20,

@@ -170,19 +170,23 @@ export const scenarios: Scenario[] = [
 
 const limitNodes = nodeIds(4)
 
+type Outage = { node: string; at: number; downMs: number }
+
 /**
- * One node restarts after each of these outages, and then has time to rejoin. Last, it crashes permanently, which shows
- * whether its peers still detect a failure after running for so long.
+ * After these outages and time to rejoin, the same nodes crash permanently, which shows whether the others still detect
+ * a failure after running for so long.
  */
-function planOutages(durationsMs: number[]) {
-  let at = 2000
-  const faults = durationsMs.map((downMs): Fault => {
-    const crash = { kind: 'crash', node: 'n2', at, restartAt: at + downMs } as const
-    at = crash.restartAt + recoveryMs
-    return crash
+function planOutages(outages: Outage[]) {
+  const faults = outages.map(
+    ({ node, at, downMs }) => ({ kind: 'crash', node, at, restartAt: at + downMs }) as const,
+  )
+  const at = (faults.at(-1)?.restartAt ?? 0) + recoveryMs + suspicionMs
+  const victims = [...new Set(outages.map(({ node }) => node))]
+  return plan({
+    nodes: limitNodes,
+    faults: [...faults, ...victims.map((node): Fault => ({ kind: 'crash', node, at }))],
+    readAt: at + dropWithinMs,
   })
-  const lastCrash = { kind: 'crash', node: 'n2', at: at + suspicionMs } as const
-  return plan({ nodes: limitNodes, faults: [...faults, lastCrash], readAt: lastCrash.at + dropWithinMs })
 }
 
 export const limitRuns: LimitRuns = {
@@ -203,8 +207,23 @@ export const limitRuns: LimitRuns = {
       return plan({ nodes: limitNodes, faults, readAt: count * everyMs + suspicionMs })
     },
   },
-  restarts: { judgedAs: 'generated-small', plan: (count) => planOutages(times(count, () => 15_000)) },
-  downtime: { judgedAs: 'generated-small', plan: (seconds) => planOutages([1000 * seconds]) },
+  restarts: {
+    judgedAs: 'generated-small',
+    plan(count) {
+      const downMs = 15_000
+      return planOutages(
+        times(count, (index) => ({ node: 'n2', at: 2000 + index * (downMs + recoveryMs), downMs })),
+      )
+    },
+  },
+  // The nodes have all met before the first crash. n2 restarts first, and lists n4, which its peers dropped long ago.
+  downtime: {
+    judgedAs: 'generated-small',
+    plan: (seconds) =>
+      planOutages(
+        ['n2', 'n4'].map((node, index) => ({ node, at: (index + 1) * recoveryMs, downMs: 1000 * seconds })),
+      ),
+  },
 }
 
 export const problem: Problem = {

@@ -205,12 +205,25 @@ export const limitRuns: LimitRuns = {
   partition: {
     judgedAs: 'generated',
     plan(seconds) {
-      const [seats, from] = [6, 200]
+      const [seats, from] = [40, 200]
       const to = from + 1000 * seconds
-      const buys = [...buysAt(['n1'], from + 100, from + 500, 100), ...buyEverySeat('n1', to, seats)]
+      const [secondFrom, secondTo] = [to + 2000, to + 3000]
+      const buys = [
+        // n1's share, and two more.
+        ...buysAt(['n1'], from + 10, from + 10 * (seats / 2), 10),
+        ...buysAt(['n1'], from + 400, from + 500, 100),
+        // Hundreds of requests for seats time out. They come late, because a program may retry each one until the heal.
+        ...buysAt(['n1'], to - 30 * seconds, to, 100),
+        // The second partition loses the seats that n1 sends back, and n1 must recover them while it's busy.
+        ...buysAt(['n2'], secondFrom + 100, secondFrom + 200, 100),
+        ...buyEverySeat('n1', secondFrom, seats / 2 + 2),
+      ]
       return planSale(seats, buys, {
         nodes: nodeIds(2),
-        faults: [partition('n2 to n1', from, to, partitionOneWay(['n2'], ['n1']))],
+        faults: [
+          partition('n2 to n1', from, to, partitionOneWay(['n2'], ['n1'])),
+          partition('n1 to n2', secondFrom, secondTo, partitionOneWay(['n1'], ['n2'])),
+        ],
       })
     },
   },

@@ -12,12 +12,16 @@ import { findWrites } from './set-workload.ts'
 
 type Scope = 'restarted' | 'never-restarted'
 
+/** The `judged` nodes must get the values that were acknowledged before `until`. */
+type RunPart = { until: number; judged: string[]; restartTimes: Map<string, number> }
+
 type OverdueValue = { value: Value; write: Operation; nodes: string[]; deadline: number }
 
 /**
  * Requires every live node to have every acknowledged value at its deadline, which is `withinMs` after the run's last
  * ack or the node's last restart, whichever is later. `scope` limits it to the nodes that restarted, or to the others.
- * The same goes for each part of the run that ends with a pause of `withinMs`.
+ * The same goes for each part of the run that ends with a pause of `withinMs`. Later writes don't extend a restarted
+ * node's deadline for the values that were already `withinMs` old at its restart.
  */
 export function checkConvergenceDeadline(
   run: Run,
@@ -25,22 +29,34 @@ export function checkConvergenceDeadline(
   withinMs: number,
   scope?: Scope,
 ): Finding {
-  const atEnd = checkUntil(Infinity, run, workload, withinMs, scope)
-  if (atEnd.kind === 'fails') return atEnd
-  const earlier = findSettledIntervals(run, run.requests(workload.writeType), withinMs).map(({ until }) =>
-    checkUntil(until, run, workload, withinMs, scope),
-  )
-  return earlier.find(({ kind }) => kind === 'fails') ?? holds
+  const settled = findSettledIntervals(run, run.requests(workload.writeType), withinMs)
+  const parts = [Infinity, ...settled.map(({ until }) => until)].map((until): RunPart => {
+    const restartTimes = findLastRestartTimes(run, until)
+    const judged = run.liveNodes.filter(
+      (node) => !scope || restartTimes.has(node) === (scope === 'restarted'),
+    )
+    return { until, judged, restartTimes }
+  })
+  if (scope !== 'never-restarted') parts.push(...findRecoveries(run, withinMs))
+  for (const part of parts) {
+    const finding = checkPart(run, workload, withinMs, part)
+    if (finding.kind === 'fails') return finding
+  }
+  return holds
 }
 
-/** Ignores the writes and restarts from `until` on. */
-function checkUntil(
-  until: number,
-  run: Run,
-  workload: SetWorkload,
-  withinMs: number,
-  scope?: Scope,
-): Finding {
+/** The restarts after which the node stayed up until its deadline. Recent values may not have reached its peers yet. */
+function findRecoveries(run: Run, withinMs: number): RunPart[] {
+  const crashes = run.events('crash')
+  return run.events('start').flatMap(({ id, node, at, isRestart }) => {
+    const upUntil = crashes.find((crash) => crash.node === node && crash.id > id)?.at ?? run.endsAt
+    if (!isRestart || upUntil <= at + withinMs) return []
+    return { until: at - withinMs, judged: [node], restartTimes: new Map([[node, at]]) }
+  })
+}
+
+function checkPart(run: Run, workload: SetWorkload, withinMs: number, part: RunPart): Finding {
+  const { until, judged, restartTimes } = part
   const history = run.replicas
   const acknowledged = [...findWrites(run, workload)].flatMap(([value, operations]) => {
     const writes = operations.filter(
@@ -51,7 +67,6 @@ function checkUntil(
   const lastAckAt = Math.max(
     ...acknowledged.flatMap(({ writes }) => writes.map(({ reply }) => reply?.at ?? 0)),
   )
-  const restartTimes = findLastRestartTimes(run, until)
   const getDeadline = (node: string) => Math.max(lastAckAt, restartTimes.get(node) ?? 0) + withinMs
   const isLate = (node: string, value: Value) => {
     const deadline = getDeadline(node)
@@ -62,7 +77,6 @@ function checkUntil(
           startEvent.at <= deadline && (endEvent === undefined || endEvent.at > deadline),
       )
   }
-  const judged = run.liveNodes.filter((node) => !scope || restartTimes.has(node) === (scope === 'restarted'))
   const overdue: OverdueValue[] = []
   for (const { value, write } of acknowledged) {
     const nodes = judged.filter((node) => isLate(node, value))

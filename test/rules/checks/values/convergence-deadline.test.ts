@@ -83,6 +83,26 @@ describe('checkConvergenceDeadline', () => {
     })
   })
 
+  describe('with writes that continue after a restart', () => {
+    const crash = { kind: 'crash' as const, node: 'n2', at: 900, restartAt: 4000 }
+    const operations = [100, 3500, 4300, 5100].map((at) => broadcast(at, 'n1', at, `c${at}`))
+
+    it('requires only the old values at the deadline of the restart', () => {
+      expect(check(gossipAt(4100, 6000), { operations, faults: [crash] }).kind).toBe('holds')
+      expect(check(gossipAt(6000), { operations, faults: [crash] })).toMatchObject({
+        reason: 'not-converged-after-restart',
+        at: 5000,
+        value: 100,
+        actual: { affectedValues: 1 },
+      })
+    })
+
+    it('excuses a node that crashes again before that deadline', () => {
+      const faults = [crash, { ...crash, at: 4900, restartAt: 5500 }]
+      expect(check(gossipAt(6000), { operations, faults }).kind).toBe('holds')
+    })
+  })
+
   it('extends the deadline for a node that joins late', () => {
     const faults = [{ kind: 'crash' as const, node: 'n2', at: 1, restartAt: 4000 }]
     expect(check(gossipAt(5100), { faults })).toMatchObject({ reason: 'not-converged-after-join', at: 5000 })
