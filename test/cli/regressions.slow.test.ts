@@ -30,11 +30,12 @@ const listShownLines = ({ explanation }: Report) =>
 const harness = await setUpHarness()
 
 /** Returns the verdict of the first graded run that doesn't pass. Later runs and shrinking can't turn it into a pass. */
-async function gradeUntilFailure(name: string) {
+async function gradeUntilFailure(name: string, scenario?: string) {
   const source = readFileSync(new URL(`regressions/${name}.txt`, import.meta.url), 'utf8')
   const options = await harness.createGradeOptions(name.slice(0, 3), source)
   const bundled = await bundleProgram(options.file)
   for (const run of planRuns(options.grader, 1)) {
+    if (scenario !== undefined && run.scenario.name !== scenario) continue
     const { report } = await gradeRuns({ ...options, bundled }, [run])
     if (report.verdict !== 'passed') return report.verdict
   }
@@ -75,6 +76,53 @@ it.each([
   '5.5-stops-gossiping-when-idle',
 ])('%s fails', async (name) => {
   expect(await gradeUntilFailure(name)).toBe('violated')
+})
+
+it.each([
+  ['1.4-stale-linger-timer', 'configured'],
+  ['1.5-backoff-survives-reconnect', 'limit-partition-count'],
+  ['1.5-repair-waits-for-quiet', 'generated'],
+  ['2.1-bounded-draws', 'wide-fanout'],
+  ['2.1-sender-replaced-by-next-peer', 'many-values'],
+  ['2.4-collated-digest', 'digests'],
+  ['2.5-interval-after-old-sleep', 'configured'],
+  ['3.2-downed-peer-never-readded', 'limit-downtime'],
+  ['3.2-one-missing-ack-ignored', 'crash-after-ack'],
+  ['3.3-fetch-pinned-to-announcer', 'crash-during-repair'],
+  ['3.3-id-is-32-char-prefix', 'generated'],
+  ['3.4-blocklist-hits-author', 'moving-partition'],
+  ['3.4-page-larger-than-send-limit', 'limit-value-size'],
+  ['4.1-frame-splits-surrogates', 'limit-value-size'],
+  ['4.3-digest-joined-with-commas', 'generated'],
+  ['4.3-four-bit-counter-wraps', 'generated'],
+  ['4.3-xor-rows-cancel', 'lookalikes'],
+  ['4.5-null-keeps-old-value', 'generated'],
+  ['5.1-reaped-member-walks-back', 'limit-downtime'],
+  ['5.2-generation-sanity-check', 'limit-downtime'],
+  ['5.2-version-wraps-at-256', 'limit-uptime'],
+  ['5.3-tombstones-collected-after-5-min', 'limit-partition'],
+  ['5.4-quota-leaks-on-timeout', 'limit-partition'],
+])('%s fails in %s', async (name, scenario) => {
+  expect(await gradeUntilFailure(name, scenario)).toBe('violated')
+})
+
+it.each([
+  '1.5-direct-with-capped-backoff',
+  '1.5-retry-timer-per-value',
+  '4.3-array-find-to-everyone',
+  '5.3-tag-arrays-to-everyone',
+  // These were written as bugs, but need inputs that the tasks now rule out.
+  '2.2-ceil-of-noise',
+  '2.3-configure-debounces-rounds',
+  '4.5-reservoir-forgets-max',
+  '5.5-halves-outgrow-doubles',
+])('%s passes', async (name) => {
+  expect(await gradeUntilFailure(name)).toBe('passed')
+})
+
+// If one of these is ever caught, move it up, and update "Known gaps" in docs/grading.md.
+it.each(['1.1-hash-as-identity', '4.2-one-packet-per-exchange'])('%s is a known gap', async (name) => {
+  expect(await gradeUntilFailure(name)).toBe('passed')
 })
 
 it.each([

@@ -6,6 +6,7 @@ import {
   broadcastRequest,
   createLimitRuns,
   definePlans,
+  drawValues,
   generatedScenario,
   isolateAll,
   nodeIds,
@@ -70,7 +71,7 @@ const oneToThirty = times(30, (index) => index + 1)
  * Sets that expose weak digests, one per node. A set that appears in two orders also repeats in the first order, to
  * show that the digest depends on the order and not on the node.
  */
-const sets: Value[][] = [
+const smallSets: Value[][] = [
   [],
   [1, 2],
   [2, 1],
@@ -106,17 +107,16 @@ const sets: Value[][] = [
   [1.5],
   [2 ** 32 + 1],
   [-1],
-  // Floating-point sums depend on the order.
-  oneToThirty,
-  [...oneToThirty].reverse(),
-  oneToThirty,
 ]
 
 export const scenarios: Scenario[] = [
   {
     name: 'digests',
     title: 'Isolated nodes store small sets, some of them equal.',
-    plan() {
+    plan(rng) {
+      // Floating-point sums depend on the order, and so does a sort in which near-duplicates tie.
+      const large = [...oneToThirty, ...drawValues(rng, 'unusual')]
+      const sets = [...smallSets, large, large.toReversed(), large]
       const nodes = nodeIds(sets.length)
       const requests = nodes.flatMap((node, index) => [
         ...(sets[index] ?? []).map((value) => broadcastRequest(10, node, value)),
