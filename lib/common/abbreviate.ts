@@ -6,7 +6,7 @@ const string = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`
 const checksum = '#[0-9a-z]{4}'
 /** A JSON string, with its checksum if it was shortened. */
 export const printedStrings = new RegExp(`${string}(?:${checksum})?`, 'g')
-const printedScalars = new RegExp(String.raw`${printedStrings.source}|\d[\d.]*`, 'g')
+const printedScalars = new RegExp(String.raw`${printedStrings.source}|\d[\d.]*(?:e[-+]\d+)?`, 'g')
 const shortenedValue = new RegExp(String.raw`^(${string}|[[{].*[\]}])(${checksum})$`)
 const anyChecksum = new RegExp(String.raw`(?:…|\.\.\.).*${checksum}`)
 /** Such as a field name, which a checksum would only obscure. */

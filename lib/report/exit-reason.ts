@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { sanitizeLog } from '../common/sanitize.ts'
 import { formatLocation } from '../runtime/program/source-location.ts'
 import { explainUnsupportedEnd } from '../runtime/program/unsupported.ts'
 import { isProtocolViolation } from '../simulator/protocol/parse-line.ts'
@@ -34,7 +35,7 @@ export function getExitReason(
       return {
         verdict: 'threw',
         fatalError:
-          `${location}: ${end.error.replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}${getErrorHint(end.error)}`.trimEnd(),
+          `${location}: ${sanitizeLog(end.error).replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}${getErrorHint(end.error)}`.trimEnd(),
       }
     case 'stuck':
       return {

@@ -111,6 +111,7 @@ it.each([
   '1.5-retry-timer-per-value',
   '4.3-array-find-to-everyone',
   '5.3-tag-arrays-to-everyone',
+  '5.4-one-grant-every-2-s',
   // These were written as bugs, but need inputs that the tasks now rule out.
   '2.2-ceil-of-noise',
   '2.3-configure-debounces-rounds',

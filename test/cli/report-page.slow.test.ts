@@ -133,7 +133,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
       expect(await page.locator(panel).textContent()).toContain(attack)
     expect(
       await page.getByRole('group', { name: 'Propagation table' }).locator('tbody').textContent(),
-    ).toContain('</script><!--')
+    ).toContain('</script><')
     expect(await page.locator('.source .panel-head p').textContent()).toBe(hostileName)
     expect(await page.locator('.source [aria-current]').textContent()).toContain('throw new Error')
     await page.getByRole('slider').press('Home')

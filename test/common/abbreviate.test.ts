@@ -65,6 +65,7 @@ it('shortens the strings of a line first, and never cuts inside a value', () => 
   expect(abbreviateLine(`n1 sent "${'a'.repeat(40)}z" to n2`, 30)).toMatch(/^n1 sent "a+…a+z"#\w{4} to n2$/)
   expect(abbreviateLine(`lacks "${'a'.repeat(40)}"`, 11)).toMatch(/^lacks #\w{4}$/)
   expect(abbreviateLine('{"total_gossip_msgs":70,"lag":1}', 30)).toBe('{"total_gossip_msgs":70,"lag"…')
+  expect(abbreviateLine('lacks 1e+21 and more', 8)).toBe('lacks …')
   expect(abbreviateLine('sync [100,200,300]', 13)).toBe('sync [100,…')
   expect(abbreviateLine('sync ["ab","abc"]', 15)).toBe('sync ["ab",…')
   expect(abbreviateValue('[1000,2000,3000,4000,5000]', 25)).toMatch(/^\[1000,2000,…,5000\]#\w{4}$/)

@@ -72,7 +72,7 @@ export default defineGrader({
       judges: subjects.replies('write'),
       only: ['script'],
     }),
-    check('convergence', 'Converges within 5 s of the last update or of healing', converges, {
+    check('convergence', "Converges within 5 s of a key's last update or of healing", converges, {
       judges: subjects.writesToSpread('write', 'kv_merge'),
       except: isolated,
       deadlineMs: convergeWithinMs,

@@ -70,7 +70,7 @@ export default defineGrader({
         modes: ['partial-runs'],
       }),
     ),
-    check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
+    check('convergence', "Converges within 5 s of a key's last write or of healing", converges, {
       judges: subjects.writesToSpread('vv_write'),
       except: ['script-vv', 'script-lww'],
       deadlineMs: convergeWithinMs,

@@ -48,7 +48,7 @@ export default defineGrader({
       judges: subjects.discardedValues,
       modes: ['partial-runs'],
     }),
-    check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
+    check('convergence', "Converges within 5 s of a key's last write or of healing", converges, {
       judges: subjects.writesToSpread('bench_write'),
       deadlineMs: convergeWithinMs,
     }),

@@ -7,6 +7,7 @@ import {
   memoizePerRun,
   type Run,
   type Step,
+  skip,
   step,
   sum,
 } from '#checks'
@@ -71,11 +72,19 @@ export function* servesLoneBuyers(run: Run) {
   }
 }
 
+/** A sale has stalled if it turns buyers away for this long. */
+const stalledMs = 6000
+
 export function* sellsOut(run: Run) {
   const [seats, buys, sales] = [countSeats(run), findBuys(run), findSales(run)]
   if (sales.length >= Math.min(seats, buys.length)) return
   const lastSale = sales.at(-1)
   const at = lastSale?.repliedAt ?? 0
+  // The task sets no pace, and a limit run moves too many seats to wait for a slow program.
+  if (run.plan.limit && buys.every(({ invokedAt }) => invokedAt < at + stalledMs)) {
+    yield skip('the nodes were still selling when the buyers stopped')
+    return
+  }
   const unserved = buys.filter(({ outcome }) => outcome !== 'sold')
   const laterBuys = unserved.filter(({ invokedAt }) => invokedAt > at)
   const example = laterBuys[0] ?? unserved.at(-1)

@@ -71,7 +71,7 @@ export function listMissedStars({ checks }: Report): CheckResult[] {
 function renderMissedStars(report: Report, { width, paint, symbols }: RenderOptions): string[] {
   return listMissedStars(report).flatMap(({ name, status, message }) => [
     ...wrapIndented(
-      `${symbols.noStar} ${status === 'failed' ? 'Missed' : 'Not checked'}: `,
+      `${symbols.noStar} ${status === 'failed' ? 'Missed' : 'Not earned'}: `,
       paint('strong', name),
       width,
     ),

@@ -43,7 +43,7 @@ describe('full-state gossip on 2.5', () => {
   it('passes within the budget, after finishing every run', async () => {
     const { report, runs, noteIds } = await gradeFile('2.5-within-budget')
     expect([report.verdict, noteIds]).toEqual(['passed', undefined])
-    expect(runs.map(({ end }) => end)).toEqual(Array(29).fill('finished'))
+    expect(runs.map(({ end }) => end)).toEqual(Array(30).fill('finished'))
     expect(runs).toContainEqual({ scenario: 'load', nodes: 25, end: 'finished' })
     expect(report.checks.find(({ id }) => id === 'low-cost')).toMatchObject({ status: 'failed' })
   })
@@ -83,8 +83,7 @@ it.each(['5.5-ttl-flood', '4.1-log-every-element'])('%s is finite, so it passes'
 })
 
 it.each([
-  // Under a steady load, it reaches the simulator's limit on bytes.
-  ['5.5-finite-cascade', 'inconclusive', []],
+  ['5.5-finite-cascade', 'passed', []],
   // Its padding breaks this task's limit on bytes.
   ['5.5-stop-and-wait', 'violated', ['bounded-state']],
 ])("the size of its messages doesn't make %s a storm", async (name, verdict, failed) => {

@@ -50,6 +50,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"fbf2b8e08998c4ef88a37e143ab9892b7aa2384b89ab54b25dfba0026821fce2"`,
+    `"5a3bd0cd2d9701207be398d567a1771fca4f8fe71ded0d20651a1ecf3387ddba"`,
   )
 })
