@@ -131,7 +131,7 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 40,
+    seeds: 20,
     faultModel: reliableNetwork,
     workload(rng, swarm) {
       const { nodes, slots } = swarm

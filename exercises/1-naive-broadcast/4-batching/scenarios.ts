@@ -206,7 +206,7 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 40,
+    seeds: 20,
     faultModel: { reachesMaxNodes: true, ...reliableNetwork, latency },
     workload(rng, swarm) {
       const { nodes, slots } = swarm

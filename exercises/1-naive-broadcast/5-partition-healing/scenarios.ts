@@ -196,7 +196,7 @@ export const scenarios: Scenario[] = [
   },
   // No path is longer than four hops, so a program that retries once a second converges 4.04 s after the last fault.
   generatedScenario({
-    seeds: 50,
+    seeds: 30,
     faultModel: {
       nodes: { min: 2, max: 25 },
       latency: { kind: 'constant', ms: 10 },

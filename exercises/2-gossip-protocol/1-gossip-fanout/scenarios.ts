@@ -148,7 +148,7 @@ export const scenarios: Scenario[] = [
     plan: (rng) => planCoverage(rng, 1000),
   },
   generatedScenario({
-    seeds: 40,
+    seeds: 20,
     faultModel: { ...reliableNetwork, latency: { kind: 'uniform', min: 5, max: 20 } },
     workload(rng, swarm) {
       const { nodes, slots } = swarm

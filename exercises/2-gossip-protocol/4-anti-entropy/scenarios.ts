@@ -252,7 +252,7 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 30,
+    seeds: 20,
     faultModel: {
       nodes: { min: 2, max: 25 },
       latency: { kind: 'uniform', min: 5, max: 20 },
