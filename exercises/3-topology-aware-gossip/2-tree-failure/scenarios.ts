@@ -289,6 +289,14 @@ export const scenarios: Scenario[] = [
   }),
 ]
 
+const overTree = createLimitRuns({
+  judgedAs: 'generated-fault-free',
+  spreadMs: deliveryDeadlineMs,
+  startAt: treeReadyAt + 100,
+  plan: ({ nodes, writes }, rng) =>
+    planFailure(rng, nodes, { broadcasts: writes.map(({ at, node, element }) => [at, node, element]) }),
+})
+
 /** n1 relays in most trees of three nodes. It crashes before the write with this index, so the rest need the fallback. */
 const crashRelayBefore = (index: number) =>
   createLimitRuns({
@@ -303,8 +311,9 @@ const crashRelayBefore = (index: number) =>
   })
 
 export const limitRuns: LimitRuns = {
-  ...crashRelayBefore(1),
-  'idle-time': crashRelayBefore(-1)['idle-time'],
+  values: [overTree.values, crashRelayBefore(1).values],
+  'value-size': [overTree['value-size'], crashRelayBefore(1)['value-size']],
+  'idle-time': [overTree['idle-time'], crashRelayBefore(-1)['idle-time']],
   // n2 misses values for so long that a sender may give up on it. Once it's back, its relay crashes.
   downtime: {
     judgedAs: 'generated',

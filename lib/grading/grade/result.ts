@@ -118,7 +118,7 @@ function listNotes(
   if (unreachedLimits.length > 0 && standing === 'holds')
     notes.push({
       id: 'unreached-limits',
-      message: `This kind of program isn't tested with ${unreachedLimits.map(describeAmount).join(', or ')}.`,
+      message: `This kind of program isn't tested with ${[...new Set(unreachedLimits.map(describeAmount))].join(', or ')}.`,
     })
   return notes
 }

@@ -12,10 +12,13 @@ const maxScaledMs = 150_000
  * Stars and traffic rules don't apply, because their budgets are set for ordinary runs.
  */
 export function addLimitRuns(grader: Grader, limits: Amount[]): Grader {
-  const runs = limits.flatMap((limit) => {
-    const run = grader.limitRuns?.[limit.quantity]
-    return run ? { ...run, limit, name: `limit-${limit.quantity}` } : []
-  })
+  const runs = limits.flatMap((limit) =>
+    [grader.limitRuns?.[limit.quantity] ?? []].flat().map((run, index) => ({
+      ...run,
+      limit,
+      name: `limit-${limit.quantity}${index === 0 ? '' : `-${index + 1}`}`,
+    })),
+  )
   const checks = grader.checks.map((check): Check => {
     const isAboutCorrectness = !check.isStar && !check.modes.includes('traffic')
     const added = runs.filter(({ judgedAs }) => isAboutCorrectness && check.scenarios.includes(judgedAs))

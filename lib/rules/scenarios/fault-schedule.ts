@@ -115,7 +115,7 @@ function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] 
         phases.push({ from, to, fault: undefined, liveNodes: upNodes })
         break
       case 'partitions': {
-        const links = drawPartitionLinks(rng, nodes, model.partitions?.oneWay === true, !isUnderLoad(size))
+        const links = drawPartitionLinks(rng, nodes, model.partitions?.oneWay === true, !isLong)
         const fault: Fault = { kind: 'partition', name: `split ${index + 1}`, from, to, links }
         phases.push({ from, to, fault, liveNodes: upNodes })
         break

@@ -13,7 +13,8 @@ export type LimitRun = {
   plan(amount: number, rng: Rng): PlanDraft
 }
 
-export type LimitRuns = { [quantity in Quantity]?: LimitRun }
+/** A quantity needs several runs if no single one can take it through every path of a program. */
+export type LimitRuns = { [quantity in Quantity]?: LimitRun | LimitRun[] }
 
 /** Writes that repeat an `element` also repeat its `key`, with a new `value`. A set uses the first, and a store the others. */
 export type LimitWrite = {

@@ -58,6 +58,9 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
     case 'tiny':
       if (data === 'complete')
         return create({ min: min + 1, max: min + 2 }, { min: completeCount, max: completeCount }, 1, 4000)
+      // A program may give up on a silent peer only if it has several others.
+      if (hasLongFault && model.partitions && turn % 10 === 0)
+        return create({ min: Math.min(max, 5), max: 5 }, { min: 6, max: 12 }, 1, Infinity)
       if (hasLongFault) return create({ min, max: min + 1 }, { min: 1, max: 12 }, 2, Infinity)
       // That run and the limit runs cover long partitions and idle time. What a restart tests depends on the downtime.
       return create({ min, max: min + 2 }, { min: 1, max: 12 }, maxPhases, model.crashes ? Infinity : 12_000)
