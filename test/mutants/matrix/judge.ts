@@ -97,10 +97,10 @@ function sortLikeliestFirst(plans: Plan[], previous: Cell | undefined, row: Cell
     // A run's kind follows from its position in the grading, whatever the grading's seed.
     const isSameRun = (cell: Cell) => Number(cell.seed) % 1000 === seed % 1000
     if (scenario === previous?.scenario) return isSameRun(previous) ? 0 : 1
-    if (row.some((cell) => cell.scenario === scenario && isSameRun(cell))) return 1.5
-    if (!row.some((cell) => cell.scenario === scenario)) return 4
+    if (row.some((cell) => cell.scenario === scenario && isSameRun(cell))) return 2
+    if (!row.some((cell) => cell.scenario === scenario)) return 5
     // A limit has one run, whereas a generated scenario has dozens.
-    return limit ? 2 : 3
+    return limit ? 3 : 4
   }
   return plans.toSorted((a, b) => rank(a) - rank(b))
 }
