@@ -57,5 +57,5 @@ it("doesn't blame the limit if the least amount fails too", async () => {
 
 it('plans the limit runs last, so that they delay no ordinary failure', () => {
   const kinds = planRuns(grader, 1).map(({ scenario }) => scenario.limit !== undefined)
-  expect(kinds.slice(kinds.indexOf(true))).toEqual([true, true, true, true])
+  expect(kinds.slice(kinds.indexOf(true))).toEqual([true, true, true, true, true])
 })

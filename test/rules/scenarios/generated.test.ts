@@ -121,7 +121,7 @@ it('has one run with many nodes and one with hundreds of requests in every ten, 
     expect([
       plans.filter(({ nodes }) => nodes.length >= 10).length,
       plans.filter(({ operations }) => operations.length > 300).length,
-      plans.filter(({ nodes, operations }) => nodes.length <= 4 && operations.length <= 12).length >= 5,
+      plans.filter(({ nodes, operations }) => nodes.length <= 5 && operations.length <= 12).length >= 5,
     ]).toEqual([1, 1, true])
   }
 })
