@@ -135,14 +135,11 @@ export const scenarios: Scenario[] = [
       const isolate = (at: number, isolated: string) =>
         all.map((node) => partitionRequest(at, node, node === isolated ? listPeers(node) : [isolated]))
       const [value = 0] = randomDistinctValues(rng, 1)
-      const movesAt = 1100 + convergeWithinMs
-      // Healing first leaves replacing a blocklist to "replaced-list". n2 goes last, so that n1 already blocks n10.
-      const moves = [
-        healRequest(movesAt - 600, 'n1'),
-        partitionRequest(movesAt - 400, 'n1', ['n10']),
-        healRequest(movesAt - 200, 'n2'),
-        ...isolate(movesAt, 'n10'),
-      ]
+      const movesAt = 500 + convergeWithinMs
+      // Healing first leaves replacing a blocklist to "replaced-list". One client keeps the requests in order.
+      const moves = isolate(movesAt, 'n10')
+        .flatMap((request) => [healRequest(movesAt, request.node), request])
+        .map((request) => ({ ...request, client: 'c99' }))
       return plan({
         topology: Object.fromEntries(all.map((node) => [node, listPeers(node)])),
         requests: [...isolate(100, 'n1'), broadcastRequest(300, 'n10', value), ...moves],
