@@ -65,11 +65,13 @@ function planUpdates(rng: Rng, swarm: Swarm, spec: SetScenarioSpec, heldBack: El
   const { contract, canRemove, buildMerge, valueDeadlineMs } = spec
   const { nodes, endsAt, faultFreeAt, size } = swarm
   const keepsPace = size.kind === 'steady' && valueDeadlineMs !== undefined
-  const histories = keepsPace ? toSteadyUpdates(swarm.slots, canRemove) : drawHistories(rng, swarm, canRemove)
-  const updates =
-    size.data === 'complete'
-      ? holdBack(heldBack, swarm)
-      : [...histories, ...(canRemove ? drawEnding(rng, histories, swarm) : [])]
+  function drawUpdates(): ElementUpdate[] {
+    if (size.data === 'complete') return holdBack(heldBack, swarm)
+    if (keepsPace) return toSteadyUpdates(swarm.slots, canRemove)
+    const histories = drawHistories(rng, swarm, canRemove)
+    return [...histories, ...(canRemove ? drawEnding(rng, histories, swarm) : [])]
+  }
+  const updates = drawUpdates()
   // A merge in place of an add would also be a gap in a steady load.
   const requests = toRequests(rng, updates, keepsPace ? undefined : buildMerge).sort((a, b) => a.at - b.at)
   const readAt = Math.max(endsAt, requests.at(-1)?.at ?? 0) + replicaDefaults.settleMs
