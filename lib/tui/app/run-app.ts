@@ -56,7 +56,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
     only: options.only,
     playground: options.playground,
     onLeave: exits.offer,
-    onSuspend: terminal.suspend,
+    onSuspend: () => terminal.isEntered() && jobControl.suspend(),
   })
   const onResize = () => session.resize(getTerminalSize(stdout))
   stdout.on('resize', onResize)
@@ -66,7 +66,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
     if (!isEditing) exits.put({ kind: 'quit', exitCode: sigintExitCode })
   }
   const stopListening = listenForExit(options, { interrupt, end: exits.put, restore: terminal.leave })
-  const stopJobControl = listenForJobControl(options.signals, {
+  const jobControl = listenForJobControl(options.signals, {
     onSuspend: terminal.leave,
     // The shell has reset the terminal's mode and drawn on the screen, so start the UI again.
     onResume: () => isEditing || exits.offer({ kind: 'resume' }),
@@ -104,7 +104,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
     terminal.leave()
     await session.close()
     stopListening()
-    stopJobControl()
+    jobControl.unsubscribe()
     stdout.off('resize', onResize)
   }
 }

@@ -18,7 +18,7 @@ export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen:
   let entered = false
   // Terminals rewrap the old frame on a resize, so Ink can't tell how many rows to erase.
   const clear = () => isFullScreen && stdout.write(clearScreen)
-  const terminal = {
+  return {
     isEntered: () => entered,
     enter() {
       entered = true
@@ -38,46 +38,49 @@ export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen:
       // Last, because this stops the process if the shell has already taken the terminal back.
       stdin.setRawMode?.(false)
     },
-    /** Does what Ctrl-Z does outside raw mode. Windows has no job control, so there it does nothing. */
-    suspend() {
-      if (process.platform === 'win32' || !entered) return
-      terminal.leave()
-      // Signal the whole process group, because the shell may be waiting for a launcher such as npx.
-      process.kill(0, 'SIGTSTP')
-    },
   }
-  return terminal
 }
 
 type JobControlHandlers = { onSuspend(): void; onResume(): void }
 
-/** Calls `onSuspend` before SIGTSTP stops the process, and `onResume` after any stop. Returns a function that unsubscribes. */
+/** Calls `onSuspend` before SIGTSTP stops the process, and `onResume` after any stop. */
 export function listenForJobControl(
   signals: Pick<EventEmitter, 'on' | 'off'>,
   { onSuspend, onResume }: JobControlHandlers,
-): () => void {
+) {
   let isContinued = false
   const resume = () => {
     isContinued = true
     onResume()
   }
-  const suspend = async () => {
+  const stopJob = () => {
+    // Without a listener, SIGTSTP stops the process. Unlike SIGSTOP, it's ignored if no shell could resume us.
+    unsubscribe()
+    // The shell may see only a launcher such as npx. If we stopped without it, nothing would resume us.
+    process.kill(0, 'SIGTSTP')
+    subscribe()
+    resume()
+  }
+  const onStopSignal = async () => {
     isContinued = false
     onSuspend()
     // npx stops before we do, so `fg` may have run by now. It takes two turns to be sure that signals were polled.
     await nextTurn()
     await nextTurn()
-    if (isContinued) return
-    // Without a listener, SIGTSTP stops the process. Unlike SIGSTOP, it's ignored if no shell could resume us.
-    unsubscribe()
-    process.kill(process.pid, 'SIGTSTP')
-    subscribe()
-    resume()
+    if (!isContinued) stopJob()
   }
-  const subscribe = () => void signals.on('SIGTSTP', suspend).on('SIGCONT', resume)
-  const unsubscribe = () => void signals.off('SIGTSTP', suspend).off('SIGCONT', resume)
+  const subscribe = () => void signals.on('SIGTSTP', onStopSignal).on('SIGCONT', resume)
+  const unsubscribe = () => void signals.off('SIGTSTP', onStopSignal).off('SIGCONT', resume)
   subscribe()
-  return unsubscribe
+  return {
+    unsubscribe,
+    /** Does what Ctrl-Z does outside raw mode. Windows has no job control, so there it does nothing. */
+    suspend() {
+      if (process.platform === 'win32') return
+      onSuspend()
+      stopJob()
+    },
+  }
 }
 
 /** Releases stdin for a child process. After Ink removes its "readable" listener, pausing works only on a later tick. */

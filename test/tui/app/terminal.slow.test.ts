@@ -1,6 +1,6 @@
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { createTempDir } from '../../cli/workbench.ts'
 import { isWindows } from '../../support/platform.ts'
 import { gradeTask, harness, medium, openTask, start } from '../harness/app.ts'
@@ -202,6 +202,17 @@ it('watch mode grades when the file changes', async () => {
 })
 
 describe.skipIf(isWindows)('under a shell with job control', () => {
+  // On a busy machine, `fg` can arrive just before the UI sends a signal. This delay makes that the usual case.
+  const delaySignals = path.join(folder, 'delay-signals.cjs')
+  writeFileSync(
+    delaySignals,
+    `const { kill } = process
+    process.kill = (...args) => {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300)
+      return kill(...args)
+    }`,
+  )
+
   // `sh` stands in for npx, which stops at once and so hands the terminal back to the shell early.
   it.each([
     ['Ctrl-Z', 'exec'],
@@ -213,15 +224,21 @@ describe.skipIf(isWindows)('under a shell with job control', () => {
     const env = { HARNESS: 'violated', PS1: '$ ', HISTFILE: '/dev/null' }
     const terminal = startInTerminal('bash', ['--norc', '-i'], medium, env)
     await terminal.pressAndWait(
-      `sh -c 'echo "group $$."; ${exec} "${process.execPath}" "${harness}"; exit'\r`,
+      `sh -c 'echo "group $$."; ${exec} "${process.execPath}" -r "${delaySignals}" "${harness}"; exit'\r`,
       'Gossip Workbench',
     )
     if (signal === 'Ctrl-Z') terminal.press(keys.ctrlZ)
     else process.kill(-Number(/group (\d+)\./.exec(terminal.output())?.[1]), signal)
     if (signal !== 'SIGSTOP') await terminal.waitForText(/group \d+\./)
-    await expect.poll(terminal.output, { timeout: 30_000 }).toContain('Stopped')
+    const countStops = () => terminal.output().split('Stopped').length - 1
+    await vi.waitUntil(countStops, 30_000)
     const { length } = terminal.frames
     terminal.press('fg\r')
+    // A signal from outside reaches the launcher first, so the job may stop twice. It must not hang.
+    if (signal === 'SIGTSTP' && exec === '') {
+      await vi.waitUntil(() => terminal.frames.length > length || countStops() > 1, 30_000)
+      if (countStops() > 1) terminal.press('fg\r')
+    }
     await terminal.waitForFrame(() => terminal.frames.length > length)
     await terminal.pressAndWait('?', 'Open or confirm')
     expect(terminal.isAlternateScreen()).toBe(true)
