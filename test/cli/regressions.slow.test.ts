@@ -15,6 +15,9 @@ import { createDirWithWorkspace, createTempDir } from './workbench.ts'
 // Programs that were written from public bug reports or in blind trials, and that an earlier grader judged or explained wrongly.
 // They're stored as text, because learners' code doesn't have to pass our type checks.
 
+const readProgram = (name: string) =>
+  readFileSync(new URL(`regressions/${name}.txt`, import.meta.url), 'utf8')
+
 /** `name` starts with the task number. */
 async function gradeProgram(name: string, seed = 1, cwd = createTempDir()) {
   copyFileSync(new URL(`regressions/${name}.txt`, import.meta.url), join(cwd, 'program.ts'))
@@ -31,8 +34,7 @@ const harness = await setUpHarness()
 
 /** Returns the verdict of the first graded run that doesn't pass. Later runs and shrinking can't turn it into a pass. */
 async function gradeUntilFailure(name: string, scenario?: string) {
-  const source = readFileSync(new URL(`regressions/${name}.txt`, import.meta.url), 'utf8')
-  const options = await harness.createGradeOptions(name.slice(0, 3), source)
+  const options = await harness.createGradeOptions(name.slice(0, 3), readProgram(name))
   const bundled = await bundleProgram(options.file)
   for (const run of planRuns(options.grader, 1)) {
     if (scenario !== undefined && run.scenario.name !== scenario) continue
@@ -108,6 +110,20 @@ it.each([
   expect(await gradeUntilFailure(name, scenario)).toBe('violated')
 })
 
+it.each(['1.5', '3.3', '4.1', '4.3'])(
+  "%s rejects a cursor that skips part of a peer's log, and accepts the fix",
+  async (task) => {
+    const buggy = readProgram(`${task}-cursor-is-own-length`)
+    const verdicts = []
+    for (const source of [buggy, buggy.replace('peer, log.length', 'peer, offset + page.entries.length')]) {
+      const options = await harness.createGradeOptions(task, source)
+      const lossyRuns = planRuns(options.grader, 1).filter(({ plan }) => plan.seed === 1011)
+      verdicts.push((await gradeRuns(options, lossyRuns)).report.verdict)
+    }
+    expect(verdicts).toEqual(['violated', 'passed'])
+  },
+)
+
 it.each([
   '1.5-direct-with-capped-backoff',
   '1.5-retry-timer-per-value',
@@ -157,8 +173,7 @@ it.skipIf(!(await hasGoToolchain()))(
   'says that a Go node with a deadlocked retry queue stopped making progress',
   { timeout: 600_000 },
   async () => {
-    const source = readFileSync(new URL('regressions/1.5-queue-deadlock.go.txt', import.meta.url), 'utf8')
-    const cwd = createTempDir({ 'main.go': source })
+    const cwd = createTempDir({ 'main.go': readProgram('1.5-queue-deadlock.go') })
     const { report } = await gradeAsJson(['1.5', '--file', 'main.go', '--seed', '1'], { cwd })
     expect(report.mistakes).toMatchObject([{ slug: 'stalled-sender' }])
   },

@@ -130,7 +130,7 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 10,
+    seeds: 11,
     faultModel: {
       nodes: { min: 2, max: 25 },
       latency: { kind: 'uniform', min: 5, max: 20 },

@@ -238,7 +238,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
-  generatedScenario({ seeds: 10, faultModel: network, workload: planAroundFaults }),
+  generatedScenario({ seeds: 11, faultModel: network, workload: planAroundFaults }),
   // Most nodes survive, because random gossip is slow to find the only other survivor of a small cluster.
   generatedScenario({
     name: 'generated-crashes',

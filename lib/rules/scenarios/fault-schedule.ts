@@ -33,7 +33,8 @@ const getRecoveryMs = ({ valueDeadlineMs }: FaultModel) =>
   valueDeadlineMs === undefined ? 2500 : valueDeadlineMs + 200
 
 /** A grading has few of these runs, so their load must not miss the fault by chance. */
-const isUnderLoad = ({ kind, data }: SwarmSize) => kind === 'deep' || kind === 'steady' || data === 'complete'
+const isUnderLoad = ({ kind, data }: SwarmSize) =>
+  ['deep', 'steady', 'lossy'].includes(kind) || data === 'complete'
 
 /**
  * Draws a schedule from a fault model. Each run enables a random subset of the fault types, because one fault can mask
@@ -145,6 +146,7 @@ function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] 
 
 /** Some runs have no phase faults, so that loss, duplication and skew are also tested on their own. */
 function drawPhaseKinds(model: FaultModel, rng: Rng, size: SwarmSize): PhaseKind[] {
+  if (size.kind === 'lossy') return []
   const allowed = (['partitions', 'pauses', 'crashes'] as const).filter((kind) => model[kind] !== undefined)
   const needsFault = isUnderLoad(size) || size.hasLongFault
   return !needsFault && rng() < 1 / 8

@@ -16,7 +16,10 @@ export type Swarm = FaultSchedule & { slots: RequestSlot[]; size: SwarmSize; epo
 type GeneratedScenarioSpec = {
   /** Defaults to "generated". Set it if the task has more than one fault model. */
   name?: string
-  /** How many runs each grading includes. Every ten have one of each large size. `workbench fuzz` draws more. */
+  /**
+   * How many runs each grading includes. Every ten have one of each large size. If the model allows loss between two nodes, the
+   * eleventh is the lossy run. `workbench fuzz` draws more.
+   */
   seeds: number
   faultModel: FaultModel
   /** Set if the program simulates the faults itself. The workload must then turn the phases into requests. */

@@ -14,7 +14,7 @@ import { drawOperationMix } from './request-slots.ts'
 import { pickRandom, randomDistinctValues, toShuffled } from './sampling.ts'
 
 type KeySlotSpec = {
-  /** The keys of a run with plain data. Only deep runs and runs with complete data have more keys than these. */
+  /** The keys of a run with plain data. Only deep runs, lossy runs and runs with complete data have more keys than these. */
   keys: readonly string[]
   /** Limits random writes. Set it if a correct program's work grows faster than the number of writes to one key. */
   maxPerKey?: number
@@ -23,7 +23,17 @@ type KeySlotSpec = {
 }
 
 /** How many other nodes may write a slot's key in the same millisecond. */
-const rivalCounts = { tiny: [0, 0, 1, 2], medium: [0, 0, 1, 2], steady: [0], wide: [1, 2, 5], deep: [0] }
+const rivalCounts = {
+  tiny: [0, 0, 1, 2],
+  medium: [0, 0, 1, 2],
+  steady: [0],
+  wide: [1, 2, 5],
+  deep: [0],
+  lossy: [0],
+}
+
+/** With few keys, a later write would hide one that was never delivered. */
+const hasManyKeys = ({ kind }: Swarm['size']) => kind === 'deep' || kind === 'lossy'
 
 /** A wide run tests ties. Just after another write, a hybrid clock may run ahead, and a check can't tell which write should win. */
 const minTieGapMs = 30
@@ -56,7 +66,7 @@ function drawRandomWrites(rng: Rng, swarm: Swarm, names: string[], maxPerKey: nu
     // In a wide run, rivals already collide on each key.
     if (size.kind === 'wide') return pickRandom(rng, names)
     const index = items.indexOf(item)
-    return names[size.kind === 'deep' ? index : index % names.length] ?? `key ${index + 1}`
+    return names[hasManyKeys(size) ? index : index % names.length] ?? `key ${index + 1}`
   }
   const drawRivalCount = drawOperationMix(rng, rivalCounts[size.kind])
   const requests: Omit<KeySlot, 'value'>[] = []
@@ -76,11 +86,12 @@ function drawRandomWrites(rng: Rng, swarm: Swarm, names: string[], maxPerKey: nu
 }
 
 /** Gives the writes the values of the run's data style. In some small runs, two values repeat instead. */
-function varyValues(rng: Rng, { size: { kind, data } }: Swarm, slots: KeySlot[]): KeySlot[] {
+function varyValues(rng: Rng, { size }: Swarm, slots: KeySlot[]): KeySlot[] {
+  const { kind, data } = size
   const values: Json[] =
     data === 'unusual' && rng() < 0.5 ? toShuffled(rng, drawOverwrites(rng)).flat() : drawValues(rng, data)
   // Equal values would hide which of many nodes' writes won.
-  if (kind !== 'wide' && kind !== 'deep' && rng() < 0.25) {
+  if (kind !== 'wide' && !hasManyKeys(size) && rng() < 0.25) {
     const repeated = [...values, ...randomDistinctValues(rng, 2)].slice(0, 2)
     return slots.map((slot) => ({ ...slot, value: pickRandom(rng, repeated) }))
   }

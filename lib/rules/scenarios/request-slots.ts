@@ -26,6 +26,7 @@ export function drawRequestSlots(
 ): RequestSlot[] {
   const { requests } = size
   if (size.kind === 'steady') return drawSteadySlots(model, rng, schedule, size)
+  if (size.kind === 'lossy') return drawInterleavedSlots(rng, schedule, requests)
   if (size.hasBusyNode) return drawBusyNodeSlots(rng, schedule, requests)
   if (size.data === 'complete') return drawCompleteDataSlots(rng, schedule, requests)
   const isDeep = size.kind === 'deep'
@@ -109,6 +110,19 @@ function drawSteadySlots(
     item: value,
     value,
   }))
+}
+
+/** Writes land in the middle of each repair, so the replicas' logs differ in both order and length. */
+function drawInterleavedSlots(rng: Rng, { phases }: FaultSchedule, count: number): RequestSlot[] {
+  const { from, to, liveNodes } = phases[0] as FaultPhase
+  return randomDistinctValues(rng, count)
+    .map((value) => ({
+      at: randInt(rng, from + 1, to - 1),
+      node: pickRandom(rng, liveNodes),
+      item: value,
+      value,
+    }))
+    .sort((a, b) => a.at - b.at)
 }
 
 /** The fault holds back every value but the first few, so each kind of value goes through the program's repair. */

@@ -38,7 +38,7 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
   }
   return [
     generatedScenario({
-      seeds: 10,
+      seeds: 11,
       faultModel: {
         ...faults,
         nodes: { min: 2, max: maxNodes },
@@ -64,7 +64,7 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
 function planUpdates(rng: Rng, swarm: Swarm, spec: SetScenarioSpec, heldBack: ElementUpdate['type']) {
   const { contract, canRemove, buildMerge, valueDeadlineMs } = spec
   const { nodes, endsAt, faultFreeAt, size } = swarm
-  const keepsPace = size.kind === 'steady' && valueDeadlineMs !== undefined
+  const keepsPace = size.kind === 'lossy' || (size.kind === 'steady' && valueDeadlineMs !== undefined)
   function drawUpdates(): ElementUpdate[] {
     if (size.data === 'complete') return holdBack(heldBack, swarm)
     if (keepsPace) return toSteadyUpdates(swarm.slots, canRemove)

@@ -6,10 +6,10 @@ import { drawLogUniform, randInt } from './sampling.ts'
 /**
  * A run is large in one dimension at most, because its cost is the product of all of them. `wide` has many nodes, and
  * `deep` has many requests. Only `tiny` has long faults. In `steady`, requests come at a constant rate,
- * through a fault and its recovery.
+ * through a fault and its recovery. In `lossy`, two nodes keep writing, and the only fault is loss.
  */
 export type SwarmSize = {
-  kind: 'tiny' | 'medium' | 'steady' | 'wide' | 'deep'
+  kind: 'tiny' | 'medium' | 'steady' | 'wide' | 'deep' | 'lossy'
   /** A run with `complete` data writes a few values before its fault, and all the others during it. */
   data: DataStyle
   nodes: number
@@ -33,15 +33,20 @@ const kinds = ['deep', 'tiny', 'tiny', 'tiny', 'tiny', 'wide', 'tiny', 'steady',
 /** By position in `kinds`. The first runs, which learners watch, are plain. */
 const dataStyles: Record<number, DataStyle> = { 3: 'complete', 6: 'unusual', 8: 'unusual', 9: 'ambiguous' }
 
+/** Once per grading, a lossy run replaces a plain tiny one. */
+const lossyRun = 11
+
 const defaultMaxRequests = 600
 
 export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmSize {
   const { min, max } = model.nodes
   const { maxRequests = defaultMaxRequests, maxPhases = 4 } = model
-  const kind = kinds[seed % kinds.length] ?? 'tiny'
-  const data = dataStyles[seed % kinds.length] ?? 'plain'
-  const turn = Math.floor(seed / kinds.length)
-  const hasLongFault = seed % kinds.length === 4
+  const [turn, position] = [Math.floor(seed / kinds.length), seed % kinds.length]
+  // In a larger cluster, other peers would repair a value that one link skips.
+  const isLossy = model.loss !== undefined && min <= 2 && seed % 100 === lossyRun
+  const kind = isLossy ? 'lossy' : (kinds[position] ?? 'tiny')
+  const data = dataStyles[position] ?? 'plain'
+  const hasLongFault = position === 4
   const create = (nodes: Range, requests: Range, phases: number, maxIntervalMs: number): SwarmSize => ({
     kind,
     data,
@@ -71,6 +76,8 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
       const isEveryNodeBusy = model.valueDeadlineMs !== undefined && (turn % 2 === 1 || max <= 3)
       return isEveryNodeBusy ? { ...size, isEveryNodeBusy, nodes: min } : size
     }
+    case 'lossy':
+      return create({ min: 2, max: 2 }, { min: maxRequests, max: maxRequests }, 1, 3000)
     case 'wide': {
       // From 10 nodes, IDs sort differently as strings and as numbers. From 11, "n1" + "11" equals "n11" + "1".
       const isFirst = turn % 10 === 0

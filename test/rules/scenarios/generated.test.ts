@@ -126,6 +126,16 @@ it('has one run with many nodes and one with hundreds of requests in every ten, 
   }
 })
 
+it("has two nodes write throughout the model's highest loss, with no outage, in each grading's eleventh run", () => {
+  for (let seed = 1011; seed < 10_000; seed += 1000) {
+    const [plan] = drawPlans({ ...fullModel, nodes: { min: 2, max: 25 } }, 1, seed) as [Plan]
+    expect(plan.nodes).toHaveLength(2)
+    expect(plan.faults).toMatchObject([{ kind: 'loss', from: 0, probability: 0.2 }])
+    expect(plan.operations.at(-1)?.at).toBeLessThan(getFaults(plan, 'loss')[0]?.to ?? 0)
+    expect(pairwise(plan.operations).filter(([a, b]) => a.node !== b.node).length).toBeGreaterThan(200)
+  }
+})
+
 it('keeps one node busy through a fault and its recovery in a steady run', () => {
   const [plan] = drawPlans(baseModel, 1, 1007) as [Plan]
   const times = plan.operations.map(({ at }) => at)
