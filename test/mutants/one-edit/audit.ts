@@ -4,29 +4,37 @@ import Papa from 'papaparse'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
+import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
+import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import type { ProgramRunner } from '../../../lib/runtime/sandbox/sandbox.ts'
 import { listMutants } from './mutate.ts'
-import { survives } from './survives.ts'
+import { createSurvivalTest } from './survives.ts'
 
 /** `why` is a reviewer's reason that the mutant may pass. */
 type Survivor = { task: string; code: string; edit: string; why: string }
 
 const listFile = path.join(findPackageRoot(), 'test/mutants/survivors.csv')
 
-/** Grades the one-edit mutants of a solution, and returns how many of those that pass have no `why` in survivors.csv. */
+/**
+ * Grades the one-edit mutants of a solution, without the schedule search. Returns how many of those that pass have no `why`
+ * in survivors.csv.
+ */
 export async function auditEdits(
   sandbox: ProgramRunner,
   task: Task,
   { seed, records }: { seed: number; records: boolean },
 ): Promise<number> {
-  const solution = readFileSync(solutionFile(task), 'utf8')
-  if (!(await survives(sandbox, task, seed, solution)))
-    throw new Error(`The solution of ${task.number} must pass.`)
-  const mutants = await listMutants(solution)
+  const grader = await loadGrader(findPackageRoot(), task)
+  const file = solutionFile(task)
+  const survives = await createSurvivalTest(
+    { task, grader, file, seed, sandbox, now: () => 0 },
+    planRuns(grader, seed),
+  )
+  const mutants = await listMutants(readFileSync(file, 'utf8'))
   const reviewed = readSurvivors().filter((row) => row.task === task.number)
   const survivors: Survivor[] = []
   for (const { code, edit, source } of mutants) {
-    if (!(await survives(sandbox, task, seed, source))) continue
+    if (!(await survives(source))) continue
     const why = reviewed.find((row) => row.code === code && row.edit === edit)?.why ?? ''
     survivors.push({ task: task.number, code, edit, why })
   }

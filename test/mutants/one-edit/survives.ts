@@ -1,35 +1,34 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import type { Task } from '../../../lib/course/track/task.ts'
-import { buildJob } from '../../../lib/grading/grade/job.ts'
+import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { buildJob, type GradeOptions } from '../../../lib/grading/grade/job.ts'
 import { runScenarios } from '../../../lib/grading/grade/run-scenarios.ts'
-import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
-import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
-import type { ProgramRunner } from '../../../lib/runtime/sandbox/sandbox.ts'
+import type { PlannedRun } from '../../../lib/rules/grader/planned-runs.ts'
 
-/** Whether the program passes the runs of `grade --seed` with every star. The schedule search is left out. */
-export async function survives(
-  sandbox: ProgramRunner,
-  task: Task,
-  seed: number,
-  source: string,
-): Promise<boolean> {
-  const grader = await loadGrader(findPackageRoot(), task)
-  const folder = mkdtempSync(path.join(tmpdir(), 'mutants-'))
-  const file = path.join(folder, 'mutant.ts')
-  writeFileSync(file, source)
-  const options = { task, grader, file, seed, sandbox, now: () => 0 }
-  const job = await buildJob(options, planRuns(grader, seed)).finally(() =>
-    rmSync(folder, { recursive: true }),
-  )
-  if (job.bundled.kind !== 'built') return false
-  // One run at a time, because grading would go on after a failure, to give every check a result.
-  for (const run of job.runs) {
-    const { standing, missedGoal, checks } = await runScenarios({ ...job, runs: [run] })
-    const hasFailedCheck = [...checks.values()].some(({ failingRuns }) => failingRuns.length > 0)
-    if (standing !== 'holds' || missedGoal || hasFailedCheck) return false
+/**
+ * Returns a test of whether a program passes these runs with the stars that the solution in `options.file` earns. Throws if
+ * the solution doesn't pass.
+ */
+export async function createSurvivalTest(options: GradeOptions, runs: PlannedRun[]) {
+  const { report } = await gradeRuns(options, runs)
+  if (report.verdict !== 'passed') throw new Error(`The solution of ${options.task.number} must pass.`)
+  const missedStars = report.checks.filter(({ status }) => status === 'failed').map(({ id }) => id)
+
+  return async function survives(source: string): Promise<boolean> {
+    const folder = mkdtempSync(path.join(tmpdir(), 'mutants-'))
+    const file = path.join(folder, 'mutant.ts')
+    writeFileSync(file, source)
+    const job = await buildJob({ ...options, file }, runs).finally(() => rmSync(folder, { recursive: true }))
+    if (job.bundled.kind !== 'built') return false
+    // One run at a time, because grading would go on after a failure, to give every check a result.
+    for (const run of job.runs) {
+      const { standing, missedGoal, checks } = await runScenarios({ ...job, runs: [run] })
+      const hasNewFailure = [...checks].some(
+        ([{ id }, { failingRuns }]) => failingRuns.length > 0 && !missedStars.includes(id),
+      )
+      if (standing !== 'holds' || missedGoal || hasNewFailure) return false
+    }
+    return true
   }
-  return true
 }
