@@ -78,8 +78,9 @@ export const scenarios: Scenario[] = [
     name: 'two-groups',
     title: 'Groups of two and three nodes block each other, and both accept writes.',
     plan(rng) {
-      const shuffled = toShuffled(rng, nodes)
-      const [left, right] = [shuffled.slice(0, 2), shuffled.slice(2)]
+      // The usual rings, trees and hubs don't link this pair, so it exposes fixed peers. Generated runs split at random.
+      const left = ['n3', 'n5']
+      const right = nodes.filter((node) => !left.includes(node))
       const [first = 0, ...values] = randomDistinctValues(rng, 12)
       const [beforeHeal = 0, afterHeal = 0] = values.splice(-2)
       const from = randInt(rng, 1000, 1999)
