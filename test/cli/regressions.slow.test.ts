@@ -5,10 +5,10 @@ import { gradeRuns } from '../../lib/grading/grade/grade.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { reportSchema } from '../../lib/report/report-schema.ts'
 import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
-import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import { setUpHarness } from '../runtime/sandbox/harness.ts'
+import { gradeUntilFailure } from '../support/grade-until-failure.ts'
 import { gradeAsJson } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir } from './workbench.ts'
 
@@ -32,16 +32,12 @@ const listShownLines = ({ explanation }: Report) =>
 
 const harness = await setUpHarness()
 
-/** Returns the verdict of the first graded run that doesn't pass. Later runs and shrinking can't turn it into a pass. */
-async function gradeUntilFailure(name: string, scenario?: string) {
+async function findVerdict(name: string, scenario?: string) {
   const options = await harness.createGradeOptions(name.slice(0, 3), readProgram(name))
-  const bundled = await bundleProgram(options.file)
-  for (const run of planRuns(options.grader, 1)) {
-    if (scenario !== undefined && run.scenario.name !== scenario) continue
-    const { report } = await gradeRuns({ ...options, bundled }, [run])
-    if (report.verdict !== 'passed') return report.verdict
-  }
-  return 'passed'
+  const runs = planRuns(options.grader, 1).filter(
+    ({ plan }) => scenario === undefined || plan.scenario === scenario,
+  )
+  return (await gradeUntilFailure(options, runs))?.report.verdict ?? 'passed'
 }
 
 it.each([
@@ -77,7 +73,7 @@ it.each([
   '5.5-overflows-32-bits',
   '5.5-stops-gossiping-when-idle',
 ])('%s fails', async (name) => {
-  expect(await gradeUntilFailure(name)).toBe('violated')
+  expect(await findVerdict(name)).toBe('violated')
 })
 
 it.each([
@@ -107,7 +103,7 @@ it.each([
   ['5.3-tombstones-collected-after-5-min', 'limit-partition'],
   ['5.4-quota-leaks-on-timeout', 'limit-partition'],
 ])('%s fails in %s', async (name, scenario) => {
-  expect(await gradeUntilFailure(name, scenario)).toBe('violated')
+  expect(await findVerdict(name, scenario)).toBe('violated')
 })
 
 it.each(['1.5', '3.3', '4.1', '4.3'])(
@@ -124,6 +120,12 @@ it.each(['1.5', '3.3', '4.1', '4.3'])(
   },
 )
 
+it.each([1, 2, 3, 4, 5])('3.4 rejects gossip with only the first two peers, on seed %i', async (seed) => {
+  const solution = readFileSync((await harness.createGradeOptions('3.4')).file, 'utf8')
+  const options = await harness.createGradeOptions('3.4', solution.replace('node.random()', '0'))
+  expect((await gradeUntilFailure(options, planRuns(options.grader, seed)))?.report.verdict).toBe('violated')
+})
+
 it.each([
   '1.5-direct-with-capped-backoff',
   '1.5-retry-timer-per-value',
@@ -136,12 +138,12 @@ it.each([
   '4.5-reservoir-forgets-max',
   '5.5-halves-outgrow-doubles',
 ])('%s passes', async (name) => {
-  expect(await gradeUntilFailure(name)).toBe('passed')
+  expect(await findVerdict(name)).toBe('passed')
 })
 
 // If one of these is ever caught, move it up, and update "Known gaps" in docs/grading.md.
 it.each(['1.1-hash-as-identity', '4.2-one-packet-per-exchange'])('%s is a known gap', async (name) => {
-  expect(await gradeUntilFailure(name)).toBe('passed')
+  expect(await findVerdict(name)).toBe('passed')
 })
 
 it.each([
