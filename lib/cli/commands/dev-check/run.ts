@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { setFlagsFromString } from 'node:v8'
 import { runDevCheck } from '../../../authoring/audit/dev-check.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
@@ -6,6 +7,7 @@ import { requireTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { renderDevCheck } from '../../../render/print/dev-check-text.ts'
 import { graderFile } from '../../../rules/grader/load-grader.ts'
+import { jitFlags } from '../../../runtime/sandbox/jit-flags.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { DevCheckInvocation } from './command.ts'
 
@@ -21,6 +23,7 @@ export async function run({ options, context }: DevCheckInvocation): Promise<num
       'not-built',
       `The grader for task ${unbuilt.number} isn't built. Run \`npm run build\` whenever you change a grader.`,
     )
+  setFlagsFromString(jitFlags.join(' '))
   const report = await runDevCheck({
     root,
     sandbox: openSandbox(context),
