@@ -43,7 +43,8 @@ export function selectExecution(bundled: BundleResult, commandLine?: string[]): 
       kind: 'stdio',
       slowdown: 50,
       stopsRunawaysEarly: true,
-      maxGeneratedRuns: 10,
+      // The first eleven include every kind of run.
+      maxGeneratedRuns: 11,
       canReach: () => false,
       ...integersOnly,
     }

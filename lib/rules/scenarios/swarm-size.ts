@@ -6,7 +6,7 @@ import { drawLogUniform, randInt } from './sampling.ts'
 /**
  * A run is large in one dimension at most, because its cost is the product of all of them. `wide` has many nodes, and
  * `deep` has many requests. Only `tiny` has long faults. In `steady`, requests come at a constant rate,
- * through a fault and its recovery. In `lossy`, two nodes keep writing, and the only fault is loss.
+ * through a fault and its recovery. In `lossy`, two nodes keep writing under message loss, with no partition or outage.
  */
 export type SwarmSize = {
   kind: 'tiny' | 'medium' | 'steady' | 'wide' | 'deep' | 'lossy'
