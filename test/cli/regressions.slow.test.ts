@@ -90,6 +90,7 @@ it.each([
   ['3.2-tree-id-is-a-prefix', 'limit-value-size'],
   ['3.3-fetch-pinned-to-announcer', 'crash-during-repair'],
   ['3.3-id-is-32-char-prefix', 'generated'],
+  ['3.3-lamport-watermark', 'generated'],
   ['3.4-blocklist-hits-author', 'moving-partition'],
   ['3.4-page-larger-than-send-limit', 'limit-value-size'],
   ['4.1-frame-splits-surrogates', 'limit-value-size'],
@@ -120,11 +121,16 @@ it.each(['1.5', '3.3', '4.1', '4.3'])(
   },
 )
 
-it.each([1, 2, 3, 4, 5])('3.4 rejects gossip with only the first two peers, on seed %i', async (seed) => {
-  const solution = readFileSync((await harness.createGradeOptions('3.4')).file, 'utf8')
-  const options = await harness.createGradeOptions('3.4', solution.replace('node.random()', '0'))
-  expect((await gradeUntilFailure(options, planRuns(options.grader, seed)))?.report.verdict).toBe('violated')
-})
+it.each(['n1 n2', 'n1 n3', 'n1 n4', 'n2 n3', 'n2 n4', 'n3 n4'])(
+  '3.4 rejects gossip that never uses the link %s',
+  async (link) => {
+    const solution = readFileSync((await harness.createGradeOptions('3.4')).file, 'utf8')
+    const peers = `node.peers.filter((peer) => [node.id, peer].sort().join(' ') !== '${link}')`
+    const options = await harness.createGradeOptions('3.4', solution.replace('[...node.peers]', peers))
+    const runs = planRuns(options.grader, 1).filter(({ plan }) => plan.scenario === 'two-pairs')
+    expect((await gradeUntilFailure(options, runs))?.report.verdict).toBe('violated')
+  },
+)
 
 it.each([
   '1.5-direct-with-capped-backoff',

@@ -48,11 +48,11 @@ export default defineGrader({
     }),
     check('group-convergence', 'Each side of a partition converges within 3 s', eachSideConverges, {
       judges: valuesDueIn('group'),
-      only: ['two-groups', 'moving-partition', 'generated'],
+      only: ['two-groups', 'moving-partition', 'two-pairs', 'generated'],
     }),
     check('convergence', 'Converges within 3 s of healing', clusterConverges, {
       judges: valuesDueIn('cluster'),
-      except: ['moving-partition', 'generated-large'],
+      except: ['moving-partition', 'two-pairs', 'generated-large'],
       deadlineMs: 3000,
     }),
     readsOnlyWrittenValues(workload),

@@ -78,9 +78,8 @@ export const scenarios: Scenario[] = [
     name: 'two-groups',
     title: 'Groups of two and three nodes block each other, and both accept writes.',
     plan(rng) {
-      // The usual rings, trees and hubs don't link this pair, so it exposes fixed peers. Generated runs split at random.
-      const left = ['n3', 'n5']
-      const right = nodes.filter((node) => !left.includes(node))
+      const shuffled = toShuffled(rng, nodes)
+      const [left, right] = [shuffled.slice(0, 2), shuffled.slice(2)]
       const [first = 0, ...values] = randomDistinctValues(rng, 12)
       const [beforeHeal = 0, afterHeal = 0] = values.splice(-2)
       const from = randInt(rng, 1000, 1999)
@@ -146,6 +145,25 @@ export const scenarios: Scenario[] = [
         requests: [...isolate(100, 'n1'), broadcastRequest(300, 'n10', value), ...moves],
         readAt: movesAt + convergeWithinMs + 200,
       })
+    },
+  },
+  {
+    name: 'two-pairs',
+    title: 'Two pairs of nodes block each other, and each pair accepts a write.',
+    // Three runs cut off all six pairs, which exposes any two nodes that never gossip with each other.
+    // With five nodes, random gossip would miss the deadline too often.
+    seeds: 3,
+    plan(rng, seed) {
+      const right = ['n2', 'n3', 'n4']
+      const left = ['n1', ...right.splice(seed % 3, 1)]
+      const [leftValue = 0, rightValue = 0] = randomDistinctValues(rng, 2)
+      const requests = [
+        ...left.map((node) => partitionRequest(100, node, right)),
+        ...right.map((node) => partitionRequest(100, node, left)),
+        broadcastRequest(300, pickRandom(rng, left), leftValue),
+        broadcastRequest(300, pickRandom(rng, right), rightValue),
+      ]
+      return planMesh(4, requests, { readAt: 500 + convergeWithinMs })
     },
   },
   // With more than five nodes, gossip with one random peer per round would sometimes miss the 3 s deadlines.

@@ -300,7 +300,7 @@ export const scenarios: Scenario[] = [
   },
   generatedScenario({
     name: 'generated-vv',
-    seeds: 10,
+    seeds: 11,
     faultModel: { ...faultModel, reachesMaxNodes: true },
     workload: planGenerated('vv'),
   }),

@@ -17,8 +17,8 @@ type GeneratedScenarioSpec = {
   /** Defaults to "generated". Set it if the task has more than one fault model. */
   name?: string
   /**
-   * How many runs each grading includes. Every ten have one of each large size. If the model allows loss between two nodes, the
-   * eleventh is the lossy run. `workbench fuzz` draws more.
+   * How many runs each grading includes. Every ten have one of each large size. If the model allows loss and a two-node
+   * cluster, the eleventh is the lossy run. `workbench fuzz` draws more.
    */
   seeds: number
   faultModel: FaultModel

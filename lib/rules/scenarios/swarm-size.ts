@@ -33,7 +33,7 @@ const kinds = ['deep', 'tiny', 'tiny', 'tiny', 'tiny', 'wide', 'tiny', 'steady',
 /** By position in `kinds`. The first runs, which learners watch, are plain. */
 const dataStyles: Record<number, DataStyle> = { 3: 'complete', 6: 'unusual', 8: 'unusual', 9: 'ambiguous' }
 
-/** Once per grading, a lossy run replaces a plain tiny one. */
+/** Which run in each hundred is lossy, if the model allows it. No scenario has more runs than that in a grading. */
 const lossyRun = 11
 
 const defaultMaxRequests = 600

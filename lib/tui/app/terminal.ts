@@ -67,6 +67,7 @@ export function listenForJobControl(
     // npx stops before we do, so `fg` may have run by now. It takes two turns to be sure that signals were polled.
     await nextTurn()
     await nextTurn()
+    // If `fg` arrives just after this check, the whole job stops again, and needs a second `fg`.
     if (!isContinued) stopJob()
   }
   const subscribe = () => void signals.on('SIGTSTP', onStopSignal).on('SIGCONT', resume)
