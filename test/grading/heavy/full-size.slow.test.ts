@@ -5,7 +5,6 @@ import { failedChecks } from '../../../lib/report/report.ts'
 import { type PlannedRun, planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
-import { sampleRuns } from '../../support/sample-runs.ts'
 import { growingFlood, readHeavyProgram } from './programs.ts'
 
 const harness = await setUpHarness(2)
@@ -80,18 +79,7 @@ it('still finds an infinite loop among large messages', async () => {
 })
 
 it.each(['5.5-ttl-flood', '4.1-log-every-element'])('%s is finite, so it passes', async (name) => {
-  const options = await harness.createGradeOptions(name.slice(0, 3), readHeavyProgram(name))
-  const messageCaps: (number | undefined)[] = []
-  const { report } = await gradeRuns(
-    {
-      ...options,
-      onEvent: (event) => event.kind === 'run' && messageCaps.push(event.trace.plan.caps?.messages),
-    },
-    sampleRuns(options.grader, 7),
-  )
-  expect(report.verdict).toBe('passed')
-  // The sample must include a run that outgrew its plan's caps.
-  expect(messageCaps).toContain(maxCaps.messages)
+  expect((await gradeFile(name)).report.verdict).toBe('passed')
 })
 
 it.each([

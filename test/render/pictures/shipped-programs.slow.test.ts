@@ -7,7 +7,6 @@ import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
-import type { GradeOptions } from '../../../lib/grading/grade/job.ts'
 import { runProblem } from '../../../lib/grading/lesson/run-problem.ts'
 import { paintPlain } from '../../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../../lib/render/format/symbols.ts'
@@ -21,12 +20,10 @@ import { createCrashCheck } from '../../../lib/render/wording/crash-check.ts'
 import type { CheckResult } from '../../../lib/report/report.ts'
 import { failedChecks } from '../../../lib/report/report.ts'
 import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
-import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
+import { isGeneratedPlan, planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import { observesReplicas } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { gradeUntilFailure } from '../../support/grade-until-failure.ts'
-import { sampleRuns } from '../../support/sample-runs.ts'
 
 const root = findPackageRoot()
 const sandbox = new Sandbox(path.join(root, 'dist'), 1)
@@ -34,19 +31,28 @@ afterAll(() => sandbox.close())
 
 const nameFiles = (files: string[]) => files.map((file) => ({ name: path.parse(file).name, file }))
 
-/** Adds the variants, and grades every program in full. Otherwise a mistake's table is that of its first failing run. */
-const testsEverything = process.env.ALL_PROGRAMS === '1'
-
-async function createGradeOptions(task: Task, file: string): Promise<GradeOptions> {
-  return {
-    task,
-    grader: await loadGrader(root, task),
-    file,
-    seed: 1,
-    // Tables show no code, so grading needn't record any.
-    sandbox: { run: sandbox.run.bind(sandbox), search: sandbox.search.bind(sandbox) },
-    now: () => 0,
-  }
+async function gradeFile(
+  task: Task,
+  file: string,
+  onRun: (trace: Trace) => void = () => {},
+  maxGenerated = Infinity,
+) {
+  const grader = await loadGrader(root, task)
+  const runs = planRuns(grader, 1)
+  const omitted = runs.filter(({ plan }) => isGeneratedPlan(grader, plan)).slice(maxGenerated)
+  return gradeRuns(
+    {
+      task,
+      grader,
+      file,
+      seed: 1,
+      // Tables show no code, so grading needn't record any.
+      sandbox: { run: sandbox.run.bind(sandbox), search: sandbox.search.bind(sandbox) },
+      now: () => 0,
+      onEvent: (event) => event.kind === 'run' && onRun(event.trace),
+    },
+    runs.filter((run) => !omitted.includes(run)),
+  )
 }
 
 /** These checks are about the replicas' state, so the table must mark a cell. */
@@ -121,26 +127,26 @@ describe.each(allTasks(loadTrack(root)))('the table of task $number', (task) => 
   })
 
   it.each(nameFiles(listPrograms(task, 'mistakes')))('marks the mistake $name', async ({ file }) => {
-    const options = await createGradeOptions(task, file)
-    const result = await (testsEverything ? gradeRuns : gradeUntilFailure)(
-      options,
-      planRuns(options.grader, 1),
-    )
-    assert(result?.featuredRun)
-    const { report, featuredRun } = result
+    const { report, featuredRun } = await gradeFile(task, file)
+    assert(featuredRun)
     const check = createCrashCheck(report, featuredRun) ?? failedChecks(report)[0]
     assert(check)
     expectMarked(task, featuredRun, check)
   })
 
-  const variants = testsEverything ? listPrograms(task, 'variants') : []
+  // Set ALL_PROGRAMS=1 to test the variants too, and every generated run.
+  const maxGenerated = process.env.ALL_PROGRAMS === '1' ? Infinity : 5
+  const variants = process.env.ALL_PROGRAMS === '1' ? listPrograms(task, 'variants') : []
   it.each(nameFiles([solutionFile(task), ...variants]))(
     'marks nothing in any run of $name',
     async ({ file }) => {
       const marks: string[] = []
-      const options = await createGradeOptions(task, file)
-      options.onEvent = (event) => event.kind === 'run' && marks.push(...listMarks(event.trace).slice(0, 1))
-      const { report } = await gradeRuns(options, sampleRuns(options.grader, 5))
+      const { report } = await gradeFile(
+        task,
+        file,
+        (trace) => marks.push(...listMarks(trace).slice(0, 1)),
+        maxGenerated,
+      )
       expect(report.verdict).toBe('passed')
       expect(marks).toEqual([])
     },
