@@ -35,9 +35,10 @@ export default defineConfig({
     exclude: [...defaultExclude, ...otherSuite],
     // The default leaves one core idle, but many of these tests mostly wait for child processes.
     maxWorkers: Math.max(2, availableParallelism()),
-    // Some tests install and run the whole package, possibly on slow machines.
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
+    // These only end a test that hangs, so they leave room for a slow machine that is also busy.
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
+    expect: { poll: { timeout: 60_000 } },
     env: {
       // Keeps output independent of where a test runs. test/package/tarball.slow.test.ts covers the detection.
       WORKBENCH_COMMAND: 'npx workbench',

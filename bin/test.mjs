@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // @ts-check
-// Runs the checks and prints the totals. Usage: node bin/test.mjs [fast|slow|all]
+// Runs the checks and prints the totals. Usage: node bin/test.mjs [fast|slow|all] [--other-node <executable>]
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -16,7 +16,10 @@ import { clearProgress } from './test-progress.mjs'
 
 /** @typedef {{ title: string, suite?: 'fast' | 'slow', run: () => Promise<Tally> }} Step */
 
-const { positionals } = parseArgs({ allowPositionals: true })
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
+  options: { 'other-node': { type: 'string' } },
+})
 const [suite = 'fast'] = positionals
 if (positionals.length > 1 || !['fast', 'slow', 'all'].includes(suite)) {
   console.error(
@@ -24,6 +27,19 @@ if (positionals.length > 1 || !['fast', 'slow', 'all'].includes(suite)) {
   )
   process.exit(2)
 }
+
+/** The tests that depend on the version of Node.js: its built-ins, flags, inspector, signals and error messages. */
+const runtimeTests = [
+  'test/runtime/',
+  'test/testing/cluster',
+  'test/course/workspace/',
+  'test/cli/process/',
+  'test/cli/node.',
+  'test/cli/inspect.',
+  'test/cli/doctor.',
+  'test/package/start-up.',
+  'test/tui/app/terminal.',
+]
 
 /**
  * Groups run in sequence. Steps within a group run in parallel, since no single step uses every core. A step without a
@@ -46,11 +62,16 @@ const groups = [
     ...(isDistCurrent(root) ? [] : [{ title: 'build', run: () => runCommand('bin/build.mjs') }]),
   ],
   [
-    { title: 'tests', run: runTests },
+    { title: 'tests', run: () => runTests(process.execPath) },
     { title: 'package', suite: 'slow', run: () => runCommand(resolvePackageBin('publint'), '--strict') },
     { title: 'example programs', suite: 'slow', run: checkExercises },
   ],
 ]
+const otherNode = values['other-node']
+if (otherNode !== undefined)
+  groups.push([
+    { title: 'tests on the other Node.js', run: () => runTests(path.resolve(otherNode), runtimeTests) },
+  ])
 
 /** @returns {Promise<Tally>} */
 async function runCommand(/** @type {string[]} */ ...argv) {
@@ -73,15 +94,19 @@ async function waitForOutput(/** @type {ReturnType<typeof spawnNode>} */ child) 
 }
 
 /** @returns {Promise<Tally>} */
-async function runTests() {
+async function runTests(/** @type {string} */ node, /** @type {string[]} */ filters = []) {
   const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-tests-'))
   try {
     const results = path.join(folder, 'results.json')
     const reporters = ['minimal', 'json', './bin/test-progress.mjs'].map((name) => `--reporter=${name}`)
     const argv = [resolvePackageBin('vitest'), 'run', ...reporters, `--outputFile.json=${results}`]
-    const run = spawn(process.execPath, argv, {
+    // Some tests start `node` by name.
+    const PATH = [...(node === process.execPath ? [] : [path.dirname(node)]), process.env.PATH].join(
+      path.delimiter,
+    )
+    const run = spawn(node, [...argv, ...filters], {
       cwd: root,
-      env: { ...process.env, TEST_SUITE: suite },
+      env: { ...process.env, PATH, TEST_SUITE: suite },
       stdio: ['ignore', 'inherit', 'inherit'],
     })
     const [status] = await once(run, 'close')

@@ -83,7 +83,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     // The client's request highlights no link, and the dropped message does.
     expect(visited).toEqual([0, 1, 0])
     await slider.press('Space')
-    await expect.poll(() => readClock(page), { timeout: 20_000 }).not.toBe(start)
+    await expect.poll(() => readClock(page)).not.toBe(start)
     await slider.press('Space')
     expect(await page.locator('.play').textContent()).toBe('Play')
   })

@@ -118,6 +118,7 @@ describe.skipIf(process.platform === 'win32')('the compiler', () => {
     const child = startWorkbench([...args, '--watch'], held)
     onTestFinished(() => void child.kill())
     const exited = waitForExit(child)
+    // After 20 s, the compiler would be killed anyway.
     const expectAlive = (alive: boolean[]) => expect.poll(held.listAlive, { timeout: 15_000 }).toEqual(alive)
     await expectAlive([true])
     writeFileSync(join(held.cwd, 'in/1.1.ts'), flood.replace('node.id', 'node.name'))

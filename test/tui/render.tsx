@@ -25,11 +25,25 @@ async function settle(action: () => void): Promise<void> {
   Reflect.set(globalThis, 'IS_REACT_ACT_ENVIRONMENT', false)
 }
 
+/**
+ * ink-testing-library keeps every instance for the life of the process, and with it a test's session and traces. React
+ * keeps the last two trees, and the stacks that rendered them, so the callback must not share a scope with the element.
+ */
+function emptyAfterTest(ink: ReturnType<typeof render>): void {
+  onTestFinished(() => {
+    ink.rerender(<Text />)
+    ink.rerender(<Text />)
+    ink.unmount()
+    ink.cleanup()
+    ink.frames.length = 0
+  })
+}
+
 /** Renders with ink-testing-library, in a window of the given size. */
 export async function renderAt(element: ReactElement, { columns, rows } = defaultSize) {
   const ink = render(<Text />)
   Object.defineProperties(ink.stdout, { columns: { value: columns }, rows: { value: rows } })
-  onTestFinished(ink.unmount)
+  emptyAfterTest(ink)
   await settle(() => ink.rerender(element))
   return { ...ink, text: () => stripVTControlCharacters(ink.lastFrame() ?? '') }
 }

@@ -12,17 +12,19 @@ import {
   waitForOutput,
 } from '../workbench.ts'
 
-const infiniteLoop = 'export default function () {\n  while (true) {}\n}\n'
+/** Every node of every run is slow to start, but never stuck, so the grading outlasts any delay of the signal. */
+const slowSolution = `for (let i = 0; i < 1e6; i++) JSON.stringify(i)\n${readFileSync(solutionPath('solution.ts'))}`
 
 describe.skipIf(isWindows).concurrent('grade --watch', () => {
   it('exits with 130 on Ctrl-C during grading, and records nothing', async () => {
     const cwd = await createDirWithWorkspace()
-    writeFileSync(join(cwd, learnerProgramPath), infiniteLoop)
-    const child = startWorkbench(['grade', '1.1', '--watch'], { cwd })
+    writeFileSync(join(cwd, learnerProgramPath), slowSolution)
+    const env = { WORKBENCH_PROGRESS_SECONDS: '0.01' }
+    const child = startWorkbench(['grade', '1.1', '--watch'], { cwd, env })
     const exited = waitForExit(child)
-    await waitForOutput(child.stderr, /^Watching /)
+    await waitForOutput(child.stderr, /^Still grading /m)
     child.kill('SIGINT')
-    expect(await exited).toMatchObject({ code: 130, stdout: '' })
+    expect(await exited).toMatchObject({ code: 130, stdout: expect.stringContaining('No verdict yet') })
     expect(readdirSync(join(cwd, 'gossip-workspace', '.workbench'))).not.toContain('attempts.jsonl')
   })
 

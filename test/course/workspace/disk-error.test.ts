@@ -55,10 +55,14 @@ describe('file system errors become UserErrors', () => {
     expect(catchUserError(() => readRun(workspace, 'a')).code).toBe('not-a-file')
   })
 
-  it.skipIf(isWindows)('when a folder is read-only', ({ root, track, types, workspace }) => {
+  it.skipIf(isWindows)('when a folder is read-only', ({ root, track, types, workspace, onTestFinished }) => {
     const locked = join(root, 'locked')
     mkdirSync(locked)
-    for (const folder of [locked, statePath(workspace), statePath(workspace, 'tmp')]) chmodSync(folder, 0o555)
+    for (const folder of [locked, statePath(workspace), statePath(workspace, 'tmp')]) {
+      chmodSync(folder, 0o555)
+      // Only root can delete the contents of a read-only folder.
+      onTestFinished(() => chmodSync(folder, 0o755))
+    }
     runUnprivileged(root, () => {
       const error = catchUserError(() => createWorkspace(join(locked, 'mine'), track, { types }))
       expect(error).toMatchObject({ code: 'no-permission', exitCode: 3 })

@@ -37,17 +37,16 @@ async function findFailure(payload: string, scenario: string) {
 }
 
 it.each([
-  ['values', 'all.slice(-1000)', 1000],
-  ['value-size', 'all.filter((element) => String(element).length <= 16_384)', 16_384],
-])('bisects a failure at the limit of %s to its threshold', async (quantity, payload, passesWith) => {
-  const failure = await findFailure(payload, `limit-${quantity}`)
-  expect(failure?.threshold).toEqual({ quantity, passesWith, failsWith: passesWith + 1 })
-})
-
-it('says the threshold in the message', async () => {
-  const failure = await findFailure('all.slice(-1000)', 'limit-values')
-  expect(failure?.message).toContain('passes with 1,000 distinct values, and fails with 1,001')
-})
+  ['values', 'all.slice(-1000)', 1000, 'passes with 1,000 distinct values, and fails with 1,001'],
+  ['value-size', 'all.filter((element) => String(element).length <= 16_384)', 16_384, 'passes with'],
+])(
+  'bisects a failure at the limit of %s to its threshold',
+  async (quantity, payload, passesWith, sentence) => {
+    const failure = await findFailure(payload, `limit-${quantity}`)
+    expect(failure?.threshold).toEqual({ quantity, passesWith, failsWith: passesWith + 1 })
+    expect(failure?.message).toContain(sentence)
+  },
+)
 
 it("doesn't blame the limit if the least amount fails too", async () => {
   const failure = await findFailure('[]', 'limit-values')

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { RealTimeOptions } from '../../../lib/runtime/process/real-time-run.ts'
 import { RealTimeRunner } from '../../../lib/runtime/process/real-time-runner.ts'
 import { createClockReader } from '../../../lib/simulator/trace/clock.ts'
@@ -63,7 +63,7 @@ async function runNode(
   const operations = [broadcast(0, 'n1', 7), read(20, 'n1', 'c1')]
   const plan = createPlan({ nodes: ['n1'], until: 20_000, operations, ...overrides })
   const [timed] = await runner.run([plan], { isGraded: true, ...options })
-  await vi.waitFor(() => expect(listLiveProcesses(groups)).toEqual([]), { timeout: 10_000 })
+  await expect.poll(() => listLiveProcesses(groups)).toEqual([])
   return timed?.trace as Trace
 }
 

@@ -6,7 +6,7 @@ import { setUpHarness } from './harness.ts'
 const harness = await setUpHarness()
 
 describe.each(attacksByVerdict)('the verdict %s', (verdict, attacks) => {
-  it.each(attacks)('is reported for $name', { timeout: 60_000 }, async ({ program, expected }) => {
+  it.each(attacks)('is reported for $name', async ({ program, expected }) => {
     const { report, failure } = await harness.grade(program)
     expect(report.verdict).toBe(verdict)
     expect(failure).toMatchObject(expected)

@@ -58,7 +58,7 @@ const argumentLists = String.raw`
   { href: 'https://example.com' }
   Object.create(null), Object.assign(Object.create(null), { a: 1 })
   Object.defineProperty({ shown: 1 }, 'hidden', { value: 2 })
-  Object.freeze({ a: 1 }), new Proxy({ a: 1 }, {})
+  Object.freeze({ a: 1 })
   ((o) => { o.self = o; return o })({ name: 'loop' })
   ((m) => m.set('me', [m]))(new Map())
   ((shared) => [shared, shared])({ a: 1 })
@@ -102,6 +102,11 @@ describe('console', () => {
     ['its other methods', otherCalls],
   ])('matches Node for %s', async (_, code) => {
     expect(getLogs(await run(code))).toEqual(runInNode(code))
+  })
+
+  // Node.js 26 prints "Proxy({ a: 1 })", but a run's logs must be the same on every version.
+  it('prints a proxy as its target', async () => {
+    expect(getLogs(await run('console.log(new Proxy({ a: 1 }, {}))'))).toEqual(['{ a: 1 }'])
   })
 
   it('records the node, time and line of each call, including in imported files', async () => {

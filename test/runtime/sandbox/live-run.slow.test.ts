@@ -106,7 +106,7 @@ it('kills a busy runner and rejects its calls when closed', async () => {
   onTestFinished(() => send.mockRestore())
   await live.runTo(before)
   const pending = live.runTo(after)
-  await vi.waitFor(() => expect(send.mock.lastCall?.[0].kind).toBe('extend'))
+  await expect.poll(() => send.mock.lastCall?.[0].kind).toBe('extend')
   live.close()
   await expect(pending).rejects.toThrow('closed')
   await expect(live.runTo(before)).rejects.toThrow('closed')

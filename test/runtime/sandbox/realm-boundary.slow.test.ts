@@ -62,11 +62,11 @@ describe("a program can't escape its realm", () => {
     ['a log call', `() => node.log('')`],
     ['a timer', '() => clearTimeout(setTimeout(() => {}))'],
     ['a reply', `() => node.reply({ body: { msg_id: body.msg_id } }, { type: 'read_ok', messages: [] })`],
-  ])('through a stack overflow in %s', { timeout: 60_000 }, async (_name, call) => {
+  ])('through a stack overflow in %s', async (_name, call) => {
     await expectFailure(buildOverflowProgram(call), { ...inRead, error: 'Error: contained' })
   })
 
-  it('through a stack overflow with instanceof overridden', { timeout: 60_000 }, async () => {
+  it('through a stack overflow with instanceof overridden', async () => {
     const prelude = 'Object.defineProperty(Object, Symbol.hasInstance, { value: Object })'
     const program = buildOverflowProgram(`() => node.send('n0', { type: 'x' })`, prelude)
     await expectFailure(program, { ...inRead, error: 'Error: contained' })
@@ -150,7 +150,7 @@ describe('failures at the realm boundary are attributed to the program', () => {
     await expectFailure(program, { kind: 'threw', while: protocolViolation })
   })
 
-  it('a rejection reason whose getter never returns', { timeout: 60_000 }, async () => {
+  it('a rejection reason whose getter never returns', async () => {
     const program = inHandler('Promise.reject({ get message() { while (true) {} } })')
     await expectFailure(program, { ...atLine(7), kind: 'stuck', node: '', while: unhandledRejectionLabel })
   })

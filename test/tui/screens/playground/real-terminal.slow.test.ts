@@ -32,7 +32,7 @@ async function startPaused(args: string[], cwd = createTempDir()) {
   return { terminal, press }
 }
 
-describe('the playground in a real terminal', { timeout: 120_000 }, () => {
+describe('the playground in a real terminal', () => {
   it('loses a value on a cut link, and converges once retries are saved', async () => {
     const cwd = createTempDir({ 'play-1.1-1.plan.json': 'mine' })
     const file = join(cwd, 'a.ts')
