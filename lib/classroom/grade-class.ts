@@ -121,7 +121,8 @@ async function gradeSubmission(
   } catch (error) {
     return skip('refused', `${path} is ${(error as Error).message}.`)
   }
-  if (source.trim() === '') return skip('refused', `${path} is empty.`)
+  if (source.trim() === '')
+    return skip('refused', `${path} is empty. If the upload failed, replace the file and grade again.`)
   if (isUntouchedStub(source)) return skip('missing', `Not submitted: ${path} is the unchanged stub.`)
 
   const copy = await mkdtemp(join(job.tempFolder, 'copy-'))

@@ -37,7 +37,7 @@ export function selectResult(
   return candidates.sort(compareResults)[0] ?? describeGap('missing', 'Not submitted.')
 }
 
-/** When unsure, never score: a failed attempt has no grade while another file might answer its task. */
+/** When unsure, never score: a failed attempt has no grade while we may have graded the wrong code. */
 export function withholdZero(attempt: ClassAttempt): ClassAttempt {
   const { intake, outcome } = attempt
   if (!intake?.doubt || outcome.kind !== 'graded' || classifyStanding(toStanding(attempt)) !== 'failed')

@@ -52,7 +52,10 @@ export function findModules(
   const byLocation = new Map(files.map((file) => [file.file, file]))
   const reached = new Set(programs)
   for (const file of reached)
-    for (const imported of reader.inspect(file).imports.flatMap((path) => byLocation.get(path) ?? []))
+    for (const imported of reader
+      .inspect(file)
+      .imports.flat()
+      .flatMap((path) => byLocation.get(path) ?? []))
       reached.add(imported)
   const isGo = ({ name }: SubmittedFile) => name.endsWith('.go')
   const goRoots = new Set(programs.filter(isGo).map(({ root }) => root))
@@ -75,7 +78,7 @@ export function isTooling(file: NamedFile, reader: SourceReader): boolean {
 export const findRepairedTask = (name: string) => /\/repairs\/(\d+\.\d+)-[^/]+$/.exec(name)?.[1]
 
 /** The tasks that a file or the folders around it are named after. If there are none, it might answer any task. */
-export function listNamedTasks({ name }: NamedFile, track: Track): Task[] {
+export function listNamedTasks({ name }: Pick<NamedFile, 'name'>, track: Track): Task[] {
   const names = [findRepairedTask(name) ?? restoreName(name), ...posix.dirname(name).split('/')]
   return names.flatMap((part) => matchTask(part, track) ?? [])
 }

@@ -109,6 +109,8 @@ export class Inventory {
       }
       for (const { path, reason } of skipped)
         this.#skip(`${archive.path}/${formatFileName(Buffer.from(path))}`, reason)
+      // An archive whose files were all skipped isn't empty.
+      if (skipped.length > 0 && readdirSync(root).length === 0) continue
       const entries = this.#walk({ path: archive.path, name: archive.name, location: Buffer.from(root) })
       this.#addInPlace(entries, root, { isArchived: true })
     }
@@ -145,7 +147,7 @@ export class Inventory {
     const names = listBounded(folder.location, maxCount)
     this.#namesLeft -= names?.length ?? maxCount
     if (names === undefined) return this.#skip(folder.path, 'too-large')
-    return locateNames(folder.location, names).flatMap(({ name, location }) => {
+    const children = locateNames(folder.location, names).flatMap(({ name, location }) => {
       const path = `${folder.path}/${name}`
       const reason = findIgnoreReason(name)
       const child = { path, name: `${folder.name}/${name}`, location }
@@ -153,6 +155,8 @@ export class Inventory {
       this.#searchIgnored(child)
       return this.#skip(path, reason)
     })
+    // The folder "." is the learner's own, which a platform or the teacher may have created.
+    return children.length === 0 && folder.name !== '.' ? this.#skip(folder.path, 'empty-folder') : children
   }
 
   /** Has its own limit, so that a tool's cache can't crowd out the learner's files. */

@@ -49,6 +49,12 @@ function groupEntries({ entries, emails, assignments = [] }: ClassManifest): Cla
 
 const hasPlainName = ({ id }: ClassEntry) => id.startsWith('name:')
 
+export const hasPermanentId = ({ id, account }: ClassEntry, { emails }: ClassManifest) =>
+  account?.platform === 'canvas' || id in emails
+
+/** A browser numbers a second download, and Blackboard dates each attempt. */
+export const removeCopySuffix = (name: string) => name.replace(/ ?\(\d+\)$|_attempt_\d{4}-.*/, '')
+
 function getRemovedPrefix({ prefix, name, source }: ClassEntry): string {
   if (prefix !== undefined) return prefix
   const inferred = findClassroomPrefix(source)
@@ -75,9 +81,8 @@ export function checkIdentities(manifest: ClassManifest): void {
   // A learner can make their own ID unclear, and that must not stop the class's run.
   const learners = groupEntries(manifest).filter(({ entries }) => !entries[0].id.startsWith('unclear:'))
   checkAssignments(learners.filter(({ entries }) => hasPlainName(entries[0])))
-  const isPermanent = ({ id, account }: ClassEntry) => account?.platform === 'canvas' || id in manifest.emails
   const areDistinct = (a: ClassEntry, b: ClassEntry) =>
-    (isPermanent(a) && isPermanent(b)) ||
+    (hasPermanentId(a, manifest) && hasPermanentId(b, manifest)) ||
     (shareTask(a, b) && (a.source === b.source || a.account?.platform === b.account?.platform))
   for (const namesakes of groupBy(learners, ({ name }) => name).values())
     for (const [{ entries: a }, { entries: b }] of listPairs(namesakes)) {
@@ -137,10 +142,7 @@ export function checkNewNames(run: ClassManifest, known: ClassEntry[]): void {
       )
   }
   const pickKnownName = (a: ClassLearner, b: ClassLearner) => (haveBoth(knownIds, [b]) ? b : a).name
-  // A browser numbers a second download, and Blackboard dates each attempt.
-  const byName = groupBy(learners, ({ name }) =>
-    name.toLowerCase().replace(/ ?\(\d+\)$|_attempt_\d{4}-.*/, ''),
-  )
+  const byName = groupBy(learners, ({ name }) => removeCopySuffix(name.toLowerCase()))
   for (const [name, [first, ...others]] of byName) {
     for (const other of others)
       ask(

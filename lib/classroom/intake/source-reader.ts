@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
+import { decodeText, detectEncoding } from '../../common/decode-text.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import { listImportTargets } from '../../course/workspace/program-sources.ts'
 import { readBounded } from '../../runtime/isolation/files.ts'
@@ -7,11 +8,13 @@ import { readBounded } from '../../runtime/isolation/files.ts'
 type SourceFacts = {
   hash?: string
   isEmpty: boolean
+  /** False for UTF-16, and for a document or binary file under any name. */
+  isPlainText: boolean
   isStub: boolean
   isEntryPoint: boolean
   handlesMessages: boolean
-  /** The paths that its relative imports can resolve to. */
-  imports: string[]
+  /** For each relative import, the paths that it can resolve to, starting with the path as written. */
+  imports: string[][]
 }
 
 /** Inspects a limited amount of one learner's source code, without building it. */
@@ -35,14 +38,15 @@ export class SourceReader {
       return unread
     }
     this.#bytesLeft -= bytes.length
-    const source = bytes.toString()
-    const imports: string[] = []
+    const source = decodeText(bytes)
+    const imports: string[][] = []
     for (const [, specifier] of source.matchAll(commentOrImport))
       if (specifier && this.#importsLeft-- > 0)
-        imports.push(...listImportTargets(join(dirname(file), specifier)))
+        imports.push(listImportTargets(join(dirname(file), specifier)))
     return {
       hash: createHash('sha256').update(bytes).digest('hex').slice(0, 16),
       isEmpty: source.trim() === '',
+      isPlainText: detectEncoding(bytes) === 'utf-8' && !bytes.includes(0) && !/^(%PDF|\{\\rtf)/.test(source),
       isStub: isUntouchedStub(source),
       isEntryPoint: /\bexport\s+default\b|\bstdin\b|\bfunc main\(/.test(source),
       handlesMessages: /\.on\(|\bstdin\b|\bin_reply_to\b|\bfunc main\(/.test(source),
@@ -54,6 +58,7 @@ export class SourceReader {
 /** A file that we couldn't read may be a program. */
 const unread: SourceFacts = {
   isEmpty: false,
+  isPlainText: true,
   isStub: false,
   isEntryPoint: true,
   handlesMessages: true,

@@ -1,10 +1,12 @@
-import { posix } from 'node:path'
+import { dirname, posix } from 'node:path'
 import { groupBy } from '../../common/collections.ts'
+import { isPathOf } from '../../course/track/find.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { ClassAttempt } from '../records/records.ts'
 import { limitSkipped, mayHideProgram, type SkippedFile, shortenPath } from '../records/skipped.ts'
 import { describeUnsupported } from '../records/unsupported.ts'
+import { describeUnreadUpload, findSourceDoubt } from './doubts.ts'
 import {
   assignRoles,
   type FileRole,
@@ -16,7 +18,7 @@ import {
   matchTask,
   restoreName,
 } from './file-roles.ts'
-import { isProgram, type NamedFile, type SubmittedFile } from './inventory.ts'
+import { isProgram, type NamedFile, type SubmittedFile, stripExtension } from './inventory.ts'
 import type { LearnerFiles } from './learner-files.ts'
 import { SourceReader } from './source-reader.ts'
 
@@ -66,9 +68,20 @@ export function selectSubmissions(
     ...listPlaced(new Map([...selections].filter(([task]) => isUnexpected(task)))),
     ...unplaced.filter(({ named }) => named.every(isUnexpected)),
   ]
+  const hasCode = selections.size > 0 || [...roles.values()].some((role) => role !== 'other')
+  const contenders = learner.files.filter(
+    (file) => roles.get(file) === 'unplaced' && isContender(file, reader),
+  )
   const submissions = tasks.map((task): ClassSubmission => {
     const selection = selections.get(task)
-    if (selection && learner.mapped?.has(task)) return { learner, task, ...selection }
+    const program = selection?.kind === 'program' ? selection.program : undefined
+    const sourceDoubt = program && findSourceDoubt(program, learner.files, reader)
+    if (sourceDoubt?.affects === 'any-result') return { learner, task, kind: 'refused', why: sourceDoubt.why }
+    if (selection && learner.mapped?.has(task))
+      return { learner, task, ...selection, intake: sourceDoubt && { doubt: sourceDoubt.why } }
+    const alternatives = program ? listAlternatives(program, contenders, task, track, reader) : []
+    if (program && alternatives.length > 0)
+      return { learner, task, ...refuseToChoose([program, ...alternatives]) }
     const named = unplaced.find((file) => file.named.includes(task))
     const stub = stubs.find(
       (file) => file.named.includes(task) || (acceptsAnyName && file.named.length === 0),
@@ -79,9 +92,9 @@ export function selectSubmissions(
       mayHideProgram(file, { hasProgram: selection !== undefined }),
     )
     const doubt = unread
-      ? `${shortenPath(unread.path)} was skipped (${unread.reason}), and may hold the program for this task.`
+      ? `${shortenPath(unread.path)} was skipped (${unread.reason}), and may hold the program for this task. ${unread.reason === 'not-found' ? 'Correct its path in the --map file' : "Replace it with the program's source files"}, and grade again.`
       : rival && describeUnplaced(rival, task, learner)
-    if (selection) return { learner, task, ...selection, intake: { doubt } }
+    if (selection) return { learner, task, ...selection, intake: { doubt: sourceDoubt?.why ?? doubt } }
     if (doubt)
       return {
         learner,
@@ -90,6 +103,8 @@ export function selectSubmissions(
         why: doubt,
         intake: { unplaced: rival && reader.inspect(rival).hash },
       }
+    const unreadUpload = stub ? undefined : describeUnreadUpload(learner, task, track, { hasCode })
+    if (unreadUpload) return { learner, task, kind: 'refused', why: unreadUpload }
     const reason = stub
       ? `${shortenPath(stub.path)} is the unchanged stub`
       : 'no file is a program for this task'
@@ -146,7 +161,7 @@ function listPlaced(selections: Map<Task, Selection>): SubmittedFile[] {
 }
 
 function select(candidates: SubmittedFile[], track: Track, reader: SourceReader): Selection | undefined {
-  // A file that loses a tie-break is unplaced, so a wrong choice can't cause a zero.
+  // A file that loses a tie-break is unplaced, so a wrong choice can't cause a zero. See also `listAlternatives`.
   const preferences: ((file: SubmittedFile) => boolean)[] = [
     ({ name }) => matchTask(name, track) !== undefined,
     ({ name }) => !hasToolingName(name),
@@ -160,11 +175,44 @@ function select(candidates: SubmittedFile[], track: Track, reader: SourceReader)
   if (program === undefined) return undefined
   const problem = describeUnsupported(program.name)
   if (problem) return { kind: 'refused', why: `${shortenPath(program.path)} ${problem}` }
-  if (otherMatches.length === 0) return { kind: 'program', program }
-  const paths = [program, ...otherMatches].slice(0, 3).map(({ path }) => shortenPath(path))
+  return otherMatches.length === 0 ? { kind: 'program', program } : refuseToChoose([program, ...otherMatches])
+}
+
+/** Whether a file could be a whole answer in any language, unlike a helper, a backup or a challenge's program. */
+function isContender(file: SubmittedFile, reader: SourceReader): boolean {
+  if (findRepairedTask(file.name) || !(isProgram(file.name) || describeUnsupported(file.name))) return false
+  const { isEntryPoint, handlesMessages } = reader.inspect(file)
+  return isEntryPoint || handlesMessages
+}
+
+/**
+ * The files that the learner may have meant instead of `program`. Even a pass can't settle that, because the program may
+ * be a starter's example. Only the two paths that we tell learners to use outrank a file that names no task.
+ */
+function listAlternatives(
+  program: SubmittedFile,
+  contenders: SubmittedFile[],
+  task: Task,
+  track: Track,
+  reader: SourceReader,
+): SubmittedFile[] {
+  const stem = stripExtension(program.name)
+  const hasExpectedPath =
+    isPathOf(task, stem) || (posix.basename(stem) === task.number && dirname(program.file) === program.root)
+  const { hash } = reader.inspect(program)
+  return contenders.filter((file) => {
+    if (hash !== undefined && reader.inspect(file).hash === hash) return false
+    if (hasExpectedPath) return matchFileOrFolder(file.name, track) === task
+    const named = listNamedTasks(file, track)
+    return named.length === 0 || named.includes(task)
+  })
+}
+
+function refuseToChoose(candidates: SubmittedFile[]): Selection {
+  const paths = candidates.slice(0, 3).map(({ path }) => shortenPath(path))
   return {
     kind: 'refused',
-    why: `${otherMatches.length + 1} files match, including ${paths.join(', ')}. Choose one with --map.`,
+    why: `${candidates.length} files may be the program for this task, including ${paths.join(', ')}. Submit only one. In a class, the teacher can also choose one with --map.`,
   }
 }
 

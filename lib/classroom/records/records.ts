@@ -46,7 +46,7 @@ export const attemptSchema = z.object({
   inputs: z.array(z.string()).optional(),
   intake: z
     .object({
-      /** Says which other file might answer the task. See `withholdZero`. */
+      /** Says why a failure may not be the learner's real result. See `withholdZero`. */
       doubt: z.string().optional(),
       /** The hash of the unplaced file that caused a refusal. */
       unplaced: z.string().optional(),

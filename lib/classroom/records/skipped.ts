@@ -13,6 +13,7 @@ export const skipReasons = [
   'superseded',
   'unused',
   'unsupported',
+  'empty-folder',
   'stub',
   'hidden',
   'packages',

@@ -28,7 +28,8 @@ function getNames(task: Task): string[] {
   return [task.number, task.slug, basename(task.folder)]
 }
 
-function isPathOf(task: Task, path: string): boolean {
+/** Whether the path ends like that of the task's file in a workspace. */
+export function isPathOf(task: Task, path: string): boolean {
   const stem = basename(path).replace(/\.[cm]?[jt]s$/, '')
   return stem === basename(task.folder) && basename(dirname(path)) === basename(dirname(task.folder))
 }

@@ -58,6 +58,7 @@ export const skipReasonText: Record<SkipReason, string> = {
   superseded: 'replaced by a later upload',
   unused: 'not chosen for a graded task, and not imported',
   unsupported: 'not a TypeScript, JavaScript or Go program',
+  'empty-folder': 'a folder or archive with no visible files',
   stub: 'an unchanged stub',
   hidden: 'hidden or operating system metadata',
   packages: 'installed packages, read only if imported',

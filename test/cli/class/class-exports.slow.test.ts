@@ -24,7 +24,7 @@ it('identifies Canvas learners by user ID, and grades their latest uploads', asy
     'smithjohn (11)': 'passed',
     'smithjohn (22)': 'violated',
     ada: 'passed',
-    joan: 'missing',
+    joan: 'refused',
   })
   expect(listSkipped(cwd)).toEqual({
     'ada_33_3_0.1.ts': 'superseded',
@@ -123,7 +123,7 @@ it('refuses other languages and archive formats, and lists a bounded number of f
   const clutter = Object.fromEntries(Array.from({ length: 40 }, (_, index) => [`in/eve/${index}.txt`, '']))
   const cwd = createTempDir({ 'in/ada.py': 'pass', 'in/bob/work.tar.gz': '', ...clutter })
   const { verdicts, notes } = await gradeEcho(cwd)
-  expect(verdicts).toEqual({ ada: 'refused', bob: 'refused', eve: 'missing' })
+  expect(verdicts).toEqual({ ada: 'refused', bob: 'refused', eve: 'refused' })
   expect(notes.ada).toContain('Python')
   expect(readCsv(cwd, 'out/skipped.csv').filter(({ learner }) => learner === 'eve')).toHaveLength(31)
 })

@@ -15,7 +15,7 @@ it('gives points for a pass, 0 for a failure or no program, and a blank for no g
     'in/ada_LATE_1_9_a.ts': passing,
     'in/bob_2_9_a.ts': failing,
     'in/cy_3_9_a.ts': '',
-    'moodle/Di_4_assignsubmission_file_/notes.txt': '',
+    'moodle/Di_4_assignsubmission_file_/.DS_Store': '',
   })
   await runClass(cwd, 'in --task 0.1 --points 0.1=2.5')
   await runClass(cwd, 'moodle --task 0.1')
@@ -60,7 +60,7 @@ it.each([
   for (const command of [...commands, ...commands]) expect((await runClass(cwd, command)).code).toBe(0)
   expect(readGradebook(cwd)).toEqual([
     'Mo,6,,,,,,',
-    'kim (1),1,,10,0,10,yes,0.1',
+    'kim (1),1,,10,,,yes,0.1',
     'kim (2),2,,0,,,no,',
     'lee (3),3,,,0,,no,',
     'lee (4),4,,0,,,no,',

@@ -159,6 +159,25 @@ it('names the rows that a later run adds, and asks about a change of case', asyn
   expect(await expectUsageError('class b --task 0.1', 'ambiguous-learner', cwd)).toContain('named Bob')
 })
 
+it.each([
+  ['Ada Lovelace', 'lovelace_ada', true],
+  ['José Ruiz', 'ruizjose', true],
+  ['bob', 'bob-final', true],
+  ['bob_0.1', 'bob_1.1', true],
+  ['s1', 's10', false],
+  ['team-1-2', 'team-2-1', false],
+  ['Ada King', 'Ada Lovelace', false],
+  ['Ada_1_assignsubmission_file', 'Ada_2_assignsubmission_file', false],
+])('keeps a row each for %s and %s, with a warning: %s', async (first, second, warns) => {
+  const cwd = createTempDir({ [`in/${first}/0.1.ts`]: '', [`in/${second}/0.1.ts`]: '' })
+  for (const part of [1, 2])
+    await runWorkbench(`class in --task 0.1 --shard ${part}/2 --report s${part}`, { cwd })
+  for (const command of ['class merge s1 s2', 'class in --task 0.1']) {
+    expect((await runWorkbench(command, { cwd })).stderr.includes('may be one person')).toBe(warns)
+    expect(listStudents(cwd)).toHaveLength(2)
+  }
+})
+
 // Workspaces keep their old stubs. Before you change one, make `isUntouchedStub` recognize its released text too.
 it('still has the stubs of 1.0.0', () => {
   const stubs = allTasks(loadTrack()).map(readStub).join('').replace(/\s/g, '')

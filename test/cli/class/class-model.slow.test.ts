@@ -18,7 +18,7 @@ const names = { 101: 'twin', 202: 'twin', 303: 'ada' }
 type Id = keyof typeof names
 
 /** `isUnordered` marks a shard's earlier run, which a merge adds without making it the folder's latest. */
-type Submission = { id: Id; program: Program; folder: Folder; isUnordered?: boolean }
+type Submission = { id: Id; program: Program; hasStub: boolean; folder: Folder; isUnordered?: boolean }
 type Folder = 'on-time' | 'late'
 type Platform = 'moodle' | 'canvas' | 'classroom' | 'numbered'
 type Export = { folder: Folder; work: [Id, Program, Layout][] }
@@ -41,7 +41,8 @@ type Model = {
 type Real = { cwd: string; platform: Platform; tasks: string }
 type Options = { points: number | undefined; stopAt: number | undefined }
 
-const listSubmissions = ({ folder, work }: Export) => work.map(([id, program]) => ({ id, program, folder }))
+const listSubmissions = ({ folder, work }: Export) =>
+  work.map(([id, program, { isWorkspace }]) => ({ id, program, hasStub: isWorkspace, folder }))
 
 const folderNames = { 'on-time': 'hw-submissions', late: 'late' }
 const namingOptions = { moodle: '', classroom: '', canvas: ' --naming canvas', numbered: ' --naming plain' }
@@ -114,7 +115,7 @@ function listAllowedCells({ reported, uncertain, points = 1 }: Model, id: Id): s
     ? [String(points)]
     : []
   if (maybe.length > 0) return ['', '0', ...earned]
-  const work = own.filter(({ program }) => program !== 'notes')
+  const work = own.filter(({ program, hasStub }) => program !== 'notes' || !hasStub)
   const toCell = ({ program }: Submission) => (program === 'fail' ? '0' : '')
   if (work.some(({ isUnordered }) => isUnordered)) return [...work.map(toCell), ...earned]
   const latest = new Map(work.map((submission) => [submission.folder, toCell(submission)]))

@@ -2,15 +2,17 @@ import { join, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { parsePoints } from '../../../classroom/gradebook/gradebook.ts'
 import { listPhantoms } from '../../../classroom/intake/export-names.ts'
+import { listLookalikes } from '../../../classroom/intake/lookalikes.ts'
 import { readWorksheets } from '../../../classroom/intake/worksheet.ts'
 import { mergeShards } from '../../../classroom/merge.ts'
 import type { ClassManifest } from '../../../classroom/records/records.ts'
 import { ReportFolder } from '../../../classroom/report-folder.ts'
 import { lockReport } from '../../../classroom/report-lock.ts'
+import { formatList } from '../../../common/format.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
-import { formatPath, pluralize } from '../../../render/format/text.ts'
+import { formatPath, pluralize, sanitize } from '../../../render/format/text.ts'
 import { renderClassOverview } from '../../../render/print/class-text.ts'
 import type { CliContext } from '../../process/context.ts'
 import type { ClassInvocation } from './command.ts'
@@ -77,6 +79,11 @@ async function publish(report: ReportFolder, manifest: ClassManifest, context: C
   for (const name of listPhantoms(manifest.entries))
     context.notify(
       `Warning: "${name}" may not be a learner, because the report also has a row for each of that name's files. To remove the wrong rows, grade each export into a new report folder.`,
+    )
+  const lookalikes = listLookalikes(manifest).map(([a, b]) => `"${a}" / "${b}"`)
+  if (lookalikes.length > 0)
+    context.notify(
+      `Warning: two rows may be one person: ${sanitize(formatList(lookalikes, 20))}. They were graded separately. If they are one person, combine the rows in your copy of the gradebook.`,
     )
   return kinds.includes('broke') ? 3 : 0
 }
