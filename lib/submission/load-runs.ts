@@ -7,7 +7,7 @@ import type { Task } from '../course/track/task.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import { readRun } from '../course/workspace/runs.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
-import { statePath, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
+import { cachePath, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { runBundle } from '../rules/grader/run-plans.ts'
 import { bundleProgram } from '../runtime/build/bundle.ts'
@@ -58,7 +58,7 @@ async function tryBundle(file: string): Promise<Bundle | undefined> {
 
 export function findLastGradedTask(tasks: Task[], workspace: Workspace): Task | undefined {
   const graded = tasks.flatMap((task) => {
-    const stats = statSync(statePath(workspace, 'runs', `${getResultKey(task.number)}.json`), {
+    const stats = statSync(cachePath(workspace, 'runs', `${getResultKey(task.number)}.json`), {
       throwIfNoEntry: false,
     })
     return stats === undefined ? [] : [{ task, at: stats.mtimeMs }]

@@ -11,7 +11,11 @@ import { createCleanEnv, createTempDir, executable, spawnWorkbench } from './wor
 afterAll(killAllTerminals)
 
 /** Creates an empty home directory with a workspace that has one saved run. */
-const createHome = () => createTempDir({ 'gossip-workspace/.workbench/runs/1.1-ring-of-6-s7.json': '{}' })
+const createHome = () =>
+  createTempDir({
+    'gossip-workspace/.workbench/gossip-workbench.txt': '',
+    'gossip-workspace/.workbench/runs/1.1-ring-of-6-s7.json': '{}',
+  })
 
 const createHomeEnv = (home: string) => ({
   HOME: home,

@@ -14,7 +14,7 @@ const entry = `${JSON.stringify({ kind: 'attempt', task: '1.1', at: '', verdict:
 const second = entry.replace('1.1', '1.2')
 
 function createJournal(content: string | Buffer) {
-  const workspace = { folder: createTempDir({ '.workbench/attempts.jsonl': '' }) }
+  const workspace = { folder: createTempDir({ '.workbench/gossip-workbench.txt': '' }) }
   writeFileSync(journalPath(workspace), content)
   return workspace
 }

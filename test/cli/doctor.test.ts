@@ -1,5 +1,14 @@
+import { spawn, spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { createDirWithWorkspace, createTempDir, spawnWorkbench } from './workbench.ts'
+import {
+  createDirWithWorkspace,
+  createTempDir,
+  executable,
+  spawnWorkbench,
+  waitForExit,
+} from './workbench.ts'
+
+const canMount = spawnSync('unshare', ['-rm', 'mount', '-t', 'tmpfs', 'none', createTempDir()]).status === 0
 
 describe.concurrent('doctor', () => {
   it('passes on a healthy installation', async () => {
@@ -18,7 +27,10 @@ describe.concurrent('doctor', () => {
   })
 
   it("exits with 3 if the workspace isn't writable", async () => {
-    const cwd = createTempDir({ 'gossip-workspace/.workbench/tmp': 'a file in the way' })
+    const cwd = createTempDir({
+      'gossip-workspace/.workbench/gossip-workbench.txt': '',
+      'gossip-workspace/.workbench/tmp': 'a file in the way',
+    })
     const { code, stdout } = await spawnWorkbench(['doctor'], { cwd })
     expect(code).toBe(3)
     expect(stdout.match(/^not ok/gm)).toHaveLength(2)
@@ -28,6 +40,15 @@ describe.concurrent('doctor', () => {
     const { code, stdout } = await spawnWorkbench(['doctor'], { cwd: await createDirWithWorkspace() })
     expect(code).toBe(3)
     expect(stdout.match(/^not ok.*/gm)).toEqual([expect.stringContaining('linked')])
+  })
+
+  it.skipIf(!canMount)('exits with 3 on a full disk', async () => {
+    const script =
+      'mount -t tmpfs -o size=2m none "$0" && cd "$0" && "$@" start && ! cat /dev/zero >fill && "$@" doctor'
+    const args = ['-rm', 'sh', '-c', script, createTempDir(), process.execPath, executable]
+    const { code, stdout } = await waitForExit(spawn('unshare', args))
+    expect(code).toBe(3)
+    expect(stdout).toMatch(/disk\s+is\s+full/)
   })
 
   it('reports a missing workspace as a note', async () => {

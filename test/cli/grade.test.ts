@@ -197,7 +197,7 @@ describe.concurrent('grading in a workspace', () => {
   })
 
   it('suggests `reset` if the file was deleted', async () => {
-    const cwd = createTempDir({ 'gossip-workspace/.workbench/x': '' })
+    const cwd = createTempDir({ 'gossip-workspace/.workbench/gossip-workbench.txt': '' })
     expect(await expectUsageError('grade 1.1', 'no-file', cwd)).toContain('npx workbench reset 1.1')
   })
 

@@ -20,7 +20,10 @@ describe.concurrent('start without a terminal', () => {
   it('reuses an existing workspace, from its parent or a subfolder', async () => {
     const folder = await createDirWithWorkspace()
     for (const cwd of [folder, join(folder, learnerProgramPath, '..')]) {
-      expect(await runWorkbench('start', { cwd })).toMatchObject({ code: 0, stderr: '' })
+      expect(await runWorkbench('start', { cwd })).toMatchObject({
+        code: 0,
+        stderr: expect.stringMatching(/^The interactive UI didn't open.*\n$/),
+      })
     }
     expect(existsSync(join(folder, learnerProgramPath, '..', 'gossip-workspace'))).toBe(false)
   })
@@ -30,7 +33,7 @@ describe.concurrent('start without a terminal', () => {
     writeFileSync(join(folder, learnerProgramPath), '// mine\n')
     rmSync(join(folder, 'gossip-workspace', 'tsconfig.json'))
     const { stderr } = await runWorkbench('start', { cwd: folder })
-    expect(stderr).toMatch(/^.*tsconfig\.json.*\n$/)
+    expect(stderr).toMatch(/^.*tsconfig\.json.*\nThe interactive UI.*\n$/)
     expect(readFileSync(join(folder, learnerProgramPath), 'utf8')).toBe('// mine\n')
   })
 

@@ -211,8 +211,14 @@ describe.concurrent('in a terminal', () => {
     expect(stdout.match(/^Task.* (known|missed)$/gm)).toEqual(['Task 0.1 · known', 'Task 1.1 · missed'])
   })
 
-  it.for(['true', ''])("start doesn't open the UI when CI is set to %j", async (CI) => {
-    const { code, text } = await runInTerminal(['start'], { env: { CI } })
+  it.for([
+    ['CI', 'true'],
+    ['CI', ''],
+    ['CONTINUOUS_INTEGRATION', '1'],
+    ['TERM', 'dumb'],
+  ] as const)("start says why it doesn't open the UI when %s is %j", async ([name, value]) => {
+    const { code, text } = await runInTerminal(['start'], { env: { [name]: value } })
+    expect(text).toMatch(new RegExp(`didn't open: [^,]*${name} is`))
     expect(code).toBe(0)
     expect(text).not.toContain('\u001b[?1049h')
     expect(text).toContain('Your programs are in')

@@ -7,12 +7,15 @@ import { detectSymbols } from '../../render/format/symbols.ts'
 import type { Step } from '../../rules/checks/steps.ts'
 import type { InterruptListener } from './interruption.ts'
 import type { OutputStream } from './output.ts'
+import { findTerminalObstacles, type TerminalObstacle } from './terminal-obstacles.ts'
 
 /** A command's access to the process: environment, output streams and signals. */
 export type CliContext = UserSession & {
   env: NodeJS.ProcessEnv
   /** Whether the terminal UI can draw and read keys. */
   interactive: boolean
+  /** Why it can't. Empty if `interactive`. */
+  terminalObstacles: TerminalObstacle[]
   /** The width, colors and glyphs that stdout supports. */
   style: RenderOptions
   stderrIsTty: boolean
@@ -30,10 +33,6 @@ export type CliContext = UserSession & {
   onExit(cleanUp: () => void): void
 }
 
-/** Ink's own rule, by which even an empty variable counts. Where the two differed, the screen would stay blank. */
-export const isCi = (env: NodeJS.ProcessEnv) =>
-  [env.CI, env.CONTINUOUS_INTEGRATION].some((value) => ![undefined, '0', 'false'].includes(value))
-
 export function createContext(
   { env, cwd, stdout }: Pick<NodeJS.Process, 'env' | 'cwd' | 'stdout'>,
   io: {
@@ -45,11 +44,12 @@ export function createContext(
 ): CliContext {
   const { out, err, interruption, onExit } = io
   const [stdinIsTty, stdoutIsTty, stderrIsTty] = [isatty(0), isatty(1), isatty(2)]
+  const terminalObstacles = findTerminalObstacles(env, { stdin: stdinIsTty, stdout: stdoutIsTty })
   return {
     cwd: cwd(),
     env,
-    // Ink draws only the final frame when CI is set, and a dumb terminal can't move the cursor.
-    interactive: stdinIsTty && stdoutIsTty && !isCi(env) && env.TERM !== 'dumb',
+    interactive: terminalObstacles.length === 0,
+    terminalObstacles,
     style: {
       width: (stdoutIsTty && stdout.columns) || getWidthFromEnv(env),
       paint: stdoutIsTty && shouldUseColor(env) ? paintAnsi : paintPlain,

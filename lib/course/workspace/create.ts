@@ -1,13 +1,13 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { findPackageRoot } from '../track/root.ts'
 import { readStub } from '../track/stubs.ts'
-import { withDiskErrors } from './disk-error.ts'
+import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
 import { nodeCryptoTypes, workspaceFiles } from './templates.ts'
-import { statePath, taskFilePath, type Workspace } from './workspace.ts'
+import { markerPath, statePath, taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
 /** `types` is the path of the learner API's .d.ts file, which is copied into the workspace. */
@@ -26,9 +26,10 @@ export function createWorkspace(folder: string, track: Track, source: WorkspaceS
  * files. Returns the added paths.
  */
 export function ensureWorkspace(workspace: Workspace, track: Track, { types }: WorkspaceSource): string[] {
+  if (!workspace.isShared) markWorkspace(workspace)
   refreshTypes(workspace, types)
   const files = [
-    ...Object.entries(workspaceFiles).map(([file, text]) => ({
+    ...Object.entries(workspace.isShared ? {} : workspaceFiles).map(([file, text]) => ({
       path: join(workspace.folder, file),
       text: () => text,
     })),
@@ -40,6 +41,16 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
   const missing = files.filter(({ path }) => !existsSync(path))
   for (const { path, text } of missing) writeFileAtomic(workspace, path, text(), { durable: false })
   return missing.map(({ path }) => path)
+}
+
+/** A workspace is also recognized by its type declarations, so an older, read-only one can do without the marker. */
+function markWorkspace(workspace: Workspace): void {
+  const text = 'This file marks the parent folder as a Gossip Workbench workspace.\n'
+  try {
+    writeFileSync(markerPath(workspace), text, { flag: 'wx' })
+  } catch (error) {
+    if (getErrorCode(error) === undefined) throw error
+  }
 }
 
 function refreshTypes(workspace: Workspace, source: string): void {

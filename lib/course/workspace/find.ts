@@ -1,9 +1,10 @@
 import { isAbsolute, join, relative, resolve } from 'node:path'
-import { isFolder, listAncestors, resolveLinks } from './paths.ts'
-import { stateFolderName, type Workspace } from './workspace.ts'
+import { recognizeWorkspace } from './ownership.ts'
+import { listAncestors, resolveLinks } from './paths.ts'
+import { defaultWorkspaceName, type Workspace } from './workspace.ts'
 
 /**
- * Finds the nearest folder at or above `from` that contains `.workbench/`. `from` may be a symbolic link into a
+ * Finds the nearest workspace at or above `from`. `from` may be a symbolic link into a
  * workspace, or the target of a link out of one. In the second case, only the shell's $PWD has the link's path.
  */
 export function findWorkspace(from: string, shellFolder = process.env.PWD): Workspace | undefined {
@@ -13,13 +14,16 @@ export function findWorkspace(from: string, shellFolder = process.env.PWD): Work
     const target = resolveLinks(shellFolder)
     if (listAncestors(real).includes(target)) paths.push(join(shellFolder, relative(target, real)))
   }
-  const folder = paths.flatMap(listAncestors).find((path) => isFolder(join(path, stateFolderName)))
-  return folder === undefined ? undefined : { folder }
+  for (const folder of new Set(paths.flatMap(listAncestors))) {
+    const workspace = recognizeWorkspace(folder)
+    if (workspace) return workspace
+  }
+  return undefined
 }
 
-export const defaultWorkspaceName = 'gossip-workspace'
-
-/** Finds the workspace that encloses `folder`, or the default workspace directly inside it. */
+/** Finds the workspace that encloses `folder`, or the default workspace directly inside it. A shared one comes last. */
 export function locateWorkspace(folder: string): Workspace | undefined {
-  return findWorkspace(folder) ?? findWorkspace(join(folder, defaultWorkspaceName))
+  const enclosing = findWorkspace(folder)
+  if (enclosing && !enclosing.isShared) return enclosing
+  return findWorkspace(join(folder, defaultWorkspaceName)) ?? enclosing
 }

@@ -1,12 +1,8 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
-import { allTasks, type Track } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
-import { defaultWorkspaceName, locateWorkspace } from './find.ts'
-import { listAncestors } from './paths.ts'
+import { locateWorkspace } from './find.ts'
 import { countEarnedStars, getTaskProgress, type Progress, readProgress } from './progress.ts'
-import { taskFilePath, type Workspace } from './workspace.ts'
+import type { Workspace } from './workspace.ts'
 
 /** The parts of the running process that the CLI passes to lower layers. */
 export type UserSession = {
@@ -22,13 +18,6 @@ export type UserSession = {
 }
 
 export type Learner = { workspace: Workspace; progress: Progress }
-
-/** Recognizes a workspace whose `.workbench/` was deleted, by its task files. Use it if `locateWorkspace` finds nothing. */
-export function locateStatelessWorkspace(cwd: string, track: Track): Workspace | undefined {
-  return [...listAncestors(cwd), join(cwd, defaultWorkspaceName)]
-    .map((folder) => ({ folder }))
-    .find((workspace) => allTasks(track).some((task) => existsSync(taskFilePath(workspace, task))))
-}
 
 /** Returns undefined outside a workspace. */
 export function findLearner(session: UserSession): Learner | undefined {

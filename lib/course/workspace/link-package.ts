@@ -37,24 +37,34 @@ To link them again, run one of these in the workspace:
 
 /** Returns the package's files, by their path in it. Both folders must be real paths. */
 export function renderLinkPackage(workspaceFolder: string, installation: string): Record<string, string> {
-  const [project = installation] = installation.split(`${sep}node_modules${sep}`)
-  const movesWithInstallation = listAncestors(workspaceFolder).includes(project)
   const dist = join(installation, 'dist')
-  const local = join(workspaceFolder, linkFolder, 'local')
-  const segments = (movesWithInstallation ? relative(local, dist) : dist).split(sep)
-  // Node.js imports URLs, but TypeScript imports paths.
-  const url = movesWithInstallation
-    ? segments.join('/').replace(/[%#?]/g, encodeURIComponent)
-    : pathToFileURL(dist).href
-  const types = `${segments.join('/')}/types`
+  // These are absolute, because pnpm copies the package to another depth. Node.js imports URLs, but TypeScript imports paths.
+  const url = pathToFileURL(dist).href
+  const types = `${dist.replaceAll(sep, '/')}/types`
   const reexport = (specifier: string) => `export * from ${JSON.stringify(specifier)}\n`
   return {
     'package.json': `${JSON.stringify(manifest, null, 2)}\n`,
     [linkScript]: script,
-    'local/entry.js': `export const entry = new URL(${JSON.stringify(`${url}/workbench.js`)}, import.meta.url)\n`,
+    'local/entry.js': renderEntry(workspaceFolder, installation),
     'local/index.js': reexport(`${url}/gossip-workbench.js`),
     'local/index.d.ts': reexport(`${types}/gossip-workbench.js`),
     'local/testing.js': reexport(`${url}/testing.js`),
     'local/testing.d.ts': reexport(`${types}/testing/api.js`),
   }
+}
+
+/** If one project holds both folders, the command still runs after that project moves, and then repairs the other paths. */
+function renderEntry(workspaceFolder: string, installation: string): string {
+  const [project = installation] = installation.split(`${sep}node_modules${sep}`)
+  const entry = join(installation, 'dist', 'workbench.js')
+  const urls = [pathToFileURL(entry).href]
+  if (listAncestors(workspaceFolder).includes(project)) {
+    const path = relative(join(workspaceFolder, linkFolder, 'local'), entry)
+    urls.unshift(path.split(sep).map(encodeURIComponent).join('/'))
+  }
+  return `import { existsSync } from 'node:fs'
+
+const original = import.meta.url.replace(/node_modules\\/\\.pnpm\\/.*/, '${linkFolder}/local/')
+export const entry = ${JSON.stringify(urls)}.map((url) => new URL(url, original)).find((url) => existsSync(url))
+`
 }

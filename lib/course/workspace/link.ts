@@ -4,7 +4,7 @@ import { UserError } from '../../common/user-error.ts'
 import { getErrorCode, readIfExists, toDiskError } from './disk-error.ts'
 import { linkCommands, linkFolder, linkName, linkScript, renderLinkPackage } from './link-package.ts'
 import { defaultManifest, manifestPath, readDependency } from './npm-manifest.ts'
-import { ensureFolder, resolveLinks } from './paths.ts'
+import { ensureFolder, isFolder, resolveLinks } from './paths.ts'
 import type { Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
@@ -71,6 +71,10 @@ function planRepairs(workspace: Workspace, installation: string): LinkRepair[] {
   const folder = resolveLinks(workspace.folder)
   const script = join(folder, linkFolder, linkScript)
   const files = Object.entries(renderLinkPackage(folder, resolveLinks(installation)))
+  const fileRepairs = files.flatMap(([name, text]) =>
+    planFile(workspace, join(folder, linkFolder, name), text),
+  )
+  if (hasWorkingCopy({ folder }, files)) return fileRepairs
   const planCommand = (path: string) =>
     isWindows
       ? [
@@ -87,10 +91,25 @@ function planRepairs(workspace: Workspace, installation: string): LinkRepair[] {
     // npm's own shims for Windows are as good as ours.
     .filter((path) => !(isWindows && existsSync(`${path}.cmd`)))
   return [
-    ...files.flatMap(([name, text]) => planFile(workspace, join(folder, linkFolder, name), text)),
+    ...fileRepairs,
     ...planSymlink(installedPath({ folder }), dirname(script)),
     ...commands.flatMap(planCommand),
   ]
+}
+
+/** pnpm installs a copy of the package, with shell scripts as its commands. We replace them only if they're outdated. */
+function hasWorkingCopy(workspace: Workspace, files: [name: string, text: string][]): boolean {
+  const copy = resolveLinks(installedPath(workspace))
+  if (copy === join(workspace.folder, linkFolder) || !isFolder(copy)) return false
+  const runsCopy = (command: string) =>
+    existsSync(command) &&
+    (isWindows || statSync(command).mode & 0o100) &&
+    (resolveLinks(command) === join(copy, linkScript) ||
+      readIfExists(command)?.includes(`/${linkName}/${linkScript}`))
+  return (
+    files.every(([name, text]) => readIfExists(join(copy, name))?.toString() === text) &&
+    linkCommands.every((name) => runsCopy(join(workspace.folder, 'node_modules', '.bin', name)))
+  )
 }
 
 function planFile(workspace: Workspace, path: string, text: string): LinkRepair[] {

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
-import { statePath, type Workspace } from './workspace.ts'
+import { cachePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
 /** Saves `data` to `.workbench/runs/<id>.json` and deletes the oldest runs beyond `maxRuns` or `maxBytes`. */
@@ -11,7 +11,7 @@ export function saveRun(workspace: Workspace, id: string, data: object): void {
   if (path === undefined) throw new Error(`Invalid run ID "${id}". Use letters, digits, ".", "_" and "-".`)
   // Skip fsync, because a lost run can be reproduced from its seed.
   writeFileAtomic(workspace, path, withChecksum(JSON.stringify(data)), { durable: false })
-  prune(statePath(workspace, 'runs'), `${id}.json`)
+  prune(cachePath(workspace, 'runs'), `${id}.json`)
 }
 
 /** Returns undefined if the run is missing, or was truncated or edited. `id` may be arbitrary user input. */
@@ -44,7 +44,7 @@ const maxBytes = 8_000_000
 
 /** Returns undefined if the ID could escape the folder or isn't a portable file name. */
 function getRunPath(workspace: Workspace, id: string): string | undefined {
-  return /^[\w-][\w.-]*$/.test(id) ? statePath(workspace, 'runs', `${id}.json`) : undefined
+  return /^[\w-][\w.-]*$/.test(id) ? cachePath(workspace, 'runs', `${id}.json`) : undefined
 }
 
 function prune(folder: string, justSaved: string): void {

@@ -25,8 +25,7 @@ export function upgradeWorkspace(workspace: Workspace, installation: string): vo
 
 /** For commands that also work in a read-only workspace. `doctor` reports a link that stays broken. */
 export function tryUpgradeWorkspace(workspace: Workspace, installation: string): void {
-  // Another tool may own a folder named `.workbench`, for example in the home folder.
-  if (!existsSync(statePath(workspace, 'types', 'gossip-workbench.d.ts'))) return
+  if (workspace.isShared) return
   try {
     upgradeWorkspace(workspace, installation)
   } catch (error) {

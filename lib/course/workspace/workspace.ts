@@ -4,7 +4,16 @@ import { UserError } from '../../common/user-error.ts'
 import type { Task } from '../track/task.ts'
 
 /** The folder that holds a learner's programs, with the workbench's own state in `.workbench/`. */
-export type Workspace = { folder: string }
+export type Workspace = {
+  folder: string
+  /**
+   * 1.0.0 and 1.1.0 took over any folder that had a `.workbench/`, even the home folder. The learner's work there still
+   * counts, but we don't set that folder up as a project.
+   */
+  isShared?: true
+}
+
+export const defaultWorkspaceName = 'gossip-workspace'
 
 /** The absolute path of the learner's file for a task, which may not exist. */
 export function taskFilePath(workspace: Workspace, task: Task): string {
@@ -15,7 +24,16 @@ export function statePath(workspace: Workspace, ...parts: string[]): string {
   return join(workspace.folder, stateFolderName, ...parts)
 }
 
-/** A folder is a workspace if it has this subfolder. */
+/** We delete old files from these folders, so they must never be another tool's. */
+export function cachePath(workspace: Workspace, cache: 'runs' | 'tmp', ...parts: string[]): string {
+  return statePath(workspace, workspace.isShared ? `gossip-${cache}` : cache, ...parts)
+}
+
+/** A folder that has this file is a workspace. */
+export function markerPath(workspace: Workspace): string {
+  return statePath(workspace, 'gossip-workbench.txt')
+}
+
 export const stateFolderName = '.workbench'
 
 /** Call before writing, so that a moved workspace isn't silently recreated at its old path. */

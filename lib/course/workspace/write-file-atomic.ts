@@ -2,7 +2,7 @@ import { readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
-import { assertWorkspaceExists, statePath, type Workspace } from './workspace.ts'
+import { assertWorkspaceExists, cachePath, type Workspace } from './workspace.ts'
 
 /**
  * Replaces a file atomically, even if the process is killed. `durable` adds an fsync, to survive power loss too.
@@ -18,7 +18,7 @@ export function writeFileAtomic(
 ): void {
   withDiskErrors(path, () => {
     assertWorkspaceExists(workspace)
-    const folder = statePath(workspace, 'tmp')
+    const folder = cachePath(workspace, 'tmp')
     ensureFolder(folder)
     ensureFolder(dirname(path))
     removeOrphanedFiles(folder)

@@ -14,6 +14,7 @@ describe('createWorkspace', () => {
       '.gitignore',
       '.npmrc',
       '.vscode/launch.json',
+      '.workbench/gossip-workbench.txt',
       '.workbench/types/gossip-workbench.d.ts',
       '.workbench/types/node-crypto.d.ts',
       '1-rumors/1-first-word.ts',

@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process'
-import { chmodSync, existsSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { UserError } from '../../../lib/common/user-error.ts'
 import { createWorkspace } from '../../../lib/course/workspace/create.ts'
 import { toDiskError } from '../../../lib/course/workspace/disk-error.ts'
 import { appendEntry } from '../../../lib/course/workspace/journal.ts'
+import { probeSaving } from '../../../lib/course/workspace/probe-saving.ts'
 import { recordAttempt } from '../../../lib/course/workspace/record.ts'
 import { resetTask } from '../../../lib/course/workspace/reset.ts'
 import { readRun, saveRun } from '../../../lib/course/workspace/runs.ts'
@@ -98,6 +99,30 @@ describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
     expect(error).toMatchObject({ code: 'disk-full', exitCode: 3 })
     expect(error.message).toContain('attempts.jsonl')
   })
+})
+
+describe('probeSaving', () => {
+  it('leaves no file behind, not even an empty journal', ({ workspace }) => {
+    const list = () => readdirSync(statePath(workspace), { recursive: true })
+    const before = list()
+    probeSaving(workspace)
+    expect(list()).toEqual(before)
+  })
+
+  it.skipIf(isWindows).for(['.', 'attempts.jsonl', 'runs', 'tmp'])(
+    'fails if only %s is read-only',
+    (locked, { root, workspace }) => {
+      recordAttempt(workspace, attempt)
+      saveRun(workspace, 'a', {})
+      for (const name of ['.', 'attempts.jsonl', 'runs', 'tmp']) chmodSync(statePath(workspace, name), 0o777)
+      const probe = () => runUnprivileged(root, () => probeSaving(workspace))
+      probe()
+      chmodSync(statePath(workspace, locked), 0o555)
+      const { code } = catchUserError(probe)
+      chmodSync(statePath(workspace, locked), 0o777)
+      expect(code).toBe(process.geteuid?.() === 0 ? 'other-owner' : 'no-permission')
+    },
+  )
 })
 
 function catchUserError(action: () => unknown): UserError {

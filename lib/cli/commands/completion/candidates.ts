@@ -4,7 +4,7 @@ import { loadConcepts } from '../../../course/study/concepts.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
-import { statePath } from '../../../course/workspace/workspace.ts'
+import { cachePath } from '../../../course/workspace/workspace.ts'
 import { loadComparisons } from '../../../demos/compare/load.ts'
 import { listChallenges } from '../../../playground/challenges/list.ts'
 import { parseRunId } from '../../../report/run-id.ts'
@@ -150,7 +150,7 @@ function listSavedRuns(cwd: string): Candidate[] {
   const workspace = locateWorkspace(cwd)
   if (workspace === undefined) return []
   try {
-    const names = readdirSync(statePath(workspace, 'runs')).map((name) => name.replace(/\.json$/, ''))
+    const names = readdirSync(cachePath(workspace, 'runs')).map((name) => name.replace(/\.json$/, ''))
     return names.filter(parseRunId).map((value) => ({ value, description: 'saved run' }))
   } catch {
     // The folder doesn't exist until a task is graded.

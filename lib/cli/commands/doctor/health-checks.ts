@@ -4,13 +4,15 @@ import { UserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { solutionFile } from '../../../course/track/solutions.ts'
+import { locateStatelessWorkspace } from '../../../course/workspace/choose-folder.ts'
 import { findEditor, noEditorMessage } from '../../../course/workspace/editor.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { findJournalDamage, type JournalDamage, journalPath } from '../../../course/workspace/journal.ts'
-import { locateStatelessWorkspace, noWorkspaceMessage } from '../../../course/workspace/learner.ts'
+import { noWorkspaceMessage } from '../../../course/workspace/learner.ts'
 import { inspectLink } from '../../../course/workspace/link.ts'
+import { describeSharedWorkspace } from '../../../course/workspace/ownership.ts'
+import { probeSaving } from '../../../course/workspace/probe-saving.ts'
 import { statePath } from '../../../course/workspace/workspace.ts'
-import { writeFileAtomic } from '../../../course/workspace/write-file-atomic.ts'
 import { detectIsolation } from '../../../runtime/isolation/bubblewrap.ts'
 import type { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
 import type { RunEnd } from '../../../simulator/trace/event.ts'
@@ -89,10 +91,10 @@ export function checkWorkspace(cwd: string): HealthStatus {
   const workspace = locateWorkspace(cwd)
   if (workspace === undefined) return checkMissingWorkspace(cwd)
   try {
-    writeFileAtomic(workspace, statePath(workspace, 'tmp', 'doctor'), '', { durable: true })
+    probeSaving(workspace)
     const damage = findJournalDamage(workspace)
     if (damage !== undefined) return { kind: 'error', text: describeDamage(damage, journalPath(workspace)) }
-    return { kind: 'ok', text: `The workspace ${workspace.folder} is writable.` }
+    return { kind: 'ok', text: `The workspace ${workspace.folder} can save your progress.` }
   } catch (error) {
     if (error instanceof UserError) return { kind: 'error', text: error.message }
     throw error
@@ -103,6 +105,8 @@ export function checkWorkspace(cwd: string): HealthStatus {
 export function checkLink(cwd: string): HealthStatus | undefined {
   const workspace = locateWorkspace(cwd)
   if (workspace === undefined) return undefined
+  if (workspace.isShared)
+    return { kind: 'error', text: describeSharedWorkspace(workspace, findPackageRoot()) }
   try {
     switch (inspectLink(workspace, findPackageRoot())) {
       case 'linked':

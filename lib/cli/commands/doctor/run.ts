@@ -1,7 +1,8 @@
 import { paintPlain } from '../../../render/format/paint.ts'
 import { pluralize, wrapIndented } from '../../../render/format/text.ts'
 import type { Invocation } from '../../options/definition.ts'
-import { type CliContext, isCi } from '../../process/context.ts'
+import type { CliContext } from '../../process/context.ts'
+import { describeTerminalObstacles } from '../../process/terminal-obstacles.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { HealthStatus } from './health-checks.ts'
 import {
@@ -44,10 +45,10 @@ export async function run({ context }: Invocation): Promise<number> {
   return errors === 0 ? 0 : 3
 }
 
-function checkTerminal({ interactive, env }: CliContext): HealthStatus {
+function checkTerminal({ interactive, terminalObstacles }: CliContext): HealthStatus {
   if (!interactive) {
-    const reason = isCi(env) ? 'CI is set' : "This isn't an interactive terminal"
-    return { kind: 'note', text: `${reason}, so \`npx workbench start\` only prints the task list.` }
+    const reason = describeTerminalObstacles(terminalObstacles)
+    return { kind: 'note', text: `\`npx workbench start\` only prints the task list here: ${reason}` }
   }
   const { columns, rows } = process.stdout
   const size = `The terminal has ${columns} columns and ${rows} rows.`

@@ -10,6 +10,7 @@ import { requireChallenge } from '../../../playground/challenges/prepare.ts'
 import { isPlanFilePath, readPlanFile } from '../../../playground/play/plan-file.ts'
 import { loadGrader } from '../../../rules/grader/load-grader.ts'
 import type { PlaygroundServices, PlaygroundSetup } from '../../../tui/kit/store/playground-services.ts'
+import { describeTerminalObstacles } from '../../process/terminal-obstacles.ts'
 import { loadPlayground } from '../../tui-services/playground.ts'
 import type { PlayInvocation } from './command.ts'
 
@@ -22,7 +23,7 @@ export async function run(invocation: PlayInvocation): Promise<number> {
   if (!context.interactive)
     throw new UserError(
       'no-terminal',
-      'The playground needs an interactive terminal. Run it without pipes or redirection, and with CI unset. To run a saved plan in a script, use `npx workbench replay`.',
+      `The playground needs an interactive terminal: ${describeTerminalObstacles(context.terminalObstacles)} To run a saved plan in a script, use \`npx workbench replay\`.`,
     )
   const [{ runTerminalUi }, { createServices }] = await Promise.all([
     import('../../tui-services/run.ts'),

@@ -4,6 +4,7 @@ import type { Workspace } from '../../../course/workspace/workspace.ts'
 import type { Repair } from '../../../playground/repair/open-repair.ts'
 import { bundleProgram } from '../../../runtime/build/bundle.ts'
 import { attackRepair } from '../../../tui/screens/playground/challenge-state.ts'
+import { describeTerminalObstacles } from '../../process/terminal-obstacles.ts'
 import { runTerminalUi } from '../../tui-services/run.ts'
 import { createServices } from '../../tui-services/services.ts'
 import type { RepairInvocation } from './command.ts'
@@ -13,7 +14,7 @@ export async function runAttack(repair: Repair, workspace: Workspace, context: R
   if (!context.interactive)
     throw new UserError(
       'no-terminal',
-      '--attack needs an interactive terminal. Run it without pipes or redirection, and with CI unset.',
+      `--attack needs an interactive terminal: ${describeTerminalObstacles(context.terminalObstacles)}`,
     )
   const built = await bundleProgram(repair.file)
   if (built.kind !== 'built')

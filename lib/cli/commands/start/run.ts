@@ -2,26 +2,26 @@ import { join } from 'node:path'
 import { UserError } from '../../../common/user-error.ts'
 import { allTasks, loadTrack, type Track } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
+import { chooseNewFolder, locateStatelessWorkspace } from '../../../course/workspace/choose-folder.ts'
 import { createWorkspace, ensureWorkspace } from '../../../course/workspace/create.ts'
-import { defaultWorkspaceName, locateWorkspace } from '../../../course/workspace/find.ts'
-import {
-  buildTrackEntries,
-  findLearner,
-  locateStatelessWorkspace,
-} from '../../../course/workspace/learner.ts'
+import { locateWorkspace } from '../../../course/workspace/find.ts'
+import { buildTrackEntries, findLearner } from '../../../course/workspace/learner.ts'
 import { inspectLink } from '../../../course/workspace/link.ts'
 import { declareLink, manifestPath } from '../../../course/workspace/npm-manifest.ts'
+import { describeSharedWorkspace } from '../../../course/workspace/ownership.ts'
 import { upgradeWorkspace } from '../../../course/workspace/upgrade.ts'
 import type { Workspace } from '../../../course/workspace/workspace.ts'
 import { formatPath } from '../../../render/format/text.ts'
 import type { CliContext } from '../../process/context.ts'
+import { describeTerminalObstacles } from '../../process/terminal-obstacles.ts'
 import type { StartInvocation } from './command.ts'
 
 export async function run({ options, context }: StartInvocation): Promise<number> {
   const root = findPackageRoot()
   const track = loadTrack(root)
   const workspace = openWorkspace(root, track, context)
-  await setUpProject(workspace, root, context)
+  if (workspace.isShared) context.notify(describeSharedWorkspace(workspace, root))
+  else await setUpProject(workspace, root, context)
   const learner = findLearner(context)
   if (!context.interactive) {
     const { renderTrack } = await import('../../../render/print/track-text.ts')
@@ -30,6 +30,7 @@ export async function run({ options, context }: StartInvocation): Promise<number
       '',
       `Your programs are in ${workspace.folder}`,
     )
+    context.notify(`The interactive UI didn't open: ${describeTerminalObstacles(context.terminalObstacles)}`)
     return 0
   }
   const [{ runTerminalUi }, { createServices }] = await Promise.all([
@@ -54,7 +55,7 @@ function openWorkspace(root: string, track: Track, { cwd, notify }: CliContext):
   const workspace = locateWorkspace(cwd)
   if (workspace === undefined) {
     const stateless = locateStatelessWorkspace(cwd, track)
-    const created = createWorkspace(stateless?.folder ?? join(cwd, defaultWorkspaceName), track, source)
+    const created = createWorkspace(stateless?.folder ?? chooseNewFolder(cwd), track, source)
     notify(
       stateless === undefined
         ? `Created a workspace in ${created.folder}`
