@@ -1,65 +1,38 @@
 #!/usr/bin/env node
 // @ts-check
-// Builds dist/. The "prepare" script (`npm ci`, `npm pack`) passes --release, which omits the source maps.
-import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
-import path from 'node:path'
-import { parseArgs } from 'node:util'
-import { buildCommandLine, buildInspector, buildRunner } from './build/bundles.mjs'
-import { buildDeclarations } from './build/declarations.mjs'
-import { buildFingerprints } from './build/fingerprints.mjs'
-import { collectThirdPartyLicenses } from './build/licenses.mjs'
-import { bundlePackages, root, scriptMetafiles } from './build/modules.mjs'
-import { computeSourceDigest, digestFile } from './build/source-digest.mjs'
-import { buildTestingDeclarations } from './build/testing-declarations.mjs'
+// Builds dist/, or says what the build lacks. This file must run without node_modules, and on Node.js 12.
+import { existsSync, readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 
 // npm 10 runs "prepare" despite `npm pack --ignore-scripts`, which would replace dist/ under the running tests.
 if (process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts === 'true') process.exit()
 
-const { values } = parseArgs({ options: { release: { type: 'boolean' } } })
-const sourcemap = !values.release
-const dist = path.join(root, 'dist')
-// Computed first, so that an edit during the build leaves dist/ stale.
-const digest = computeSourceDigest(root)
+const root = fileURLToPath(new URL('..', import.meta.url))
+const readJson = (/** @type {string} */ file) => JSON.parse(readFileSync(file, 'utf8'))
+const { engines, dependencies, devDependencies } = readJson(`${root}package.json`)
 
-/** Writes the new files before removing stale ones, so running processes never find a file missing. */
-async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files) {
-  for (const [file, contents] of files) {
-    await mkdir(path.dirname(file), { recursive: true })
-    await writeFile(file, contents, { mode: file === path.join(dist, 'workbench.js') ? 0o755 : 0o644 })
-  }
-  for (const entry of await readdir(dist, { recursive: true, withFileTypes: true })) {
-    const file = path.join(entry.parentPath, entry.name)
-    if (entry.isFile() && !files.has(file)) await rm(file)
-  }
+// npx may run "prepare" before `npx workbench`, and hides its errors. The command itself then says what's wrong.
+if (process.env.npm_command === 'exec' && process.env.npm_lifecycle_event === 'prepare')
+  process.on('exit', () => process.exit(0))
+
+const minNodeVersion = engines.node.replace('>=', '')
+if (process.versions.node.localeCompare(minNodeVersion, 'en', { numeric: true }) < 0)
+  fail(
+    `Gossip Workbench needs Node ${minNodeVersion} or later, but this is Node ${process.versions.node}.\n` +
+      'Install Node.js from https://nodejs.org, then run `npm ci`.',
+  )
+
+for (const [name, version] of Object.entries({ ...dependencies, ...devDependencies })) {
+  const manifest = `${root}node_modules/${name}/package.json`
+  // Our packages are pinned, so the build doesn't need any other.
+  const isPinned = /^\d+\.\d+\.\d+$/.test(version)
+  if (isPinned && !(existsSync(manifest) && readJson(manifest).version === version))
+    fail(`Can't build the workbench, because ${name} ${version} isn't installed. Run \`npm ci\` in ${root}.`)
 }
 
-const [commandLine, runner, inspector, types, packages, fingerprints] = await Promise.all([
-  buildCommandLine({ sourcemap }),
-  buildRunner({ sourcemap }),
-  buildInspector({ sourcemap }),
-  buildDeclarations(),
-  bundlePackages(),
-  buildFingerprints(),
-])
+import('./build/dist.mjs')
 
-/** @type {Map<string, string | Uint8Array>} */
-const files = new Map()
-for (const file of [...commandLine.outputFiles, ...runner.outputFiles, ...inspector.outputFiles])
-  files.set(file.path, file.contents)
-files.set(
-  path.join(dist, 'gossip-workbench.js'),
-  '// Everything this package exports is a type.\nexport {}\n',
-)
-// With DEV=true, Ink reads ../package.json relative to its chunk, and throws if it's missing.
-files.set(path.join(dist, 'package.json'), '{ "type": "module" }\n')
-files.set(path.join(dist, 'sandbox-packages.json'), packages)
-files.set(path.join(dist, fingerprints.name), fingerprints.contents)
-files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
-files.set(
-  path.join(dist, 'THIRD-PARTY-LICENSES.txt'),
-  await collectThirdPartyLicenses([commandLine.metafile, runner.metafile, ...scriptMetafiles]),
-)
-for (const [file, text] of await buildTestingDeclarations()) files.set(path.join(dist, 'types', file), text)
-await rm(path.join(root, digestFile), { force: true })
-await replaceDist(files)
-await writeFile(path.join(root, digestFile), digest)
+function fail(/** @type {string} */ message) {
+  console.error(message)
+  process.exit(1)
+}

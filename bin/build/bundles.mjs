@@ -42,7 +42,7 @@ export async function buildCommandLine({ sourcemap = false } = {}) {
     ...commandLineOptions,
     sourcemap,
     entryPoints: [
-      { in: 'bin/workbench.ts', out: 'workbench' },
+      { in: 'lib/cli/main.ts', out: 'cli' },
       { in: 'lib/cli/commands/class/worker.ts', out: 'class-worker' },
       { in: 'lib/demos/fanout/worker.ts', out: 'fanout-worker' },
       { in: 'lib/testing/main.ts', out: 'testing' },

@@ -65,7 +65,7 @@ function loadShard(folder: ReportFolder): FinishedShard {
   if (manifest === undefined)
     reject(
       'invalid-manifest',
-      `${join(folder.path, manifestFile)} is damaged, or from another version of the workbench. Delete the folder, and grade that shard again.`,
+      `${join(folder.path, manifestFile)} is damaged, or from another version of the workbench. Grade that shard again, into a new folder.`,
     )
   const { shard } = manifest
   if (shard === undefined)

@@ -1,4 +1,5 @@
 import { version } from '../../package.json'
+import { detectUpdate, requireCurrentBuild } from '../course/installation/build-guard.ts'
 import { setLauncher } from '../course/launcher.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { locateWorkspace } from '../course/workspace/find.ts'
@@ -26,6 +27,8 @@ export async function main(argv: string[], entry: string): Promise<number> {
     const onExit = (cleanUp: () => void) => (isFinished ? cleanUp() : cleanUps.unshift(cleanUp))
     const context = createContext(process, { out: stdout, err: stderr, interruption, onExit })
     const command = argv.find((arg) => arg !== '--no-color')
+    // The shell hides errors, and slightly old candidates are better than none.
+    if (command !== 'complete') requireCurrentBuild(findPackageRoot())
     const workspace = locateWorkspace(context.cwd)
     if (workspace && !nonUpgradingCommands.includes(command ?? ''))
       tryUpgradeWorkspace(workspace, findPackageRoot())
@@ -67,6 +70,8 @@ async function getExitStatus(
     if (!signal.aborted) await new Promise((resolve) => setTimeout(resolve, 20))
     const cause: unknown = signal.reason ?? error
     if (cause instanceof InterruptedError) return { exitCode: cause.exitCode, message: interruptedMessage }
+    const update = detectUpdate()
+    if (update) return update
     const { toCliFailure } = await import('./process/failure.ts')
     return toCliFailure(error, { version, argv })
   }

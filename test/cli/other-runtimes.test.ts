@@ -6,6 +6,6 @@ it.each(['Bun', 'Deno'])('exits with an error in %s', async (name) => {
   expect(await spawnWorkbench(['--version'], { env })).toEqual({
     code: 2,
     stdout: '',
-    stderr: expect.stringMatching(new RegExp(`requires Node\\.js.*${name}`)),
+    stderr: expect.stringMatching(new RegExp(`needs Node.*${name}`)),
   })
 })

@@ -47,11 +47,7 @@ describe('the runner', () => {
   })
 })
 
-/** The executable imports the CLI dynamically, so that it can set the color variables first. */
-function listStartupFiles(): string[] {
-  const imports = commandLine.outputs['dist/workbench.js']?.imports.filter(({ external }) => !external) ?? []
-  return ['dist/workbench.js', ...imports.flatMap(({ path }) => staticClosure(commandLine, path))]
-}
+const listStartupFiles = () => staticClosure(commandLine, 'dist/cli.js')
 
 /** An output file and its transitive static imports. */
 function staticClosure({ outputs }: Metafile, entry: string): string[] {

@@ -2,8 +2,10 @@ import { arch, platform, release } from 'node:os'
 import { HarnessFailure } from '../../common/harness-failure.ts'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { UserError } from '../../common/user-error.ts'
+import { adviseRestore } from '../../course/installation/advice.ts'
 import { localizeCommands } from '../../course/launcher.ts'
 import { ContentError } from '../../course/track/content-error.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
 
 export type CliFailure = { exitCode: number; message: string }
 
@@ -17,7 +19,7 @@ export function toCliFailure(
   if (error instanceof ContentError)
     return {
       exitCode: 3,
-      message: `${error.message}\nFix this course file. If you didn't edit it, reinstall the workbench.`,
+      message: `${error.message}\n${adviseRestore(findPackageRoot(), 'course')}`,
     }
   if (error instanceof Error && 'syscall' in error && error.syscall === 'uv_cwd')
     return { exitCode: 2, message: 'The current folder no longer exists. Change folders and try again.' }

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { readCourseFile } from '../installation/build-guard.ts'
 import { ContentError } from './content-error.ts'
 import { parseFrontMatter, requireField } from './front-matter.ts'
 import { parseLimits } from './limits.ts'
@@ -56,13 +57,13 @@ function listNumberedFolders(parent: string, { minNumber = 1, allowGaps = false 
 
 function loadSubtrack({ folder, number, slug }: NumberedFolder): Subtrack {
   const file = join(folder, 'subtrack.md')
-  const frontMatter = parseFrontMatter(readFileSync(file, 'utf8'), file, ['title'])
+  const frontMatter = parseFrontMatter(readCourseFile(file), file, ['title'])
   return { number, slug, title: requireField(frontMatter, 'title', file) }
 }
 
 function loadTask({ folder, number, slug }: NumberedFolder, subtrack: Subtrack): Task {
   const file = join(folder, 'task.md')
-  const frontMatter = parseFrontMatter(readFileSync(file, 'utf8'), file, taskFields)
+  const frontMatter = parseFrontMatter(readCourseFile(file), file, taskFields)
   return {
     number: `${subtrack.number}.${number}`,
     slug,

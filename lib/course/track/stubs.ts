@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readCourseFile } from '../installation/build-guard.ts'
 import { allTasks, loadTrack } from './load.ts'
 import type { Task } from './task.ts'
 
 export function readStub({ folder }: Task): string {
-  return readFileSync(join(folder, 'stub.ts'), 'utf8')
+  return readCourseFile(join(folder, 'stub.ts'))
 }
 
 /** Whether `source` is the task's stub. Without a task, any task's stub counts. */

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readCourseFile } from '../installation/build-guard.ts'
 import { writeLimitsSection } from './limits.ts'
 import { findPackageRoot } from './root.ts'
 import type { Task } from './task.ts'
@@ -18,7 +18,7 @@ export function readTaskSections(task: Task): TaskSections {
   const sections = readTaskText(task).split(/^(?=## )/m)
   const indexOf = (heading: string) => sections.findIndex((section) => section.startsWith(`## ${heading}\n`))
   const read = (heading: string) => (sections[indexOf(heading)] ?? '').replace(/^.*\n+/, '').trimEnd()
-  const protocol = readFileSync(join(findPackageRoot(), 'exercises', 'protocol.md'), 'utf8')
+  const protocol = readCourseFile(join(findPackageRoot(), 'exercises', 'protocol.md'))
   const rules = `${read('Details')}\n\n${protocol}`
   const checks = [...rules.matchAll(checkSection)].flatMap(parseCheckSection)
   return {

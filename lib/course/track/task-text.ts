@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readCourseFile } from '../installation/build-guard.ts'
 import { ContentError } from './content-error.ts'
 import { parseFrontMatter } from './front-matter.ts'
 import { limitsTag, writeLimitHint } from './limit-hint.ts'
@@ -11,13 +11,13 @@ export type Hint = { level: number; checks: string[]; text: string }
 
 export function readTaskText(task: Task): string {
   const file = join(task.folder, 'task.md')
-  return parseFrontMatter(readFileSync(file, 'utf8'), file, taskFields).body
+  return parseFrontMatter(readCourseFile(file), file, taskFields).body
 }
 
 /** The hints in hints.md, then the one that the task's limits generate. */
 export function readTaskHints(task: Task): Hint[] {
   const file = join(task.folder, 'hints.md')
-  const hints = parseHints(readFileSync(file, 'utf8'), file)
+  const hints = parseHints(readCourseFile(file), file)
   const text = writeLimitHint(task.limits)
   return text === undefined ? hints : [...hints, { level: hints.length + 1, checks: [limitsTag], text }]
 }

@@ -25,7 +25,7 @@ export function writeGeneratedFile(file: string, text: string, marker: string): 
     if (lstatSync(file, { throwIfNoEntry: false }) && !isGeneratedFile(file, marker))
       throw new UserError(
         'file-exists',
-        `Can't write ${file}: it already exists, and this command didn't create it. Move or delete it, then try again.`,
+        `Can't write ${file}: it already exists, and this command didn't create it. Move or rename it, then try again.`,
       )
     writeAtomically(file, text)
   })

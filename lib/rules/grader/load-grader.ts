@@ -1,5 +1,10 @@
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { UserError } from '../../common/user-error.ts'
+import { adviseRestore } from '../../course/installation/advice.ts'
+import { rejectUpdatedFiles } from '../../course/installation/build-guard.ts'
+import { solutionFile } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { readTaskSections } from '../../course/track/task-sections.ts'
 import { addLimitRuns } from './add-limit-runs.ts'
@@ -12,7 +17,12 @@ export function graderFile(root: string, task: Task): string {
 
 /** Imports a task's compiled grader and completes it from the task description, with each check's rule and the limit runs. */
 export async function loadGrader(root: string, task: Task): Promise<Grader> {
-  const { default: grader } = (await import(pathToFileURL(graderFile(root, task)).href)) as {
+  const file = graderFile(root, task)
+  rejectUpdatedFiles(file, solutionFile(task))
+  // A new task changes none of the sources that the build knows.
+  if (!existsSync(file))
+    throw new UserError('not-built', `${file} is missing. ${adviseRestore(root, 'build')}`, 3)
+  const { default: grader } = (await import(pathToFileURL(file).href)) as {
     default: Grader
   }
   const rules = new Map(readTaskSections(task).checks.map(({ name, rule }) => [name, rule]))

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { UserError } from '../../../common/user-error.ts'
+import { adviseRestore } from '../../../course/installation/advice.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { solutionFile } from '../../../course/track/solutions.ts'
@@ -40,7 +41,10 @@ export function checkInstallation(): HealthStatus {
   const missing = required.find((file) => !existsSync(join(dist, file)))
   return missing === undefined
     ? { kind: 'ok', text: `The installation in ${findPackageRoot()} is complete.` }
-    : { kind: 'error', text: `${join(dist, missing)} is missing. Reinstall the workbench.` }
+    : {
+        kind: 'error',
+        text: `${join(dist, missing)} is missing. ${adviseRestore(findPackageRoot(), 'build')}`,
+      }
 }
 
 export async function checkSandbox(open: () => Sandbox, now: () => number): Promise<HealthStatus> {

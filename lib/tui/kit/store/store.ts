@@ -1,6 +1,7 @@
 import type { EventEmitter } from 'node:events'
 import { HarnessFailure } from '../../../common/harness-failure.ts'
 import { UserError } from '../../../common/user-error.ts'
+import { detectUpdate } from '../../../course/installation/build-guard.ts'
 import { localizeCommands } from '../../../course/launcher.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import type { AppAction } from './reduce.ts'
@@ -37,6 +38,8 @@ export type StoreEffect = { sync(): void; close?(): void }
 export function formatError(error: unknown): string {
   if (error instanceof UserError || error instanceof HarnessFailure)
     return sanitize(localizeCommands(error.message))
+  const update = detectUpdate()
+  if (update) return update.message
   return sanitize(`Internal error: ${error instanceof Error ? error.message : String(error)}`)
 }
 

@@ -1,4 +1,5 @@
 import { UserError } from '../../../common/user-error.ts'
+import { detectUpdate } from '../../../course/installation/build-guard.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { Report } from '../../../report/report.ts'
@@ -41,7 +42,7 @@ export function createGrading(store: AppStore) {
       show(sendToRun({ kind: 'ended', outcome: { kind: 'graded', report } }))
     } catch (error) {
       const message = formatError(error)
-      const isInternal = !(error instanceof UserError)
+      const isInternal = !(error instanceof UserError || detectUpdate())
       // Keep the report if only a later step failed, such as saving it.
       if (getRun(getState())?.outcome.kind === 'graded') show({ kind: 'notice', text: message })
       else show(sendToRun({ kind: 'ended', outcome: { kind: 'error', message, isInternal } }))

@@ -1,0 +1,74 @@
+// @ts-check
+// Builds dist/. The "prepare" script (`npm ci`, `npm pack`) passes --release, which omits the source maps.
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import path from 'node:path'
+import { parseArgs } from 'node:util'
+import { buildCommandLine, buildInspector, buildRunner } from './bundles.mjs'
+import { buildDeclarations } from './declarations.mjs'
+import { buildFingerprints } from './fingerprints.mjs'
+import { collectThirdPartyLicenses } from './licenses.mjs'
+import { bundlePackages, root, scriptMetafiles } from './modules.mjs'
+import {
+  computeSourceDigest,
+  digestFile,
+  selectCompiledSources,
+  stampSources,
+  stampsFile,
+} from './source-digest.mjs'
+import { buildTestingDeclarations } from './testing-declarations.mjs'
+
+const { values } = parseArgs({ options: { release: { type: 'boolean' } } })
+const sourcemap = !values.release
+const dist = path.join(root, 'dist')
+// Computed first, so that an edit during the build leaves dist/ stale.
+const stamps = stampSources(root)
+const digest = computeSourceDigest(root, stamps)
+
+/** Writes the new files before removing stale ones, so running processes never find a file missing. */
+async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files) {
+  for (const [file, contents] of files) {
+    await mkdir(path.dirname(file), { recursive: true })
+    await writeFile(file, contents, { mode: file === path.join(dist, 'workbench.js') ? 0o755 : 0o644 })
+  }
+  for (const entry of await readdir(dist, { recursive: true, withFileTypes: true })) {
+    const file = path.join(entry.parentPath, entry.name)
+    if (entry.isFile() && !files.has(file)) await rm(file)
+  }
+}
+
+const [commandLine, runner, inspector, types, packages, fingerprints] = await Promise.all([
+  buildCommandLine({ sourcemap }),
+  buildRunner({ sourcemap }),
+  buildInspector({ sourcemap }),
+  buildDeclarations(),
+  bundlePackages(),
+  buildFingerprints(),
+])
+
+/** @type {Map<string, string | Uint8Array>} */
+const files = new Map()
+for (const file of [...commandLine.outputFiles, ...runner.outputFiles, ...inspector.outputFiles])
+  files.set(file.path, file.contents)
+files.set(
+  path.join(dist, 'gossip-workbench.js'),
+  '// Everything this package exports is a type.\nexport {}\n',
+)
+files.set(path.join(dist, 'workbench.js'), await readFile(path.join(root, 'bin/workbench.mjs')))
+// With DEV=true, Ink reads ../package.json relative to its chunk, and throws if it's missing.
+files.set(path.join(dist, 'package.json'), '{ "type": "module" }\n')
+files.set(path.join(dist, 'sandbox-packages.json'), packages)
+files.set(path.join(dist, fingerprints.name), fingerprints.contents)
+files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
+files.set(
+  path.join(dist, 'THIRD-PARTY-LICENSES.txt'),
+  await collectThirdPartyLicenses([commandLine.metafile, runner.metafile, ...scriptMetafiles]),
+)
+for (const [file, text] of await buildTestingDeclarations()) files.set(path.join(dist, 'types', file), text)
+// Last in the map, so that an interrupted build keeps the old stamps.
+files.set(
+  path.join(root, stampsFile),
+  JSON.stringify(selectCompiledSources(stamps, commandLine.metafile.inputs)),
+)
+await rm(path.join(root, digestFile), { force: true })
+await replaceDist(files)
+await writeFile(path.join(root, digestFile), digest)

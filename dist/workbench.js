@@ -1,0 +1,41 @@
+#!/usr/bin/env node
+// @ts-check
+// The build copies bin/workbench.mjs to dist/workbench.js. Git tracks the copy too, so it exists before the first build,
+// and a pull replaces that of 1.1.0, which can't tell that it's stale. Node.js 12 must be able to parse this file.
+import { fileURLToPath } from 'node:url'
+
+const minNodeVersion = '20.19'
+const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
+const [minMajor = 0, minMinor = 0] = minNodeVersion.split('.').map(Number)
+// Bun and Deno imitate Node.js, but lack the permission flags and vm contexts that the sandbox relies on.
+const otherRuntime = ['Bun', 'Deno'].find((name) => name.toLowerCase() in process.versions)
+
+if (otherRuntime || major < minMajor || (major === minMajor && minor < minMinor)) {
+  const runtime = otherRuntime || `Node ${process.versions.node}`
+  console.error(`Gossip Workbench needs Node ${minNodeVersion} or later, but was started with ${runtime}.`)
+  console.error('Install Node.js from https://nodejs.org, then start the workbench with it.')
+  process.exitCode = 2
+} else {
+  // A command that never settles must not look like a pass.
+  process.exitCode = 3
+  start(process.argv.slice(2), process.env)
+}
+
+async function start(/** @type {string[]} */ argv, /** @type {NodeJS.ProcessEnv} */ env) {
+  // chalk and Ink read only FORCE_COLOR, when a command first imports them. Child processes read NO_COLOR.
+  if (env.NO_COLOR || env.TERM === 'dumb' || argv.includes('--no-color')) {
+    env.NO_COLOR = '1'
+    env.FORCE_COLOR = '0'
+  }
+  /** @type {typeof import('../lib/cli/main.ts') | undefined} */
+  const cli = await import(new URL('cli.js', import.meta.url).href).catch(reportMissingBuild)
+  if (cli) process.exitCode = await cli.main(argv, import.meta.filename)
+}
+
+async function reportMissingBuild(/** @type {NodeJS.ErrnoException} */ error) {
+  const { existsSync } = await import('node:fs')
+  const root = fileURLToPath(new URL('..', import.meta.url))
+  if (error.code !== 'ERR_MODULE_NOT_FOUND' || !existsSync(`${root}lib`)) throw error
+  console.error("This version of the workbench isn't built yet.")
+  console.error(`Run \`npm ci\` in ${root}, then try again. That keeps your programs and progress.`)
+}
