@@ -11,6 +11,7 @@ import { bundlePackages, root, scriptMetafiles } from './modules.mjs'
 import {
   computeSourceDigest,
   digestFile,
+  isDistCurrent,
   selectCompiledSources,
   stampSources,
   stampsFile,
@@ -18,6 +19,9 @@ import {
 import { buildTestingDeclarations } from './testing-declarations.mjs'
 
 const { values } = parseArgs({ options: { release: { type: 'boolean' } } })
+// npm 10 runs "prepare" before every `npx workbench`.
+if (values.release && process.env.npm_command === 'exec' && isDistCurrent(root)) process.exit()
+
 const sourcemap = !values.release
 const dist = path.join(root, 'dist')
 // Computed first, so that an edit during the build leaves dist/ stale.

@@ -1,0 +1,104 @@
+import { execFileSync, spawn } from 'node:child_process'
+import { appendFileSync, cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, expect, it, onTestFinished } from 'vitest'
+import { root } from '../../bin/build/modules.mjs'
+import { sourceFiles, sourceFolders } from '../../bin/build/source-digest.mjs'
+import { engines } from '../../package.json'
+import { createCleanEnv, createTempDir, spawnWorkbench, waitForExit } from '../cli/workbench.ts'
+import { killAllTerminals, startInTerminal } from '../tui/harness/terminal.ts'
+
+const task = 'exercises/0-warm-up/1-echo'
+const clone = createTempDir()
+const restore = (name: string) =>
+  name === 'node_modules'
+    ? symlinkSync(join(root, name), join(clone, name), 'junction')
+    : cpSync(join(root, name), join(clone, name), { recursive: true })
+for (const name of [...sourceFolders, ...sourceFiles, 'dist', 'node_modules']) restore(name)
+
+function edit(name: string): void {
+  appendFileSync(join(clone, name), '\n')
+  onTestFinished(() => restore(name))
+}
+
+function remove(name: string): void {
+  rmSync(join(clone, name), { recursive: true })
+  onTestFinished(() => restore(name))
+}
+
+const run = (...args: string[]) => spawnWorkbench(args, { installDir: clone })
+const runNode = (...args: string[]) =>
+  waitForExit(spawn(process.execPath, args, { cwd: clone, env: { ...createCleanEnv(), npm_command: '' } }))
+
+afterEach(killAllTerminals)
+
+it.each([
+  ['an edited grader', 'npm run build', () => edit(`${task}/grader.ts`)],
+  ['a deleted source', 'npm run build', () => remove('lib/runtime/realm/main.ts')],
+  ['an unfinished build', 'npm run build', () => remove('dist/source-stamps.json')],
+  ['a new lock file', 'npm ci', () => edit('package-lock.json')],
+  ['no packages', 'npm ci', () => remove('node_modules')],
+  ['no build', 'npm ci', () => remove('dist/cli.js')],
+])('with %s, a command names `%s`, and keeps stdout empty', async (_, command, change) => {
+  change()
+  expect(await run('list', '--json')).toEqual({
+    code: 3,
+    stdout: '',
+    stderr: expect.stringContaining(command),
+  })
+})
+
+it('new mtimes, a stray file and edited texts need no rebuild', async () => {
+  writeFileSync(join(clone, task, 'mine.ts'), '')
+  edit(`${task}/stub.ts`)
+  edit(`${task}/task.md`)
+  expect(await run('list')).toMatchObject({ code: 0 })
+})
+
+it('a copy without lib/ counts as installed', async () => {
+  remove('lib')
+  expect(await run('list')).toMatchObject({ code: 0 })
+})
+
+it('a stale build still completes words, but has no testing API', async () => {
+  edit(`${task}/grader.ts`)
+  expect((await run('complete', '--', 'gr')).stdout).toContain('grade')
+  expect((await runNode('dist/testing.js')).stderr).toContain("code: 'stale-build'")
+})
+
+it('the build names `npm ci` if a package is missing', async () => {
+  remove('node_modules')
+  expect(await runNode('bin/build.mjs')).toMatchObject({ code: 1, stderr: expect.stringContaining('npm ci') })
+})
+
+it.each(['dist/workbench.js', 'dist/testing.js', 'bin/build.mjs'])(
+  '%s rejects an old Node.js',
+  async (file) => {
+    const pretend = "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'20.9.0'})"
+    const { code, stderr } = await runNode('--import', pretend, file)
+    expect(code).not.toBe(0)
+    expect(stderr).toContain(`needs Node ${engines.node.replace('>=', '')} `)
+  },
+)
+
+it.each([
+  ['grading with a new text', 'g', () => edit(`${task}/task.md`)],
+  ['showing a new text', '\r', () => edit(`${task}/task.md`)],
+  ['loading a deleted chunk', 'g', () => remove('dist/chunks')],
+])('a UI that is open during an update asks for a restart instead of %s', async (_, key, change) => {
+  const args = [join(clone, 'dist/workbench.js'), 'start']
+  const terminal = startInTerminal(process.execPath, args, { columns: 100, rows: 30 }, {}, createTempDir())
+  await terminal.waitForText('1.1')
+  if (key === 'g') await terminal.pressAndWait('\r', 'g grade')
+  edit(`${task}/grader.ts`)
+  change()
+  await terminal.pressAndWait(key, 'Restart it')
+  expect(terminal.output()).not.toContain('Internal error')
+})
+
+it('Git tracks the executable, and nothing else in dist/', () => {
+  writeFileSync(join(clone, '.gitignore'), readFileSync(join(root, '.gitignore')))
+  const git = (...args: string[]) => execFileSync('git', args, { cwd: clone, encoding: 'utf8' })
+  git('init', '--quiet')
+  expect(git('ls-files', '--others', '--exclude-standard', 'dist')).toBe('dist/workbench.js\n')
+})
