@@ -14,6 +14,8 @@ export async function buildDeclarations() {
     readFile(path.join(root, 'lib/simulator/node/globals.d.ts'), 'utf8'),
   ])
   const parts = [
+    // Upgrades rewrite this file, but not the learner's tsconfig.json. TypeScript 5 has no library named es2025.
+    '/// <reference lib="esnext" />',
     // The tasks augment an empty interface. One file can declare it whole.
     api.replace('interface TaskMessages {\n}', () =>
       messages.slice(messages.indexOf('interface '), messages.lastIndexOf('}')).replace(/^ {2}/gm, ''),

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
+import { listCoreJsBundles } from './core-js.mjs'
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -39,7 +40,7 @@ async function bundleForRealm(entryPoint, globalName, options) {
   return /** @type {import('esbuild').OutputFile} */ (outputFiles[0]).text
 }
 
-/** Bundles each package behind the sandbox's Node.js modules separately, so that a program loads only those it uses. */
+/** Bundles each package of the sandbox separately, so that a program loads only those it uses. */
 export async function bundlePackages() {
   const names =
     'assert buffer event-target-shim path-browserify readable-stream string_decoder util whatwg-url'
@@ -55,7 +56,11 @@ export async function bundlePackages() {
       minifyWhitespace: true,
     }),
   ])
-  return JSON.stringify(Object.fromEntries(await Promise.all(sources)))
+  const polyfills = listCoreJsBundles(root).map(async ([name, options]) => [
+    name,
+    await bundleForRealm(name, undefined, options),
+  ])
+  return JSON.stringify(Object.fromEntries(await Promise.all([...sources, ...polyfills])))
 }
 
 /**

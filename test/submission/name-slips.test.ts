@@ -15,6 +15,7 @@ const slips: [code: string, expected: object][] = [
   ['const a = { nodeId: node.nodeId }', { name: 'nodeId', nearest: 'id', isCause: true }],
   ['const a = ["😀é", node.neighbors ?? []]', { name: 'neighbors', isCause: true }],
   ['const a = new Set<number>().length', { name: 'length' }],
+  ['new Set().unoin(new Set())', { nearest: 'union' }],
   ['const a = node.peers.size', { name: 'size' }],
   [
     "node.on('broadcast', ({ messages }) => { const a = { type: 'read_ok', messages } })",
@@ -33,6 +34,7 @@ const slips: [code: string, expected: object][] = [
   ['helper(node)', { name: 'peer', file: expect.stringMatching(/helper\.ts$/), line: 1 }],
 ]
 const working = [
+  "new Set().union(new Set()).values().toArray(); new Map().getOrInsert(1, 2); Iterator.concat(); JSON.rawJSON('1')",
   'type Message = { type: string }; const f = (message: Message) => message.topology',
   'const f = (a) => a.x; const b = {}; b.x = b.y; const c: object = b; c.z',
   'try {} catch (error) { error.code; (error as Error).code }',

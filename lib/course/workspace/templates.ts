@@ -52,7 +52,7 @@ yes=false
 const tsconfig = `{
   "compilerOptions": {
     "target": "ESNext",
-    "lib": ["ES2023"],
+    "lib": ["ESNext"],
     "types": [],
     "module": "ESNext",
     "moduleResolution": "bundler",

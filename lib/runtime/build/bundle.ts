@@ -18,6 +18,7 @@ import {
 } from '../program/source-location.ts'
 import { describeUnsupported, findPackageName } from '../program/unsupported.ts'
 import { findEncodingError } from './encoding-error.ts'
+import { findNewerRegExp } from './newer-regexps.ts'
 
 /** Keeps a build to one folder: `plugin` loads every file, and an error may quote only the files that `mayQuote` accepts. */
 export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
@@ -100,7 +101,7 @@ async function bundleWith(
     }
     // esbuild percent-encodes these paths.
     bundle.sourceMap.sources = bundle.sourceMap.sources.map((source) => decodePath(source))
-    const error = await findSyntaxError(bundle)
+    const error = (await findUnsupportedSyntax(bundle)) ?? (await findSyntaxError(bundle))
     return error === undefined ? { kind: 'built', bundle } : { kind: 'build-error', error }
   } catch (error) {
     const [first] = (error as { errors?: BuildMessage[] }).errors ?? []
@@ -139,6 +140,21 @@ const rejectUrlImports: Plugin = {
       errors: [{ text: 'URL import', detail: url }],
     }))
   },
+}
+
+async function findUnsupportedSyntax(bundle: Bundle): Promise<BuildError | undefined> {
+  const position = await findNewerRegExp(bundle.code.replace(nodeJsHeader, ''))
+  if (position === undefined) return undefined
+  const [location] = parseStackLocations(
+    `at ${programScriptName}:${position.line}:${position.column}`,
+    bundle,
+  )
+  const packageName = location && findPackageName(path.relative(path.dirname(bundle.file), location.file))
+  const reason = describeUnsupported(
+    'a regular expression with modifiers or duplicate group names',
+    packageName,
+  )
+  return { ...(await createBuildError(location, reason, bundle.file)), isUnsupported: true }
 }
 
 /** Finds syntax errors that esbuild accepts but V8 rejects, such as an invalid regular expression. */

@@ -92,8 +92,8 @@ const util = {
     }
   },
   promisify(task: Task) {
-    if (task === timers.setTimeout || task === (setTimeout as Task)) return timersPromises.setTimeout
-    if (task === timers.setImmediate || task === (setImmediate as Task)) return timersPromises.setImmediate
+    if (task === (timers.setTimeout as Task)) return timersPromises.setTimeout
+    if (task === (timers.setImmediate as Task)) return timersPromises.setImmediate
     return Reflect.get(loadPackage('util'), 'promisify')(task)
   },
 }

@@ -8,7 +8,6 @@ import { loadModule, moduleFactories } from './modules.ts'
 import { createNanosecondClock } from './nanosecond-clock.ts'
 import { createReadlineModule } from './readline.ts'
 import { StdinShim, WritableShim } from './streams.ts'
-import { timers } from './timers.ts'
 
 type ProcessOptions = {
   id: string
@@ -59,7 +58,6 @@ export function startProcess(options: ProcessOptions): {
     process: loadModule('process'),
     console,
     global: globalThis,
-    ...timers,
     ...Object.fromEntries(unsupportedGlobalNames.map((name) => [name, createGlobalStub(name)])),
     __filename: virtualEntryPath,
     __dirname: '/',

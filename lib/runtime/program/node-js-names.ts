@@ -9,17 +9,28 @@ export const builtInModuleNames = [
   ...splitWords('console fs fs/promises os process readline readline/promises tty'),
 ]
 
+/** The standard globals that a realm removes. */
+export const hiddenStandardGlobalNames = [
+  // These expose real time, the locale, garbage collection or threads.
+  ...splitWords('Atomics FinalizationRegistry Intl SharedArrayBuffer Temporal WeakRef WebAssembly'),
+  // Node.js 20 and 22 lack these.
+  ...splitWords('AsyncDisposableStack DisposableStack Float16Array SuppressedError'),
+]
+
 /** The Node.js globals that no program has. */
-export const unsupportedGlobalNames = splitWords(`
-  fetch navigator Atomics Blob BroadcastChannel CompressionStream DecompressionStream File FinalizationRegistry
-  FormData Headers Intl MessageChannel MessageEvent MessagePort PerformanceObserver ReadableStream Request Response
-  SharedArrayBuffer TextDecoderStream TextEncoderStream TransformStream WeakRef WebAssembly WebSocket WritableStream`)
+export const unsupportedGlobalNames = [
+  ...hiddenStandardGlobalNames,
+  ...splitWords(`
+    fetch localStorage navigator sessionStorage Blob BroadcastChannel CloseEvent CompressionStream DecompressionStream
+    ErrorEvent File FormData Headers MessageChannel MessageEvent MessagePort Navigator PerformanceObserver
+    QuotaExceededError ReadableStream Request Response Storage TextDecoderStream TextEncoderStream TransformStream
+    URLPattern WebSocket WritableStream`),
+]
 
 /** The globals that the shim adds. Only bundler-generated code uses the last three. */
-export const injectedGlobalNames = splitWords(`
-  process console global __filename __dirname
-  setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate
-  __builtIn __meta __exported`)
+export const injectedGlobalNames = splitWords(
+  'process console global __filename __dirname __builtIn __meta __exported',
+)
 
 /** The value of `__filename` in the sandbox. */
 export const virtualEntryPath = '/node.js'

@@ -21,6 +21,7 @@ export function explainUnsupportedEnd(end: RunEnd): string | undefined {
 /** V8 and esbuild throw these errors, so their text is all that we have. */
 function findMissingFeature(error: string): string | undefined {
   if (error.startsWith('EvalError: Code generation')) return 'code generation (`eval` or `new Function`)'
+  if (/^TypeError: .*\.toTemporalInstant is not a function/.test(error)) return 'Temporal'
   const [, name = ''] = /^ReferenceError: (\w+) is not defined$/.exec(error) ?? []
   if (unsupportedGlobalNames.includes(name) || injectedGlobalNames.includes(name)) return name
   const [, module] = /^Error: Dynamic require of (".*") is not supported$/.exec(error) ?? []

@@ -58,7 +58,10 @@ export type PackageName =
   | 'util'
   | 'whatwg-url'
 
-export type LibraryName = 'inspector' | 'node-js' | PackageName
+/** The polyfills of one owner in newer-methods.json. */
+export type CoreJsBundleName = `core-js/${string}`
+
+export type LibraryName = 'inspector' | 'node-js' | PackageName | CoreJsBundleName
 
 /** Returns a function of the realm that evaluates the library. */
 export type LibraryLoader = (name: LibraryName) => (...parameters: unknown[]) => unknown
@@ -126,7 +129,7 @@ export type RealmModule = {
   boot(bridge: HostBridge): RealmInstance
   /** Releases all incarnations and their resources. */
   reset(): void
-  getHiddenIntrinsics(): object[]
+  hiddenIntrinsics: object[]
   reportBuffers(report: (bytes: number, stack: string) => void): void
   ownsPromise(promise: object): boolean
   describeRejection(reason: unknown): { error: string; stack: string }

@@ -1,47 +1,36 @@
 import type { NodePort } from '../../simulator/node/port.ts'
-import type { NodeRuntime } from '../../simulator/node/runtime.ts'
+import { hiddenStandardGlobalNames } from '../program/node-js-names.ts'
 import type { NodeJsHost } from './bridge.ts'
 import type { NodeConsole } from './console.ts'
 import { labelOpaqueObjects } from './inspector.ts'
+import { installNewerBuiltIns } from './newer-built-ins.ts'
 import { structuredClonePolyfill } from './structured-clone.ts'
 import { Utf8Decoder, Utf8Encoder } from './text-encoding.ts'
+import { createTimerGlobals, type TimerContext } from './timers.ts'
 
 /** The per-incarnation state behind the realm's globals. */
-export type IncarnationContext = Pick<NodeJsHost, 'loadModule' | 'rejectFeature'> & {
-  port: NodePort
-  runtime: NodeRuntime
-  nodeConsole: NodeConsole
-  /** The wall clock. */
-  now(): number
-  uptime(): number
-  startedAt: number
-}
+export type IncarnationContext = Pick<NodeJsHost, 'loadLibrary' | 'loadModule' | 'rejectFeature'> &
+  TimerContext & {
+    port: NodePort
+    nodeConsole: NodeConsole
+    /** The wall clock. */
+    now(): number
+    uptime(): number
+    startedAt: number
+  }
 
 const { apply } = Reflect
 const { then } = Promise.prototype
 const resolvePromise = Promise.resolve.bind(Promise)
 
 /**
- * Installs globals backed by simulated time and the seeded RNG, and removes those that expose real time, garbage
- * collection or threads. `current` returns the incarnation that is executing.
+ * Installs globals backed by simulated time and the seeded RNG, and gives every version of Node.js the same built-ins.
+ * `current` returns the incarnation that is executing.
  */
 export function installGlobals(current: () => IncarnationContext): void {
-  for (const name of [
-    'Temporal',
-    'Intl',
-    'WeakRef',
-    'FinalizationRegistry',
-    'SharedArrayBuffer',
-    'Atomics',
-    'WebAssembly',
-  ]) {
-    delete (globalThis as Record<string, unknown>)[name]
-  }
+  for (const name of hiddenStandardGlobalNames) Reflect.deleteProperty(globalThis, name)
   delete (Date.prototype as { toTemporalInstant?: unknown }).toTemporalInstant
-  // esbuild's transform of `using` needs these symbols, which older V8 versions lack.
-  for (const name of ['dispose', 'asyncDispose']) {
-    if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`Symbol.${name}`) })
-  }
+  installNewerBuiltIns((name) => current().loadLibrary(name))
   const random = () => current().port.random()
   labelOpaqueObjects()
   Math.random = random
@@ -68,7 +57,8 @@ export function installGlobals(current: () => IncarnationContext): void {
         if (!/^utf-?8$/i.test(label)) current().rejectFeature(`TextDecoder's encoding "${label}"`)
       }
     },
-    ...createTimerGlobals(() => current().runtime),
+    ...createTimerGlobals(current),
+    queueMicrotask,
   }
   for (const [name, value] of Object.entries(globals)) {
     defineGlobal(name, value)
@@ -126,32 +116,11 @@ function createConsoleGlobal(current: () => NodeConsole): object {
   )
 }
 
-type Callback = (...args: unknown[]) => unknown
-
-function createTimerGlobals(runtime: () => NodeRuntime): { [name: string]: unknown } {
-  const start = (repeat: boolean, name: string, callback: Callback, ms: unknown, args: unknown[]) => {
-    const task = args.length === 0 ? () => callback() : () => apply(callback, undefined, args)
-    return runtime().setTimer(ms as number, typeof callback === 'function' ? task : callback, repeat, name)
-  }
-  const stop = (timer: unknown) => {
-    if (typeof timer === 'number') runtime().clearTimer(timer)
-  }
-  return {
-    setTimeout: (callback: Callback, ms?: number, ...args: unknown[]) =>
-      start(false, 'setTimeout', callback, ms, args),
-    setInterval: (callback: Callback, ms?: number, ...args: unknown[]) =>
-      start(true, 'setInterval', callback, ms, args),
-    setImmediate: (callback: Callback, ...args: unknown[]) => start(false, 'setImmediate', callback, 0, args),
-    clearTimeout: stop,
-    clearInterval: stop,
-    clearImmediate: stop,
-    // An async function would resume without a stack frame, so an infinite microtask loop couldn't be located.
-    queueMicrotask(callback: () => void) {
-      if (typeof callback !== 'function')
-        throw new TypeError(`queueMicrotask needs a function, not ${typeof callback}`)
-      apply(then, resolvePromise(), [callback])
-    },
-  }
+/** An async function would resume without a stack frame, so an infinite microtask loop couldn't be located. */
+const queueMicrotask = (callback: () => void) => {
+  if (typeof callback !== 'function')
+    throw new TypeError(`queueMicrotask needs a function, not ${typeof callback}`)
+  apply(then, resolvePromise(), [callback])
 }
 
 /** A Date class that reads the current time from `now`. */

@@ -22,14 +22,15 @@ import { type ConsoleStream, createConsole } from './console.ts'
 import { resolveDefaultExport } from './default-export.ts'
 import { captureShortStack, describeError, getStack } from './errors.ts'
 import { type IncarnationContext, installGlobals } from './globals.ts'
+import { getHiddenIntrinsics } from './hidden-intrinsics.ts'
 import { type Inspector, loadInspector } from './inspector.ts'
+import { unloadPolyfills } from './newer-built-ins.ts'
 import { createReplyCache } from './reply-cache.ts'
-
-export { getHiddenIntrinsics } from './hidden-intrinsics.ts'
+import { Timeout } from './timers.ts'
 
 // Entry point of a realm. It's bundled into one script and evaluated in each new VM context before the learner's
 // program. Many node incarnations share a realm, so its globals delegate to the one that is executing.
-const { keys } = Object
+const { create, keys } = Object
 const { WebAssembly } = globalThis as unknown as Pick<WasmContext, 'WebAssembly'>
 const { isArray } = Array
 const ErrorConstructor = Error
@@ -45,6 +46,9 @@ const stackOverflowMessage = 'Maximum call stack size exceeded'
 let current: IncarnationContext | undefined
 /** Loaded once per run, because it holds on to built-ins that the program may have replaced temporarily. */
 let inspector: Inspector | undefined
+
+/** Listed before the iterator helpers are replaced, because those need a running node. */
+export const hiddenIntrinsics = [...getHiddenIntrinsics(), create(Timeout.prototype)]
 
 // Leave room for the runtime and host frames above the program's.
 ErrorConstructor.stackTraceLimit = 50
@@ -96,6 +100,8 @@ export function boot(bridge: HostBridge): RealmInstance {
     nodeConsole,
     now,
     uptime,
+    timersByNumber: create(null),
+    loadLibrary,
     loadModule,
     rejectFeature,
     startedAt: port.now(),
@@ -213,6 +219,7 @@ function createWasmContext(module: object): WasmContext {
 export function reset(): void {
   current = undefined
   inspector = undefined
+  unloadPolyfills()
   for (const release of releaseCallbacks.splice(0).reverse()) release()
 }
 

@@ -9,8 +9,9 @@ type Effect =
   | { kind: 'assigning'; part: AnyNode; variable: Identifier }
 
 /** The program's own functions are instrumented, so only built-ins and the node API need to be listed. */
-const mutators = /^(set|add|delete|clear|push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin)$/
-const keyedMutators = /^(set|add|delete)$/
+const mutators =
+  /^(set|add|delete|getOrInsert(Computed)?|setFrom(Hex|Base64)|clear|push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin)$/
+const keyedMutators = /^(set|add|delete|getOrInsert(Computed)?)$/
 const hiddenWrites = /^(assign|defineProperty|deleteProperty)$/
 
 /** How an expression may change a node's state. A sync function's own variables aren't state. */

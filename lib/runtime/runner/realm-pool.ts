@@ -1,9 +1,12 @@
 import vm from 'node:vm'
 import realmSource from 'virtual:realm'
 import { realmScriptName } from '../program/script-names.ts'
+import { enableStagedBuiltIns } from '../program/staged-built-ins.ts'
 import type { LibraryLoader, RealmModule } from '../realm/bridge.ts'
 import { createLibraryLoader } from './libraries.ts'
 import { ObjectGraphSnapshot } from './object-graph-snapshot.ts'
+
+enableStagedBuiltIns()
 
 const realmScript = new vm.Script(`(function () { ${realmSource}\nreturn __realm })()`, {
   filename: realmScriptName,
@@ -54,7 +57,7 @@ export class RealmPool {
     })
     const realm = realmScript.runInContext(context) as RealmModule
     this.#prepare(realm)
-    const hidden = realm.getHiddenIntrinsics()
+    const hidden = realm.hiddenIntrinsics
     const roots = [...hidden, context]
     this.#snapshot ??= new ObjectGraphSnapshot(roots, hidden.length)
     return {

@@ -1,23 +1,35 @@
 /** The globals available in addition to JavaScript's built-ins. Each node has its own clock, RNG and log. */
 export {}
 
+/** As in Node.js, this is an object that converts to a number. The type lets you store it as either one. */
+type TimeoutHandle = number & {
+  /** Restarts the delay, even if the timer has already fired. */
+  refresh(): TimeoutHandle
+  /** The timer still fires, because a simulated node never exits for lack of work. */
+  unref(): TimeoutHandle
+  ref(): TimeoutHandle
+  hasRef(): boolean
+  close(): TimeoutHandle
+  [Symbol.dispose](): void
+}
+
 declare global {
-  /** Calls `task` once after `ms` simulated milliseconds (minimum 1). Returns an ID for `clearTimeout`. */
+  /** Calls `task` once after `ms` simulated milliseconds (minimum 1). Returns a handle for `clearTimeout`. */
   function setTimeout<Args extends unknown[]>(
     task: (...args: Args) => unknown,
     ms?: number,
     ...args: Args
-  ): number
+  ): TimeoutHandle
   /** Calls `task` once after `ms` simulated milliseconds. Accepts a promise's `resolve` function. */
-  function setTimeout(task: (value: undefined) => unknown, ms?: number): number
+  function setTimeout(task: (value: undefined) => unknown, ms?: number): TimeoutHandle
   function clearTimeout(timer: number | undefined): void
 
-  /** Calls `task` every `ms` simulated milliseconds (minimum 1). Returns an ID for `clearInterval`. */
+  /** Calls `task` every `ms` simulated milliseconds (minimum 1). Returns a handle for `clearInterval`. */
   function setInterval<Args extends unknown[]>(
     task: (...args: Args) => unknown,
     ms?: number,
     ...args: Args
-  ): number
+  ): TimeoutHandle
   function clearInterval(timer: number | undefined): void
 
   /** Calls `task` after the current code finishes, before this node handles another message or timer. */

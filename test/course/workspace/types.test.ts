@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { buildDeclarations } from '../../../bin/build/declarations.mjs'
+import { workspaceFiles } from '../../../lib/course/workspace/templates.ts'
 import { typeCheck } from './type-check.ts'
 
 let declarations: string
@@ -12,6 +13,14 @@ describe('type checking in a new workspace', () => {
   it("accepts every stub and the simulator's globals, and treats each file as a module", async () => {
     const files = { 'globals.ts': usesEveryGlobal, 'a.ts': 'const seen = 1', 'b.ts': 'const seen = 2' }
     expect(await typeCheck(declarations, files)).toBe('')
+  })
+
+  it("accepts newer built-ins and timer methods, even with an older workspace's tsconfig.json", async () => {
+    const config = JSON.parse(workspaceFiles['tsconfig.json'])
+    config.compilerOptions.lib = ['ES2023']
+    const code = `Map.groupBy(new Set([1]).union(new Set([2])).values().drop(1), String).getOrInsert('a', [])
+      clearTimeout(setTimeout(Promise.withResolvers().resolve, 1).unref().refresh())`
+    expect(await typeCheck(declarations, { 'tsconfig.json': JSON.stringify(config), 'a.ts': code })).toBe('')
   })
 
   it("rejects globals that the simulator doesn't provide", async () => {

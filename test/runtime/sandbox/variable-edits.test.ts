@@ -37,6 +37,8 @@ describe('an edit', () => {
     ['const s = { a: 0, b: 0 }', ['const alias = s', 'alias.b = 1', "alias['a']++"], [5, 4]],
     ['const s = new Map([[1, 0]])', ['s.delete(1)', 's.set(message, 1)', 's.delete(9)'], [3, 4]],
     ['const s = new Map([[1, new Set()]])', ['s.get(2)?.add(1)', 's.get(1)?.add(message)'], [4]],
+    ['const s = new Map()', ['s.getOrInsert(1, 0)', 's.getOrInsertComputed(2, String)'], [3, 4]],
+    ['let s = new Set([1])', ['node.now()', 's = s.union(new Set([2]))'], [4]],
     ['let s = new Set([1])', ['node.now()', 's = new Set([2])'], [4, 4]],
     ['const s = [1, 2]', ['node.now()', 's.length = 0'], [4]],
     ['class C { #n = 0; add() { this.#n++ } }; const c = new C()', ['c.add(1)'], [1]],

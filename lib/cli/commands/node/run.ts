@@ -1,6 +1,6 @@
 import { Console } from 'node:console'
 import { createRequire } from 'node:module'
-import { basename } from 'node:path'
+import { basename, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { quoteForShell } from '../../../common/quote-for-shell.ts'
@@ -10,6 +10,7 @@ import { findPackageRoot } from '../../../course/track/root.ts'
 import { resolveSubmission } from '../../../course/workspace/submission.ts'
 import { loadGrader } from '../../../rules/grader/load-grader.ts'
 import { bundleProgram } from '../../../runtime/build/bundle.ts'
+import { installStandaloneBuiltIns } from '../../../runtime/process/standalone-built-ins.ts'
 import { StandaloneNode } from '../../../runtime/process/standalone-node.ts'
 import { compileScript, nodeJsHeader } from '../../../runtime/program/script.ts'
 import { type Bundle, formatLocation, parseStackLocations } from '../../../runtime/program/source-location.ts'
@@ -26,6 +27,7 @@ export async function run({ args: [name = ''], options, context }: NodeInvocatio
   // Otherwise every node in a cluster would keep an idle esbuild process alive.
   await (await import('esbuild')).stop()
   context.releaseSignalHandlers()
+  installStandaloneBuiltIns(join(findPackageRoot(), 'dist'))
   // stdout is reserved for protocol messages.
   globalThis.console = new Console(
     new Writable({

@@ -1,0 +1,133 @@
+// The expectations don't depend on the version of Node.js, so passing on two versions shows that they agree.
+import { describe, expect, it } from 'vitest'
+import { explainUnsupportedEnd } from '../../../lib/runtime/program/unsupported.ts'
+import { RealmPool } from '../../../lib/runtime/runner/realm-pool.ts'
+import { RealmProgram } from '../../../lib/runtime/runner/realm-program.ts'
+import { createMemoryRecorder } from '../../../lib/simulator/cluster/recorder.ts'
+import { createPlan } from '../../support/run.ts'
+import { getLogs, setUpHarness } from './harness.ts'
+import { evaluateNewerExpressions, newerExpressions } from './newer-built-ins.ts'
+
+const harness = await setUpHarness()
+const plan = createPlan({ until: 1000 })
+const toProgram = (code: string) => `export default async (node) => {\n${code}\n}`
+const toStdioProgram = (code: string) => `process.stdin.on('data', () => {})\n${code}`
+const run = async (code: string) => (await harness.run(toProgram(code), plan))[0]
+const readLogs = async (code: string) => getLogs(await run(code))
+
+it('gives a realm the same built-ins on every Node.js', async () => {
+  const { context, hiddenIntrinsics } = new RealmPool().acquire()
+  // The first eight lead to the prototypes of the standard functions and iterators.
+  const hidden = hiddenIntrinsics.slice(0, 8).map((object) => Object.getPrototypeOf(object))
+  const paths = new Map<object, string>([[context, 'globalThis']])
+  for (const object of hidden) paths.set(object, `%${object[Symbol.toStringTag]}%`)
+  const visit = (value: object, path: string) => {
+    if (Object(value) === value && !paths.has(value)) paths.set(value, path.replace('globalThis.', ''))
+  }
+  const lines: string[] = []
+  for (const [object, path] of paths) {
+    const keys = Reflect.ownKeys(object).sort((a, b) => (String(a) < String(b) ? -1 : 1))
+    for (const key of keys)
+      visit(Object.getOwnPropertyDescriptor(object, key)?.value, `${path}.${String(key)}`)
+    visit(Object.getPrototypeOf(object), `${path}.__proto__`)
+    const names = keys.map(String).filter((name) => !/^(length|name|prototype|constructor)$/.test(name))
+    if (names.length > 0) lines.push(`${path}: ${names.join(' ')}\n`)
+  }
+  await expect(
+    lines.sort().join(''),
+    'Add a new method to newer-methods.json, or a new global to hiddenStandardGlobalNames. Update the snapshot only on Node.js 20',
+  ).toMatchFileSnapshot('built-ins.txt')
+})
+
+describe('newer built-ins', () => {
+  const logAll = `for (const entry of Object.entries(${evaluateNewerExpressions})) console.error(JSON.stringify(entry))`
+
+  it.each([
+    ['a program', toProgram(logAll)],
+    ['an imported file', "export { default } from './helper.js'"],
+    ['a stdin/stdout node', toStdioProgram(logAll)],
+  ])('work in %s, also in a reused realm', async (_, program) => {
+    harness.write('helper.js', toProgram(logAll))
+    const traces = await harness.run(program, plan, plan)
+    const results = traces.map((trace) => Object.fromEntries(getLogs(trace).map((line) => JSON.parse(line))))
+    expect(results).toEqual([newerExpressions, newerExpressions])
+  })
+
+  it("don't draw from the node's RNG", async () => {
+    const draw = 'console.log(Math.random())'
+    const draws = await readLogs(draw)
+    expect(draws).toHaveLength(2)
+    expect(await readLogs(`void ${evaluateNewerExpressions}; ${draw}`)).toEqual(draws)
+  })
+
+  it('leave the realm unmodified, so that nodes can share it', async () => {
+    const { code } = await harness.bundle(toProgram(logAll))
+    const program = new RealmProgram(code, new RealmPool())
+    const recorder = createMemoryRecorder()
+    program.run(plan, recorder)
+    expect(recorder.events.some(({ kind }) => kind === 'log')).toBe(true)
+    expect(program.hasModifiedRealm).toBe(false)
+  })
+
+  it.each([
+    'Set.prototype.union',
+    '[].values().map(String).__proto__',
+    '[].values().map(String).next',
+    'Iterator.from({}).__proto__',
+    'setTimeout(() => {}).__proto__',
+  ])("don't let nodes share state through %s", async (object) => {
+    const logs = await readLogs(`console.log(${object}.shared); Reflect.set(${object}, 'shared', 1)`)
+    expect(logs).toEqual(['undefined', 'undefined'])
+  })
+
+  it('can be wrapped by the program', async () => {
+    const logs = await readLogs(`const { map } = Iterator.prototype
+      Iterator.prototype.map = function (mapper) { return map.call(this, mapper) }
+      console.log(...[1].values().map((x) => x + 1))`)
+    expect(logs).toEqual(['2', '2'])
+  })
+
+  it.each([
+    ['new Set().union([1])', 11, 'TypeError: union needs a Set, not an array. Pass `new Set(array)`'],
+    ['new Set().union()', 11, 'TypeError: undefined is not an object'],
+    ['[].keys().reduce(Math.max)', 11, 'TypeError: Reduce of empty iterator with no initial value'],
+    ['Map.groupBy([1], () => { throw new Error("own") })', 32, 'Error: own'],
+  ])("locate the error of %s in the learner's code", async (code, column, error) => {
+    expect((await run(code))?.end).toMatchObject({ error, location: { file: 'program.ts', line: 2, column } })
+  })
+
+  it.each([
+    ...['Temporal.Now', 'new Date().toTemporalInstant()', 'new Float16Array(1)', 'new DisposableStack()'].map(
+      toProgram,
+    ),
+    toStdioProgram('try { new Float16Array(1) } catch {}'),
+  ])('are unsupported in %j', async (program) => {
+    const [trace] = await harness.run(program, plan)
+    expect(trace && explainUnsupportedEnd(trace.end)).toBeDefined()
+  })
+
+  it.each([
+    [toProgram('/(?i:a)/.test("")'), true],
+    [toStdioProgram('console.error(/(?<a>x)|(?<a>y)/)'), true],
+    [toProgram('/(?<a>x)(?<a>y)/.test("")'), false],
+  ])('tell a newer regular expression from an invalid one in %j', async (program, isUnsupported) => {
+    const { failure = {} } = await harness.grade(program)
+    expect(failure).toMatchObject({ location: { line: 2 } })
+    expect('isUnsupported' in failure).toBe(isUnsupported)
+  })
+})
+
+describe('a 100 ms timer', () => {
+  it.each([
+    ['timer.unref().hasRef() && timer.close()', [100]],
+    ['setTimeout(() => timer.refresh(), 50)', [150]],
+    ['setTimeout(() => timer.refresh(), 200)', [100, 300]],
+    ['clearTimeout(timer); timer.refresh()', []],
+    ['const id = +timer; timer.refresh(); clearTimeout(id)', []],
+    ['using disposed = timer', []],
+  ])('after `%s` fires at %j', async (code, times) => {
+    const logs = await readLogs(`if (node.id !== 'n1') return
+      const timer = setTimeout(() => console.log(performance.now()), 100); ${code}`)
+    expect(logs.map(Number)).toEqual(times)
+  })
+})
