@@ -160,12 +160,15 @@ async function gradeSubmission(
         result.report.verdict === 'build-error' ? undefined : [...loaded],
       ),
       inputs: [...inputs].slice(0, maxRecordedInputs).map(shortenPath),
-      outcome: {
-        kind: 'graded',
-        report: result.report,
-        section: result.section,
-        ...(result.match && { match: result.match }),
-      },
+      // A program that needs something that the sandbox lacks may be correct.
+      outcome: result.report.isUnsupported
+        ? { kind: 'refused', why: result.report.fatalError }
+        : {
+            kind: 'graded',
+            report: result.report,
+            section: result.section,
+            ...(result.match && { match: result.match }),
+          },
     }
   } finally {
     await rm(copy, { recursive: true, force: true, maxRetries: 3 })

@@ -1,17 +1,18 @@
 // The standard built-ins that Node.js 20 lacks. newer-methods.json lists the methods by owner, each with its `length`.
-// They come from core-js even where V8 has them, because V8's error messages and edge cases differ between versions.
+// Where V8 has a method, it handles only calls that are clearly valid. core-js gets the rest, so that an error has the
+// same message on every version.
 
 import newerMethods from '../program/newer-methods.json'
 import type { CoreJsBundleName, LibraryLoader } from './bridge.ts'
+import { findValidCallTest } from './valid-calls.ts'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
 type Loaders = { [method: string]: () => Method }
 
 // Captured before the learner's code can replace them.
 const { create, defineProperty, getPrototypeOf } = Object
-const { apply, ownKeys } = Reflect
+const { apply } = Reflect
 const { isArray } = Array
-const setPrototype = Set.prototype
 const TypeErrorConstructor = TypeError
 
 let bundles: { [owner: string]: Loaders } = create(null)
@@ -45,11 +46,14 @@ export function installNewerBuiltIns(load: (name: CoreJsBundleName) => ReturnTyp
     const target = owner.split('.').reduce<object>((object, key) => Reflect.get(object, key), globalThis)
     for (const [name, length] of Object.entries(methods)) {
       const path = `${owner}.${name}`
-      const getPolyfill = () => (polyfills[path] ??= loadPolyfill(owner, name))
-      const select = target === setPrototype ? createSetMethodSelector(name, getPolyfill) : getPolyfill
+      const native: Method | undefined = Reflect.get(target, name)
+      const isValidCall = findValidCallTest(owner, name)
       const { [name]: method } = {
         [name](...args: unknown[]) {
-          return apply(select(this, args[0]), this, args)
+          if (native !== undefined && isValidCall?.(this, args)) return apply(native, this, args)
+          if (owner === 'Set.prototype') rejectArray(name, args[0])
+          polyfills[path] ??= loadPolyfill(owner, name)
+          return apply(polyfills[path], this, args)
         },
       }
       define(target, name, defineProperty(method, 'length', { value: length }))
@@ -63,24 +67,10 @@ export function unloadPolyfills(): void {
   polyfills = create(null)
 }
 
-function createSetMethodSelector(name: string, getPolyfill: () => Method) {
-  const native: Method | undefined = Reflect.get(setPrototype, name)
-  return (set: unknown, other: unknown): Method => {
-    // Messages hold arrays, so this is a common mistake. core-js would only say "Invalid size".
-    if (isArray(other) && !('size' in other))
-      throw new TypeErrorConstructor(`${name} needs a Set, not an array. Pass \`new Set(array)\``)
-    // On two plain sets, V8 gives the same result many times faster.
-    return native !== undefined && isPlainSet(set) && isPlainSet(other) ? native : getPolyfill()
-  }
-}
-
-function isPlainSet(value: unknown): boolean {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    getPrototypeOf(value) === setPrototype &&
-    ownKeys(value).length === 0
-  )
+/** Messages hold arrays, so this is a common mistake. core-js would only say "Invalid size". */
+function rejectArray(method: string, other: unknown): void {
+  if (isArray(other) && !('size' in other))
+    throw new TypeErrorConstructor(`${method} needs a Set, not an array. Pass \`new Set(array)\``)
 }
 
 /** These parts can be observed without a call, so they can't load lazily. */

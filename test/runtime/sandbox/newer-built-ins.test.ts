@@ -91,6 +91,8 @@ describe('newer built-ins', () => {
     ['new Set().union([1])', 11, 'TypeError: union needs a Set, not an array. Pass `new Set(array)`'],
     ['new Set().union()', 11, 'TypeError: undefined is not an object'],
     ['[].keys().reduce(Math.max)', 11, 'TypeError: Reduce of empty iterator with no initial value'],
+    ['[].keys().map(1)', 11, 'TypeError: 1 is not a function'],
+    ['[].keys().take(-1)', 11, "RangeError: The argument can't be less than 0"],
     ['Map.groupBy([1], () => { throw new Error("own") })', 32, 'Error: own'],
   ])("locate the error of %s in the learner's code", async (code, column, error) => {
     expect((await run(code))?.end).toMatchObject({ error, location: { file: 'program.ts', line: 2, column } })
