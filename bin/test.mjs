@@ -37,6 +37,8 @@ const runtimeTests = [
   'test/cli/node.',
   'test/cli/inspect.',
   'test/cli/doctor.',
+  'test/cli/class/class-unsupported.',
+  'test/submission/name-slips.',
   'test/package/start-up.',
   'test/tui/app/terminal.',
 ]
