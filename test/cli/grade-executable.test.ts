@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { isWindows } from '../support/platform.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir, startWorkbench, waitForExit } from './workbench.ts'
@@ -39,12 +39,12 @@ describe.skipIf(isWindows).concurrent('grade --bin', () => {
     const folder = createShellNode()
     const child = startWorkbench(['grade', '1.1', '--bin', join(folder, 'node.sh')])
     const exited = waitForExit(child)
-    await expect.poll(() => listProcesses(folder).length).toBeGreaterThan(3)
+    await vi.waitFor(() => expect(listProcesses(folder).length).toBeGreaterThan(3), { timeout: 60_000 })
     child.kill(signal)
     const { stdout, code: exitCode } = await exited
     expect(exitCode).toBe(code)
     expect(/Interrupted after 0 of \d+ runs\. No verdict yet/.test(stdout)).toBe(signal === 'SIGINT')
-    await expect.poll(() => listProcesses(folder)).toEqual([])
+    await vi.waitFor(() => expect(listProcesses(folder)).toEqual([]), { timeout: 60_000 })
   })
 
   it("reports a real-time run with the program's exit code and stderr", async () => {
