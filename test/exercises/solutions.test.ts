@@ -1,7 +1,7 @@
 // Properties of the shipped programs that no grader requires, but that a learner who copies one relies on.
 import path from 'node:path'
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { Run } from '../../lib/rules/checks/run.ts'
 import { isolateAll } from '../../lib/rules/scenarios/partitions.ts'
@@ -49,6 +49,10 @@ describe.each([
   'repairs/always-full-state.ts',
 ])("the digest of 2.4's %s", async (file) => {
   const main = await load(`${antiEntropy}/${file}`)
+
+  // Outside the sandbox, `setInterval` is real, so thousands of nodes would gossip until this worker exits.
+  beforeEach(() => void vi.useFakeTimers())
+  afterEach(() => void vi.useRealTimers())
 
   function computeDigest(values: Value[]) {
     const node = createNodeHarness(main)
