@@ -57,6 +57,7 @@ export function listCoreJsBundles(root) {
         // It would call these, which would load core-js again.
         Iterator: 'undefined',
         'Math.f16round': 'undefined',
+        'Math.sumPrecise': 'undefined',
         'RegExp.escape': 'undefined',
       },
       plugins: [replaceInternals],

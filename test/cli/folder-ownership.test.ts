@@ -20,6 +20,7 @@ describe("a folder that isn't ours", () => {
     ['a foreign .workbench', 'code', foreign],
     ['a foreign journal', 'code', { '.workbench/attempts.jsonl': '{"job":1}' }],
     ['a foreign .workbench and a program', '.', { ...foreign, ...program }],
+    ['foreign runs and a program', '.', { '.workbench/runs/x.json': '{}', ...program }],
     ['a stray program', 'code', program],
   ] as const)('is unchanged if it has %s, and start runs in %s', async ([, from, files]) => {
     const folder = createTempDir({ ...files, 'code/notes': '' })
@@ -40,7 +41,7 @@ describe("a folder that isn't ours", () => {
     expect(list(cwd)).toEqual(before)
   })
 
-  it.for(['package.json', '.workbench/settings.json'])(
+  it.for(['package.json', '.workbench/settings.json', '.workbench/runs/x.json'])(
     'is rejected if it has our name and %s',
     async (file) => {
       const cwd = createTempDir({ [`gossip-workspace/${file}`]: '{}' })

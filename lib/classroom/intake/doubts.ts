@@ -45,7 +45,7 @@ export function findSourceDoubt(
 }
 
 /**
- * For a task with no program or stub, describes an upload that may stand in for one. If the learner has no code at all,
+ * For a task with no program, describes an upload that may stand in for one. If the learner has no code at all,
  * any upload may. Otherwise, it must be a document that is named after the task.
  */
 export function describeUnreadUpload(

@@ -70,7 +70,7 @@ export function selectSubmissions(
   ]
   const hasCode = selections.size > 0 || [...roles.values()].some((role) => role !== 'other')
   const contenders = learner.files.filter(
-    (file) => roles.get(file) === 'unplaced' && isContender(file, reader),
+    (file) => roles.get(file) === 'stub' || (roles.get(file) === 'unplaced' && isContender(file, reader)),
   )
   const submissions = tasks.map((task): ClassSubmission => {
     const selection = selections.get(task)
@@ -103,7 +103,7 @@ export function selectSubmissions(
         why: doubt,
         intake: { unplaced: rival && reader.inspect(rival).hash },
       }
-    const unreadUpload = stub ? undefined : describeUnreadUpload(learner, task, track, { hasCode })
+    const unreadUpload = describeUnreadUpload(learner, task, track, { hasCode })
     if (unreadUpload) return { learner, task, kind: 'refused', why: unreadUpload }
     const reason = stub
       ? `${shortenPath(stub.path)} is the unchanged stub`
@@ -187,7 +187,8 @@ function isContender(file: SubmittedFile, reader: SourceReader): boolean {
 
 /**
  * The files that the learner may have meant instead of `program`. Even a pass can't settle that, because the program may
- * be a starter's example. Only the two paths that we tell learners to use outrank a file that names no task.
+ * be a starter's example. Only the two paths that we tell learners to use outrank a file that names no task, or
+ * an unchanged stub at one of those paths.
  */
 function listAlternatives(
   program: SubmittedFile,
@@ -196,16 +197,20 @@ function listAlternatives(
   track: Track,
   reader: SourceReader,
 ): SubmittedFile[] {
-  const stem = stripExtension(program.name)
-  const hasExpectedPath =
-    isPathOf(task, stem) || (posix.basename(stem) === task.number && dirname(program.file) === program.root)
+  const isExpected = hasExpectedPath(program, task)
   const { hash } = reader.inspect(program)
   return contenders.filter((file) => {
     if (hash !== undefined && reader.inspect(file).hash === hash) return false
-    if (hasExpectedPath) return matchFileOrFolder(file.name, track) === task
+    if (reader.inspect(file).isStub) return !isExpected && hasExpectedPath(file, task)
+    if (isExpected) return matchFileOrFolder(file.name, track) === task
     const named = listNamedTasks(file, track)
     return named.length === 0 || named.includes(task)
   })
+}
+
+function hasExpectedPath({ name, file, root }: SubmittedFile, task: Task): boolean {
+  const stem = stripExtension(name)
+  return isPathOf(task, stem) || (posix.basename(stem) === task.number && dirname(file) === root)
 }
 
 function refuseToChoose(candidates: SubmittedFile[]): Selection {

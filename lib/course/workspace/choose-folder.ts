@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { withDiskErrors } from './disk-error.ts'
-import { hasOtherOwner, hasOurTsconfig, recognizeWorkspace } from './ownership.ts'
+import { hasOurTsconfig, isUnclaimed, recognizeWorkspace } from './ownership.ts'
 import { isFolder, listAncestors } from './paths.ts'
 import { defaultWorkspaceName, stateFolderName, taskFilePath, type Workspace } from './workspace.ts'
 
@@ -16,7 +16,7 @@ export function locateStatelessWorkspace(cwd: string, track: Track): Workspace |
     const programs = allTasks(track)
       .map((task) => taskFilePath({ folder }, task))
       .filter((file) => existsSync(file))
-    if (programs.length === 0 || hasOtherOwner(folder)) return false
+    if (programs.length === 0 || !isUnclaimed(folder)) return false
     // A stray copy of a program doesn't make a distant parent, such as Downloads, ours.
     const isNear = [cwd, child].includes(folder) || programs.some((file) => ancestors.includes(dirname(file)))
     return isNear || hasOurTsconfig(folder)
@@ -24,14 +24,14 @@ export function locateStatelessWorkspace(cwd: string, track: Track): Workspace |
   return folder === undefined ? undefined : { folder }
 }
 
-/** A folder still counts as empty with these. An interrupted `start` may have left the state folder. */
+/** A folder still counts as empty with these. An interrupted `start` may have left an empty state folder. */
 const ignoredEntries = [stateFolderName, '.git', '.DS_Store', 'Thumbs.db', 'desktop.ini', 'lost+found']
 
 /** Returns the folder for a new workspace. Throws a UserError if it's in use for something else. */
 export function chooseNewFolder(cwd: string): string {
   const folder = join(cwd, defaultWorkspaceName)
   const entries = isFolder(folder) ? withDiskErrors(folder, () => readdirSync(folder)) : []
-  const isEmpty = entries.every((name) => ignoredEntries.includes(name)) && !hasOtherOwner(folder)
+  const isEmpty = entries.every((name) => ignoredEntries.includes(name)) && isUnclaimed(folder)
   // Another `start` may have just created the workspace.
   if (isEmpty || recognizeWorkspace(folder)) return folder
   throw new UserError(

@@ -27,11 +27,16 @@ const expectedStateEntry =
   /^(attacks|link|(gossip-)?(runs|tmp)|types|attempts\b.*|\..*|Thumbs\.db|desktop\.ini)$/
 
 /** Whether an unmarked `folder` is the home folder, or has another tool's files in its `.workbench/`. */
-export function hasOtherOwner(folder: string): boolean {
+function hasOtherOwner(folder: string): boolean {
   return (
     tryCheck(() => resolveLinks(folder) === resolveLinks(homedir())) ||
     tryCheck(() => readdirSync(statePath({ folder })).some((name) => !expectedStateEntry.test(name)))
   )
+}
+
+/** Whether an unrecognized `folder` may become a workspace. Even a familiar name like `runs` may be another tool's. */
+export function isUnclaimed(folder: string): boolean {
+  return !hasOtherOwner(folder) && !tryCheck(() => readdirSync(statePath({ folder })).length > 0)
 }
 
 export function hasOurTsconfig(folder: string): boolean {

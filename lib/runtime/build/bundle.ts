@@ -16,7 +16,7 @@ import {
   readCodeFrame,
   type SourceLocation,
 } from '../program/source-location.ts'
-import { describeUnsupported, findPackageName } from '../program/unsupported.ts'
+import { describeUnsupported, findPackageName, newerRegExpFeature } from '../program/unsupported.ts'
 import { findEncodingError } from './encoding-error.ts'
 import { findNewerRegExp } from './newer-regexps.ts'
 
@@ -150,10 +150,7 @@ async function findUnsupportedSyntax(bundle: Bundle): Promise<BuildError | undef
     bundle,
   )
   const packageName = location && findPackageName(path.relative(path.dirname(bundle.file), location.file))
-  const reason = describeUnsupported(
-    'a regular expression with modifiers or duplicate group names',
-    packageName,
-  )
+  const reason = describeUnsupported(newerRegExpFeature, packageName)
   return { ...(await createBuildError(location, reason, bundle.file)), isUnsupported: true }
 }
 

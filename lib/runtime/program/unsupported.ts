@@ -1,6 +1,14 @@
 import { type RunEnd, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
 import { injectedGlobalNames, unsupportedGlobalNames } from './node-js-names.ts'
 
+export const newerRegExpFeature = 'a regular expression with modifiers or duplicate group names'
+
+/** How Node.js 20 and 22 reject such a pattern. A name can be repeated only in another alternative. */
+const newerRegExpErrors = [
+  /^SyntaxError: Invalid regular expression: (?=.*: Invalid group$).*\(\?[ims-]+:/s,
+  /^SyntaxError: Invalid regular expression: (?=.*: Duplicate capture group name$).*\|/s,
+]
+
 /** The innermost npm package on a file's path. */
 export function findPackageName(file: string): string | undefined {
   return /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file.replaceAll('\\', '/'))?.[1]
@@ -22,6 +30,7 @@ export function explainUnsupportedEnd(end: RunEnd): string | undefined {
 function findMissingFeature(error: string): string | undefined {
   if (error.startsWith('EvalError: Code generation')) return 'code generation (`eval` or `new Function`)'
   if (/^TypeError: .*\.toTemporalInstant is not a function/.test(error)) return 'Temporal'
+  if (newerRegExpErrors.some((pattern) => pattern.test(error))) return newerRegExpFeature
   const [, name = ''] = /^ReferenceError: (\w+) is not defined$/.exec(error) ?? []
   if (unsupportedGlobalNames.includes(name) || injectedGlobalNames.includes(name)) return name
   const [, module] = /^Error: Dynamic require of (".*") is not supported$/.exec(error) ?? []

@@ -21,7 +21,7 @@ export class Timeout {
     const repeats = name === 'setInterval'
     const task = () => {
       if (!repeats) this.#forgetNumber()
-      return apply(callback, undefined, args)
+      return apply(callback, this, args)
     }
     this.#context = context
     this.#start = () =>

@@ -41,6 +41,16 @@ const clutter = {
 
 it.each<[string, string, Upload]>([
   ["a starter's example", '', starter],
+  ['a stub and an example', '', { [taskFile]: stub, 'examples/echo.ts': passing }],
+  ['a stub and our solution', '', { '0.1.ts': stub, 'solutions/0-warm-up/1-echo/solution.ts': passing }],
+  ['a stub and a document', '', { [taskFile]: stub, '0.1.pdf': '%PDF' }],
+  ['a stub and a handout', '0', { [taskFile]: stub, 'handout.pdf': '%PDF' }],
+  [
+    'a program beside its stub',
+    '1',
+    { [taskFile]: stub, '0-warm-up/1-echo.js': reexport('../a.ts'), 'a.ts': passing },
+  ],
+  ['a stub and a numbered program', '1', { [taskFile]: stub, '0.1.ts': passing }],
   ['a numbered example', '', { 'examples/0.1.ts': passing, 'main.ts': failing }],
   ['an example beside Python', '', { 'echo.ts': passing, 'main.py': 'sys.stdin' }],
   ['another version in a zip', '', { '0.1.ts': passing, 'a.zip': toZip(failing) }],
@@ -81,7 +91,7 @@ it('blanks only the task that a document is named after, if the learner has a pr
 })
 
 it('grades the candidate that --map chooses', async () => {
-  const cwd = submit(starter)
+  const cwd = submit({ ...starter, [taskFile]: stub })
   expect((await gradeEcho(cwd)).verdicts.ada).toBe('refused')
   expect((await gradeEcho(cwd, '--map', 'map.csv')).verdicts.ada).toBe('violated')
 })

@@ -117,6 +117,23 @@ describe('newer built-ins', () => {
     expect(failure).toMatchObject({ location: { line: 2 } })
     expect('isUnsupported' in failure).toBe(isUnsupported)
   })
+
+  it.each([
+    ['(?i:a)', false],
+    ['(?<a>x)|(?<a>y)', false],
+    ['(?x:a)', true],
+    ['(?<a>x)(?<a>y)', true],
+  ])('blame the program for building %s at run time only if it is invalid', async (pattern, isBug) => {
+    const trace = await run(`new RegExp('${pattern}', 'g').test('')`)
+    expect(trace?.end.kind === 'threw' && explainUnsupportedEnd(trace.end) === undefined).toBe(isBug)
+  })
+})
+
+it.each(['setTimeout', 'setInterval', 'setImmediate'])('%s passes its timer as `this`', async (name) => {
+  const logs = await readLogs(
+    `const timer = ${name}(function () { console.log(this === timer); timer.close() })`,
+  )
+  expect(logs).toEqual(['true', 'true'])
 })
 
 describe('a 100 ms timer', () => {
