@@ -41,6 +41,8 @@ const check = z.object({
   traffic: z.object({ measured: z.number().optional(), limit: z.number().optional() }).optional(),
   /** The smallest failing run. */
   scenario: string.optional(),
+  /** Set if the run was generated. */
+  shape: string.optional(),
   seed: count.optional(),
   /** The run's size before shrinking, if it was shrunk. */
   shrunkFrom: runSize.optional(),

@@ -131,7 +131,6 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 20,
     faultModel: reliableNetwork,
     workload(rng, swarm) {
       const { nodes, slots } = swarm

@@ -82,7 +82,6 @@ export const scenarios: Scenario[] = [
     plan: (rng) => planBroadcasts(rng, randomGraph(rng, 30, randInt(rng, 10, 50)), 15),
   },
   generatedScenario({
-    seeds: 20,
     faultModel: reliableNetwork,
     workload(rng, swarm) {
       const { nodes, slots } = swarm

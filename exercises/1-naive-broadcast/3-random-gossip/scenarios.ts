@@ -1,5 +1,6 @@
 import { format, type Problem } from '#checks'
 import {
+  basicRuns,
   broadcastDefaults,
   broadcastRequest,
   type ClientRequest,
@@ -148,7 +149,6 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 20,
     faultModel: { ...reliableNetwork, latency, loss },
     workload(rng, swarm) {
       const size = swarm.nodes.length
@@ -158,7 +158,7 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-crashes',
-    seeds: 10,
+    runs: basicRuns,
     // With fewer nodes, most of a round's messages could go to crashed ones.
     faultModel: { ...restartingCluster, nodes: { min: 6, max: 25 }, loss, crashes: { maxCount: 3 } },
     workload(rng, swarm) {
@@ -177,7 +177,7 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-restarts',
-    seeds: 10,
+    runs: basicRuns,
     faultModel: {
       ...restartingCluster,
       maxRequests: 500,

@@ -19,8 +19,10 @@ import {
   randInt,
   randomBroadcasts,
   randomDistinctValues,
+  replaceShapes,
   ringTopology,
   type Scenario,
+  standardRuns,
   times,
 } from '#scenarios'
 import type { Contract, Latency, Topology } from '#trace'
@@ -206,8 +208,8 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 20,
-    faultModel: { reachesMaxNodes: true, ...reliableNetwork, latency },
+    runs: replaceShapes(standardRuns, { large: 'largest' }),
+    faultModel: { ...reliableNetwork, latency },
     workload(rng, swarm) {
       const { nodes, slots } = swarm
       // Larger clusters get shorter delays, so that a value crosses even a line within 3 s.
@@ -228,7 +230,7 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-crash',
-    seeds: 3,
+    runs: ['small', 'small', 'allValues'],
     // The stream lasts over a second, so that even a program that delays its replies acknowledges some values.
     faultModel: {
       nodes: { min: 3, max: 5 },

@@ -6,6 +6,7 @@ import {
   createLimitRuns,
   definePlans,
   drawLogUniform,
+  extraRuns,
   fullMeshTopology,
   generatedScenario,
   gridTopology,
@@ -22,6 +23,7 @@ import {
   ringTopology,
   type Scenario,
   type ScheduleSpace,
+  standardRuns,
   toShuffled,
 } from '#scenarios'
 import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
@@ -196,7 +198,8 @@ export const scenarios: Scenario[] = [
   },
   // No path is longer than four hops, so a program that retries once a second converges 4.04 s after the last fault.
   generatedScenario({
-    seeds: 30,
+    // lib/rules/scenarios/run-shapes.ts lists and defines these.
+    runs: [...standardRuns, ...extraRuns],
     faultModel: {
       nodes: { min: 2, max: 25 },
       latency: { kind: 'constant', ms: 10 },

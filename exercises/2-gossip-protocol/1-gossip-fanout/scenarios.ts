@@ -149,7 +149,6 @@ export const scenarios: Scenario[] = [
     plan: (rng) => planCoverage(rng, 1000),
   },
   generatedScenario({
-    seeds: 20,
     faultModel: { ...reliableNetwork, latency: { kind: 'uniform', min: 5, max: 20 } },
     workload(rng, swarm) {
       const { nodes, slots } = swarm

@@ -1,5 +1,6 @@
 import { fail, format, type Problem, step } from '#checks'
 import {
+  basicRuns,
   broadcastRequest,
   configureRequest,
   createLimitRuns,
@@ -130,7 +131,7 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 11,
+    runs: [...basicRuns, 'lossy', 'dense'],
     faultModel: {
       nodes: { min: 2, max: 25 },
       latency: { kind: 'uniform', min: 5, max: 20 },
@@ -163,7 +164,7 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-restarts',
-    seeds: 10,
+    runs: basicRuns,
     // Gossip never stops, so these runs are kept small and short.
     faultModel: {
       ...restartingCluster,

@@ -1,5 +1,6 @@
 import { fail, format, type Problem, step, sum } from '#checks'
 import {
+  basicRuns,
   broadcastContract,
   broadcastObserver,
   broadcastReplySchemas,
@@ -252,7 +253,6 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 20,
     faultModel: {
       nodes: { min: 2, max: 25 },
       latency: { kind: 'uniform', min: 5, max: 20 },
@@ -277,7 +277,7 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-restarts',
-    seeds: 10,
+    runs: basicRuns,
     // With fewer nodes, too many exchanges could go to the node that is down.
     faultModel: { ...restartingCluster, nodes: { min: 5, max: 25 } },
     workload(rng, swarm) {

@@ -177,7 +177,6 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 20,
     faultModel: {
       nodes: { min: 3, max: 25 },
       latency,

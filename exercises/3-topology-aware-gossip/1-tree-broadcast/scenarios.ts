@@ -149,7 +149,6 @@ export const scenarios: Scenario[] = [
     plan: (rng) => planBroadcasts(rng, shuffleIds(rng, randomTree(rng, 100)), 1),
   },
   generatedScenario({
-    seeds: 20,
     faultModel: {
       nodes: { min: 2, max: 25 },
       latency: { kind: 'uniform', min: 5, max: 20 },

@@ -1,5 +1,6 @@
 import { fail, format, type Problem, step } from '#checks'
 import {
+  basicRuns,
   broadcastContract,
   broadcastDefaults,
   broadcastReplySchemas,
@@ -269,21 +270,21 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 10,
+    runs: [...basicRuns, 'dense'],
     faultModel: { ...faultModel, crashes: { maxCount: 2, downMs: { min: 1000, max: 8000 } } },
     extraFaults: drawCrashAfterAck,
     workload: planAroundFaults,
   }),
   generatedScenario({
     name: 'generated-no-restarts',
-    seeds: 10,
+    runs: basicRuns,
     faultModel: { ...faultModel, crashes: { maxCount: 2 } },
     extraFaults: drawCrashAfterAck,
     workload: planAroundFaults,
   }),
   generatedScenario({
     name: 'generated-fault-free',
-    seeds: 10,
+    runs: basicRuns,
     faultModel: network,
     workload: planAroundFaults,
   }),

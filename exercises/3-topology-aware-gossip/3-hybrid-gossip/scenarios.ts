@@ -1,5 +1,6 @@
 import { fail, format, type Problem, step } from '#checks'
 import {
+  basicRuns,
   broadcastDefaults,
   broadcastRequest,
   type ClientRequest,
@@ -238,11 +239,11 @@ export const scenarios: Scenario[] = [
       })
     },
   },
-  generatedScenario({ seeds: 11, faultModel: network, workload: planAroundFaults }),
+  generatedScenario({ runs: [...basicRuns, 'lossy'], faultModel: network, workload: planAroundFaults }),
   // Most nodes survive, because random gossip is slow to find the only other survivor of a small cluster.
   generatedScenario({
     name: 'generated-crashes',
-    seeds: 10,
+    runs: basicRuns,
     faultModel: {
       ...network,
       nodes: { min: 6, max: 12 },
@@ -257,7 +258,7 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-fault-free',
-    seeds: 10,
+    runs: basicRuns,
     faultModel: {
       nodes: network.nodes,
       latency: network.latency,

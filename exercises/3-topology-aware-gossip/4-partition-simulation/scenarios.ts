@@ -1,5 +1,6 @@
 import { fail, type Problem, step } from '#checks'
 import {
+  basicRuns,
   broadcastObserver,
   broadcastRequest,
   type ClientRequest,
@@ -15,6 +16,7 @@ import {
   randInt,
   randomDistinctValues,
   readRequest,
+  replaceShapes,
   type Scenario,
   type Swarm,
   toShuffled,
@@ -168,7 +170,6 @@ export const scenarios: Scenario[] = [
   },
   // With more than five nodes, gossip with one random peer per round would sometimes miss the 3 s deadlines.
   generatedScenario({
-    seeds: 20,
     faultModel: {
       nodes: { min: 2, max: 5 },
       latency,
@@ -185,9 +186,8 @@ export const scenarios: Scenario[] = [
   // These runs have no deadlines. They test the blocklist, including IDs such as n1 and n10.
   generatedScenario({
     name: 'generated-large',
-    seeds: 10,
+    runs: replaceShapes(basicRuns, { large: 'largest' }),
     faultModel: {
-      reachesMaxNodes: true,
       nodes: { min: 6, max: 12 },
       latency,
       maxRequests: 12,

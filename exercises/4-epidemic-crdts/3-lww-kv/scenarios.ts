@@ -20,11 +20,13 @@ import {
   randInt,
   randomDistinctValues,
   readEveryKey,
+  replaceShapes,
   replicaDefaults,
   replicaFaultModel,
   type Scenario,
   type Swarm,
   sampleKeys,
+  standardRuns,
   stepHotClock,
   times,
   toShuffled,
@@ -296,12 +298,10 @@ export const scenarios: Scenario[] = [
     return planCluster({ nodes, requests }, keys)
   }),
   generatedScenario({
-    seeds: 20,
+    runs: replaceShapes(standardRuns, { large: 'largest', shortBacklog: 'hotItems' }),
     faultModel: {
-      reachesMaxNodes: true,
       ...replicaFaultModel,
       maxRequests: 300,
-      hasHotKeys: true,
       valueDeadlineMs: convergeWithinMs,
       reorder: { probability: 0.2, maxDelayMs: 300 },
       clockSkewMs: { min: -maxSkewMs, max: maxSkewMs },

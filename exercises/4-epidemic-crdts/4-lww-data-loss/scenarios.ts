@@ -1,6 +1,7 @@
 import { fail, type Problem } from '#checks'
 import { toLwwKvPlan } from '#demos'
 import {
+  basicRuns,
   convergeWithinMs,
   createLimitRuns,
   createRng,
@@ -19,11 +20,13 @@ import {
   randInt,
   randomDistinctValues,
   readEveryKey,
+  replaceShapes,
   replicaFaultModel,
   type Scenario,
   type ScheduleSpace,
   type Swarm,
   sampleKeys,
+  standardRuns,
   stepHotClock,
   toShuffled,
   twoReplicaScenarios,
@@ -187,7 +190,6 @@ const clockStepMs = { min: -5000, max: -1000 }
 const faultModel: FaultModel = {
   ...replicaFaultModel,
   maxRequests: 300,
-  hasHotKeys: true,
   valueDeadlineMs: convergeWithinMs,
   partitions: { durationMs: { min: 300, max: 30_000 }, oneWay: true },
   clockSkewMs: { min: -2 * maxSkewMs, max: 2 * maxSkewMs },
@@ -300,13 +302,13 @@ export const scenarios: Scenario[] = [
   },
   generatedScenario({
     name: 'generated-vv',
-    seeds: 11,
-    faultModel: { ...faultModel, reachesMaxNodes: true },
+    runs: [...replaceShapes(basicRuns, { large: 'largest' }), 'lossy', 'dense'],
+    faultModel,
     workload: planGenerated('vv'),
   }),
   generatedScenario({
     name: 'generated-lww',
-    seeds: 20,
+    runs: replaceShapes(standardRuns, { shortBacklog: 'hotItems' }),
     faultModel,
     workload: planGenerated('lww'),
     extraFaults: (_, swarm) => stepHotClock(swarm, clockStepMs.min),

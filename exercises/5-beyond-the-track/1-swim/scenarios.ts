@@ -1,5 +1,6 @@
 import type { Problem } from '#checks'
 import {
+  basicRuns,
   definePlans,
   drawLogUniform,
   type FaultModel,
@@ -12,6 +13,7 @@ import {
   type ReplySchemas,
   type Rng,
   randInt,
+  replaceShapes,
   type Scenario,
   type Swarm,
   times,
@@ -119,7 +121,7 @@ export const scenarios: Scenario[] = [
   // Loss needs 4 to 6 nodes. Fewer have too few helpers, and with more, a refutation sometimes spreads too slowly.
   generatedScenario({
     name: 'generated-stalls',
-    seeds: 6,
+    runs: ['small', 'small', 'allValues', 'long', 'large', 'unusualValues'],
     faultModel: {
       ...network,
       nodes: { min: 4, max: 6 },
@@ -136,14 +138,14 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-crashes',
-    seeds: 4,
+    runs: ['small', 'small', 'allValues', 'long'],
     faultModel: { ...outages, nodes: { min: 4, max: 6 }, loss: 0.05 },
     extraFaults: drawFinalCrash,
     workload: planUntilLastDrop,
   }),
   generatedScenario({
     name: 'generated-small',
-    seeds: 10,
+    runs: basicRuns,
     faultModel: { ...outages, nodes: { min: 2, max: 3 } },
     extraFaults: drawFinalCrash,
     workload: planUntilLastDrop,
@@ -151,15 +153,15 @@ export const scenarios: Scenario[] = [
   // These runs are long, so a grading has only one.
   generatedScenario({
     name: 'generated-rolling',
-    seeds: 1,
+    runs: ['small'],
     faultModel: { ...network, nodes: { min: 12, max: 25 }, maxPhases: 1 },
     extraFaults: drawRollingRestart,
     workload: planUntilLastDrop,
   }),
   generatedScenario({
     name: 'generated-broken-link',
-    seeds: 10,
-    faultModel: { ...network, nodes: { min: 3, max: 25 }, maxPhases: 1, reachesMaxNodes: true },
+    runs: replaceShapes(basicRuns, { large: 'largest' }),
+    faultModel: { ...network, nodes: { min: 3, max: 25 }, maxPhases: 1 },
     extraFaults(rng, { nodes, endsAt }) {
       const [a = '', b = ''] = toShuffled(rng, nodes)
       return [partition('one link', randInt(rng, 0, endsAt), endsAt + 12_000, partitionBetween([a], [b]))]

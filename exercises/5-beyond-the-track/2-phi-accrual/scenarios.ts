@@ -1,5 +1,6 @@
 import { fail, format, type Problem, step } from '#checks'
 import {
+  basicRuns,
   definePlans,
   type FaultModel,
   generatedScenario,
@@ -11,6 +12,7 @@ import {
   type ReplySchemas,
   type Rng,
   randInt,
+  replaceShapes,
   type Scenario,
 } from '#scenarios'
 import type { Contract, Fault } from '#trace'
@@ -101,15 +103,14 @@ export const scenarios: Scenario[] = [
       planPolls(3, 40_000, [{ kind: 'crash', node: 'n3', at: randInt(rng, 24_000, 27_000) }], 'normal'),
   },
   generatedScenario({
-    seeds: 20,
     faultModel: { ...faultModel, crashes: { maxCount: 3, downMs: { min: 200, max: 30_000 } } },
     workload: (rng, { nodes, endsAt }) =>
       planPolls(nodes.length, endsAt + settleMs, [], undefined, drawThresholds(rng)),
   }),
   generatedScenario({
     name: 'generated-normal-model',
-    seeds: 10,
-    faultModel: { ...faultModel, reachesMaxNodes: true },
+    runs: replaceShapes(basicRuns, { large: 'largest' }),
+    faultModel,
     workload: (_, { nodes, endsAt }) => planPolls(nodes.length, endsAt + settleMs, [], 'normal'),
   }),
 ]

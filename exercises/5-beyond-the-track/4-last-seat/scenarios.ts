@@ -1,8 +1,10 @@
 import { fail, type Problem, step } from '#checks'
 import {
+  basicRuns,
   type ClientRequest,
   definePlans,
   evenlySpacedTimes,
+  extraRuns,
   type FaultModel,
   generatedScenario,
   type LimitRuns,
@@ -20,6 +22,7 @@ import {
   type ScriptStep,
   type Swarm,
   scriptSetup,
+  standardRuns,
   toShuffled,
 } from '#scenarios'
 import type { Contract } from '#trace'
@@ -177,12 +180,12 @@ export const scenarios: Scenario[] = [
   },
   generatedScenario({
     name: 'generated-lone-buyers',
-    seeds: 10,
+    runs: basicRuns,
     faultModel: { ...cluster, maxRequests: 60 },
     workload: planLoneBuyers,
   }),
   generatedScenario({
-    seeds: 30,
+    runs: [...standardRuns, 'small', ...extraRuns],
     faultModel: {
       ...cluster,
       maxPhases: 3,

@@ -4,6 +4,7 @@ import {
   createLimitRuns,
   definePlans,
   drawOperationMix,
+  extraRuns,
   generatedScenario,
   nodeIds,
   partition,
@@ -13,6 +14,7 @@ import {
   type Rng,
   randInt,
   type Scenario,
+  standardRuns,
   times,
 } from '#scenarios'
 import type { Contract } from '#trace'
@@ -81,7 +83,17 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 60,
+    runs: [
+      ...standardRuns,
+      'small',
+      ...extraRuns,
+      'hotItems',
+      ...extraRuns,
+      'backlog',
+      ...extraRuns,
+      'small',
+      ...extraRuns,
+    ],
     faultModel: {
       nodes: { min: 2, max: 5 },
       latency: { kind: 'uniform', min: 5, max: 20 },

@@ -69,6 +69,7 @@ export {
   replyWithinMs,
 } from '../../rules/scenarios/replicas.ts'
 export { drawOperationMix, type RequestSlot } from '../../rules/scenarios/request-slots.ts'
+export { basicRuns, extraRuns, replaceShapes, standardRuns } from '../../rules/scenarios/run-shapes.ts'
 export {
   drawLogUniform,
   pickRandom,

@@ -145,7 +145,7 @@ export function buildFailedResult(
   task: string,
   { run, finding, passesWith }: FailingRun,
 ): CheckResult {
-  const { scenario, seed, shrunkFrom } = run.trace.plan
+  const { scenario, shape, seed, shrunkFrom } = run.trace.plan
   const { actual: measured, expected: limit } = finding
   const hasNumbers = typeof measured === 'number' && typeof limit === 'number'
   return {
@@ -159,6 +159,7 @@ export function buildFailedResult(
     ...(check.picture && { picture: check.picture }),
     ...(isTrafficRule(check) && { traffic: hasNumbers ? { measured, limit } : {} }),
     scenario,
+    ...(shape && { shape }),
     seed,
     size: getRunSize(run),
     ...(shrunkFrom && { shrunkFrom }),

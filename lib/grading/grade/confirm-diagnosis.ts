@@ -1,5 +1,6 @@
 import type { Grader } from '../../rules/grader/grader.ts'
-import { type PlannedRun, planRuns, toGradingSeed } from '../../rules/grader/planned-runs.ts'
+import { type PlannedRun, planRuns } from '../../rules/grader/planned-runs.ts'
+import { toGradingSeed } from '../../rules/scenarios/run-seeds.ts'
 import { diagnoseSelection, selectFailure } from '../evaluate/select-failure.ts'
 import type { Tally } from '../evaluate/tally.ts'
 import { buildJob, type GradingJob } from './job.ts'

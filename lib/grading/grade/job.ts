@@ -2,7 +2,7 @@ import type { Amount } from '../../course/track/limits.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import { type Execution, selectExecution } from '../../rules/grader/execution.ts'
-import type { Grader, Scenario } from '../../rules/grader/grader.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
 import type { Debrief, PassedPrograms } from '../../rules/grader/lesson.ts'
 import type { PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { isLimitRun } from '../../rules/grader/planned-runs.ts'
@@ -77,11 +77,12 @@ export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Pr
   onEvent({ kind: 'planned', checks, runs: planned.length })
   const bundled = options.bundled ?? (await bundleProgram(options.file))
   const execution = selectExecution(bundled, options.commandLine)
-  const seen = new Map<Scenario, number>()
-  const runs = planned.filter(({ scenario }) => {
-    if (scenario.limit) return execution.canReach(scenario.limit.quantity)
-    seen.set(scenario, (seen.get(scenario) ?? 0) + 1)
-    return scenario.faultModel === undefined || Number(seen.get(scenario)) <= execution.maxGeneratedRuns
+  const isRepeatedShape = ({ scenario, plan }: PlannedRun) =>
+    plan.shape !== undefined &&
+    planned.find((run) => run.scenario === scenario && run.plan.shape === plan.shape)?.plan !== plan
+  const runs = planned.filter((run) => {
+    if (run.scenario.limit) return execution.canReach(run.scenario.limit.quantity)
+    return !(execution.skipsRepeatedShapes && isRepeatedShape(run))
   })
   return {
     ...options,

@@ -155,6 +155,10 @@ function createPlanSchema(nodes: string[]) {
   const plan = z.strictObject({
     scenario: z.string().regex(/^[a-z0-9-]{1,80}$/, 'expected a name such as "playground"'),
     seed: count,
+    shape: z
+      .string()
+      .regex(/^\w{1,40}$/)
+      .optional(),
     limit: z.strictObject({ quantity: z.enum(Object.keys(quantities)), amount: z.int().min(1) }).optional(),
     shrunkFrom: z.strictObject({ nodes: count, requests: count, faults: count, messages: count }).optional(),
     nodes: nodeIds,

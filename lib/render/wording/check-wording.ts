@@ -31,9 +31,10 @@ export function getCheckBadge(
   }
 }
 
-export function describeRun({ scenario, seed, at, steps, size, shrunkFrom }: CheckResult): string {
+export function describeRun({ scenario, shape, seed, at, steps, size, shrunkFrom }: CheckResult): string {
   if (scenario === undefined) return ''
-  const run = seed === undefined ? scenario : `${scenario}, seed ${seed}`
+  const name = shape === undefined ? scenario : `${scenario} (${shape})`
+  const run = seed === undefined ? name : `${name}, seed ${seed}`
   const time = at === undefined ? '' : `; fails at ${formatTime(getFailureTime(at, steps))}`
   const shrinkage = formatShrinkage(shrunkFrom, size)
   const shrunk = shrunkFrom === undefined ? '' : `, shrunk ${shrinkage}`.trimEnd()

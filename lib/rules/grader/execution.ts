@@ -15,8 +15,8 @@ export type Execution = Readonly<{
   slowdown: number
   /** Set if a storm would take minutes to reach a plan's caps. */
   stopsRunawaysEarly?: true
-  /** For each generated scenario. */
-  maxGeneratedRuns: number
+  /** Set if a generated scenario gets only one run of each shape. */
+  skipsRepeatedShapes?: true
   /** Limit runs take too long in real time and in Go, and long values aren't integers. */
   canReach(quantity: Quantity): boolean
   /** Applying either twice changes nothing. */
@@ -33,7 +33,6 @@ export function selectExecution(bundled: BundleResult, commandLine?: string[]): 
     return {
       kind: 'real-time',
       slowdown: 1,
-      maxGeneratedRuns: Infinity,
       canReach: () => false,
       ...integersOnly,
     }
@@ -43,8 +42,7 @@ export function selectExecution(bundled: BundleResult, commandLine?: string[]): 
       kind: 'stdio',
       slowdown: 50,
       stopsRunawaysEarly: true,
-      // The first eleven include every kind of run.
-      maxGeneratedRuns: 11,
+      skipsRepeatedShapes: true,
       canReach: () => false,
       ...integersOnly,
     }
@@ -52,14 +50,12 @@ export function selectExecution(bundled: BundleResult, commandLine?: string[]): 
     return {
       kind: 'stdio',
       slowdown: 2,
-      maxGeneratedRuns: Infinity,
       canReach: (quantity) => quantity !== 'value-size',
       ...integersOnly,
     }
   return {
     kind: 'simulated',
     slowdown: 1,
-    maxGeneratedRuns: Infinity,
     canReach: () => true,
     adaptGrader: (grader) => grader,
     adaptPlan: (plan) => plan,

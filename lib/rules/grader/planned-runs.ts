@@ -1,5 +1,6 @@
 import { createRng } from '../../simulator/random.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { toRunSeed } from '../scenarios/run-seeds.ts'
 import type { Grader, Scenario } from './grader.ts'
 
 export type PlannedRun = { scenario: Scenario; plan: Plan }
@@ -8,12 +9,6 @@ export function buildSeededPlan({ name, plan }: Pick<Scenario, 'name' | 'plan'>,
   return { scenario: name, seed, ...plan(createRng(seed, name), seed) }
 }
 
-/** Grading seed n uses the run seeds 1000n + 1, 1000n + 2, and so on. */
-const seedStride = 1000
-
-/** The seed of the grading that includes a run with this seed. */
-export const toGradingSeed = (runSeed: number) => Math.floor(runSeed / seedStride)
-
 /** Interleaves the scenarios: all of them with their first seed, then with their second, and so on. */
 export function planRuns(grader: Grader, seed: number): PlannedRun[] {
   const rounds = Math.max(...grader.scenarios.map(({ seeds = 1 }) => seeds))
@@ -21,7 +16,7 @@ export function planRuns(grader: Grader, seed: number): PlannedRun[] {
   for (let round = 0; round < rounds; round++) {
     for (const scenario of grader.scenarios) {
       if (round >= (scenario.seeds ?? 1)) continue
-      runs.push({ scenario, plan: buildSeededPlan(scenario, seed * seedStride + round + 1) })
+      runs.push({ scenario, plan: buildSeededPlan(scenario, toRunSeed(seed, round)) })
     }
   }
   // Slow runs must not delay a failure that a light run finds.

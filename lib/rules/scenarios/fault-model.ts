@@ -9,16 +9,12 @@ export type Range = { min: number; max: number }
  */
 export type FaultModel = {
   nodes: Range
-  /** Gives the first wide run of each grading `nodes.max` nodes. Set it if no other scenario reaches the task's limit. */
-  reachesMaxNodes?: boolean
-  /** Makes every other deep run a hot one, so that 20 runs always include one. For tasks whose writes replace each other. */
-  hasHotKeys?: boolean
   /** Half of the runs replace a range with one constant from it, so that a burst arrives in a single millisecond. */
   latency: Latency
-  /** The most request slots in one run. Defaults to 600. */
+  /** The most request slots in one run. Defaults to 600. `dense` and `everyFault` runs have as many as they need. */
   maxRequests?: number
   /**
-   * The convergence deadline, if later writes don't extend it. Steady runs then keep writing until it has passed. Omit it if
+   * The convergence deadline, if later writes don't extend it. Steady and dense runs then keep writing until it has passed. Omit it if
    * the task's deadline starts at the last write.
    */
   valueDeadlineMs?: number
@@ -32,7 +28,7 @@ export type FaultModel = {
   gapMs?: Range
   partitions?: { durationMs: Range; oneWay?: boolean }
   pauses?: { durationMs: Range }
-  /** Without `downMs`, a crashed node never restarts. */
+  /** Without `downMs`, a crashed node never restarts. At least two nodes stay up, so this needs three. */
   crashes?: { maxCount: number; downMs?: Range }
   /** The highest probability of losing a message. Loss stops by the end of the last phase. */
   loss?: number
@@ -42,4 +38,26 @@ export type FaultModel = {
   clockSkewMs?: Range
   /** How far one node's clock jumps, once per run. Drawn uniformly; a negative step is a jump back. */
   clockStepMs?: Range
+}
+
+export const getMaxRequests = ({ maxRequests = 600 }: FaultModel) => maxRequests
+
+/** The faults that take a phase of their own. */
+export type OutageKind = 'partitions' | 'pauses' | 'crashes'
+
+export const listOutageKinds = (model: FaultModel): OutageKind[] =>
+  (['partitions', 'pauses', 'crashes'] as const).filter((kind) => model[kind] !== undefined)
+
+export function hasFaults(model: FaultModel): boolean {
+  const { loss, duplicate, reorder, clockSkewMs, clockStepMs } = model
+  return [...listOutageKinds(model), loss, duplicate, reorder, clockSkewMs, clockStepMs].some(Boolean)
+}
+
+/** Throws if no run could have all of the model's faults. */
+export function validateFaultModel(model: FaultModel): void {
+  const kinds = listOutageKinds(model)
+  if (model.crashes && model.nodes.max < 3)
+    throw new Error('A fault model with crashes must allow three nodes.')
+  if (kinds.length > (model.maxPhases ?? Infinity))
+    throw new Error(`A fault model with ${kinds.join(' and ')} must allow ${kinds.length} phases.`)
 }

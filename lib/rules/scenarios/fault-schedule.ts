@@ -1,10 +1,8 @@
 import type { Rng } from '../../simulator/random.ts'
 import type { Fault, Latency, Plan } from '../../simulator/trace/plan.ts'
-import type { FaultModel, Range } from './fault-model.ts'
+import { type FaultModel, listOutageKinds, type OutageKind, type Range } from './fault-model.ts'
 import { isolateNode, majoritiesRing, partitionBetween, partitionOneWay } from './partitions.ts'
 import { drawLogUniform, pickRandom, randInt, scaleLogarithmically, times, toShuffled } from './sampling.ts'
-import type { SwarmSize } from './swarm-size.ts'
-import { nodeIds } from './topologies.ts'
 
 /** A half-open interval with at most one fault. `liveNodes` are neither paused nor down during it. */
 export type FaultPhase = { from: number; to: number; fault: Fault | undefined; liveNodes: string[] }
@@ -21,50 +19,76 @@ export type FaultSchedule = {
   network: Pick<Plan, 'latency' | 'faults' | 'duplicate' | 'reorder' | 'reorderMs' | 'skew'>
 }
 
-type PhaseKind = 'partitions' | 'pauses' | 'crashes'
+/**
+ * Which of the model's faults a run is sure to have. It gets the others at random, because one fault can mask the bug that
+ * another exposes (Groce et al., "Swarm Testing", 2012).
+ */
+type FaultSelection =
+  | 'random'
+  /** A partition, pause or crash that lasts nearly as long as it may. */
+  | 'outage'
+  /** The same, or else the highest loss. */
+  | 'outage-or-loss'
+  /** The highest loss, and no outage. */
+  | 'loss'
+  | 'all'
+  /** No faults at all, and the highest latency. */
+  | 'none'
+
+/** A shape's part in the schedule. The model's limits apply too. */
+export type FaultTiming = {
+  selection: FaultSelection
+  maxPhases: number
+  /** Limits each fault and each quiet period, unless the model's minimum is longer. */
+  maxIntervalMs: number
+  /** Adds a last phase of this length, without an outage. */
+  recoveryMs?: number
+  /** Some gaps between phases last 10 s or more. */
+  hasLongGaps?: true
+  /** The first phase starts as late as the model allows. */
+  startsLate?: true
+  /** Pauses and crashes prefer one of the first two nodes, which programs tend to make a root or a hub. */
+  targetsHub?: true
+  hasEqualClocks?: true
+}
 
 const quietPhaseMs: Range = { min: 200, max: 3000 }
 const defaultGapMs: Range = { min: 20, max: 6000 }
 /** Long enough for a program to back off, expire its state or stop its timers. */
 const longGapMs: Range = { min: 10_000, max: 60_000 }
 
-/** How long a steady run's load continues after its fault. */
-const getRecoveryMs = ({ valueDeadlineMs }: FaultModel) =>
-  valueDeadlineMs === undefined ? 2500 : valueDeadlineMs + 200
-
-/** A grading has few of these runs, so their load must not miss the fault by chance. */
-const isUnderLoad = ({ kind, data }: SwarmSize) =>
-  ['deep', 'steady', 'lossy'].includes(kind) || data === 'complete'
-
-/**
- * Draws a schedule from a fault model. Each run enables a random subset of the fault types, because one fault can mask
- * the bug that another exposes (Groce et al., "Swarm Testing", 2012).
- */
-export function drawFaultSchedule(model: FaultModel, rng: Rng, size: SwarmSize): FaultSchedule {
-  const nodes = nodeIds(size.nodes)
-  const phases = drawPhases(model, rng, size)
+export function drawFaultSchedule(
+  model: FaultModel,
+  rng: Rng,
+  nodes: string[],
+  timing: FaultTiming,
+): FaultSchedule {
+  const { selection, recoveryMs = 0 } = timing
+  const drawIsEnabled = () => selection === 'all' || (selection !== 'none' && rng() < 0.5)
+  const phases = drawPhases(model, rng, nodes, timing)
   const endsAt = Math.max(...phases.map(({ to }) => to))
   const network: FaultSchedule['network'] = {
-    latency: drawLatency(rng, model.latency),
+    latency: drawLatency(rng, model.latency, selection),
     faults: phases.flatMap(({ fault }) => fault ?? []),
   }
   const { loss, duplicate, reorder, clockSkewMs } = model
   let faultFreeAt = phases.findLast(({ fault }) => fault)?.to ?? 0
-  const needsLoss = isUnderLoad(size) && network.faults.length === 0
-  if (loss !== undefined && (rng() < 0.5 || needsLoss)) {
+  const needsLoss =
+    selection === 'all' ||
+    selection === 'loss' ||
+    (selection === 'outage-or-loss' && network.faults.length === 0)
+  if (loss !== undefined && (drawIsEnabled() || needsLoss)) {
     // Loss during the recovery would postpone the deadline until the load has stopped.
-    const sparesRecovery = size.kind === 'steady' && model.valueDeadlineMs !== undefined
-    faultFreeAt = sparesRecovery ? endsAt - getRecoveryMs(model) : endsAt
+    faultFreeAt = model.valueDeadlineMs === undefined ? endsAt : endsAt - recoveryMs
     const probability = rng() < 0.5 || needsLoss ? loss : loss * rng()
     network.faults.push({ kind: 'loss', from: 0, to: faultFreeAt, probability })
   }
-  if (duplicate !== undefined && rng() < 0.5) network.duplicate = duplicate
-  if (reorder !== undefined && rng() < 0.5) {
+  if (duplicate !== undefined && drawIsEnabled()) network.duplicate = duplicate
+  if (reorder !== undefined && drawIsEnabled()) {
     network.reorder = reorder.probability
     network.reorderMs = reorder.maxDelayMs
   }
-  // A grading has few wide runs, and ties among many nodes need equal clocks, so every other one has those.
-  const drawHasClockFault = () => !size.hasBusyNode && rng() < 0.5
+  const drawHasClockFault = () => !timing.hasEqualClocks && drawIsEnabled()
   if (clockSkewMs !== undefined && drawHasClockFault()) network.skew = drawSkew(rng, nodes, clockSkewMs)
   if (model.clockStepMs !== undefined && drawHasClockFault()) {
     const stepMs = randInt(rng, model.clockStepMs.min, model.clockStepMs.max)
@@ -80,33 +104,34 @@ function drawSkew(rng: Rng, nodes: string[], { min, max }: Range): Record<string
   return Object.fromEntries(nodes.map((node, index) => [node, offsets[index % offsets.length] as number]))
 }
 
-function drawLatency(rng: Rng, latency: Latency): Latency {
-  if (latency.kind !== 'uniform' || rng() < 0.5) return latency
+function drawLatency(rng: Rng, latency: Latency, selection: FaultSelection): Latency {
+  if (latency.kind !== 'uniform') return latency
+  if (selection === 'none') return { kind: 'constant', ms: latency.max }
+  if (rng() < 0.5) return latency
   return { kind: 'constant', ms: randInt(rng, latency.min, latency.max) }
 }
 
-function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] {
-  const nodes = nodeIds(size.nodes)
-  const kinds = drawPhaseKinds(model, rng, size)
-  const count = randInt(rng, 1, size.maxPhases)
-  const limit = ({ min, max }: Range) => ({ min, max: Math.max(min, Math.min(max, size.maxIntervalMs)) })
+function drawPhases(model: FaultModel, rng: Rng, nodes: string[], timing: FaultTiming): FaultPhase[] {
+  const { selection, recoveryMs } = timing
+  const kinds = drawOutageKinds(model, rng, selection)
+  const maxPhases = Math.min(model.maxPhases ?? 4, timing.maxPhases)
+  const count = selection === 'all' ? Math.max(1, kinds.length) : randInt(rng, 1, maxPhases)
+  const limit = ({ min, max }: Range) => ({ min, max: Math.max(min, Math.min(max, timing.maxIntervalMs)) })
   // Most faults hit the same node, because many bugs appear only when a node fails a second time.
-  // A steady run picks one of the first nodes, which programs tend to make a root or a hub.
-  const preferredNode = pickRandom(rng, size.kind === 'steady' ? nodes.slice(0, 2) : nodes)
+  const preferredNode = pickRandom(rng, timing.targetsHub ? nodes.slice(0, 2) : nodes)
   const phases: FaultPhase[] = []
   let upNodes = nodes
   let isAfterLongGap = false
-  // The values that precede their near-duplicates need time to spread.
-  let from = size.data === 'complete' ? model.startMs.max : randInt(rng, model.startMs.min, model.startMs.max)
+  let from = timing.startsLate ? model.startMs.max : randInt(rng, model.startMs.min, model.startMs.max)
   for (let index = 0; index < count; index++) {
     const crashCount = phases.filter(({ fault }) => fault?.kind === 'crash').length
     const canCrash = crashCount < (model.crashes?.maxCount ?? 0) && upNodes.length > 2
     const available = kinds.filter((kind) => kind !== 'crashes' || canCrash)
     // A fault-free phase after a fault tests what the program does once it has recovered.
     const isFaultFree = available.length === 0 || (index > 0 && rng() < (isAfterLongGap ? 0.7 : 0.15))
-    const kind = isFaultFree ? undefined : pickRandom(rng, available)
+    const kind = selection === 'all' ? kinds[index] : isFaultFree ? undefined : pickRandom(rng, available)
     // A brief fault is over before a program's first retry, and so wouldn't test its repair.
-    const isLong = size.hasLongFault || isUnderLoad(size)
+    const isLong = selection !== 'random'
     const quantile = index === 0 && isLong ? 1 - rng() / 10 : rng()
     const to = from + scaleLogarithmically(limit(getDurationRange(model, kind)), quantile)
     const node = upNodes.includes(preferredNode) && rng() < 0.75 ? preferredNode : pickRandom(rng, upNodes)
@@ -132,29 +157,37 @@ function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] 
         break
       }
     }
-    isAfterLongGap = model.gapMs === undefined && size.kind === 'tiny' && rng() < 0.2
+    isAfterLongGap = model.gapMs === undefined && timing.hasLongGaps === true && rng() < 0.2
     const isBackToBack = model.gapMs === undefined && !isAfterLongGap && rng() < 0.5
     const gapMs = model.gapMs ?? (isAfterLongGap ? longGapMs : defaultGapMs)
     from = isBackToBack ? to : to + drawLogUniform(rng, limit(gapMs))
   }
-  if (size.kind === 'steady') {
+  if (recoveryMs !== undefined) {
     const { to } = phases.at(-1) as FaultPhase
-    phases.push({ from: to, to: to + getRecoveryMs(model), fault: undefined, liveNodes: upNodes })
+    phases.push({ from: to, to: to + recoveryMs, fault: undefined, liveNodes: upNodes })
   }
   return phases
 }
 
-/** Some runs have no phase faults, so that loss, duplication and skew are also tested on their own. */
-function drawPhaseKinds(model: FaultModel, rng: Rng, size: SwarmSize): PhaseKind[] {
-  if (size.kind === 'lossy') return []
-  const allowed = (['partitions', 'pauses', 'crashes'] as const).filter((kind) => model[kind] !== undefined)
-  const needsFault = isUnderLoad(size) || size.hasLongFault
-  return !needsFault && rng() < 1 / 8
-    ? []
-    : toShuffled(rng, allowed).slice(0, randInt(rng, 1, allowed.length))
+function drawOutageKinds(model: FaultModel, rng: Rng, selection: FaultSelection): OutageKind[] {
+  const allowed = listOutageKinds(model)
+  const drawSubset = () => toShuffled(rng, allowed).slice(0, randInt(rng, 1, allowed.length))
+  switch (selection) {
+    case 'random':
+      // Some runs have no outage, so that loss, duplication and skew are also tested on their own.
+      return rng() < 1 / 8 ? [] : drawSubset()
+    case 'outage':
+    case 'outage-or-loss':
+      return drawSubset()
+    case 'all':
+      return allowed
+    case 'loss':
+    case 'none':
+      return []
+  }
 }
 
-function getDurationRange(model: FaultModel, kind: PhaseKind | undefined): Range {
+function getDurationRange(model: FaultModel, kind: OutageKind | undefined): Range {
   if (kind === undefined) return quietPhaseMs
   return (kind === 'crashes' ? model.crashes?.downMs : model[kind]?.durationMs) ?? quietPhaseMs
 }

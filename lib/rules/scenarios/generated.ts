@@ -3,24 +3,25 @@ import type { Rng } from '../../simulator/random.ts'
 import { listPlanValues, mapRequestValues } from '../../simulator/trace/integer-values.ts'
 import { defaultCaps, type Fault, type PlanDraft, type ResourceCaps } from '../../simulator/trace/plan.ts'
 import { drawValues } from './data.ts'
-import type { FaultModel } from './fault-model.ts'
+import { type FaultModel, getMaxRequests, validateFaultModel } from './fault-model.ts'
 import { drawFaultSchedule, type FaultSchedule } from './fault-schedule.ts'
-import { drawRequestSlots, type RequestSlot } from './request-slots.ts'
-import { toShuffled } from './sampling.ts'
+import type { RequestSlot } from './request-slots.ts'
+import { toRunIndex } from './run-seeds.ts'
+import type { ShapeSettings } from './run-shape.ts'
+import { runShapes, type ShapeName, selectShapes, standardRuns } from './run-shapes.ts'
+import { drawLogUniform, randInt, toShuffled } from './sampling.ts'
 import { chooseStartDate } from './start-date.ts'
-import { drawSwarmSize, type SwarmSize } from './swarm-size.ts'
+import { nodeIds } from './topologies.ts'
 
 /** One run's configuration. A task turns the slots into its own requests. */
-export type Swarm = FaultSchedule & { slots: RequestSlot[]; size: SwarmSize; epochMs: number }
+export type Swarm = FaultSchedule &
+  Pick<ShapeSettings, 'purpose' | 'data'> & { slots: RequestSlot[]; epochMs: number }
 
 type GeneratedScenarioSpec = {
   /** Defaults to "generated". Set it if the task has more than one fault model. */
   name?: string
-  /**
-   * How many runs each grading includes. Every ten have one of each large size. If the model allows loss and a two-node
-   * cluster, the eleventh is the lossy run. `workbench fuzz` draws more.
-   */
-  seeds: number
+  /** The shape of each run in a grading, from run-shapes.ts. Defaults to `standardRuns`. Appending one changes no earlier run. */
+  runs?: ShapeName[]
   faultModel: FaultModel
   /** Set if the program simulates the faults itself. The workload must then turn the phases into requests. */
   faultsAreRequests?: boolean
@@ -35,33 +36,46 @@ type GeneratedScenarioSpec = {
  * from that configuration. Most runs are small.
  */
 export function generatedScenario(spec: GeneratedScenarioSpec) {
-  const { name = 'generated', seeds, faultModel, workload } = spec
+  const { name = 'generated', runs = standardRuns, faultModel, workload } = spec
+  validateFaultModel(faultModel)
+  const graded = selectShapes(runs, faultModel)
+  // `fuzz` continues with the shapes that a grading leaves out.
+  const allowed = new Set(selectShapes(Object.keys(runShapes) as ShapeName[], faultModel))
+  const shapes = [...graded, ...[...allowed].filter((shape) => !graded.includes(shape))]
   return {
     name,
     title: "The cluster size, faults and requests are drawn at random from the task's fault model.",
-    seeds,
+    seeds: graded.length,
     faultModel,
     plan(rng: Rng, seed: number): PlanDraft {
-      const size = drawSwarmSize(faultModel, rng, seed)
-      const schedule = drawFaultSchedule(faultModel, rng, size)
-      const slots = drawRequestSlots(faultModel, rng, schedule, size)
-      const swarm = { ...schedule, size, slots, epochMs: chooseStartDate(seed, slots) }
-      schedule.network.faults.push(...(spec.extraFaults?.(rng, swarm) ?? []))
+      const shape = shapes.at(toRunIndex(seed) % shapes.length) as ShapeName
+      const swarm = drawSwarm(faultModel, rng, runShapes[shape](faultModel, rng))
+      swarm.network.faults.push(...(spec.extraFaults?.(rng, swarm) ?? []))
       const draft = { ...varyValues(rng, workload(rng, swarm), swarm), epochMs: swarm.epochMs }
-      const faults = spec.faultsAreRequests ? [] : schedule.network.faults
-      return shuffleIds(rng, { ...draft, ...schedule.network, faults, caps: scaleCaps(draft) })
+      const faults = spec.faultsAreRequests ? [] : swarm.network.faults
+      return shuffleIds(rng, { ...draft, ...swarm.network, shape, faults, caps: scaleCaps(draft) })
     },
   }
 }
 
+function drawSwarm(model: FaultModel, rng: Rng, settings: ShapeSettings): Swarm {
+  const { nodes, requests = { min: 1, max: 1 }, drawSlots, purpose, data, faults, rollover } = settings
+  const clamp = (count: number) => Math.max(model.nodes.min, Math.min(model.nodes.max, count))
+  const nodeCount = randInt(rng, clamp(nodes.min), clamp(nodes.max))
+  const requestCount = Math.min(getMaxRequests(model), drawLogUniform(rng, requests))
+  const schedule = drawFaultSchedule(model, rng, nodeIds(nodeCount), faults)
+  const slots = drawSlots(rng, schedule, requestCount, model).sort((a, b) => a.at - b.at)
+  return { ...schedule, purpose, data, slots, epochMs: chooseStartDate(rollover, slots) }
+}
+
 /** A workload writes its slots' numbers. Replacing those afterward gives every broadcast and set task the same data. */
-function varyValues(rng: Rng, draft: PlanDraft, { slots, size }: Swarm): PlanDraft {
-  if (size.data === 'plain') return draft
+function varyValues(rng: Rng, draft: PlanDraft, { slots, data }: Swarm): PlanDraft {
+  if (data === 'plain') return draft
   const written = new Set(listPlanValues(draft))
   const numbers = new Set(
     slots.flatMap(({ item, value }) => [item, value]).filter((number) => written.has(number)),
   )
-  const values = drawValues(rng, size.data)
+  const values = drawValues(rng, data)
   const replacements = new Map<Json, Json | undefined>(
     [...numbers].map((number, index) => [number, values[index]]),
   )

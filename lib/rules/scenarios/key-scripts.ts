@@ -85,7 +85,7 @@ export function drawHotWrites(
 
 /** For `extraFaults`, if clocks can jump back: puts a hot run's writer behind the first writes, until its bursts are over. */
 export function stepHotClock(swarm: Swarm, stepMs: number): Fault[] {
-  if (!swarm.size.isHot) return []
+  if (swarm.purpose !== 'hot-items') return []
   return [{ kind: 'clock-step', node: describeFault(swarm).writer, at: swarm.requestsFrom + 5, stepMs }]
 }
 

@@ -11,10 +11,11 @@ import {
   type KeySlot,
 } from './key-scripts.ts'
 import { drawOperationMix } from './request-slots.ts'
+import type { LoadPurpose } from './run-shape.ts'
 import { pickRandom, randomDistinctValues, toShuffled } from './sampling.ts'
 
 type KeySlotSpec = {
-  /** The keys of a run with plain data. Only deep runs, lossy runs and runs with complete data have more keys than these. */
+  /** The keys of a run with plain data. Only backlogs, streams and runs with complete data have more keys than these. */
   keys: readonly string[]
   /** Limits random writes. Set it if a correct program's work grows faster than the number of writes to one key. */
   maxPerKey?: number
@@ -23,17 +24,18 @@ type KeySlotSpec = {
 }
 
 /** How many other nodes may write a slot's key in the same millisecond. */
-const rivalCounts = {
-  tiny: [0, 0, 1, 2],
-  medium: [0, 0, 1, 2],
-  steady: [0],
-  wide: [1, 2, 5],
-  deep: [0],
-  lossy: [0],
+const rivalCounts: Record<LoadPurpose, number[]> = {
+  races: [0, 0, 1, 2],
+  conflicts: [0, 0, 1, 2],
+  ties: [1, 2, 5],
+  backlog: [0],
+  'hot-items': [0],
+  recovery: [0],
+  stream: [0],
 }
 
 /** With few keys, a later write would hide one that was never delivered. */
-const hasManyKeys = ({ kind }: Swarm['size']) => kind === 'deep' || kind === 'lossy'
+const hasManyKeys = (purpose: LoadPurpose) => purpose === 'backlog' || purpose === 'stream'
 
 /** A wide run tests ties. Just after another write, a hybrid clock may run ahead, and a check can't tell which write should win. */
 const minTieGapMs = 30
@@ -44,38 +46,41 @@ const minTieGapMs = 30
  */
 export function drawKeySlots(rng: Rng, swarm: Swarm, spec: KeySlotSpec) {
   const { keys, maxPerKey = Infinity, burstSize = 40 } = spec
-  const { kind, data, isHot } = swarm.size
+  const { purpose, data } = swarm
   const describe = (slots: KeySlot[], isScripted: boolean) => ({
     slots,
     isScripted,
     observedKeys: sampleKeys(slots, keys.length),
   })
   if (data === 'complete') return describe(drawCompleteWrites(rng, swarm), true)
-  // Tiny runs are the longest, so they can afford the fewest keys.
-  const names = [...drawKeys(rng, data), ...toShuffled(rng, keys)].slice(0, kind === 'tiny' ? 2 : keys.length)
-  if (isHot) return describe(drawHotWrites(rng, swarm, names, burstSize), true)
-  if (kind === 'steady') return describe(drawSteadyWrites(rng, swarm, names.slice(0, 3)), true)
+  // Small runs are the longest, so they can afford the fewest keys.
+  const names = [...drawKeys(rng, data), ...toShuffled(rng, keys)].slice(
+    0,
+    purpose === 'races' ? 2 : keys.length,
+  )
+  if (purpose === 'hot-items') return describe(drawHotWrites(rng, swarm, names, burstSize), true)
+  if (purpose === 'recovery') return describe(drawSteadyWrites(rng, swarm, names.slice(0, 3)), true)
   return describe(varyValues(rng, swarm, drawRandomWrites(rng, swarm, names, maxPerKey)), false)
 }
 
 /** Several nodes may contend for a slot's key in the same millisecond. */
 function drawRandomWrites(rng: Rng, swarm: Swarm, names: string[], maxPerKey: number): KeySlot[] {
-  const { nodes, size } = swarm
+  const { nodes, purpose } = swarm
   const items = [...new Set(swarm.slots.map(({ item }) => item))]
   const getKey = (item: number) => {
     // In a wide run, rivals already collide on each key.
-    if (size.kind === 'wide') return pickRandom(rng, names)
+    if (purpose === 'ties') return pickRandom(rng, names)
     const index = items.indexOf(item)
-    return names[hasManyKeys(size) ? index : index % names.length] ?? `key ${index + 1}`
+    return names[hasManyKeys(purpose) ? index : index % names.length] ?? `key ${index + 1}`
   }
-  const drawRivalCount = drawOperationMix(rng, rivalCounts[size.kind])
+  const drawRivalCount = drawOperationMix(rng, rivalCounts[purpose])
   const requests: Omit<KeySlot, 'value'>[] = []
   for (const { at, node, item } of swarm.slots) {
     const sinceLastMs = at - (requests.at(-1)?.at ?? -Infinity)
-    if (size.kind === 'wide' && sinceLastMs > 0 && sinceLastMs < minTieGapMs) continue
+    if (purpose === 'ties' && sinceLastMs > 0 && sinceLastMs < minTieGapMs) continue
     const key = getKey(item)
-    // The other sizes test bursts on one node, so a wide run spreads a burst over as many nodes as it can.
-    const busy = size.kind === 'wide' ? requests.filter((request) => request.at === at) : []
+    // The other shapes test bursts on one node, so a wide run spreads a burst over as many nodes as it can.
+    const busy = purpose === 'ties' ? requests.filter((request) => request.at === at) : []
     const room = maxPerKey - requests.filter((request) => request.key === key).length
     const contenders = [...new Set([node, ...toShuffled(rng, nodes)])]
       .filter((candidate) => !busy.some((request) => request.node === candidate))
@@ -86,12 +91,11 @@ function drawRandomWrites(rng: Rng, swarm: Swarm, names: string[], maxPerKey: nu
 }
 
 /** Gives the writes the values of the run's data style. In some small runs, two values repeat instead. */
-function varyValues(rng: Rng, { size }: Swarm, slots: KeySlot[]): KeySlot[] {
-  const { kind, data } = size
+function varyValues(rng: Rng, { purpose, data }: Swarm, slots: KeySlot[]): KeySlot[] {
   const values: Json[] =
     data === 'unusual' && rng() < 0.5 ? toShuffled(rng, drawOverwrites(rng)).flat() : drawValues(rng, data)
   // Equal values would hide which of many nodes' writes won.
-  if (kind !== 'wide' && !hasManyKeys(size) && rng() < 0.25) {
+  if (purpose !== 'ties' && !hasManyKeys(purpose) && rng() < 0.25) {
     const repeated = [...values, ...randomDistinctValues(rng, 2)].slice(0, 2)
     return slots.map((slot) => ({ ...slot, value: pickRandom(rng, repeated) }))
   }

@@ -6,6 +6,7 @@ import type { Range } from './fault-model.ts'
 import { generatedScenario, type Swarm } from './generated.ts'
 import { replicaCaps, replicaDefaults, replicaFaultModel } from './replicas.ts'
 import { drawOperationMix, type RequestSlot } from './request-slots.ts'
+import { basicRuns, replaceShapes } from './run-shapes.ts'
 import { drawLogUniform, pickRandom, randInt, randomDistinctValues, times, toShuffled } from './sampling.ts'
 
 type SetScenarioSpec = {
@@ -38,17 +39,16 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
   }
   return [
     generatedScenario({
-      seeds: 11,
+      runs: [...replaceShapes(basicRuns, spec.maxNodes ? { large: 'largest' } : {}), 'lossy', 'dense'],
       faultModel: {
         ...faults,
         nodes: { min: 2, max: maxNodes },
-        reachesMaxNodes: spec.maxNodes !== undefined,
       },
       workload: (rng, swarm) => planUpdates(rng, swarm, spec, 'add'),
     }),
     generatedScenario({
       name: 'generated-long',
-      seeds: 10,
+      runs: replaceShapes(basicRuns, { steady: 'allSteady' }),
       faultModel: {
         ...faults,
         nodes: { min: 2, max: 3 },
@@ -63,10 +63,10 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
 /** Each slot becomes a short history of conflicting updates to its element. */
 function planUpdates(rng: Rng, swarm: Swarm, spec: SetScenarioSpec, heldBack: ElementUpdate['type']) {
   const { contract, canRemove, buildMerge, valueDeadlineMs } = spec
-  const { nodes, endsAt, faultFreeAt, size } = swarm
-  const keepsPace = size.kind === 'lossy' || (size.kind === 'steady' && valueDeadlineMs !== undefined)
+  const { nodes, endsAt, faultFreeAt, purpose, data } = swarm
+  const keepsPace = purpose === 'stream' || (purpose === 'recovery' && valueDeadlineMs !== undefined)
   function drawUpdates(): ElementUpdate[] {
-    if (size.data === 'complete') return holdBack(heldBack, swarm)
+    if (data === 'complete') return holdBack(heldBack, swarm)
     if (keepsPace) return toSteadyUpdates(swarm.slots, canRemove)
     const histories = drawHistories(rng, swarm, canRemove)
     return [...histories, ...(canRemove ? drawEnding(rng, histories, swarm) : [])]
@@ -81,21 +81,21 @@ function planUpdates(rng: Rng, swarm: Swarm, spec: SetScenarioSpec, heldBack: El
 /** Above the IDs of the clients that send one request each. */
 const firstNamedClient = 9001
 
-/** A history has rounds of concurrent updates. A deep run already has many slots, so its histories are short. */
+/** A history has rounds of concurrent updates. A backlog already has many slots, so its histories are short. */
 function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdate[] {
-  const { nodes, size } = swarm
+  const { nodes, purpose } = swarm
   // Elements cost little in a small cluster, and each one is another chance of a rare race.
-  const copyCount = size.kind === 'tiny' ? pickRandom(rng, [0, 5]) : 0
+  const copyCount = purpose === 'races' ? pickRandom(rng, [0, 5]) : 0
   const slots = swarm.slots.flatMap((slot) => [
     slot,
     ...randomDistinctValues(rng, copyCount).map((item) => ({ ...slot, item })),
   ])
-  const isDeep = size.kind === 'deep'
-  const drawFollowUpCount = drawOperationMix(rng, isDeep || !canRemove ? [0, 0, 1] : [0, 1, 1, 1, 2, 3])
+  const hasManySlots = purpose === 'backlog' || purpose === 'hot-items'
+  const drawFollowUpCount = drawOperationMix(rng, hasManySlots || !canRemove ? [0, 0, 1] : [0, 1, 1, 1, 2, 3])
   const earlyRemoveShare = pickRandom(rng, [0.05, 0.05, 0.5])
   const drawWriters = (first: string) => {
     const others = toShuffled(rng, nodes).filter((node) => node !== first)
-    return [first, ...others.slice(0, isDeep ? 0 : pickRandom(rng, [0, 1, 1, 2]))]
+    return [first, ...others.slice(0, hasManySlots ? 0 : pickRandom(rng, [0, 1, 1, 2]))]
   }
   return slots.flatMap((slot, index) => {
     const element = slot.item
@@ -181,9 +181,9 @@ function drawRoundTimes(
 }
 
 /** After the other updates, some runs remove every element, and some add removed elements again on any node. */
-function drawEnding(rng: Rng, updates: ElementUpdate[], { nodes, endsAt, size }: Swarm): ElementUpdate[] {
+function drawEnding(rng: Rng, updates: ElementUpdate[], { nodes, endsAt, purpose }: Swarm): ElementUpdate[] {
   // An ending can hide the outcome of the histories that it touches. A grading has too few large runs to spare one.
-  if (size.kind !== 'tiny' && size.kind !== 'medium') return []
+  if (purpose !== 'races' && purpose !== 'conflicts') return []
   const undone = pickRandom(rng, ['add', 'remove', 'nothing'])
   // Only an add after the deadline shows whether a tombstone has reached a node that never had the element.
   const quietMs = undone === 'remove' && rng() < 0.75 ? replicaDefaults.settleMs : randInt(rng, 100, 1500)

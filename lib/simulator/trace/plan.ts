@@ -11,6 +11,8 @@ export type Plan = {
   /** The scenario's slug, for display. */
   scenario: string
   seed: number
+  /** Set for a generated run: the name of its shape. It doesn't affect the run. */
+  shape?: string
   /** The size of the original run, if this plan was shrunk. */
   shrunkFrom?: RunSize
   /** Set for a limit run: the quantity that it pushes, and how far. It doesn't affect the run. */

@@ -3,6 +3,9 @@ import { groupBy, pairwise } from '../../../lib/common/collections.ts'
 import { buildSeededPlan } from '../../../lib/rules/grader/planned-runs.ts'
 import type { FaultModel } from '../../../lib/rules/scenarios/fault-model.ts'
 import { generatedScenario } from '../../../lib/rules/scenarios/generated.ts'
+import { toRunSeed } from '../../../lib/rules/scenarios/run-seeds.ts'
+import { type ShapeName, standardRuns } from '../../../lib/rules/scenarios/run-shapes.ts'
+import { times } from '../../../lib/rules/scenarios/sampling.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
 import { broadcast, createPlan } from '../../support/run.ts'
 
@@ -22,9 +25,9 @@ const fullModel: FaultModel = {
   clockSkewMs: { min: -1000, max: 1000 },
 }
 
-function drawPlans(faultModel: FaultModel, count = 200, firstSeed = 1): Plan[] {
-  const scenario = generatedScenario({
-    seeds: 1,
+function createScenario(faultModel: FaultModel, runs = standardRuns) {
+  return generatedScenario({
+    runs,
     faultModel,
     workload: (_, schedule) =>
       createPlan({
@@ -33,7 +36,17 @@ function drawPlans(faultModel: FaultModel, count = 200, firstSeed = 1): Plan[] {
         operations: schedule.slots.map(({ at, node, item }) => broadcast(at, node, item)),
       }),
   })
-  return Array.from({ length: count }, (_, index) => buildSeededPlan(scenario, firstSeed + index))
+}
+
+function drawPlans(faultModel: FaultModel, count = 200, firstSeed = 1): Plan[] {
+  const scenario = createScenario(faultModel)
+  return times(count, (index) => buildSeededPlan(scenario, firstSeed + index))
+}
+
+/** A run of this shape from each of `count` gradings. */
+function drawShape(shape: ShapeName, faultModel: FaultModel, count = 20): Plan[] {
+  const scenario = createScenario(faultModel, [shape])
+  return times(count, (seed) => buildSeededPlan(scenario, toRunSeed(seed + 1, 0)))
 }
 
 const getFaults = <Kind extends Fault['kind']>({ faults }: Plan, kind: Kind) =>
@@ -52,14 +65,12 @@ it('draws only the faults in the model, within its bounds', () => {
 })
 
 it('draws durations on a log scale', () => {
-  // Larger runs have shorter faults, and only one tiny run has faults of over 12 s.
-  const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 3, 4, 5, 7, 8].includes((index + 1) % 10))
-  const durations = tiny.flatMap(getPartitionMs)
+  const durations = drawShape('small', baseModel, 240).flatMap(getPartitionMs)
   const belowGeometricMean = durations.filter((ms) => ms < Math.sqrt(200 * 12_000))
   expect(belowGeometricMean.length / durations.length).toBeCloseTo(0.5, 1)
 })
 
-it('includes a long partition in every ten consecutive seeds', () => {
+it('includes a long partition in the first ten runs', () => {
   for (let seed = 1; seed <= 50; seed++)
     expect(Math.max(...drawPlans(baseModel, 10, seed * 1000 + 1).flatMap(getPartitionMs))).toBeGreaterThan(
       20_000,
@@ -115,7 +126,7 @@ it('sends no request to a node that is paused or down, and limits crashes', () =
   }
 })
 
-it('has one run with many nodes and one with hundreds of requests in every ten, and keeps half tiny', () => {
+it('has one run with many nodes and one with hundreds of requests in the first ten, and keeps half small', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const plans = drawPlans({ ...baseModel, nodes: { min: 2, max: 25 } }, 10, seed * 1000 + 1)
     expect([
@@ -126,9 +137,8 @@ it('has one run with many nodes and one with hundreds of requests in every ten, 
   }
 })
 
-it("has two nodes write throughout the model's highest loss, with no outage, in each grading's eleventh run", () => {
-  for (let seed = 1011; seed < 10_000; seed += 1000) {
-    const [plan] = drawPlans({ ...fullModel, nodes: { min: 2, max: 25 } }, 1, seed) as [Plan]
+it("has two nodes write throughout the model's highest loss, with no outage, in a lossy run", () => {
+  for (const plan of drawShape('lossy', { ...fullModel, nodes: { min: 2, max: 25 } })) {
     expect(plan.nodes).toHaveLength(2)
     expect(plan.faults).toMatchObject([{ kind: 'loss', from: 0, probability: 0.2 }])
     expect(plan.operations.at(-1)?.at).toBeLessThan(getFaults(plan, 'loss')[0]?.to ?? 0)
@@ -137,7 +147,7 @@ it("has two nodes write throughout the model's highest loss, with no outage, in 
 })
 
 it('keeps one node busy through a fault and its recovery in a steady run', () => {
-  const [plan] = drawPlans(baseModel, 1, 1007) as [Plan]
+  const [plan] = drawShape('steady', baseModel, 1) as [Plan]
   const times = plan.operations.map(({ at }) => at)
   const [{ from, to } = { from: 0, to: Infinity }] = getFaults(plan, 'partition')
   expect(new Set(plan.operations.map(({ node }) => node)).size).toBe(1)
@@ -145,12 +155,11 @@ it('keeps one node busy through a fault and its recovery in a steady run', () =>
   expect(times.at(-1)).toBeGreaterThan(to + 2000)
 })
 
-it.each([
-  [1007, 1],
-  [1017, 3],
-])('writes through the deadline in steady run %i, on %i nodes', (firstSeed, writerCount) => {
-  for (let seed = firstSeed; seed < 10_000; seed += 1000) {
-    const [plan] = drawPlans({ ...baseModel, loss: 0.2, valueDeadlineMs: 5000 }, 1, seed) as [Plan]
+it.each<[ShapeName, number]>([
+  ['steady', 1],
+  ['allSteady', 3],
+])('writes through the deadline in a %s run, on %i nodes', (shape, writerCount) => {
+  for (const plan of drawShape(shape, { ...baseModel, loss: 0.2, valueDeadlineMs: 5000 })) {
     const healedAt = Math.max(...plan.faults.map((fault) => ('to' in fault ? fault.to : 0)))
     const [backlog, load] = [
       plan.operations.slice(0, plan.nodes.length),
@@ -173,8 +182,7 @@ it.each<[string, FaultModel]>([
   ['a partition', { ...baseModel, partitions: { durationMs: { min: 200, max: 60_000 }, oneWay: true } }],
   ['loss', { nodes: baseModel.nodes, latency: baseModel.latency, startMs: baseModel.startMs, loss: 0.2 }],
 ])('has a burst and a hot item during %s in every grading', (_, model) => {
-  for (let seed = 1010; seed < 20_000; seed += 1000) {
-    const [{ operations, faults }] = drawPlans(model, 1, seed) as [Plan]
+  for (const { operations, faults } of drawShape('backlog', model)) {
     const hit = operations.filter(({ at, node }) =>
       faults.some(
         (fault) =>
@@ -201,3 +209,52 @@ it.each<[string, (ms: number) => number]>([
     pairwise(operations).some(([a, b]) => truncate(epochMs + b.at) < truncate(epochMs + a.at))
   expect(drawPlans(baseModel, 10, 1001).some(wraps)).toBe(true)
 })
+
+it('has every node write faster than a round trip, for longer than the deadline, in a dense run', () => {
+  const model: FaultModel = {
+    ...fullModel,
+    latency: { kind: 'uniform', min: 5, max: 20 },
+    valueDeadlineMs: 5000,
+  }
+  for (const { nodes, operations, faults, latency } of drawShape('dense', model)) {
+    expect({ faults, latency }).toEqual({ faults: [], latency: { kind: 'constant', ms: 20 } })
+    for (const node of nodes) {
+      const writtenAt = operations.flatMap((request) => (request.node === node ? request.at : []))
+      expect(Math.max(...pairwise(writtenAt).map(([a, b]) => b - a))).toBeLessThan(40)
+      expect(Math.max(...writtenAt) - Math.min(...writtenAt)).toBeGreaterThan(5000)
+    }
+  }
+})
+
+it('ends even the shortest grading with every fault, and writes to a node before its crash and after its restart', () => {
+  const scenario = createScenario(
+    {
+      ...fullModel,
+      nodes: { min: 2, max: 25 },
+      crashes: { maxCount: 1, downMs: { min: 50, max: 20_000 } },
+      reorder: { probability: 0.2, maxDelayMs: 100 },
+      clockStepMs: { min: 100, max: 200 },
+    },
+    ['small'],
+  )
+  for (let seed = 1; seed <= 100; seed++) {
+    const plan = buildSeededPlan(scenario, toRunSeed(seed, scenario.seeds - 1))
+    expect(plan).toMatchObject({
+      shape: 'everyFault',
+      duplicate: 0.1,
+      reorder: 0.2,
+      skew: expect.any(Object),
+    })
+    expect(plan.faults.map(({ kind }) => kind)).toEqual(['partition', 'pause', 'crash', 'loss', 'clock-step'])
+    for (const { node, at, restartAt = Infinity } of getFaults(plan, 'crash')) {
+      const writtenAt = plan.operations.flatMap((request) => (request.node === node ? request.at : []))
+      expect(Math.min(...writtenAt)).toBeLessThan(at)
+      expect(Math.max(...writtenAt)).toBeGreaterThan(restartAt)
+    }
+  }
+})
+
+it.each<Partial<FaultModel>>([{ nodes: { min: 2, max: 2 } }, { maxPhases: 2 }])(
+  'rejects a model that has no room for its faults, with %j',
+  (limit) => expect(() => createScenario({ ...fullModel, ...limit })).toThrow('must allow'),
+)
