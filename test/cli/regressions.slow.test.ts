@@ -47,6 +47,7 @@ it.each([
   '1.5-drains-backlog-slowly',
   '1.5-resends-backlog-on-every-write',
   '1.5-unreachable-never-tried-again',
+  '2.4-exchange-ends-if-root-moved',
   '2.4-pushes-back-only-if-larger',
   '2.4-repair-keeps-cached-digest',
   '2.5-counts-fanout-as-sent',
