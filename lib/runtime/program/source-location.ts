@@ -50,7 +50,7 @@ export function parseStackLocations(stack: string, bundle: Bundle): SourceLocati
     const entry = map.findEntry(Number(match[2]) - 1, Number(match[3]) - 1)
     if (!('originalSource' in entry)) continue
     const file = path.resolve(path.dirname(bundle.file), entry.originalSource)
-    const name = match[1]?.replace(/^(new|Object\.|async) ?/, '')
+    const name = match[1]?.replace(/^(new|Object\.|Timeout\.(<anonymous>)?|async) ?/, '')
     locations.push({
       file,
       line: entry.originalLine + 1,

@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { build } from 'esbuild'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -92,9 +91,9 @@ const harnessFailure = (pattern: RegExp) => ({
 })
 
 it("throws HarnessFailure if the runner doesn't start", async () => {
-  const sandbox = openSandbox(1, path.join(tmpdir(), 'no-such-folder'))
+  const sandbox = createSandbox("throw new Error('damaged build')")
   await expect(sandbox.run(correct, [createPlan()], () => {})).rejects.toMatchObject(
-    harnessFailure(/start.*code 1.*Cannot find module '.*runner\.cjs'/),
+    harnessFailure(/start.*code 1.*damaged build/),
   )
 })
 
