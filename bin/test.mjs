@@ -60,6 +60,7 @@ const groups = [
       suite: 'fast',
       run: () => runCommand(resolvePackageBin('typescript', 'tsc'), '-p', '.'),
     },
+    { title: 'switches', suite: 'fast', run: () => runCommand('bin/lint-switches.mjs') },
     { title: 'dead code', suite: 'fast', run: () => runCommand(resolvePackageBin('knip'), '--no-progress') },
     ...(isDistCurrent(root) ? [] : [{ title: 'build', run: () => runCommand('bin/build.mjs') }]),
   ],
@@ -130,18 +131,26 @@ async function runTests(/** @type {string} */ node, /** @type {string[]} */ filt
 }
 
 /**
- * Counts each entry that `workbench dev check` reports as one test, which passes if all its boolean fields are true.
+ * Counts each entry that test/examples/main.ts reports as one test, which passes if all its boolean fields are true.
  * The entries in `tasks` are lint results, so they count only if they fail.
  * @returns {Promise<Tally>}
  */
 async function checkExercises() {
-  const child = spawnNode(['dist/workbench.js', 'dev', 'check', '--seeds', '1', '--json'])
+  const child = spawnNode(['test/run.mjs', 'examples', '--json'])
   // At a low priority, it doesn't starve the tests.
   if (child.pid !== undefined) setPriority(child.pid, 10)
   const { status, stdout, stderr } = await waitForOutput(child)
-  if (status !== 0) process.stdout.write(stderr.replace(/^Graded .*\n/gm, ''))
-  const { tasks, problems, stubs, solutions, variants, mistakes, confusion } = JSON.parse(stdout)
-  const entries = [...problems, ...stubs, ...solutions, ...variants, ...mistakes, ...confusion]
+  if (status !== 0) process.stdout.write(stderr)
+  const { tasks, problems, stubs, solutions, variants, mistakes, confusion, inspections } = JSON.parse(stdout)
+  const entries = [
+    ...problems,
+    ...stubs,
+    ...solutions,
+    ...variants,
+    ...mistakes,
+    ...confusion,
+    ...inspections,
+  ]
   const failures = [...tasks, ...entries].filter((entry) => {
     const results = Object.values(entry).filter((value) => typeof value === 'boolean')
     return results.length === 0 || results.includes(false)

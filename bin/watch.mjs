@@ -49,7 +49,7 @@ async function succeeds(/** @type {string[]} */ ...argv) {
 async function testTask() {
   if (!(await succeeds('bin/build.mjs'))) return false
   const results = [
-    await succeeds('dist/workbench.js', 'dev', 'check', '--task', task, '--seeds', '1'),
+    await succeeds('dist/workbench.js', 'dev', 'check', '--task', task, '--seeds', '1', '--sample'),
     await succeeds(resolvePackageBin('vitest'), 'run', '--reporter=minimal', '--passWithNoTests', tests),
   ]
   return !results.includes(false)

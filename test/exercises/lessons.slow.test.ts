@@ -22,6 +22,7 @@ import type { Problem } from '../../lib/rules/grader/lesson.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import { expectMarked } from '../examples/tables.ts'
 
 const tasks = allTasks(loadTrack())
 const style = { width: 80, paint: paintPlain, symbols: unicodeSymbols, base: '/' }
@@ -41,11 +42,12 @@ it('dev check rejects a problem whose rule holds', async () => {
 })
 
 describe.each(tasks)('task $number', (task) => {
-  it('opens with a run that fails, of a program that gets only requests that it knows', async () => {
+  it('opens with a run that fails and is marked, of a program that gets only requests that it knows', async () => {
     const problem = (await loadGrader(findPackageRoot(), task)).problem as Problem
     const { failure, trace } = await runProblem(task, problem, context)
     expect(failure.status).toBe('failed')
     expect(validateSteps(failure.steps ?? [], trace)).toBeUndefined()
+    expectMarked(task, trace, failure)
     const earlier = tasks.find(({ number }) => number === problem.task) ?? task
     expect(tasks.indexOf(earlier)).toBeLessThanOrEqual(tasks.indexOf(task))
     const { contract } = await loadGrader(findPackageRoot(), earlier)

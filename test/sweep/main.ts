@@ -1,5 +1,6 @@
 // Grades every solution and variant on many seeds, and then fuzzes it. Fails if a correct program is ever rejected.
 // Usage: npm run sweep -- [--seeds 20] [--runs 1000] [task…]
+import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
@@ -22,7 +23,7 @@ if (![seeds, minGeneratedRuns].every(Number.isSafeInteger))
   throw new Error('--seeds and --runs must be integers.')
 
 const root = findPackageRoot()
-const sandbox = new Sandbox(path.join(root, 'dist'), 1)
+const sandbox = new Sandbox(path.join(root, 'dist'), Math.min(availableParallelism(), 4))
 try {
   for (const task of selectTasks(positionals)) {
     const grader = await loadGrader(root, task)
@@ -33,7 +34,7 @@ try {
   sandbox.close()
 }
 
-/** The gradings' generated runs count toward `--runs`. The schedule search has no seed, so a test covers it. */
+/** The gradings' generated runs count toward `--runs`. The schedule search has no seed, so `dev check` covers it. */
 async function sweep(options: GradeOptions): Promise<void> {
   const { task, grader, file, now } = options
   const startedAt = now()

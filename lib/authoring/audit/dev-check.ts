@@ -25,6 +25,8 @@ export type DevCheckReport = {
   stubs: StubResult[]
   solutions: CorrectProgramResult[]
   variants: CorrectProgramResult[]
+  /** The files of the variants that a sample left out. */
+  skipped: string[]
   mistakes: BuggyProgramResult[]
   /** One per task. */
   confusion: ConfusionMatrix[]
@@ -53,6 +55,7 @@ export async function runDevCheck(options: DevCheckOptions): Promise<DevCheckRep
     stubs: verifications.map(({ stub }) => stub),
     solutions: verifications.map(({ solution }) => solution),
     variants: verifications.flatMap(({ variants }) => variants),
+    skipped: verifications.flatMap(({ skipped }) => skipped),
     mistakes: verifications.flatMap(({ mistakes }) => mistakes),
     confusion: verifications.map(({ confusion }) => confusion),
   }

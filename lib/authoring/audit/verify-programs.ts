@@ -6,26 +6,39 @@ import { grade, gradeRuns } from '../../grading/grade/grade.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import type { Report } from '../../report/report.ts'
 import type { Step } from '../../rules/checks/steps.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
-import { isHeavyRun, planRuns } from '../../rules/grader/planned-runs.ts'
+import { planRuns } from '../../rules/grader/planned-runs.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { buildConfusionMatrix, type ConfusionMatrix } from './confusion-matrix.ts'
 
 export type VerifyOptions = {
   root: string
-  /** How many seeds each correct program must pass with. 1 selects a quick mode that runs fewer plans. */
+  /** How many seeds each correct program must pass with. */
   seeds: number
+  /** Grades only the first variant of each task. */
+  isSample?: boolean | undefined
   sandbox: ProgramRunner
   now(): number
   /** Called after each program is graded. */
   onProgram?: (text: string) => void
+  /** Returns a listener for one grading, so that other checks can use its runs instead of repeating them. */
+  observe?: (program: ExampleProgram) => (event: GradeEvent) => void
+}
+
+export type ExampleProgram = {
+  kind: 'solution' | 'variant' | 'mistake'
+  task: Task
+  grader: Grader
+  file: string
 }
 
 type TaskVerification = {
   stub: StubResult
   solution: CorrectProgramResult
   variants: CorrectProgramResult[]
+  skipped: string[]
   mistakes: BuggyProgramResult[]
   confusion: ConfusionMatrix
 }
@@ -60,8 +73,7 @@ export type BuggyProgramResult = {
 const stubErrorText = 'Not written yet'
 
 export async function verifyPrograms(task: Task, options: VerifyOptions): Promise<TaskVerification> {
-  const { root, seeds, sandbox, now, onProgram = () => {} } = options
-  const isQuick = seeds === 1
+  const { root, seeds, isSample, sandbox, now, onProgram = () => {}, observe = () => () => {} } = options
   const grader = await loadGrader(root, task)
   const getGradeOptions = (file: string, seed: number) => ({ task, grader, file, seed, sandbox, now })
 
@@ -79,13 +91,14 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     return { task: task.number, failed, failedAsExpected, message }
   }
 
-  const verifyCorrect = async (file: string): Promise<CorrectProgramResult> => {
+  const verifyCorrect = async (kind: 'solution' | 'variant', file: string): Promise<CorrectProgramResult> => {
     let stars = Number.POSITIVE_INFINITY
     for (let seed = 1; seed <= seeds; seed++) {
-      const runs = planRuns(grader, seed)
-      const quickCount = grader.scenarios.filter((scenario) => scenario.seeds !== 0).length
-      const selectedRuns = runs.filter((run, index) => !isQuick || index < quickCount || isHeavyRun(run))
-      const { report } = await gradeRuns(getGradeOptions(file, seed), selectedRuns)
+      const gradeOptions = { ...getGradeOptions(file, seed), onEvent: observe({ kind, task, grader, file }) }
+      // The first seed gets a learner's full grading. The schedule search has no seed, so the others don't repeat it.
+      const { report } = await (seed === 1
+        ? grade(gradeOptions)
+        : gradeRuns(gradeOptions, planRuns(grader, seed)))
       stars = Math.min(stars, report.stars)
       // Grading ignores an unfair plan, but its author should fix the generator or the check.
       const unfair = report.notes?.find(({ id }) => id === 'unfair-runs')
@@ -112,7 +125,9 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     const slug = path.parse(file).name
     const runs = planRuns(grader, 1)
     const stepDefects = new Set<string>()
+    const listener = observe({ kind: 'mistake', task, grader, file })
     const onEvent = (event: GradeEvent) => {
+      listener(event)
       if (event.kind !== 'run') return
       for (const { id, reason, steps = [] } of event.failed) {
         const defect = validateSteps(steps, event.trace)
@@ -136,10 +151,11 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
   }
 
   const stub = await verifyStub()
-  const solution = await verifyCorrect(solutionFile(task))
+  const solution = await verifyCorrect('solution', solutionFile(task))
   const variants: CorrectProgramResult[] = []
-  const variantFiles = listPrograms(task, 'variants').slice(0, isQuick ? 1 : undefined)
-  for (const file of variantFiles) variants.push(await verifyCorrect(file))
+  const variantFiles = listPrograms(task, 'variants')
+  const skipped = isSample ? variantFiles.splice(1) : []
+  for (const file of variantFiles) variants.push(await verifyCorrect('variant', file))
 
   // Every mistake needs an example program, unless another task has it, and every such program needs a mistake.
   const files = new Map(listPrograms(task, 'mistakes').map((file) => [path.parse(file).name, file]))
@@ -179,7 +195,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
       })),
     ],
   )
-  return { stub, solution, variants, mistakes, confusion }
+  return { stub, solution, variants, skipped, mistakes, confusion }
 }
 
 function getMistakeSlugs({ mistakes }: Report): string[] {

@@ -23,7 +23,18 @@ export function renderDevCheck(report: DevCheckReport, root: string, style: Rend
     rows.some(({ diagnoses }) => diagnoses.length > 1),
   )
   const legend = hasSecondDiagnosis ? ['', ...wrapIndented('', legendText, width)] : []
-  return [...lines, ...matrices, ...legend, '', `${passed} of ${assertions.length} verified.`]
+  const skipped = report.skipped.flatMap((file) =>
+    wrapIndented('  ', `Skipped ${relative(root, file)}`, width),
+  )
+  const caveat = skipped.length > 0 ? ` --sample skipped ${pluralize(report.skipped.length, 'variant')}.` : ''
+  return [
+    ...lines,
+    ...skipped,
+    ...matrices,
+    ...legend,
+    '',
+    `${passed} of ${assertions.length} verified.${caveat}`,
+  ]
 }
 
 function listAssertions(report: DevCheckReport, root: string): Assertion[] {

@@ -192,6 +192,7 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
         }
         return
       }
+      default:
     }
   })
 

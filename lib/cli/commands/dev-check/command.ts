@@ -10,7 +10,12 @@ export const devCheckCommand = {
   },
   description:
     'Lists what each task is missing. Verifies that problem runs and stubs fail as expected, solutions and variants pass, and known mistakes fail with the right diagnosis.',
-  options: { task, seeds, json },
+  options: {
+    task,
+    seeds,
+    sample: { flags: '--sample', help: 'grade one variant per task, and list the others' },
+    json,
+  },
 } as const satisfies CliCommand
 
 export type DevCheckInvocation = InvocationOf<typeof devCheckCommand>

@@ -30,6 +30,7 @@ export async function run({ options, context }: DevCheckInvocation): Promise<num
     track,
     tasks,
     seeds,
+    isSample: options.sample,
     now,
     onProgram: (program) => notify(`Graded ${program}.`),
   })

@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict'
+import type { ExampleProgram } from '../../lib/authoring/audit/verify-programs.ts'
+import { createCrashCheck } from '../../lib/render/wording/crash-check.ts'
+import type { GradeEvent } from '../../lib/report/grade-event.ts'
+import { failedChecks } from '../../lib/report/report.ts'
+import { isGeneratedPlan } from '../../lib/rules/grader/planned-runs.ts'
+import { listPrefixFailures } from './prefixes.ts'
+import { expectMarked, listMarks } from './tables.ts'
+
+/** `onEvent` gets every event of one grading, and throws if the claim is false. */
+type Inspection = { claim: string; onEvent(event: GradeEvent): void }
+
+/** Set ALL_PROGRAMS=1 to inspect the variants' runs too, and the table of every generated run. */
+const inspectsAll = process.env.ALL_PROGRAMS === '1'
+
+/** The claims about a program that `dev check` doesn't verify itself. */
+export function listInspections(program: ExampleProgram): Inspection[] {
+  if (program.kind === 'mistake') return [inspectFailureTable(program)]
+  return [
+    ...(program.grader.searchesWhileGrading ? [inspectSearch()] : []),
+    ...(program.kind === 'solution' || inspectsAll ? [inspectTables(program), inspectPrefixes(program)] : []),
+  ]
+}
+
+function inspectFailureTable({ task }: ExampleProgram): Inspection {
+  return {
+    claim: 'the table marks the mistake',
+    onEvent(event) {
+      if (event.kind !== 'done') return
+      const { report, featuredRun } = event
+      assert(featuredRun, 'There is no run to show.')
+      const check = createCrashCheck(report, featuredRun) ?? failedChecks(report)[0]
+      assert(check, 'No check failed.')
+      expectMarked(task, featuredRun, check)
+    },
+  }
+}
+
+/** A search that crashes doesn't fail a grading. */
+function inspectSearch(): Inspection {
+  return {
+    claim: 'the schedule search ends without a counterexample',
+    onEvent(event) {
+      if (event.kind === 'done')
+        assert.match(event.report.search?.kind ?? 'none', /^(exhaustive|too-many-schedules)$/)
+    },
+  }
+}
+
+function inspectTables({ grader }: ExampleProgram): Inspection {
+  const maxGenerated = inspectsAll ? Infinity : 5
+  let generated = 0
+  return {
+    claim: 'the table marks nothing',
+    onEvent(event) {
+      if (event.kind !== 'run') return
+      if (isGeneratedPlan(grader, event.trace.plan) && ++generated > maxGenerated) return
+      assert.deepEqual(listMarks(event.trace), [])
+    },
+  }
+}
+
+function inspectPrefixes({ grader }: ExampleProgram): Inspection {
+  const scenarios = new Set<string>()
+  return {
+    claim: "no check fails a prefix of a scenario's first run",
+    onEvent(event) {
+      if (event.kind !== 'run' || scenarios.has(event.trace.plan.scenario)) return
+      scenarios.add(event.trace.plan.scenario)
+      assert.deepEqual(listPrefixFailures(grader, event.trace), [])
+    },
+  }
+}

@@ -1,0 +1,60 @@
+// Runs `dev check` on one seed, and applies inspect.ts to the same gradings, so that no program is graded twice.
+// Usage: npm run examples -- [--task 1.5] [--json]
+import { availableParallelism } from 'node:os'
+import path from 'node:path'
+import { parseArgs } from 'node:util'
+import { setFlagsFromString } from 'node:v8'
+import { runDevCheck } from '../../lib/authoring/audit/dev-check.ts'
+import type { ExampleProgram } from '../../lib/authoring/audit/verify-programs.ts'
+import { loadTrack } from '../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { paintPlain } from '../../lib/render/format/paint.ts'
+import { unicodeSymbols } from '../../lib/render/format/symbols.ts'
+import { renderDevCheck } from '../../lib/render/print/dev-check-text.ts'
+import type { GradeEvent } from '../../lib/report/grade-event.ts'
+import { jitFlags } from '../../lib/runtime/sandbox/jit-flags.ts'
+import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import { selectTasks } from '../support/select-tasks.ts'
+import { listInspections } from './inspect.ts'
+
+const { values } = parseArgs({
+  options: { task: { type: 'string', multiple: true }, json: { type: 'boolean' } },
+})
+const root = findPackageRoot()
+const tasks = selectTasks(values.task ?? [])
+const inspections: { file: string; claim: string; holds: boolean; message: string }[] = []
+
+/** Records each claim's first error, because throwing it would end the grading. */
+function observe(program: ExampleProgram) {
+  const file = path.relative(root, program.file)
+  const pending = listInspections(program)
+  const errors = new Map<string, string>()
+  return (event: GradeEvent) => {
+    for (const { claim, onEvent } of pending) {
+      try {
+        if (!errors.has(claim)) onEvent(event)
+      } catch (error) {
+        errors.set(claim, String(error instanceof Error ? error.stack : error))
+      }
+      if (event.kind === 'done')
+        inspections.push({ file, claim, holds: !errors.has(claim), message: errors.get(claim) ?? '' })
+    }
+  }
+}
+
+setFlagsFromString(jitFlags.join(' '))
+const sandbox = new Sandbox(path.join(root, 'dist'), Math.min(availableParallelism(), 4))
+const options = { root, track: loadTrack(root), tasks, seeds: 1, sandbox, now: () => 0, observe }
+const report = await runDevCheck(options).finally(() => sandbox.close())
+
+const failures = inspections.filter(({ holds }) => !holds)
+const ok = report.ok && inspections.length > 0 && failures.length === 0
+const lines = values.json
+  ? [JSON.stringify({ ...report, inspections, ok })]
+  : [
+      ...renderDevCheck(report, root, { width: 120, paint: paintPlain, symbols: unicodeSymbols }),
+      ...failures.map(({ file, claim, message }) => `FAILED ${file}: ${claim}\n${message}`),
+      `${inspections.length - failures.length} of ${inspections.length} inspections passed.`,
+    ]
+process.stdout.write(`${lines.join('\n')}\n`)
+process.exitCode = ok ? 0 : 1
