@@ -1,14 +1,18 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { evaluateRun } from '../../lib/grading/evaluate/evaluate.ts'
 import { gradeRuns } from '../../lib/grading/grade/grade.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { reportSchema } from '../../lib/report/report-schema.ts'
+import { Run } from '../../lib/rules/checks/run.ts'
 import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
+import { runBundle } from '../../lib/rules/grader/run-plans.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import { setUpHarness } from '../runtime/sandbox/harness.ts'
 import { gradeUntilFailure } from '../support/grade-until-failure.ts'
+import { buildScenarioPlan } from '../support/task-grading.ts'
 import { gradeAsJson } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir } from './workbench.ts'
 
@@ -105,6 +109,29 @@ it.each([
   ['5.4-quota-leaks-on-timeout', 'limit-partition'],
 ])('%s fails in %s', async (name, scenario) => {
   expect(await findVerdict(name, scenario)).toBe('violated')
+})
+
+async function listFailedChecks(task: string, source: string, scenario: string, seed: number) {
+  const options = await harness.createGradeOptions(task, source)
+  const plan = buildScenarioPlan(options.grader, scenario, seed)
+  const traces = await runBundle(harness.sandbox, await harness.bundle(source, 'program.ts'), [plan])
+  return traces
+    .flatMap((trace) => evaluateRun(options.grader, new Run(trace)).findings)
+    .flatMap(({ check, finding }) => (finding.kind === 'fails' ? check.id : []))
+}
+
+it.each(['1000', '700', '800 + 400 * Math.random()'])(
+  '3.3 rejects gossip every %s ms that stops a value in the tree',
+  async (interval) => {
+    const source = readProgram('3.3-gossip-races-the-tree').replace('1000', interval)
+    for (const seed of [1001, 2001, 3001])
+      expect(await listFailedChecks('3.3', source, 'steady-writes', seed)).toEqual(['latency'])
+  },
+)
+
+it('3.3 withholds its star from gossip that encodes the full state', async () => {
+  const source = readProgram('3.3-encoded-full-state')
+  expect(await listFailedChecks('3.3', source, 'long-values', 1001)).toEqual(['payload'])
 })
 
 it.each(['1.5', '3.3', '4.1', '4.3'])(

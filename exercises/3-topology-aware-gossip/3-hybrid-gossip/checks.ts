@@ -6,11 +6,10 @@ import {
   checkNoLostValues,
   describeArrival,
   explainMissingValue,
-  findEmbeddedValues,
   findWrites,
   broadcastWorkload as workload,
 } from '#sets'
-import { type Value, valueKey } from '#trace'
+import { getBodyBytes, type Value, valueKey } from '#trace'
 
 /** In a fault-free run, the first value spreads alone and unmeasured until this time, so that a program can prune its tree. */
 export const warmUpEndsAt = 2000
@@ -24,9 +23,9 @@ export const repairMs = 15_000
 /** The minimum fraction of first arrivals that must come via the tree. */
 const minTreeShare = 0.95
 
-/** The limits on tree messages and on value bytes, as multiples of what n − 1 copies of each value need. */
+/** The limits on tree messages and on bytes, as multiples of what n − 1 copies of each value need. */
 const treeFactor = 1.5
-const payloadFactor = 1.2
+const payloadFactor = 1.5
 
 /** Per node, excluding replies. */
 const gossipPerSecond = 10
@@ -48,7 +47,7 @@ export function* spreadsAtTreeSpeed(run: Run) {
     if (first === undefined) continue
     const learn = learned.get(first)
     const arrival = findFirstArrivals(run).get(`${first} ${valueKey(value)}`)
-    // A value can be hundreds of characters long, so only the first step quotes it.
+    // A value can be thousands of characters long, so only the first step quotes it.
     const text = `${first} got it${arrival?.from ? ` from ${arrival.from}, in ${format.type(arrival.type)}` : ''}.`
     yield fail({
       reason: 'slower-than-tree',
@@ -199,34 +198,20 @@ function omitUnrecoverableWrites(run: Run): Run {
   return new Run(run.trace, { ...run.index, operations })
 }
 
-export const visiblePayloads = subjects.define(
-  "your messages encode their values, so the workbench can't count their bytes",
-  (run) => {
-    const values = findValuesWrittenSince(run, warmUpEndsAt)
-    return run
-      .messages()
-      .some(({ event }) => event.at >= warmUpEndsAt && findEmbeddedValues(event.body, values).size > 0)
-  },
-)
-
-/** Limits the JSON bytes of all values sent, including values embedded in strings, relative to a pure tree. */
+/** Counts whole message bodies, so the result doesn't depend on recognizing the values in them. */
 export function* limitsPayload(run: Run) {
-  const values = findValuesWrittenSince(run, warmUpEndsAt)
-  const countBytes = (items: Set<Value>) =>
-    sum([...items].map((item) => Buffer.byteLength(JSON.stringify(item))))
-  const treeCost = countBytes(values) * (run.nodes.length - 1)
-  const payloads = run.messages().map(({ event }) => {
-    const embedded = findEmbeddedValues(event.body, values)
-    return { event, count: embedded.size, bytes: countBytes(embedded) }
-  })
-  const total = sum(payloads.map(({ bytes }) => bytes))
-  const largest = maxBy(payloads, ({ bytes }) => bytes)
+  const values = [...findWrites(run, workload).keys()]
+  const treeCost =
+    sum(values.map((value) => Buffer.byteLength(JSON.stringify(value)))) * (run.nodes.length - 1)
+  const sizes = run.messages().map(({ event }) => ({ event, bytes: getBodyBytes(event.body) }))
+  const total = sum(sizes.map(({ bytes }) => bytes))
+  const largest = maxBy(sizes, ({ bytes }) => bytes)
   if (largest === undefined || total <= payloadFactor * treeCost) return
-  const { event, count } = largest
-  const text = `${event.src} sent ${event.dest} the largest message, ${format.type(event.body.type)} with ${format.count(count, 'value')}.`
+  const { event, bytes } = largest
+  const text = `${event.src} sent ${event.dest} the largest message, ${format.type(event.body.type)} with ${format.count(bytes, 'byte')}.`
   yield fail({
     reason: 'payload-over-budget',
-    message: `The nodes sent ${format.number(total)} bytes of values. The limit is ${payloadFactor} × the ${format.number(treeCost)} bytes that a tree needs to send ${format.count(values.size, 'value')} to ${format.count(run.nodes.length - 1, 'node')}.`,
+    message: `The nodes sent each other ${format.number(total)} bytes. The limit is ${payloadFactor} × the ${format.number(treeCost)} bytes that a tree needs to send ${format.count(values.length, 'value')} to ${format.count(run.nodes.length - 1, 'node')}.`,
     at: run.trace.end.at,
     expected: payloadFactor * treeCost,
     actual: total,

@@ -13,15 +13,14 @@ import {
   repairsLosses,
   spreadsAtTreeSpeed,
   treeBeatsGossip,
-  visiblePayloads,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { limitRuns, problem, scenarios } from './scenarios.ts'
 
-const faultFree = ['line-3', 'fault-free-25', 'long-values']
-/** Speed is promised for every value. Costs are averages, which mean little over a generated run's few values. */
-const allFaultFree = [...faultFree, 'generated-fault-free']
+const faultFree = ['line-3', 'fault-free-25', 'shuffled-10']
+/** Speed is promised for every value. Costs are averages, which mean little over a few values, or writes timed to race gossip. */
+const allFaultFree = [...faultFree, 'steady-writes', 'long-values', 'generated-fault-free']
 const budget = 'At most 1.5(n − 1) tree messages per value, plus 10/s per node to gossip'
 const budgetOptions: CheckOptions = { only: faultFree, modes: ['traffic', 'no-shrink', 'partial-runs'] }
 
@@ -60,7 +59,7 @@ export default defineGrader({
     }),
     check('tree-share', 'Without faults, the tree beats gossip to a node 95% of the time', treeBeatsGossip, {
       judges: peerArrivals,
-      only: ['fault-free-25', 'long-values'],
+      only: ['fault-free-25', 'shuffled-10'],
       picture: 'tally',
     }),
     check('cost', budget, limitsTreeMessages, { judges: subjects.forwards, ...budgetOptions }),
@@ -72,8 +71,8 @@ export default defineGrader({
       deadlineMs: 15_000,
     }),
     readsOnlyWrittenValues(workload),
-    star('payload', 'Long values take at most 1.2 times the bytes that the tree alone needs', limitsPayload, {
-      judges: visiblePayloads,
+    star('payload', 'Long values take at most 1.5 times the bytes that the tree alone needs', limitsPayload, {
+      judges: peerArrivals,
       only: ['long-values'],
       modes: ['long-strings'],
       picture: 'bytes',

@@ -22,6 +22,7 @@ import {
   type Scenario,
   type Swarm,
   sendToAll,
+  times,
   toShuffled,
 } from '#scenarios'
 import type { Fault, Topology } from '#trace'
@@ -102,6 +103,28 @@ function planIsolatedWrites(rng: Rng, { size, crashCount, writers, count }: Isol
   return plan({ topology: lineTopology(size), requests, faults, readAt: 'never' })
 }
 
+/**
+ * Gossip overtakes the tree only if a round starts within a hop or two of a write. Writes are less than a hop apart,
+ * so every round finds values in flight, whatever its interval and phase. Only the program's choice of peers is left to
+ * chance.
+ */
+function planSteadyWrites(rng: Rng) {
+  const nodes = nodeIds(25)
+  const warmUp = drawBroadcast(rng, nodes, startAt)
+  // These are leaves in most trees, and a leaf's values have the longest way to go.
+  const stream = randomBroadcasts(rng, nodes.slice(-12), { count: 200, from: warmUpEndsAt, everyMs: 21 })
+  // Most intervals divide one of these times. In such a round, every sender has a value that no other node has yet.
+  const bursts = [4000, 6000].flatMap((roundAt) =>
+    nodes.flatMap((node) => drawBroadcast(rng, [node], roundAt - 10)),
+  )
+  return plan({ topology: gridTopology(5), requests: [...warmUp, ...stream, ...bursts], readAt: 'never' })
+}
+
+const alphanumerics = [...'0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz']
+
+/** Long, so that IDs and digests are small beside it, and random, so that compression can't hide extra copies. */
+const drawLongValue = (rng: Rng) => times(10_000, () => pickRandom(rng, alphanumerics)).join('')
+
 /** From the start of a round to a crash: after one hop, after two, and while a node waits to request a value. */
 const repairCrashDelaysMs = [40, 65, 190]
 
@@ -130,16 +153,33 @@ export const scenarios: Scenario[] = [
     },
   },
   {
-    name: 'long-values',
+    name: 'shuffled-10',
     title: 'Ten shuffled nodes, with 21 values of a few hundred characters each and no faults.',
     plan(rng) {
       const topology = shuffleNodeOrder(rng, ringTopology(10))
-      // Long values make the rest of a message negligible in size.
       const requests = randomDistinctValues(rng, 21).map((number, index) => {
         const at = index === 0 ? startAt : warmUpEndsAt + 60 * index
         return broadcastRequest(at, pickRandom(rng, Object.keys(topology)), `${number} `.repeat(40))
       })
       return plan({ topology, requests })
+    },
+  },
+  {
+    name: 'steady-writes',
+    title:
+      '25 nodes with no faults, and 250 broadcasts in about 4 s, so values are in flight during every gossip round.',
+    plan: planSteadyWrites,
+  },
+  {
+    name: 'long-values',
+    title: 'Six nodes with no faults, a short warm-up value, and eight values of 10,000 characters each.',
+    // The run is small because a correct program may send every value in every round.
+    plan(rng) {
+      const nodes = nodeIds(6)
+      const writes = times(8, (index) =>
+        broadcastRequest(warmUpEndsAt + 137 * index, pickRandom(rng, nodes), drawLongValue(rng)),
+      )
+      return plan({ topology: ringTopology(6), requests: [...drawBroadcast(rng, nodes, startAt), ...writes] })
     },
   },
   {

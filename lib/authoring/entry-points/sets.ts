@@ -35,7 +35,6 @@ export {
 } from '../../rules/checks/values/set-workload.ts'
 export { explainStalledLink } from '../../rules/checks/values/stalled-link.ts'
 export {
-  findEmbeddedValues,
   findPayloadValues,
   findValuesInBody,
 } from '../../rules/checks/values-in-message.ts'

@@ -19,18 +19,6 @@ function flattenPayload(payload: Body): Value[] {
   return values
 }
 
-/** Like `findValuesInBody`, but also finds long strings inside other strings or field names. */
-export function findEmbeddedValues(body: Body, candidates: ReadonlySet<Value>): Set<Value> {
-  const found = findValuesInBody(body, candidates)
-  const strings = [...candidates].filter(
-    (value) => typeof value === 'string' && value.length >= minSubstringLength,
-  )
-  const json = JSON.stringify(body)
-  for (const text of strings)
-    if (json.includes(escapeJson(text)) || json.includes(escapeJson(escapeJson(text)))) found.add(text)
-  return found
-}
-
 /**
  * The values that a message carries. A scalar field such as an ID can equal a value by coincidence,
  * so if several values match, only those inside arrays or objects count.
@@ -46,13 +34,6 @@ export function findPayloadValues(body: Body, values: ReadonlySet<Value>): Value
   }
   const all = new Set([...scalars, ...nested])
   return [...(all.size > 1 ? nested : all)]
-}
-
-/** A shorter string could appear inside another by coincidence. */
-const minSubstringLength = 20
-
-function escapeJson(value: Value): string {
-  return JSON.stringify(value).slice(1, -1)
 }
 
 function collectValues(

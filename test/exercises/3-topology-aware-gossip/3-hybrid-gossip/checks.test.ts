@@ -102,7 +102,10 @@ it('accepts a tree that is grown by flooding the whole cluster with the first va
     })
   }
   const floodAt = (at: number) =>
-    simulateHybrid(prunesFlood, 10, [broadcast(at, 'n1', 4242), broadcast(at + 1000, 'n5', 4343, 'c2')])
+    simulateHybrid(prunesFlood, 10, [
+      broadcast(at, 'n1', 4242),
+      broadcast(at + 1000, 'n5', 'x'.repeat(30_000), 'c2'),
+    ])
   expect(applyRule(limitsTreeMessages, floodAt(1000))).toEqual({ kind: 'holds' })
   expect(applyRule(limitsPayload, floodAt(1000))).toEqual({ kind: 'holds' })
   expect(applyRule(relaysValues, floodAt(1000))).toEqual({ kind: 'holds' })
@@ -192,19 +195,19 @@ describe('latency and cost checks', () => {
     expect(applyRule(limitsAllMessages, run)).toEqual({ kind: 'holds' })
   })
 
-  it('measure redundant payload in bytes', () => {
+  it('count every byte of every body', () => {
     const eager = (node: Node) => {
       createChainProgram({})(node)
       node.on('sync', () => {})
       node.after(3000, () => node.send(node.peers[0] ?? '', { type: 'sync', messages: ['abcdefgh', 'ü'] }))
     }
     const operations = [broadcast(2100, 'n1', 'abcdefgh'), broadcast(2150, 'n1', 'ü', 'c2')]
-    // The tree sends 10 + 4 bytes, and then each node resends both values.
+    // The values take 10 + 4 bytes. The tree's two bodies take 46 + 40, and each node's sync takes 44.
     expect(expectFailure(applyRule(limitsPayload, simulateHybrid(eager, 2, operations)))).toMatchObject({
       reason: 'payload-over-budget',
-      expected: 1.2 * 14,
-      actual: 42,
-      steps: [{ at: 3000, link: { from: 'n1', to: 'n2' } }],
+      expected: 1.5 * 14,
+      actual: 174,
+      steps: [{ at: 2100, link: { from: 'n1', to: 'n2' } }],
     })
   })
 })
