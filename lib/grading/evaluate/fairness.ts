@@ -1,13 +1,12 @@
 import { HarnessFailure } from '../../common/harness-failure.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
+import type { Task } from '../../course/track/task.ts'
 import { skip } from '../../rules/checks/finding.ts'
-import { Run } from '../../rules/checks/run.ts'
 import type { GradingContext } from '../../rules/grader/restrict-grader.ts'
-import { runBundle } from '../../rules/grader/run-plans.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
-import { evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
-import { superviseHeavyRuns } from './heavy-runs.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
+import { isRequiredFailure, type RunEvaluation } from './evaluate.ts'
+import { evaluatePlan } from './evaluate-plans.ts'
 import { classifyRun } from './run-outcome.ts'
 
 /**
@@ -21,15 +20,10 @@ export async function keepIfFair(
 ): Promise<RunEvaluation | undefined> {
   // A crash is a bug on any plan.
   if (classifyRun(evaluation) === 'fatal') return evaluation
-  const reference = await bundleProgram(solutionFile(task))
-  if (reference.kind === 'build-error') throw new HarnessFailure(reference.error.message)
-  const [trace] = await runBundle(
-    sandbox,
-    reference.bundle,
-    [evaluation.run.plan],
-    superviseHeavyRuns(grader),
+  const ours = await evaluatePlan(
+    { grader, sandbox, program: await bundleSolution(task) },
+    evaluation.run.plan,
   )
-  const ours = evaluateRun(grader, new Run(trace as Trace))
   // If our solution only hit a limit, as it may on a busy machine, that must not turn a failure into a pass.
   if (ours.findings.some(isRequiredFailure)) return undefined
   const missed = ours.findings.filter(({ finding }) => finding.kind === 'fails').map(({ check }) => check)
@@ -38,4 +32,10 @@ export async function keepIfFair(
     finding: missed.includes(check) ? skip('our solution misses this star in the same run') : finding,
   }))
   return { ...evaluation, findings }
+}
+
+export async function bundleSolution(task: Task): Promise<Bundle> {
+  const bundled = await bundleProgram(solutionFile(task))
+  if (bundled.kind === 'build-error') throw new HarnessFailure(bundled.error.message)
+  return bundled.bundle
 }

@@ -21,9 +21,12 @@ export const maxCaps: MaxCaps = {
 
 const listCaps = (caps: MaxCaps) => Object.keys(caps) as (keyof MaxCaps)[]
 
+/** As the maximum, these keep a variation of the plan from using more than the plan did. */
+export const getPlanCaps = (plan: Plan): ResourceCaps => ({ ...defaultCaps, ...plan.caps })
+
 /** Lowers any of a plan's caps that exceed the maximum. */
 export function limitCaps(plan: Plan, max: MaxCaps): Plan {
-  const excessive = listCaps(max).filter((cap) => (plan.caps?.[cap] ?? defaultCaps[cap]) > max[cap])
+  const excessive = listCaps(max).filter((cap) => getPlanCaps(plan)[cap] > max[cap])
   if (excessive.length === 0) return plan
   return { ...plan, caps: { ...plan.caps, ...Object.fromEntries(excessive.map((cap) => [cap, max[cap]])) } }
 }
@@ -36,7 +39,7 @@ export function superviseHeavyRuns(grader: Grader, max = maxCaps): SandboxRunOpt
   const classify = (run: Run) => classifyRun(evaluateRun(grader, run))
   return {
     raiseCaps(soFar) {
-      const caps = { ...defaultCaps, ...soFar.plan.caps }
+      const caps = getPlanCaps(soFar.plan)
       const raiseTo = (limits: MaxCaps) => {
         const raised = listCaps(max).map(
           (cap) => [cap, Math.max(caps[cap], Math.min(limits[cap], max[cap]))] as const,

@@ -15,6 +15,7 @@ import {
   type RunEvaluation,
   tryOr,
 } from './evaluate.ts'
+import type { PlanJudgment } from './judge-plans.ts'
 import { computeMetrics } from './run-metrics.ts'
 import { classifyRun } from './run-outcome.ts'
 
@@ -53,10 +54,6 @@ export type Tally = Readonly<{
 /** Larger runs are discarded to save memory, unless they're needed to show a failure. */
 const maxKeptEvents = 20_000
 const hugeRunEvents = 40_000
-/** How long to keep looking for a correctness failure in a program that is over budget. */
-const maxOverBudgetEvents = 500_000
-/** How many heavy runs to sit through while looking for a failure in a program that has no verdict. */
-const maxSlowRuns = 3
 
 export function createTally(grader: Grader, runs: PlannedRun[]): Tally {
   const checks = grader.checks.map((check): [Check, CheckTally] => [
@@ -73,6 +70,19 @@ export function createTally(grader: Grader, runs: PlannedRun[]): Tally {
     debriefRuns: [],
     unfinished: [],
     unfairPlans: [],
+  }
+}
+
+export function addOutcome(tally: Tally, planned: PlannedRun, outcome: PlanJudgment): Tally {
+  switch (outcome.kind) {
+    case 'judged':
+      return addRun(tally, outcome.evaluation)
+    case 'unfair':
+      return { ...cancelRuns(tally, [planned]), unfairPlans: [...tally.unfairPlans, outcome.plan] }
+    case 'abandoned':
+      return addAbandonedRun(tally, planned.plan)
+    default:
+      return outcome satisfies never
   }
 }
 
@@ -114,7 +124,7 @@ export function addRun(tally: Tally, evaluation: RunEvaluation): Tally {
 }
 
 /** Counts a run that was too heavy to wait for, because the program could no longer pass. */
-export function addAbandonedRun(tally: Tally, plan: Plan): Tally {
+function addAbandonedRun(tally: Tally, plan: Plan): Tally {
   return {
     ...tally,
     checks: markTooHeavy(tally.checks, plan),
@@ -154,10 +164,6 @@ function addFindings(checks: Tally['checks'], { run, findings }: RunEvaluation):
   return updated
 }
 
-export function noteUnfairPlan(tally: Tally, plan: Plan): Tally {
-  return { ...tally, unfairPlans: [...tally.unfairPlans, plan] }
-}
-
 /** Stops expecting these runs, so that checks are judged on the others. A check with only heavy runs stays unfinished. */
 export function cancelRuns(tally: Tally, runs: PlannedRun[]): Tally {
   const checks = [...tally.checks].map(([check, counts]): [Check, CheckTally] => [
@@ -168,21 +174,6 @@ export function cancelRuns(tally: Tally, runs: PlannedRun[]): Tally {
     },
   ])
   return { ...tally, checks: new Map(checks) }
-}
-
-/** Whether the program is incorrect, and the remaining runs would probably crash or be slow too. */
-export function isFinal({ fatalRun, unfinished, standing }: Tally): boolean {
-  return fatalRun !== undefined || (standing === 'incorrect' && unfinished.length > 0)
-}
-
-/** Whether further seeds are no longer worth running. Being over budget must not hide a correctness failure. */
-export function isDecided({ standing, events, unfinished }: Tally): boolean {
-  if (standing === 'over-budget') return events > maxOverBudgetEvents || unfinished.length > 0
-  // Without a verdict, a later seed may still find a failure. Only an oversized message ends a run cheaply.
-  const slow = unfinished.filter(
-    ({ end }) => end === 'abandoned' || end.kind !== 'capped' || end.cap !== 'message-bytes',
-  )
-  return standing === 'incorrect' || slow.length > maxSlowRuns
 }
 
 /** Cost rules are slow on a huge run, and keeping it takes memory, so they see one only if it can change their result. */
@@ -196,6 +187,13 @@ export function selectChecks(tally: Tally, { trace }: Run): Grader {
   const isSettled = (check: Check) =>
     (check.isStar && isOverBudget) || ((check.isStar || isTrafficRule(check)) && hasBrokenRule(check))
   return { ...grader, checks: grader.checks.filter((check) => !isSettled(check)) }
+}
+
+/** Whether the run is the first to fail some check, which may be a star. */
+export function isNewFailure(tally: Tally, { findings }: RunEvaluation): boolean {
+  return findings.some(
+    ({ check, finding }) => finding.kind === 'fails' && getCheckTally(tally, check).failingRuns.length === 0,
+  )
 }
 
 export function getCheckTally({ checks }: Pick<Tally, 'checks'>, check: Check): CheckTally {

@@ -1,15 +1,12 @@
 import type { Task } from '../../course/track/task.ts'
 import { explainInconclusiveRun } from '../../report/stopped-run.ts'
-import { Run } from '../../rules/checks/run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import type { Grader, ScheduleSpace } from '../../rules/grader/grader.ts'
-import { runBundle } from '../../rules/grader/run-plans.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner, Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
-import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { keepIfFair } from '../evaluate/fairness.ts'
-import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { judgePlan } from '../evaluate/judge-plans.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import { buildSearchConfig, scheduleToPlan } from './schedule-plan.ts'
 import type { SearchBounds } from './search-size.ts'
@@ -55,7 +52,16 @@ export function canSearch(sandbox: ProgramRunner): sandbox is Searcher {
  * then replayed in the simulator and evaluated with the task's checks.
  */
 export async function exploreSchedules(options: ExploreOptions): Promise<ExploreResult> {
-  const { grader, program, sandbox, size, maxEffort = Number.MAX_SAFE_INTEGER, onProgress, signal } = options
+  const {
+    task,
+    grader,
+    program,
+    sandbox,
+    size,
+    maxEffort = Number.MAX_SAFE_INTEGER,
+    onProgress,
+    signal,
+  } = options
   const { schedules } = grader
   const controller = new AbortController()
   const stop = () => controller.abort()
@@ -66,15 +72,14 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
   let evaluationQueue = Promise.resolve()
   const evaluateCandidate = async (candidate: CandidateSchedule) => {
     if (counterexample !== undefined || unfinished !== undefined || signal?.aborted) return
-    const plan = scheduleToPlan(schedules, size, candidate)
-    const failure = await findFailure(options, plan)
-    if (failure === undefined) return
-    if (classifyRun(failure) === 'inconclusive') {
-      unfinished = failure.run
-      return controller.abort()
-    }
-    counterexample = await keepIfFair(options, failure)
-    if (counterexample !== undefined) controller.abort()
+    const evaluation = await judgePlan(
+      { task, grader, program, sandbox },
+      scheduleToPlan(schedules, size, candidate),
+    )
+    if (evaluation === undefined || !hasFailed(evaluation)) return
+    if (classifyRun(evaluation) === 'inconclusive') unfinished = evaluation.run
+    else counterexample = evaluation
+    controller.abort()
   }
   const result = await sandbox.search(program, {
     config: buildSearchConfig(schedules, size),
@@ -95,14 +100,4 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
   // An abort may have skipped some candidates even though the search finished.
   if (signal?.aborted) return { kind: 'aborted' }
   return result.kind === 'searched' ? { kind: 'holds', stats: result.stats } : result
-}
-
-async function findFailure(
-  { grader, sandbox, program }: ExploreOptions,
-  plan: Plan,
-): Promise<RunEvaluation | undefined> {
-  const [trace] = await runBundle(sandbox, program, [plan], superviseHeavyRuns(grader))
-  if (trace === undefined) return undefined
-  const evaluation = evaluateRun(grader, new Run(trace))
-  return hasFailed(evaluation) ? evaluation : undefined
 }

@@ -1,15 +1,10 @@
-import { Run } from '../../rules/checks/run.ts'
 import { selectExecution } from '../../rules/grader/execution.ts'
 import type { Scenario } from '../../rules/grader/grader.ts'
 import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
-import { stopRunawaysEarly } from '../evaluate/early-stop.ts'
-import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { keepIfFair } from '../evaluate/fairness.ts'
-import { limitCaps, maxCaps, superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { judgePlans, type PlanJudgment } from '../evaluate/judge-plans.ts'
 import { addRun, createTally } from '../evaluate/tally.ts'
-import { observeFailingKeys } from '../evaluate/unobserved-keys.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeTally } from './judge.ts'
@@ -43,14 +38,13 @@ export async function fuzz(
   limit: FuzzLimit,
   onProgress: (progress: FuzzProgress) => void = () => {},
 ): Promise<FuzzResult> {
-  const { file, sandbox, now } = options
+  const { task, file, sandbox, now } = options
   const startedAt = now()
   let coverage = emptyCoverage
   let unfairRuns = 0
   const getProgress = () => ({ coverage, unfairRuns, durationMs: Math.round(now() - startedAt) })
   const bundled = await bundleProgram(file)
-  const execution = selectExecution(bundled)
-  const grader = execution.adaptGrader(options.grader)
+  const grader = selectExecution(bundled).adaptGrader(options.grader)
   const explain = async (failed?: FailedRun) => {
     const job = await buildJob({ ...options, bundled }, failed ? [failed.planned] : [])
     const tally = createTally(grader, job.runs)
@@ -64,28 +58,19 @@ export async function fuzz(
   do {
     const first = coverage.runs + unfairRuns
     const length = Math.min(batchSize, maxRuns - first)
-    const runs = Array.from({ length }, (_, offset) => planFuzzRun({ ...options, grader }, first + offset))
-    const failed: FailedRun[] = []
-    const onTrace = (trace: Trace, index: number) => {
-      const run = new Run(trace)
-      const evaluation = evaluateRun(grader, run)
-      if (hasFailed(evaluation)) failed.push({ planned: runs[index] as PlannedRun, evaluation })
-      else coverage = addToCoverage(coverage, run)
-      onProgress({ ...getProgress(), hasFailed: failed.length > 0 })
+    const runs = Array.from({ length }, (_, offset) => planFuzzRun(options, first + offset))
+    let failed: FailedRun | undefined
+    const onOutcome = (outcome: PlanJudgment, index: number) => {
+      if (outcome.kind !== 'judged') unfairRuns++
+      else if (hasFailed(outcome.evaluation))
+        failed = { planned: runs[index] as PlannedRun, evaluation: outcome.evaluation }
+      else coverage = addToCoverage(coverage, outcome.evaluation.run)
+      onProgress({ ...getProgress(), hasFailed: failed !== undefined })
     }
-    const getRunLimit = () => (failed.length > 0 || isTimeUp() ? 0 : length)
-    await sandbox.run(
-      bundled.bundle,
-      runs.map(({ plan }) => limitCaps(plan, maxCaps)),
-      onTrace,
-      { ...superviseHeavyRuns(grader), ...stopRunawaysEarly(grader, { execution }), getRunLimit },
-    )
-    const [doubted] = failed
-    if (doubted === undefined) continue
-    const observed = await observeFailingKeys({ sandbox, grader }, bundled.bundle, doubted.evaluation)
-    const evaluation = await keepIfFair({ ...options, grader }, observed)
-    if (evaluation) return explain({ ...doubted, evaluation })
-    unfairRuns++
+    const plans = runs.map(({ plan }) => plan)
+    const getRunLimit = () => (failed || isTimeUp() ? 0 : length)
+    await judgePlans({ task, grader, sandbox, program: bundled.bundle }, plans, onOutcome, { getRunLimit })
+    if (failed) return explain(failed)
   } while (coverage.runs + unfairRuns < maxRuns && !isTimeUp())
   return getProgress()
 }

@@ -49,7 +49,7 @@ export type GradeOptions = {
   playRematch?: ((bundle: Bundle) => Promise<Debrief['rematch']>) | undefined
 }
 
-/** What every stage of a grading shares. `grader` and `runs` are adapted to the way that the program runs. */
+/** What every stage of a grading shares. `grader` is adapted to the way that the program runs. */
 export type GradingJob = Readonly<
   GradeOptions & {
     bundled: BundleResult
@@ -88,7 +88,7 @@ export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Pr
     unreachedLimits: planned.flatMap((run) => (runs.includes(run) ? [] : (run.scenario.limit ?? []))),
     omittedRuns: planned.filter((run) => !isLimitRun(run) && !runs.includes(run)).length,
     grader: execution.adaptGrader(options.grader),
-    runs: runs.map((run) => ({ ...run, plan: execution.adaptPlan(run.plan) })),
+    runs,
     bundled,
     execution,
     onEvent,

@@ -1,10 +1,8 @@
 // The stages that replace a judgment's counterexample with one that's easier to read.
 
-import { HarnessFailure } from '../../common/harness-failure.ts'
-import { solutionFile } from '../../course/track/solutions.ts'
-import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import { buildFailedResult, type FailingRun } from '../evaluate/evaluate.ts'
+import { bundleSolution } from '../evaluate/fairness.ts'
 import { diagnoseSelection, type FeaturedFailure } from '../evaluate/select-failure.ts'
 import { addScheduleSteps } from '../explore/describe-schedule.ts'
 import { addCounterfactual } from '../shrink/counterfactuals.ts'
@@ -15,18 +13,17 @@ import type { Judgment } from './judge.ts'
 export function shrinkCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
   const { task, grader, sandbox, onEvent, shrinkSignal } = job
   return replaceCounterexample(job, judgment, async (failure, program) => {
-    const reference = await bundleProgram(solutionFile(task))
-    if (reference.kind === 'build-error') throw new HarnessFailure(reference.error.message)
     const onShrink = (failingRun: FailingRun) => {
       const failed = buildFailedResult(failure.check, task.number, failingRun)
       onEvent({ kind: 'shrinking', trace: failingRun.run.trace, failed })
     }
     return shrinkFailure({
       ...failure,
+      task,
       grader,
       sandbox,
       program,
-      reference: reference.bundle,
+      reference: await bundleSolution(task),
       onShrink,
       shrinkSignal,
     })

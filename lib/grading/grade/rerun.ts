@@ -1,22 +1,9 @@
 import { runIdForPlan } from '../../report/run-id.ts'
-import { Run } from '../../rules/checks/run.ts'
-import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import { restrictGraderToPlan } from '../../rules/grader/restrict-grader.ts'
-import { runBundle } from '../../rules/grader/run-plans.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
-import { stopRunawaysEarly } from '../evaluate/early-stop.ts'
-import {
-  evaluateRun,
-  hasFailed,
-  isRequiredFailure,
-  listFailedResults,
-  type RunEvaluation,
-} from '../evaluate/evaluate.ts'
-import { keepIfFair } from '../evaluate/fairness.ts'
-import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { isRequiredFailure, listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { judgePlan } from '../evaluate/judge-plans.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
-import { observeFailingKeys } from '../evaluate/unobserved-keys.ts'
 import type { GradingJob } from './job.ts'
 
 /**
@@ -24,19 +11,11 @@ import type { GradingJob } from './job.ts'
  * if it's still a counterexample.
  */
 export async function rerunLastFailure(job: GradingJob, program: Bundle): Promise<RunEvaluation | undefined> {
-  const { task, rerunPlan, execution, sandbox, onEvent } = job
+  const { task, rerunPlan, execution, onEvent } = job
   if (rerunPlan === undefined) return undefined
   const plan = execution.adaptPlan(rerunPlan)
   const grader = await restrictGraderToPlan(job, plan)
-  const supervision = { ...superviseHeavyRuns(grader), ...stopRunawaysEarly(grader, job) }
-  const [trace] = (await runBundle(sandbox, program, [plan], supervision)) as [Trace]
-  const unchecked = await observeFailingKeys(
-    { sandbox, grader },
-    program,
-    evaluateRun(grader, new Run(trace)),
-  )
-  const isDoubtful = isGeneratedPlan(grader, plan) && hasFailed(unchecked)
-  const evaluation = isDoubtful ? await keepIfFair({ ...job, grader }, unchecked) : unchecked
+  const evaluation = await judgePlan({ ...job, grader, program }, plan)
   if (evaluation === undefined) return undefined
   onEvent({
     kind: 'rerun',

@@ -1,23 +1,16 @@
-import { Run } from '../../rules/checks/run.ts'
 import { sortSteps } from '../../rules/checks/step-order.ts'
 import { type Step, step } from '../../rules/checks/steps.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
-import { runBundle } from '../../rules/grader/run-plans.ts'
 import { labelMessages } from '../../rules/scenarios/messages.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { isHeader, valueKey } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
 import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
-import {
-  evaluateCheck,
-  evaluateRun,
-  type FailedCheck,
-  type FailingRun,
-  hasFailed,
-} from '../evaluate/evaluate.ts'
+import { evaluateCheck, type FailedCheck, type FailingRun, hasFailed } from '../evaluate/evaluate.ts'
+import { evaluatePlan } from '../evaluate/evaluate-plans.ts'
+import { getPlanCaps } from '../evaluate/heavy-runs.ts'
 
 export type CounterfactualOptions = FailedCheck & {
   grader: Grader
@@ -55,9 +48,9 @@ export async function addCounterfactual(options: CounterfactualOptions): Promise
   let budget = eventBudget
   const tryPlan = async (plan: Plan) => {
     if (signal?.aborted || budget <= 0) return 'unknown'
-    const [trace] = (await runBundle(sandbox, program, [plan])) as [Trace]
+    const evaluation = await evaluatePlan({ grader, sandbox, program, caps: getPlanCaps(plan) }, plan)
+    const { trace } = evaluation.run
     budget = trace.end.kind === 'finished' ? budget - trace.events.length - runOverhead : 0
-    const evaluation = evaluateRun(grader, new Run(trace))
     const kind = evaluation.findings.find((other) => other.check === check)?.finding.kind
     if (kind === 'fails') return 'fails'
     if (kind === undefined || hasFailed(evaluation)) return 'differs'

@@ -1,3 +1,4 @@
+import type { Task } from '../../course/track/task.ts'
 import type { Check, Grader } from '../../rules/grader/grader.ts'
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
@@ -5,6 +6,7 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { FailingRun } from '../evaluate/evaluate.ts'
 
 export type ShrinkOptions = {
+  task: Task
   grader: Grader
   check: Check
   failingRun: FailingRun

@@ -1,14 +1,15 @@
 import { isDeepStrictEqual } from 'node:util'
-import { Run } from '../../rules/checks/run.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import { findEntryToken } from '../../rules/checks/store/explain.ts'
 import { getStoreHistory } from '../../rules/checks/store/history.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
-import { runBundle } from '../../rules/grader/run-plans.ts'
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
 import { findEvidence } from '../evaluate/diagnose.ts'
-import { canEvaluate, evaluateCheck, type FailingRun, getRunSize } from '../evaluate/evaluate.ts'
+import { type FailingRun, getRunSize, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { evaluatePlans } from '../evaluate/evaluate-plans.ts'
+import { getPlanCaps } from '../evaluate/heavy-runs.ts'
 import { findUnobservedKey } from '../evaluate/unobserved-keys.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
 import { listNameReductions, type Renaming } from './name-reductions.ts'
@@ -152,18 +153,19 @@ class Shrinker {
 
   /** Accepts the first plan that reproduces the failure, and returns its index. */
   async #tryPlans(plans: Plan[], isAcceptable = (_: FailingRun) => true): Promise<number | undefined> {
-    const { sandbox, program, grader } = this.#options
+    const { program, grader } = this.#options
     if (this.#shouldStop) return undefined
     const candidates = plans.map((plan) => ({
       ...(grader.repairPlan?.(plan) ?? plan),
       shrunkFrom: this.#shrunkFrom,
     }))
-    const traces = await runBundle(sandbox, program, candidates)
+    const evaluations = await this.#evaluate(program, candidates)
+    const traces = evaluations.map(({ run }) => run.trace)
     this.#eventsUsed += traces.reduce((sum, { events }) => sum + events.length + runOverhead, 0)
     // Give up after a storm, hang or crash: further attempts would be slow and no easier to read.
     if (traces.some(({ end }) => end.kind !== 'finished')) this.#eventsUsed = this.#eventBudget
-    for (const [index, trace] of traces.entries()) {
-      const failingRun = await this.#confirmFailure(trace)
+    for (const [index, evaluation] of evaluations.entries()) {
+      const failingRun = await this.#confirmFailure(evaluation)
       if (failingRun === undefined || !isAcceptable(failingRun)) continue
       this.best = failingRun
       this.#options.onShrink(failingRun)
@@ -172,19 +174,25 @@ class Shrinker {
     return undefined
   }
 
-  async #confirmFailure(trace: Trace): Promise<FailingRun | undefined> {
-    const { check, mistake, sandbox, reference } = this.#options
-    const run = new Run(trace)
-    if (!canEvaluate(check, run)) return undefined
-    const finding = evaluateCheck(check, run)
-    if (finding.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
+  /** Applies only the broken rule. Our solution satisfies it even in a run that gives it nothing to judge. */
+  #evaluate(program: Bundle, plans: Plan[]): Promise<RunEvaluation[]> {
+    const { judges: _, ...rule } = this.#options.check
+    const grader = { ...this.#options.grader, checks: [rule] }
+    return evaluatePlans({ ...this.#options, grader, program, caps: getPlanCaps(this.#plan) }, plans)
+  }
+
+  /** Stricter than `judgePlans`: it must be the same failure, and our solution must finish the run and pass. */
+  async #confirmFailure({ run, findings }: RunEvaluation): Promise<FailingRun | undefined> {
+    const { mistake, reference } = this.#options
+    const finding = findings[0]?.finding
+    if (finding?.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
     // The table couldn't show a failure that has moved to an unobserved key.
     const wasObserved = findUnobservedKey(this.best.run, this.best.finding) === undefined
     if (wasObserved && findUnobservedKey(run, finding) !== undefined) return undefined
     if (mistake !== undefined && findEvidence(mistake, { run, finding }) === undefined) return undefined
-    const [referenceTrace] = await runBundle(sandbox, reference, [trace.plan])
-    if (referenceTrace?.end.kind !== 'finished') return undefined
-    return check.evaluate(new Run(referenceTrace)).kind === 'holds' ? { run, finding } : undefined
+    const [ours] = await this.#evaluate(reference, [run.plan])
+    if (ours?.run.trace.end.kind !== 'finished') return undefined
+    return ours.findings[0]?.finding.kind === 'holds' ? { run, finding } : undefined
   }
 }
 

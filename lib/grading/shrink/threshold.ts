@@ -1,9 +1,6 @@
-import { Run } from '../../rules/checks/run.ts'
 import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
-import { runBundle } from '../../rules/grader/run-plans.ts'
-import { evaluateRun, type FailingRun, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
-import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
-import { observeFailingKeys } from '../evaluate/unobserved-keys.ts'
+import { type FailingRun, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
+import { judgePlan } from '../evaluate/judge-plans.ts'
 import type { ShrinkOptions } from './options.ts'
 
 /**
@@ -11,7 +8,7 @@ import type { ShrinkOptions } from './options.ts'
  * it isn't a limit run. If the least amount of all fails too, the limit isn't to blame, and the result has no `limit`.
  */
 export async function shrinkToThreshold(options: ShrinkOptions): Promise<FailingRun | undefined> {
-  const { grader, check, failingRun, sandbox, program, onShrink, shrinkSignal } = options
+  const { grader, check, failingRun, onShrink, shrinkSignal } = options
   const { scenario: name, seed, limit } = failingRun.run.plan
   const withAmount = grader.scenarios.find((scenario) => scenario.name === name)?.limit?.withAmount
   if (limit === undefined || withAmount === undefined) return undefined
@@ -23,9 +20,8 @@ export async function shrinkToThreshold(options: ShrinkOptions): Promise<Failing
     const amount = low === 0 ? 1 : Math.floor((low + high) / 2)
     const { limit: reached, ...plan } = buildSeededPlan({ name, plan: withAmount(amount) }, seed)
     const candidate = { ...plan, ...(amount > 1 && reached && { limit: reached }), shrunkFrom }
-    const [trace] = await runBundle(sandbox, program, [candidate], superviseHeavyRuns(grader))
-    if (trace === undefined) break
-    const evaluation = await observeFailingKeys(options, program, evaluateRun(grader, new Run(trace)))
+    const evaluation = await judgePlan(options, candidate)
+    if (evaluation === undefined) break
     const finding = evaluation.findings.find((other) => other.check === check)?.finding
     if (finding?.kind === 'fails') {
       best = { ...best, run: evaluation.run, finding }

@@ -1,4 +1,5 @@
 // One store that speaks the protocols of 4.3 to 4.5, so that each defect is tried on all three graders.
+
 import { describe, expect, it } from 'vitest'
 import lwwGrader from '../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
 import versionsGrader from '../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader.ts'
@@ -7,11 +8,11 @@ import { evaluateRun, isRequiredFailure } from '../../../lib/grading/evaluate/ev
 import { listUnobservedKeys, observeFailingKeys } from '../../../lib/grading/evaluate/unobserved-keys.ts'
 import { readEveryKey } from '../../../lib/rules/scenarios/key-reads.ts'
 import { times } from '../../../lib/rules/scenarios/sampling.ts'
-import type { Bundle } from '../../../lib/runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import { isRecord, type Json } from '../../../lib/simulator/protocol/message.ts'
 import type { KeyObserverConfig, Plan } from '../../../lib/simulator/trace/plan.ts'
+import { createFakeBundle } from '../../support/in-process-sandbox.ts'
 import { runPlan } from '../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks } from '../../support/task-grading.ts'
 
@@ -107,7 +108,10 @@ describe.each([
     const sandbox: ProgramRunner = {
       run: async (_, [plan], onTrace) => onTrace(runPlan(program, plan as Plan).trace, 0),
     }
-    const observed = await observeFailingKeys({ grader, sandbox }, {} as Bundle, evaluation)
+    const observed = await observeFailingKeys(
+      { grader, sandbox, program: createFakeBundle('store') },
+      evaluation,
+    )
     expect(observed.findings.find(isRequiredFailure)?.finding).toMatchObject({
       value: 'k64 = 1064',
       steps: expect.arrayContaining([

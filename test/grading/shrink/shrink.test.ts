@@ -10,6 +10,7 @@ import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Operation } from '../../../lib/simulator/trace/trace-index.ts'
 import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { expectFailure } from '../../support/finding.ts'
+import { task } from '../../support/first-task.ts'
 import { createTestGrader, lostValuesCheck } from '../../support/grader.ts'
 import { createFakeBundle, createInProcessSandbox } from '../../support/in-process-sandbox.ts'
 import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
@@ -26,6 +27,7 @@ async function shrink(
 ): Promise<Plan[]> {
   const plans: Plan[] = []
   await shrinkFailure({
+    task,
     grader: createTestGrader(),
     check: { ...lostValuesCheck, evaluate },
     failingRun: { run: original, finding: expectFailure(evaluate(original)) },

@@ -1,16 +1,12 @@
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
-import { evaluateChecks } from '../../../lib/grading/evaluate/evaluate.ts'
-import { limitCaps, maxCaps, superviseHeavyRuns } from '../../../lib/grading/evaluate/heavy-runs.ts'
-import { Run } from '../../../lib/rules/checks/run.ts'
-import type { Grader } from '../../../lib/rules/grader/grader.ts'
+import type { RunEvaluation } from '../../../lib/grading/evaluate/evaluate.ts'
+import { judgePlan } from '../../../lib/grading/evaluate/judge-plans.ts'
 import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
-import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
 import type { Bundle } from '../../../lib/runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
-import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { control } from '../defects/control.ts'
 import type { Defect } from '../defects/defect.ts'
 import type { Cell } from './cells.ts'
@@ -27,15 +23,16 @@ export type Outcome = Verdict & { plan: Plan; events: number; ms: number }
  */
 export async function createJudge(sandbox: ProgramRunner, task: Task, seed: number) {
   const grader = await loadGrader(findPackageRoot(), task)
-  const plans = planRuns(grader, seed).map(({ plan }) => limitCaps(plan, maxCaps))
+  const plans = planRuns(grader, seed).map(({ plan }) => plan)
+  const required = { ...grader, checks: grader.checks.filter(({ isStar }) => !isStar) }
   const controlBundle = await injectDefect(task, control)
   const controlOutcomes = new Map<Plan, Outcome>()
 
   async function run(bundle: Bundle, plan: Plan): Promise<Outcome> {
     const startedAt = performance.now()
-    const [trace] = (await runBundle(sandbox, bundle, [plan], superviseHeavyRuns(grader, maxCaps))) as [Trace]
-    const verdict = judgeTrace(grader, trace)
-    return { ...verdict, plan, events: trace.events.length, ms: Math.round(performance.now() - startedAt) }
+    const evaluation = await judgePlan({ task, grader: required, sandbox, program: bundle }, plan)
+    const events = evaluation?.run.trace.events.length ?? 0
+    return { ...toVerdict(evaluation), plan, events, ms: Math.round(performance.now() - startedAt) }
   }
 
   async function runControl(plan: Plan): Promise<Outcome> {
@@ -78,12 +75,12 @@ export async function createJudge(sandbox: ProgramRunner, task: Task, seed: numb
   }
 }
 
-function judgeTrace(grader: Grader, trace: Trace): Verdict {
-  const { end } = trace
+function toVerdict(evaluation: RunEvaluation | undefined): Verdict {
+  if (evaluation === undefined) return { result: 'error', failure: 'our solution failed too' }
+  const { end } = evaluation.run.trace
   if (end.kind !== 'finished')
     return { result: 'error', failure: end.kind === 'threw' ? end.error : end.kind }
-  const checks = grader.checks.filter(({ isStar }) => !isStar)
-  for (const { check, finding } of evaluateChecks({ ...grader, checks }, new Run(trace))) {
+  for (const { check, finding } of evaluation.findings) {
     if (finding.kind !== 'fails') continue
     const result = finding.reason === 'uninterpretable-run' ? 'error' : 'caught'
     return { result, failure: `${check.id}: ${finding.reason}` }

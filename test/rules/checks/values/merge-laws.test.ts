@@ -7,6 +7,7 @@ import { permutations, withDuplicates } from '../../../../lib/rules/scenarios/is
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { expectFailure } from '../../../support/finding.ts'
+import { task } from '../../../support/first-task.ts'
 import { createTestGrader } from '../../../support/grader.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createFakeBundle, createInProcessSandbox } from '../../../support/in-process-sandbox.ts'
@@ -149,6 +150,7 @@ describe('shrinking', () => {
       })
       const run = runIsolated(main, allHistories(fourUpdates))
       const shrunk = await shrinkFailure({
+        task,
         grader,
         check,
         failingRun: { run, finding: expectFailure(check.evaluate(run)) },

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
@@ -47,6 +48,18 @@ it.each([
     expect(failure?.message).toContain(sentence)
   },
 )
+
+it("bisects a stdin/stdout node's failure with only the requests that its task lists", async () => {
+  const source = readFileSync(new URL('3.2-stdio-holds-1000.txt', import.meta.url), 'utf8')
+  const options = await harness.createGradeOptions('3.2', source)
+  const scenarios = options.grader.scenarios.filter(({ name }) => name === 'limit-values')
+  const { report } = await grade({ ...options, grader: { ...options.grader, scenarios } })
+  expect(failedChecks(report)[0]?.threshold).toEqual({
+    quantity: 'values',
+    passesWith: 1000,
+    failsWith: 1001,
+  })
+})
 
 it("doesn't blame the limit if the least amount fails too", async () => {
   const failure = await findFailure('[]', 'limit-values')

@@ -1,0 +1,78 @@
+// The first half of `judgePlans`. By itself, it's for reruns that only confirm or explain a failure.
+
+import type { GradeEvent } from '../../report/grade-event.ts'
+import { Run } from '../../rules/checks/run.ts'
+import { type Execution, selectExecution } from '../../rules/grader/execution.ts'
+import type { Grader } from '../../rules/grader/grader.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { BatchOptions } from '../../runtime/sandbox/run-batch.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { stopRunawaysEarly } from './early-stop.ts'
+import { evaluateChecks, evaluateRun, type RunEvaluation } from './evaluate.ts'
+import { limitCaps, type MaxCaps, maxCaps, superviseHeavyRuns } from './heavy-runs.ts'
+
+/** A program, and how to run it. The optional fields are those of `GradingJob`. */
+export type ProgramUnderTest = {
+  program: Bundle
+  /** Already adapted to the program, because callers identify its checks by reference. */
+  grader: Grader
+  sandbox: ProgramRunner
+  execution?: Execution
+  caps?: MaxCaps
+  onEvent?: (event: GradeEvent) => void
+  pause?: () => Promise<void>
+}
+
+export type EvaluationOptions = Omit<BatchOptions, 'beforeTrace'> & {
+  /** Narrows the grader to the checks that are worth evaluating on this run. */
+  selectChecks?: (run: Run) => Grader
+}
+
+/** Adapts the plans to the program, runs them concurrently under supervision, and applies the checks in plan order. */
+export async function streamEvaluations(
+  subject: ProgramUnderTest,
+  plans: Plan[],
+  onEvaluation: (evaluation: RunEvaluation) => void,
+  { selectChecks = () => subject.grader, ...batchOptions }: EvaluationOptions,
+): Promise<void> {
+  const { program, grader, sandbox, pause, caps = maxCaps } = subject
+  const execution = subject.execution ?? selectExecution({ kind: 'built', bundle: program })
+  let prepared: RunEvaluation | undefined
+  async function evaluateWithPauses(trace: Trace) {
+    await pause?.()
+    const run = new Run(trace)
+    prepared = { run, findings: [] }
+    await pause?.()
+    for (const finding of evaluateChecks(selectChecks(run), run)) {
+      prepared.findings.push(finding)
+      await pause?.()
+    }
+  }
+  const evaluate = (run: Run) => evaluateRun(selectChecks(run), run)
+  await sandbox.run(
+    program,
+    plans.map((plan) => limitCaps(execution.adaptPlan(plan), caps)),
+    (trace) => onEvaluation(prepared ?? evaluate(new Run(trace))),
+    {
+      ...superviseHeavyRuns(grader, caps),
+      ...stopRunawaysEarly(grader, { ...subject, execution }),
+      ...batchOptions,
+      beforeTrace: pause && evaluateWithPauses,
+    },
+  )
+}
+
+/** Evaluates every plan, even after one ends abnormally. */
+export async function evaluatePlans(subject: ProgramUnderTest, plans: Plan[]): Promise<RunEvaluation[]> {
+  const evaluations: RunEvaluation[] = []
+  await streamEvaluations(subject, plans, (evaluation) => evaluations.push(evaluation), {
+    isFatal: () => false,
+  })
+  return evaluations
+}
+
+export async function evaluatePlan(subject: ProgramUnderTest, plan: Plan): Promise<RunEvaluation> {
+  return (await evaluatePlans(subject, [plan]))[0] as RunEvaluation
+}

@@ -1,0 +1,79 @@
+import type { Task } from '../../course/track/task.ts'
+import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { hasFailed, type RunEvaluation } from './evaluate.ts'
+import { type EvaluationOptions, type ProgramUnderTest, streamEvaluations } from './evaluate-plans.ts'
+import { keepIfFair } from './fairness.ts'
+import { listUnobservedKeys, observeFailingKeys } from './unobserved-keys.ts'
+
+export type PlanJudgment =
+  | { kind: 'judged'; evaluation: RunEvaluation }
+  /** Our solution fails the plan too, so it says nothing about the program. */
+  | { kind: 'unfair'; plan: Plan }
+  /** Too heavy to wait for. This happens only with the `abandonment` option. */
+  | { kind: 'abandoned' }
+
+type Subject = ProgramUnderTest & { task: Task }
+
+type JudgingOptions = Pick<EvaluationOptions, 'getRunLimit' | 'selectChecks'> & {
+  abandonment?: { maxWork: number; isActive(): boolean }
+  /** Whether the run has a failure that is worth comparing with our solution. Defaults to `hasFailed`. */
+  isNewFailure?: (evaluation: RunEvaluation) => boolean
+}
+
+/**
+ * Decides what each plan shows about a program, and reports that in plan order. A failure is confirmed first: the run is
+ * repeated if it lacks a key's history, and our solution must pass a plan that wasn't written by hand.
+ */
+export async function judgePlans(
+  subject: Subject,
+  plans: Plan[],
+  onOutcome: (outcome: PlanJudgment, index: number) => void,
+  options: JudgingOptions = {},
+): Promise<void> {
+  const { getRunLimit = () => plans.length, abandonment } = options
+  const { selectChecks = () => subject.grader, isNewFailure = hasFailed } = options
+  const mayBeUnfair = (evaluation: RunEvaluation) =>
+    !isHandWritten(subject, evaluation.run.plan) && isNewFailure(evaluation)
+  // Our solution can't run as real processes, so the real-time runner confirms its own failures.
+  const needsConfirmation = (evaluation: RunEvaluation) =>
+    subject.execution?.kind !== 'real-time' &&
+    (mayBeUnfair(evaluation) || listUnobservedKeys(evaluation).length > 0)
+  let next = 0
+  const report = (outcome: PlanJudgment) => onOutcome(outcome, next++)
+
+  // A rerun would wait behind the whole batch, so the batch ends at an unconfirmed failure, and a new one follows it.
+  do {
+    const first = next
+    let unconfirmed = undefined as RunEvaluation | undefined
+    const onEvaluation = (evaluation: RunEvaluation) => {
+      if (needsConfirmation(evaluation)) unconfirmed = evaluation
+      else report({ kind: 'judged', evaluation })
+    }
+    await streamEvaluations(subject, plans.slice(first), onEvaluation, {
+      selectChecks,
+      getRunLimit: () => (unconfirmed ? 0 : getRunLimit() - first),
+      ...(abandonment && { abandonment: { ...abandonment, onAbandon: () => report({ kind: 'abandoned' }) } }),
+    })
+    if (unconfirmed === undefined) return
+    const observed = await observeFailingKeys(
+      { ...subject, grader: selectChecks(unconfirmed.run) },
+      unconfirmed,
+    )
+    const evaluation = mayBeUnfair(observed) ? await keepIfFair(subject, observed) : observed
+    report(evaluation ? { kind: 'judged', evaluation } : { kind: 'unfair', plan: unconfirmed.run.plan })
+  } while (next < getRunLimit())
+}
+
+/** `judgePlans` for one plan. Returns undefined if the plan is unfair. */
+export async function judgePlan(subject: Subject, plan: Plan): Promise<RunEvaluation | undefined> {
+  let evaluation: RunEvaluation | undefined
+  await judgePlans(subject, [plan], (outcome) => {
+    if (outcome.kind === 'judged') evaluation = outcome.evaluation
+  })
+  return evaluation
+}
+
+function isHandWritten({ grader }: Subject, plan: Plan): boolean {
+  return !isGeneratedPlan(grader, plan) && plan.scenario !== grader.schedules?.scenario
+}
