@@ -1,13 +1,12 @@
 import path from 'node:path'
 import type { Task } from '../../course/track/task.ts'
-import { evaluateRun, hasFailed } from '../../grading/evaluate/evaluate.ts'
-import { superviseHeavyRuns } from '../../grading/evaluate/heavy-runs.ts'
-import { Run } from '../../rules/checks/run.ts'
+import { hasFailed } from '../../grading/evaluate/evaluate.ts'
+import { judgePlans, type PlanJudgment } from '../../grading/evaluate/judge-plans.ts'
+import { selectExecution } from '../../rules/grader/execution.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { planRuns } from '../../rules/grader/planned-runs.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
 import { wilsonInterval } from '../../theory/statistics/wilson-interval.ts'
 import type { VerifyOptions } from './verify-programs.ts'
 
@@ -37,7 +36,7 @@ export async function measureDetectionPower(
   const results: DetectionPower[] = []
   for (const file of files) {
     const program = path.parse(file).name
-    const passingSeeds = await findPassingSeeds(grader, file, options)
+    const passingSeeds = await findPassingSeeds(task, grader, file, options)
     const passed = passingSeeds.length
     onProgram(`${task.number} ${program}`)
     results.push({
@@ -53,12 +52,19 @@ export async function measureDetectionPower(
 }
 
 async function findPassingSeeds(
+  task: Task,
   grader: Grader,
   file: string,
   { seeds, sandbox }: VerifyOptions,
 ): Promise<number[]> {
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') return []
+  const subject = {
+    task,
+    grader: selectExecution(bundled).adaptGrader(grader),
+    sandbox,
+    program: bundled.bundle,
+  }
   const passed: number[] = []
   // Run the scenario that failed last time first: it will probably fail again.
   let lastFailedScenario: string | undefined
@@ -67,11 +73,11 @@ async function findPassingSeeds(
     const first = plans.filter(({ scenario }) => scenario === lastFailedScenario)
     const others = plans.filter(({ scenario }) => scenario !== lastFailedScenario)
     let failedScenario: string | undefined
-    const onTrace = (trace: Trace) => {
-      if (hasFailed(evaluateRun(grader, new Run(trace)))) failedScenario ??= trace.plan.scenario
+    const onOutcome = (outcome: PlanJudgment) => {
+      if (outcome.kind === 'judged' && hasFailed(outcome.evaluation))
+        failedScenario ??= outcome.evaluation.run.plan.scenario
     }
-    await sandbox.run(bundled.bundle, [...first, ...others], onTrace, {
-      ...superviseHeavyRuns(grader),
+    await judgePlans(subject, [...first, ...others], onOutcome, {
       getRunLimit: () => (failedScenario === undefined ? plans.length : 0),
     })
     if (failedScenario === undefined) passed.push(seed)
