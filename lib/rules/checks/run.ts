@@ -39,7 +39,11 @@ export type Trigger =
   | { kind: 'timer'; from?: never; body?: never; message?: never; arrival?: never }
   | { kind: 'client' | 'node'; from: string; body: Body; message: SentMessage; arrival: EventOf<'deliver'> }
 
-/** A trace, with the queries that checks, mistake detectors and debriefs need. Arrays are in time order. */
+/**
+ * A trace, with the queries that checks, mistake detectors and debriefs need. Arrays are in time order.
+ * A correct program may send its whole state in 600,000 messages, so don't allocate for each value of each message.
+ * Use `messages({ carrying })`, `replicas.isCarriedBy` and `getContentKey` instead.
+ */
 export class Run {
   readonly trace: Trace
   readonly index: TraceIndex

@@ -33,9 +33,15 @@ export type Challenge = {
   lesson: string
   /** For a real kind of outage, something to read. */
   source?: { title: string; url: string }
-  /** The attacks that the search tries, in order. They may have more steps than they need, because a winner is shrunk. */
+  /**
+   * The attacks that the search tries, in order. They may have more steps than they need, because a winner is shrunk.
+   * They set the par and prove that a win is possible, so cover the trees and timers that a learner might choose.
+   */
   attacks(nodes: string[]): Attack[]
-  /** Lets the learner fix a copy of `program`. */
+  /**
+   * Lets the learner fix a copy of `program`.
+   * Ship `repairs/<slug>.ts` and a tempting `repairs/<slug>.half.ts`, and list the challenge in test/playground/repair/.
+   */
   repair?: {
     /** Tried after `attacks`, mildest first. They should break the fixes that only hide the symptom. */
     attacks(nodes: string[]): Attack[]

@@ -33,6 +33,7 @@ export type Grader = {
   scenarios: Scenario[]
   /** How to reach each limit. `loadGrader` adds a scenario for those that task.md states. */
   limitRuns?: LimitRuns
+  /** A report leads with the first one that failed, so list a check before those that its violation can break. */
   checks: Check[]
   /** Only the first mistake with evidence is reported, so list the most specific ones first. */
   mistakes: Mistake[]
@@ -132,7 +133,10 @@ export type CoverageGoal = { name: string; isMet(run: Run): boolean }
 export type CheckMode =
   /** Limits what nodes send, or its latency. A program that fails only such checks is correct, but over budget. */
   | 'traffic'
-  /** Also judges runs that a resource cap stopped early. Use it for rules that a prefix of a run can break. */
+  /**
+   * Also judges runs that a resource cap stopped early. Use it for rules that a prefix of a run can break.
+   * No prefix of a correct run may break it, even one that ends inside a handler. `ALL_PROGRAMS=1 npm run examples` tests that.
+   */
   | 'partial-runs'
   /** The rule only makes sense under the full workload, as with a cost budget or a script. */
   | 'no-shrink'

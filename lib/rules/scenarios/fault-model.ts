@@ -15,7 +15,7 @@ export type FaultModel = {
   maxRequests?: number
   /**
    * The convergence deadline, if later writes don't extend it. Steady and dense runs then keep writing until it has passed. Omit it if
-   * the task's deadline starts at the last write.
+   * the task's deadline starts at the last write, and judge the pauses before that write with `findSettledIntervals`.
    */
   valueDeadlineMs?: number
   /** The earliest request. Defaults to 20 ms. */

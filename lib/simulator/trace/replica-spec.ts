@@ -1,6 +1,6 @@
 /**
  * A task's replica model, as the plain data that travels in a plan. It affects neither the run nor its events.
- * `grading/replicas/` has the rules of each kind.
+ * `analysis/replicas/` has the rules of each kind. Add a new kind to its `models.ts`, and to `plan-schema.ts`.
  */
 export type ReplicaSpec = ValueSetSpec | RemovableSetSpec | RegisterStoreSpec | CounterSpec | MembershipSpec
 
