@@ -53,6 +53,7 @@ export const readValidator =
     return { skipsLaterChecks: "a node's state couldn't be read", ...finding }
   }
 
+/** Requires the documented fields, but checks neither their values nor their types. */
 export const repliesAsDocumented = (schemas: ReplySchemas, options?: CheckOptions) =>
   protocolCheck(
     'Reply to every client request within 5 s, with the documented type and fields.',

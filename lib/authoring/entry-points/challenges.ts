@@ -1,4 +1,4 @@
-// `#challenges`, the entry point for a task's challenges.ts. docs/writing-tasks.md has an example.
+// `#challenges`, the entry point for a task's challenges.ts. Task 3.1 has an example.
 
 export { attack, largeSkewsMs, listPairs, longWaits } from '../../playground/challenges/attack-steps.ts'
 export { leavesGap, notMet } from '../../playground/challenges/goals.ts'

@@ -1,4 +1,4 @@
-// `#checks`, the entry point that every grader uses. docs/writing-tasks.md lists these names.
+// `#checks`, the entry point that every grader uses. docs/writing-tasks.md introduces the main names.
 
 export { groupBy, maxBy, pairwise, sum } from '../../common/collections.ts'
 export { format } from '../../common/format.ts'

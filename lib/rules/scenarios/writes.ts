@@ -114,6 +114,7 @@ export const backlogScenario = (buildPlan: BuildPlan, { withRemoves = false } = 
 /** A store compares one value per key. Equal entries under two keys cancel in a digest that leaves out the keys. */
 const storeLookalikes: typeof lookalikes = [...lookalikes.slice(0, 2), [[7777, 7777], []]]
 
+/** For every replicated data type: writes that race with acks, values that look alike, and a backlog. */
 export const twoReplicaScenarios = (kind: 'set' | 'store', buildPlan: BuildPlan) => [
   inFlightScenario(buildPlan),
   lookalikeScenario(buildPlan, kind === 'set' ? lookalikes : storeLookalikes),

@@ -70,7 +70,7 @@ it('draws durations on a log scale', () => {
   expect(belowGeometricMean.length / durations.length).toBeCloseTo(0.5, 1)
 })
 
-it('includes a long partition in the first ten runs', () => {
+it('includes a long partition in the basic runs', () => {
   for (let seed = 1; seed <= 50; seed++)
     expect(Math.max(...drawPlans(baseModel, 10, seed * 1000 + 1).flatMap(getPartitionMs))).toBeGreaterThan(
       20_000,
@@ -126,7 +126,7 @@ it('sends no request to a node that is paused or down, and limits crashes', () =
   }
 })
 
-it('has one run with many nodes and one with hundreds of requests in the first ten, and keeps half small', () => {
+it('has one run with many nodes and one with hundreds of requests in the basic runs, and keeps half small', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const plans = drawPlans({ ...baseModel, nodes: { min: 2, max: 25 } }, 10, seed * 1000 + 1)
     expect([
