@@ -231,9 +231,11 @@ export const scenarios: Scenario[] = [
       })
     },
   }),
+  // This adds no run. It names the counterexamples of the schedule search, which follows the runs.
   searchScenario(schedules),
 ]
 
+/** A grading ends with a run named `limit-<quantity>` for each of task.md's `limits`, except `nodes`, which `lossy-grid` reaches. */
 export const limitRuns = createLimitRuns({
   judgedAs: 'generated',
   hasPartitions: true,

@@ -141,7 +141,7 @@ function drawPhases(model: FaultModel, rng: Rng, nodes: string[], timing: FaultT
         phases.push({ from, to, fault: undefined, liveNodes: upNodes })
         break
       case 'partitions': {
-        const links = drawPartitionLinks(rng, nodes, model.partitions?.oneWay === true, !isLong)
+        const links = drawPartitionLinks(rng, nodes, model.partitions?.oneWay === true, selection)
         const fault: Fault = { kind: 'partition', name: `split ${index + 1}`, from, to, links }
         phases.push({ from, to, fault, liveNodes: upNodes })
         break
@@ -192,15 +192,17 @@ function getDurationRange(model: FaultModel, kind: OutageKind | undefined): Rang
   return (kind === 'crashes' ? model.crashes?.downMs : model[kind]?.durationMs) ?? quietPhaseMs
 }
 
-function drawPartitionLinks(rng: Rng, nodes: string[], allowOneWay: boolean, allowRing: boolean) {
+function drawPartitionLinks(rng: Rng, nodes: string[], allowOneWay: boolean, selection: FaultSelection) {
   const order = toShuffled(rng, nodes)
   const size = randInt(rng, 1, nodes.length - 1)
   const [left, right] = [order.slice(0, size), order.slice(size)]
+  // Most of the other runs' partitions block both directions.
+  if (allowOneWay && selection === 'all') return partitionOneWay(left, right)
   const split = partitionBetween(left, right)
   const shapes = [split, split, split]
   if (nodes.length > 2) shapes.push(left.flatMap((node) => isolateNode(nodes, node)))
   // A ring stays connected, so it holds nothing back.
-  if (nodes.length > 3 && allowRing) shapes.push(majoritiesRing(order))
+  if (nodes.length > 3 && selection === 'random') shapes.push(majoritiesRing(order))
   if (allowOneWay) shapes.push(partitionOneWay(left, right))
   return pickRandom(rng, shapes)
 }

@@ -184,7 +184,7 @@ export const drawHeldBackSlots: DrawSlots = (rng, { phases, requestsFrom }, coun
   })
 }
 
-/** Every node gets one request, and the first node gets 12 more. */
+/** The live nodes get one request each, and the first of them gets the rest. */
 export const drawBusyNodeSlots: DrawSlots = (rng, schedule, _, model) => {
   const count = Math.min(getMaxRequests(model), schedule.nodes.length + 12)
   return randomDistinctValues(rng, count).map((value, index) => {

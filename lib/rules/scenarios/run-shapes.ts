@@ -17,7 +17,7 @@ import {
 } from './request-slots.ts'
 import type { RunShape } from './run-shape.ts'
 
-/** One run of each main shape. Learners watch the first runs, and most bugs fail there, so those are small and plain. */
+/** The main shapes. Learners watch the first runs, and most bugs fail there, so those are small and plain. */
 export const basicRuns: ShapeName[] = [
   'small',
   'small',
@@ -60,7 +60,7 @@ export const extraRuns: ShapeName[] = [
   'shortBacklog',
 ]
 
-/** A grading's runs, in order: the listed ones as far as the model allows them, and then `everyFault`. */
+/** A scenario's runs, in order: the listed ones and then `everyFault`. One that the model can't support is replaced or dropped. */
 export function selectShapes(listed: ShapeName[], model: FaultModel): ShapeName[] {
   const hasDeadline = model.valueDeadlineMs !== undefined
   return [...listed, 'everyFault' as const].flatMap((name): ShapeName[] => {
@@ -126,7 +126,7 @@ const allValues: RunShape = ({ nodes }) => ({
   rollover: 'year',
 })
 
-/** A small run whose first fault lasts nearly as long as the model allows. */
+/** A small run whose first outage (a partition, pause or crash), if the model has any, lasts nearly as long as it may. */
 const long: RunShape = (model, rng) => ({
   ...small(model, rng),
   nodes: range(model.nodes.min, model.nodes.min + 1),
@@ -167,7 +167,7 @@ const wide: RunShape = () => ({
   rollover: 'uint32',
 })
 
-/** At least 11 nodes, which all get a request. Their clocks are equal, so that timestamps can tie. */
+/** At least 11 nodes, with requests spread over the live ones. Their clocks are equal, so that timestamps can tie. */
 const large: RunShape = ({ nodes }) => ({
   nodes: range(11, nodes.max),
   drawSlots: drawBusyNodeSlots,
@@ -255,7 +255,7 @@ const hotItems: RunShape = (model, rng) => ({
   purpose: 'hot-items',
 })
 
-/** Every fault of the model, so that none is left to chance. Each live node gets requests before, during and after each. */
+/** Every kind of fault in the model. Each live node gets slots before the first outage, during each, and after the last. */
 const everyFault: RunShape = () => ({
   nodes: range(3),
   drawSlots: drawSlotsAroundFaults,

@@ -258,3 +258,9 @@ it.each<Partial<FaultModel>>([{ nodes: { min: 2, max: 2 } }, { maxPhases: 2 }])(
   'rejects a model that has no room for its faults, with %j',
   (limit) => expect(() => createScenario({ ...fullModel, ...limit })).toThrow('must allow'),
 )
+
+it('has a one-way partition in every grading, if the model allows one', () => {
+  const partitions = { durationMs: { min: 200, max: 2000 }, oneWay: true }
+  for (const plan of drawShape('everyFault', { ...baseModel, partitions }))
+    expect(getFaults(plan, 'partition').map(({ links }) => links.length)).toEqual([1])
+})
