@@ -55,7 +55,11 @@ export default defineConfig({
     server: { deps: { external: [/\/dist\/.*\.js$/] } },
     // Projects run in alphabetical order. The library's many short files come last, so no core idles at the end.
     projects: [
-      { extends: true, test: { name: 'attacks', include: isolatedTests } },
+      // `grade` sets this flag too. Without it, peak memory depends on when V8 happens to collect garbage.
+      {
+        extends: true,
+        test: { name: 'attacks', include: isolatedTests, execArgv: ['--heap-growing-percent=50'] },
+      },
       {
         extends: true,
         test: {

@@ -78,13 +78,13 @@ describe('the search during grading', () => {
   })
 
   it('fails the check that its counterexample breaks, and replays with the same steps', async () => {
-    // The limit runs with many or long values would lose the greeting too, so a large set doesn't need it.
+    // Other runs would lose the greeting too, so only two nodes with a small set need it.
     const greetsOnce = patchSolution(
       /node\.every\(gossipIntervalMs, \(\) => \{\s+for \(const peer of samplePeers\(node\)\)/,
       `const greeted = new Set()
        node.on('hello', (_, { src }) => void greeted.add(src))
        node.after(200, () => { for (const peer of node.peers) node.send(peer, { type: 'hello' }) })
-       node.every(gossipIntervalMs, () => { for (const peer of [...elements].join().length > 5000 ? node.peers : greeted)`,
+       node.every(gossipIntervalMs, () => { for (const peer of node.peers.length > 1 || [...elements].join().length > 5000 ? node.peers : greeted)`,
     )
     const { report } = await gradeAsJson(['4.1', '--file', greetsOnce])
     const failure = report.checks.find(({ status }) => status === 'failed')

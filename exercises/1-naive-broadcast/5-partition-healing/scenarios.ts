@@ -198,7 +198,7 @@ export const scenarios: Scenario[] = [
   },
   // No path is longer than four hops, so a program that retries once a second converges 4.04 s after the last fault.
   generatedScenario({
-    // lib/rules/scenarios/run-shapes.ts lists and defines these.
+    // lib/rules/scenarios/run-shapes.ts defines these, and appends `everyFault`.
     runs: [...standardRuns, ...extraRuns],
     faultModel: {
       nodes: { min: 2, max: 25 },
@@ -235,7 +235,7 @@ export const scenarios: Scenario[] = [
   searchScenario(schedules),
 ]
 
-/** A grading ends with a run named `limit-<quantity>` for each of task.md's `limits`, except `nodes`, which `lossy-grid` reaches. */
+/** A grading also has a run named `limit-<quantity>` for each of task.md's `limits`, except `nodes`, which `lossy-grid` reaches. */
 export const limitRuns = createLimitRuns({
   judgedAs: 'generated',
   hasPartitions: true,

@@ -99,7 +99,7 @@ async function killAfter(child: ChildProcess, delay: { lines: number; ms: number
 /** Asserts that the state files are readable and agree with each other, and that there are no stray files. */
 function expectConsistentState(workspace: Workspace): void {
   const names = readdirSync(statePath(workspace)).filter((name) => name !== 'runs')
-  expect(names.sort()).toEqual(['attempts.jsonl', 'tmp', 'types'])
+  expect(names.sort()).toEqual(['attempts.jsonl', 'gossip-workbench.txt', 'tmp', 'types'])
   expect(readProgress(workspace).get('1.1')?.attempts).toBe(readAttempts(workspace, '1.1').length)
   const runs = existsSync(statePath(workspace, 'runs')) ? readdirSync(statePath(workspace, 'runs')) : []
   for (const name of runs) {

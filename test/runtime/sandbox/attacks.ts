@@ -269,7 +269,8 @@ const hangs: Attack[] = [
 const memoryLeaks: Attack[] = [
   {
     name: 'a heap that only grows',
-    program: inHandler('const all: any[] = []; while (true) all.push(new Array(1000).fill({}))'),
+    // The collector copies small arrays, which on a slow machine would reach the time limit first.
+    program: inHandler('const all: any[] = []; while (true) all.push(new Array(50_000).fill(0.5))'),
     expected: { ...inSnippet, limitMb: 256 },
   },
   {
