@@ -34,7 +34,7 @@ async function hashTraces(runners: number): Promise<string> {
   // One run per scenario.
   const plans = planRuns(grader, 1)
     .slice(0, grader.scenarios.filter((scenario) => scenario.seeds !== 0).length)
-    .map(({ plan }) => plan)
+    .map(({ plan: { shape: _, ...plan } }) => plan)
   const bundle = await bundleOrThrow(program)
   const sandbox = openSandbox(runners)
   const digest = createHash('sha256')
