@@ -55,10 +55,14 @@ export default defineConfig({
     server: { deps: { external: [/\/dist\/.*\.js$/] } },
     // Projects run in alphabetical order. The library's many short files come last, so no core idles at the end.
     projects: [
-      // `grade` sets this flag too. Without it, peak memory depends on when V8 happens to collect garbage.
+      // Without these flags, peak memory would mostly measure how much garbage this version of V8 tolerates.
       {
         extends: true,
-        test: { name: 'attacks', include: isolatedTests, execArgv: ['--heap-growing-percent=50'] },
+        test: {
+          name: 'attacks',
+          include: isolatedTests,
+          execArgv: ['--heap-growing-percent=20', '--max-semi-space-size=4'],
+        },
       },
       {
         extends: true,
