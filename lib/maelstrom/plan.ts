@@ -20,6 +20,8 @@ import type { NemesisName, TestSettings, TopologyName, WorkloadName } from './se
 const recoveryMs = 10_000
 /** The run lasts at least this long after the final reads, and longer if a client is still waiting. */
 const finalReplyMs = 1000
+/** Maelstrom initializes its nodes in parallel, which took about this long in two public logs. */
+const startSpreadMs = 60
 
 /** Builds the plan for a Maelstrom-style test. The result depends only on the settings and their seed. */
 export function buildTestPlan(settings: TestSettings): Plan {
@@ -36,6 +38,7 @@ export function buildTestPlan(settings: TestSettings): Plan {
     latency,
     loss,
     duplicate,
+    startSpreadMs,
     services: true,
     contract: {},
     ...(isInstant(latency) && { links: buildServiceLinks(nodes) }),

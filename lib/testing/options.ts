@@ -26,6 +26,7 @@ import {
 import { copyBody } from '../simulator/protocol/json-copy.ts'
 import type { Body } from '../simulator/protocol/message.ts'
 import { defaultCaps, type Latency, type Plan, type Topology } from '../simulator/trace/plan.ts'
+import { defaultStartSpreadMs } from '../simulator/trace/start-times.ts'
 import type { ClusterOptions, LatencyMs, ProgramPath } from './api.ts'
 import { buildTopology, maxNodes, raiseCapsIfLarge } from './limits.ts'
 
@@ -107,6 +108,7 @@ function toPlanSetup(options: Omit<ClusterOptions, 'file'>): LivePlanSetup {
     ...(topology !== false && { topology: toTopology(topology, nodes) }),
     latency: toLatency(latencyMs),
     duplicate,
+    startSpreadMs: defaultStartSpreadMs,
     skew: { ...clockSkewMs },
     services: true,
     contract: {},

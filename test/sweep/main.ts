@@ -1,14 +1,17 @@
-// Grades every solution and variant on many seeds, and then fuzzes it. Fails if a correct program is ever rejected.
+// Grades every solution and variant on many seeds, and then fuzzes it. Fails if a correct program is ever rejected,
+// or if its stars depend on the seed.
 // Usage: npm run sweep -- [--seeds 20] [--runs 1000] [task…]
+
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
+import { groupBy } from '../../lib/common/collections.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
 import { fuzz } from '../../lib/grading/grade/fuzz.ts'
 import { gradeRuns } from '../../lib/grading/grade/grade.ts'
 import type { GradeOptions } from '../../lib/grading/grade/job.ts'
-import type { Report } from '../../lib/report/report.ts'
+import type { CheckResult, Report } from '../../lib/report/report.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { getGeneratedScenarios, isGeneratedPlan, planRuns } from '../../lib/rules/grader/planned-runs.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
@@ -39,15 +42,23 @@ async function sweep(options: GradeOptions): Promise<void> {
   const { task, grader, file, now } = options
   const startedAt = now()
   const failures: string[] = []
+  const lostStars: { seed: number; check: CheckResult }[] = []
   let generated = 0
   for (let seed = 1; seed <= seeds; seed++) {
     const runs = planRuns(grader, seed)
     const { report } = await gradeRuns({ ...options, seed }, runs)
+    for (const check of report.checks)
+      if (!check.required && check.status === 'failed') lostStars.push({ seed, check })
     const unfair = report.notes?.find(({ id }) => id === 'unfair-runs')
     if (report.verdict !== 'passed') failures.push(`seed ${seed}: ${describeFailure(report)}`)
     else if (unfair) failures.push(`seed ${seed}: ${unfair.message}`)
     else generated += runs.filter(({ plan }) => isGeneratedPlan(grader, plan)).length
   }
+  for (const [id, losses] of groupBy(lostStars, ({ check }) => check.id))
+    if (losses.length < seeds)
+      failures.push(
+        `seeds ${losses.map(({ seed }) => seed).join(', ')} lose the star ${id}: ${losses[0].check.message}`,
+      )
   if (generated < minGeneratedRuns && getGeneratedScenarios(grader).length > 0) {
     const { coverage, unfairRuns, failure } = await fuzz(options, { runs: minGeneratedRuns - generated })
     generated += coverage.runs

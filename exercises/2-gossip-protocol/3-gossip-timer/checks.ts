@@ -1,6 +1,6 @@
 import { earliest, fail, format, groupBy, memoizePerRun, pairwise, type Run, step, subjects } from '#checks'
 import { findGossipRounds, findIdleIntervals, type GossipRound } from '#gossip'
-import type { SentMessage } from '#trace'
+import { type SentMessage, toNodeTime } from '#trace'
 
 export const defaults = { fanout: 2, intervalMs: 200 }
 
@@ -76,11 +76,12 @@ function* findMistimedRounds(run: Run) {
   for (const { node, start, end, intervalMs, rounds, ticks } of getPeriods(run)) {
     const [min, max] = [intervalMs * (1 - tolerance), intervalMs * (1 + tolerance)]
     const action = start.kind === 'start' ? 'started' : 'was configured'
-    const began = step.note(start.at, `${node} ${action} with a ${intervalMs} ms interval.`, { node })
+    const beganAt = toNodeTime(run.plan, node, start.at)
+    const began = step.note(beganAt, `${node} ${action} with a ${intervalMs} ms interval.`, { node })
     const show = (round?: GossipRound) =>
       round?.sends[0] && step.event(round.sends[0].event, `${node} gossiped to ${format.list(round.peers)}.`)
     for (const [previous, next] of pairwise([undefined, ...rounds, undefined])) {
-      const from = (previous ?? start).at
+      const from = Math.max(beganAt, previous?.at ?? beganAt)
       const gap = (next ?? end).at - from
       if (gap <= max) continue
       const due = step.missing(from + max, `${node} should have started a round by now.`, { node })

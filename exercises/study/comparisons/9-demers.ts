@@ -23,6 +23,7 @@ function createTrial(k: number): ComparisonTrial {
       nodes,
       // All messages of a cycle arrive before the next one starts, as in the paper's synchronous model.
       latency: { kind: 'constant', ms: 10 },
+      startSpreadMs: 0,
       faults: [],
       operations: [{ at: cycleMs / 2, client: 'c1', node: 'n1', body: { type: 'start', k } }],
       until: cycleMs * (1 + (contender === pull ? maxPullCycles : maxPushCycles)),

@@ -218,7 +218,7 @@ export type StepDefect =
 export function validateSteps(steps: Step[], { events, plan }: Trace): StepDefect | undefined {
   if (!steps.some(({ eventId, kind }) => eventId !== undefined || kind === 'missing')) return 'no-anchor'
   for (const [index, { at, eventId, node, link }] of steps.entries()) {
-    if (!(at >= (steps[index - 1]?.at ?? 0))) return 'out-of-order'
+    if (!(at >= (steps[index - 1]?.at ?? at))) return 'out-of-order'
     if (node !== undefined && !plan.nodes.includes(node)) return 'wrong-node'
     if (eventId === undefined) continue
     const event = events[eventId]

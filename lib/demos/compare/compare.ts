@@ -2,6 +2,7 @@ import path from 'node:path'
 import { Run } from '../../rules/checks/run.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import { toSeededPlan } from '../../simulator/trace/start-times.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type {
   Comparison,
@@ -46,7 +47,7 @@ export async function runComparison({
     const bundled = await bundleProgram(path.join(root, contender.program))
     if (bundled.kind === 'build-error') throw new Error(`${contender.name}: ${bundled.error.message}`)
     const plans = trials.flatMap(({ name, plan }) =>
-      seeds.map((seed) => ({ scenario: name, seed, ...plan(seed, contender) })),
+      seeds.map((seed) => toSeededPlan(name, seed, plan(seed, contender))),
     )
     const samplesByTrial = trials.map((): (number | null)[][] => [])
     await sandbox.run(bundled.bundle, plans, (trace, planIndex) => {

@@ -7,6 +7,7 @@ import type { PassedPrograms } from '../../rules/grader/lesson.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { bundleProgram, hashBundle } from '../../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import { toSeededPlan } from '../../simulator/trace/start-times.ts'
 import type { ComparisonProgress } from './comparison.ts'
 import { crdtClients } from './crdt-clients.ts'
 import { type BroadcastFigures, measureBroadcastProgram } from './own-broadcasts.ts'
@@ -99,7 +100,7 @@ async function measureFile<Figures>(
   if (knownFigures.has(key)) return { result: knownFigures.get(key) as Figures }
   let hasStopped = false
   const result = await measure(async (seed, plan) => {
-    const run = await runProgram(bundled, { ...plan, scenario: 'mine', seed }, sandbox)
+    const run = await runProgram(bundled, toSeededPlan('mine', seed, plan), sandbox)
     if (run?.trace.end.kind === 'finished') return run
     hasStopped = true
     return undefined

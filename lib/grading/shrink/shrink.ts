@@ -6,6 +6,7 @@ import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
+import { startsInLockstep } from '../../simulator/trace/start-times.ts'
 import { findEvidence } from '../evaluate/diagnose.ts'
 import { type FailingRun, getRunSize, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { evaluatePlans } from '../evaluate/evaluate-plans.ts'
@@ -43,6 +44,7 @@ async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
     return options.failingRun
   options.onShrink(options.failingRun)
   const shrinker = new Shrinker(options)
+  await shrinker.removeStartSpread()
   await shrinker.focus()
   // Isolated nodes don't affect each other, but their dropped gossip would use up the event budget.
   if (areNodesIsolated(shrinker.best.run)) await shrinker.reduce(nodeReduction)
@@ -52,6 +54,7 @@ async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
       if (await shrinker.reduce(reduction)) improved = true
     if (await shrinker.simplifyNetwork()) improved = true
   }
+  await shrinker.removeStartSpread()
   await shrinker.simplifyNames()
   return shrinker.best
 }
@@ -123,6 +126,15 @@ class Shrinker {
 
   async simplifyNetwork(): Promise<boolean> {
     return (await this.#tryPlans(simplifyNetwork(this.#plan))) !== undefined
+  }
+
+  /** The explanation mentions a spread that survives, so this is tried even if the budget is used up. */
+  async removeStartSpread(): Promise<void> {
+    if (startsInLockstep(this.#plan)) return
+    const remaining = this.#eventBudget - this.#eventsUsed
+    this.#eventBudget = this.#eventsUsed + 1
+    await this.#tryPlans([{ ...this.#plan, startSpreadMs: 0 }])
+    this.#eventBudget = this.#eventsUsed + remaining
   }
 
   /** Names rarely matter, so this first tries changing all of them at once. */

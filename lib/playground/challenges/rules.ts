@@ -33,7 +33,8 @@ export function createChallengePlan(grader: Grader, challenge: Challenge): Plan 
     typeof cluster === 'number'
       ? { count: cluster, topology: undefined }
       : { count: Object.keys(cluster).length, topology: cluster }
-  const plan = createTaskPlan(grader, { ...shape, seed: 1 })
+  // In lockstep, the learner can predict each round. Saved attacks depend on those times too.
+  const { startSpreadMs: _, ...plan } = createTaskPlan(grader, { ...shape, seed: 1 })
   const requests = plan.nodes.flatMap((node, index) =>
     setup.map((body) => ({ at: 0, client: `c${index + 1}`, node, body, isSetup: true })),
   )

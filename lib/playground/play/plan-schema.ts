@@ -172,6 +172,7 @@ function createPlanSchema(nodes: string[]) {
     reorderMs: time.optional(),
     deliveryDelays: z.record(messageId, z.array(time).max(10)).optional(),
     faultFreeAt: time.optional(),
+    startSpreadMs: z.int().min(0).max(60_000).optional(),
     epochMs: count.optional(),
     // A shrunk plan may keep the skew of the nodes that it dropped.
     skew: z.record(nodeId, offset).optional(),

@@ -6,6 +6,7 @@ import { startLivePlan, truncatePlan } from '../../rules/scenarios/live-plan.ts'
 import { nodeIds, rectangularGridTopology } from '../../rules/scenarios/topologies.ts'
 import type { Plan, PlannedOperation, ResourceCaps, Topology } from '../../simulator/trace/plan.ts'
 import { listDocumentedPolls } from '../../simulator/trace/plan.ts'
+import { defaultStartSpreadMs } from '../../simulator/trace/start-times.ts'
 import { maxPlaygroundNodes } from './limits.ts'
 
 /** Few enough that concurrent writes conflict. */
@@ -63,6 +64,7 @@ export function createTaskPlan(
     nodes,
     ...(topology && { topology }),
     latency,
+    startSpreadMs: defaultStartSpreadMs,
     ...(observe && { observe: hasKeys ? { ...observe, keys: storeKeys } : observe }),
     ...(chart && { chart }),
     ...(replicas && { replicas }),

@@ -4,6 +4,7 @@ import { withoutIds } from '../../simulator/protocol/message.ts'
 import type { EventOf } from '../../simulator/trace/event.ts'
 import { getContentKey } from '../../simulator/trace/lazy-body.ts'
 import type { Latency } from '../../simulator/trace/plan.ts'
+import { getStartMs, startsInLockstep } from '../../simulator/trace/start-times.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import type { Violation } from './finding.ts'
 import { type CitedEvents, listMessageFaults } from './message-faults.ts'
@@ -28,10 +29,30 @@ export function addContextSteps(run: Run, violation: Violation): Violation {
     value: violation.value,
     until: Math.max(violation.at, ...steps.map(({ at }) => at)),
   }
-  const added = [listFaults, listRestarts, listLatencyChanges, listRequests, listMessageFaults]
+  const added = [
+    listStartSpread,
+    listFaults,
+    listRestarts,
+    listLatencyChanges,
+    listRequests,
+    listMessageFaults,
+  ]
     .flatMap((list) => list(run, cited))
     .map((other): Step => ({ ...other, isContext: true }))
   return { ...violation, steps: sortSteps([...added, ...steps]) }
+}
+
+/** Shrinking keeps the spread only if the failure needs it. */
+function listStartSpread({ plan }: Run): Step[] {
+  if (!plan.shrunkFrom || startsInLockstep(plan)) return []
+  const [first, ...later] = plan.nodes
+    .map((node) => ({ node, at: getStartMs(plan, node) }))
+    .sort((a, b) => a.at - b.at)
+  if (first === undefined) return []
+  const delays = later.map(({ node, at }) => `${node}'s ${formatTime(at - first.at)} later`)
+  const others = delays.length > 2 ? [`finally ${delays.at(-1)}`] : delays
+  const text = `${formatList([`${first.node}'s timers started first`, ...others])}.`
+  return [{ ...step.note(first.at, text), standsFor: { kind: 'fault', count: 1 } }]
 }
 
 type FaultStart = EventOf<'crash' | 'pause' | 'clock' | 'partition'>
@@ -44,7 +65,7 @@ function listFaults(run: Run, { ids, messages, until }: CitedEvents): Step[] {
     if (event.kind === 'pause' && pausesEveryNode(run, event)) return event.node === run.nodes[0]
     if (event.kind !== 'partition') return true
     // Some scenarios isolate their replicas for the whole run, which isn't a fault.
-    if (event.at === 0 && !findEnd(run, event)) return false
+    if (event.at <= 0 && !findEnd(run, event)) return false
     // "The partition dropped the message" needs no introduction, unless there were several or the learner made it.
     const isImplied = messages.some(({ drops }) => drops.some(({ by }) => by === event.name))
     return !(isImplied && run.partitions.length === 1 && run.plan.shrunkFrom)

@@ -49,9 +49,14 @@ export function generatedScenario(spec: GeneratedScenarioSpec) {
     faultModel,
     plan(rng: Rng, seed: number): PlanDraft {
       const shape = shapes.at(toRunIndex(seed) % shapes.length) as ShapeName
-      const swarm = drawSwarm(faultModel, rng, runShapes[shape](faultModel, rng))
+      const settings = runShapes[shape](faultModel, rng)
+      const swarm = drawSwarm(faultModel, rng, settings)
       swarm.network.faults.push(...(spec.extraFaults?.(rng, swarm) ?? []))
-      const draft = { ...varyValues(rng, workload(rng, swarm), swarm), epochMs: swarm.epochMs }
+      const draft = {
+        ...varyValues(rng, workload(rng, swarm), swarm),
+        epochMs: swarm.epochMs,
+        ...(settings.isLockstep && { startSpreadMs: 0 }),
+      }
       const faults = spec.faultsAreRequests ? [] : swarm.network.faults
       return shuffleIds(rng, { ...draft, ...swarm.network, shape, faults, caps: scaleCaps(draft) })
     },

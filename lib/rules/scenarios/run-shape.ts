@@ -33,6 +33,8 @@ export type ShapeSettings = {
   faults: FaultTiming
   /** The wall clock reaches this halfway through the requests. */
   rollover?: Rollover
+  /** All nodes start at once. Some bugs, such as two nodes that always find each other busy, need timers that are in phase. */
+  isLockstep?: boolean
 }
 
 /** One kind of generated run. run-shapes.ts defines them all. */

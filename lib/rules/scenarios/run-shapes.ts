@@ -99,8 +99,13 @@ const small: RunShape = ({ nodes, crashes }) => ({
   },
 })
 
-/** A small run with Unicode, separators and near-duplicates. */
-const unusualValues: RunShape = (model, rng) => ({ ...small(model, rng), data: 'unusual', rollover: 'year' })
+/** A small run with Unicode, separators and near-duplicates, in lockstep. */
+const unusualValues: RunShape = (model, rng) => ({
+  ...small(model, rng),
+  data: 'unusual',
+  rollover: 'year',
+  isLockstep: true,
+})
 
 /** A small run with values such as 0 and "". */
 const ambiguousValues: RunShape = (model, rng) => ({
@@ -145,7 +150,7 @@ const longFault: RunShape = (model, rng) => {
   }
 }
 
-/** Moderate in every dimension, with unusual values. */
+/** Moderate in every dimension, with unusual values, in lockstep. */
 const medium: RunShape = () => ({
   nodes: range(4, 9),
   requests: range(12, 120),
@@ -154,6 +159,7 @@ const medium: RunShape = () => ({
   data: 'unusual',
   faults: { selection: 'random', maxPhases: Infinity, maxIntervalMs: 5000 },
   rollover: 'uint32',
+  isLockstep: true,
 })
 
 /** From 10 nodes, IDs sort differently as strings and as numbers. From 11, "n1" + "11" equals "n11" + "1". */
@@ -167,7 +173,7 @@ const wide: RunShape = () => ({
   rollover: 'uint32',
 })
 
-/** At least 11 nodes, with requests spread over the live ones. Their clocks are equal, so that timestamps can tie. */
+/** At least 11 nodes, with requests spread over the live ones. Their clocks and timers agree, so that timestamps can tie. */
 const large: RunShape = ({ nodes }) => ({
   nodes: range(11, nodes.max),
   drawSlots: drawBusyNodeSlots,
@@ -175,6 +181,7 @@ const large: RunShape = ({ nodes }) => ({
   data: 'plain',
   faults: { selection: 'random', maxPhases: 2, maxIntervalMs: 2000, hasEqualClocks: true },
   rollover: 'uint32',
+  isLockstep: true,
 })
 
 /** Use it instead of `large` if no other scenario reaches the task's limit on nodes. */

@@ -85,7 +85,8 @@ export class RealTimeRun {
     }
     for (const { body, isSetup } of plan.operations) if (isSetup) this.#setupTypes.add(body.type)
     this.#simulation = new Simulation(
-      plan,
+      // A process has its own clocks, which the simulator can't hold back.
+      { ...plan, startSpreadMs: 0 },
       { create: (host) => this.#create(host) },
       {
         record: (event) => this.#record(event),

@@ -1,6 +1,6 @@
 import TinyQueue from 'tinyqueue'
 
-/** Microseconds since the run started. An integer, so that arithmetic is exact. */
+/** Microseconds since time 0. An integer, so that arithmetic is exact. */
 export type Micros = number
 
 /** Orders entries that are due at the same time. */

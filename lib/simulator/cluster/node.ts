@@ -3,6 +3,7 @@ import { type Body, isClient, isStartupTopology, type Message, maxIdLength } fro
 import { createRng } from '../random.ts'
 import { getEpochMs } from '../trace/clock.ts'
 import { isLargeCluster, type Plan } from '../trace/plan.ts'
+import { toNodeTime } from '../trace/start-times.ts'
 import type { EventCause } from './cause.ts'
 import { type Micros, toMicros, toMs } from './event-queue.ts'
 import { StateObserver } from './observer.ts'
@@ -144,8 +145,9 @@ export class SimNode {
   #createHost(random: () => number): NodeHost {
     const context = this.#context
     const incarnation = this.#incarnation
-    const startedAt = context.now()
-    const clock = () => Math.floor(getEpochMs(context.plan) + toMs(context.now()) + this.#clockOffset)
+    const startedAt = toMicros(toNodeTime(context.plan, this.id, toMs(context.now())))
+    const now = () => Math.max(context.now(), startedAt)
+    const clock = () => Math.floor(getEpochMs(context.plan) + toMs(now()) + this.#clockOffset)
     return {
       id: this.id,
       nodeIds: context.plan.nodes,
@@ -172,13 +174,13 @@ export class SimNode {
           return
         }
         this.#timers.set(timer, this.cause)
-        context.onTimerSet(this, timer, incarnation, context.now() + Math.max(1, toMicros(ms)))
+        context.onTimerSet(this, timer, incarnation, now() + Math.max(1, toMicros(ms)))
       },
       clearTimer: (timer) => {
         this.#timers.delete(timer)
       },
       now: clock,
-      uptime: () => toMs(context.now() - startedAt),
+      uptime: () => toMs(now() - startedAt),
       random,
       log: (text, frame) => {
         if (!this.#observing) context.onLog(this, text, frame)

@@ -1,5 +1,6 @@
 import { type Body, harnessClientId, initMsgId, type Message } from '../protocol/message.ts'
 import type { Fault, Plan, PlannedOperation, PollSchedule } from '../trace/plan.ts'
+import { getFirstStartMs } from '../trace/start-times.ts'
 import { type ClientHost, SimClient } from './clients.ts'
 import type { SimAction } from './deliveries.ts'
 import { type EventQueue, faultRank, type Micros, type Rank, toMicros } from './event-queue.ts'
@@ -50,17 +51,24 @@ export class PlanScheduler {
 
   start(startNodes: () => void): void {
     const { faults, nodes, operations, polls = [] } = this.#plan
+    const startMs = getFirstStartMs(this.#plan)
+    this.#queue.now = toMicros(startMs)
     this.#scheduleFaults(faults, undefined)
     startNodes()
     const scheduleStartup = (run: () => void) =>
-      this.#clientHost.scheduleAt(0, () => {
+      this.#clientHost.scheduleAt(toMicros(startMs), () => {
         run()
         this.#newClientRank = this.#queue.reserveRank()
       })
     scheduleStartup(() => {
       for (const node of nodes) this.harness.sendTopology(node)
     })
-    this.#addOperations(operations, undefined)
+    this.#addOperations(
+      operations.map((request) =>
+        request.isSetup && request.at === 0 ? { ...request, at: startMs } : request,
+      ),
+      undefined,
+    )
     for (const client of this.#clients.values()) scheduleStartup(() => client.sendNext())
     this.#polls = polls.map((schedule) => ({ ...schedule, rank: this.#queue.reserveRank(), nextRound: 0 }))
     this.#schedulePolls()

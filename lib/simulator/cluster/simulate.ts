@@ -83,7 +83,7 @@ export class Simulation implements SimContext {
     const { until } = this.#scheduler
     while (this.#end === undefined) {
       const due = this.#queue.nextDueAt
-      if (due === undefined) return this.#finish({ kind: 'finished', at: this.#nowMs })
+      if (due === undefined) return this.#finish({ kind: 'finished', at: Math.max(0, this.#nowMs) })
       if (due >= until && !this.isAwaitingReplies())
         return this.#finish({ kind: 'finished', at: toMs(Math.max(until, this.#queue.now)) })
       if (this.#recorder.shouldStop?.()) return this.#finish(createCutoffEnd('work', 0, this.#nowMs))

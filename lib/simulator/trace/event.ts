@@ -2,8 +2,8 @@ import type { Body, Json, Value } from '../protocol/message.ts'
 
 /**
  * An event in a run. `id` is its index in `Trace.events`, and `at` is simulated milliseconds with microsecond
- * precision. `cause` is the ID of the event that triggered it. Kinds and fields are part of the saved-run format.
- * A `start` event has `again` set if it's a restart.
+ * precision, negative during startup (see start-times.ts).
+ * `cause` is the ID of the event that triggered it. Kinds and fields are part of the saved-run format.
  */
 export type TraceEvent = { id: number; at: number; cause?: number } & (
   | { kind: 'start'; node: string; isRestart: boolean }

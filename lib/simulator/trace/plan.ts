@@ -46,6 +46,8 @@ export type Plan = {
   epochMs?: number
   /** Each node's clock offset from true time. */
   skew?: { [node: string]: number }
+  /** Nodes start at seeded times, up to this long before time 0 (see start-times.ts). If it's 0 or absent, they're in lockstep. */
+  startSpreadMs?: number
   faults: Fault[]
   operations: PlannedOperation[]
   polls?: PollSchedule[]
@@ -117,7 +119,10 @@ export type PlannedOperation = {
   copies?: { [field: string]: string }
   /** Makes the request a read-modify-write, which adds these items to the client's last reply (see `appendToRead`). */
   appends?: string[]
-  /** The task guarantees that every node gets this request, so shrinking removes it only together with its node. */
+  /**
+   * The task guarantees that every node gets this request, so shrinking removes it only together with its node. If `at` is 0,
+   * it's sent during startup, so that a timer which it restarts keeps the node's own phase.
+   */
   isSetup?: boolean
   /** The playground's steady traffic sent this request, not the learner. It doesn't affect the run. */
   isTraffic?: boolean

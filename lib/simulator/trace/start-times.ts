@@ -1,0 +1,37 @@
+// The nodes of a real cluster start at different times, so their timers are out of phase. A value then often moves several
+// hops within one interval, and spreads about twice as fast as in lockstep.
+//
+// The workload begins at time 0, so **startup** has negative times. Each node's clocks stand still until its start time,
+// which shifts every kind of timer alike, and makes none fire early. The node already handles messages meanwhile. Otherwise,
+// a request sent at startup could time out in a task that promises a reliable network.
+import { createRng } from '../random.ts'
+import type { Plan, PlanDraft } from './plan.ts'
+
+/** A multiple of most gossip intervals, whose phases are therefore uniform. */
+export const defaultStartSpreadMs = 1000
+
+/** Completes a draft. Its nodes start at different times, unless it sets `startSpreadMs` to 0. */
+export function toSeededPlan(scenario: string, seed: number, draft: PlanDraft): Plan {
+  return { scenario, seed, startSpreadMs: defaultStartSpreadMs, ...draft }
+}
+
+export function startsInLockstep({ startSpreadMs, nodes }: Pick<Plan, 'startSpreadMs' | 'nodes'>): boolean {
+  return !startSpreadMs || nodes.length === 1
+}
+
+/** When the node's clocks and timers start, in whole ms: 0 in lockstep, and negative otherwise. */
+export function getStartMs(plan: Plan, node: string): number {
+  const { seed, rngIds, startSpreadMs = 0 } = plan
+  if (startsInLockstep(plan)) return 0
+  return -1 - Math.floor(createRng(seed, `start ${rngIds?.[node] ?? node}`)() * startSpreadMs)
+}
+
+/** The time of the run's first event. */
+export function getFirstStartMs(plan: Plan): number {
+  return plan.nodes.reduce((first, node) => Math.min(first, getStartMs(plan, node)), 0)
+}
+
+/** The time that the node perceives at `at`, before any skew. A timer that it sets then counts from the result. */
+export function toNodeTime(plan: Plan, node: string, at: number): number {
+  return at < 0 ? Math.max(at, getStartMs(plan, node)) : at
+}
