@@ -84,6 +84,7 @@ it.each([
 it.each([
   ['1.4-stale-linger-timer', 'configured'],
   ['1.5-backoff-survives-reconnect', 'limit-partition-count'],
+  ['1.5-one-exchange-at-a-time', 'generated'],
   ['1.5-repair-waits-for-quiet', 'generated'],
   ['2.1-bounded-draws', 'wide-fanout'],
   ['2.1-sender-replaced-by-next-peer', 'many-values'],
@@ -110,6 +111,11 @@ it.each([
   ['5.4-quota-leaks-on-timeout', 'limit-partition'],
 ])('%s fails in %s', async (name, scenario) => {
   expect(await findVerdict(name, scenario)).toBe('violated')
+})
+
+it("1.5 rejects a cursor from the asker's own round counter, and shows the start times that break it", async () => {
+  const { failure } = await gradeProgram('1.5-cursor-from-own-round')
+  expect(failure?.steps?.[0]).toMatchObject({ at: 0, isContext: true, standsFor: { kind: 'fault' } })
 })
 
 async function listFailedChecks(task: string, source: string, scenario: string, seed: number) {

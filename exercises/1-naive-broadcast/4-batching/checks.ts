@@ -139,7 +139,7 @@ export const beatsFloodingBy = (factor: number) => (run: Run) => {
   const [nodes, edges, values] = [run.nodes.length, countEdges(run.plan), findWrites(run, workload).size]
   const floodingCost = values * (2 * edges - (nodes - 1))
   const limit = Math.floor(floodingCost / factor)
-  const forwards = run.forwards()
+  const forwards = run.forwards({ since: 0 })
   const excess = forwards[limit]
   if (values < defaultLimits.maxBatch || excess === undefined) return undefined
   return fail({

@@ -76,12 +76,11 @@ function* findMistimedRounds(run: Run) {
   for (const { node, start, end, intervalMs, rounds, ticks } of getPeriods(run)) {
     const [min, max] = [intervalMs * (1 - tolerance), intervalMs * (1 + tolerance)]
     const action = start.kind === 'start' ? 'started' : 'was configured'
-    const beganAt = toNodeTime(run.plan, node, start.at)
-    const began = step.note(beganAt, `${node} ${action} with a ${intervalMs} ms interval.`, { node })
+    const began = step.note(start.at, `${node} ${action} with a ${intervalMs} ms interval.`, { node })
     const show = (round?: GossipRound) =>
       round?.sends[0] && step.event(round.sends[0].event, `${node} gossiped to ${format.list(round.peers)}.`)
     for (const [previous, next] of pairwise([undefined, ...rounds, undefined])) {
-      const from = Math.max(beganAt, previous?.at ?? beganAt)
+      const from = toNodeTime(run.plan, node, (previous ?? start).at)
       const gap = (next ?? end).at - from
       if (gap <= max) continue
       const due = step.missing(from + max, `${node} should have started a round by now.`, { node })

@@ -1,5 +1,6 @@
 import { cite, format, type Mistake, pairwise, type Violation } from '#checks'
 import { fireAndForget, noTimer, sequentialRpcs } from '#mistakes'
+import { toNodeTime } from '#trace'
 import { getPeriods, tolerance } from './checks.ts'
 
 /** Fewer rounds could be a coincidence. */
@@ -64,7 +65,10 @@ export const mistakes: Mistake[] = [
           )
           return series.length >= Math.max(minRounds, (end.at - start.at) / everyMs - 2) ? series : []
         }
-        const leaked = findSeries((old.ticks.at(-1) ?? old.start).at, old.intervalMs)
+        const leaked = findSeries(
+          toNodeTime(run.plan, node, (old.ticks.at(-1) ?? old.start).at),
+          old.intervalMs,
+        )
         const [first, ...others] = ticks.filter((tick) => !leaked.includes(tick))
         const renewed = first ? findSeries(first.at, intervalMs) : []
         if (leaked.length === 0 || renewed.length === 0 || others.some((tick) => !renewed.includes(tick)))

@@ -12,7 +12,15 @@ import {
   sum,
 } from '#checks'
 import { findIdleIntervals } from '#gossip'
-import { type EventOf, envelopeBytes, type SentMessage, type TraceEvent, type Value, valueKey } from '#trace'
+import {
+  type EventOf,
+  envelopeBytes,
+  getStartMs,
+  type SentMessage,
+  type TraceEvent,
+  type Value,
+  valueKey,
+} from '#trace'
 
 /** The maximum time between the exchanges that a node initiates. */
 const intervalMs = 500
@@ -74,7 +82,9 @@ export function findConflicts(samples: DigestSample[]) {
 export function* keepsInterval(run: Run) {
   for (const node of run.nodes) {
     const starts = run.forwards({ from: node }).filter((sent) => run.triggerOf(sent).kind === 'timer')
-    for (const [from, to] of pairwise([0, ...starts.map(({ event }) => event.at), run.endsAt])) {
+    const startedAt = getStartMs(run.plan, node)
+    const times = starts.map(({ event }) => Math.max(startedAt, event.at))
+    for (const [from, to] of pairwise([startedAt, ...times, run.endsAt])) {
       // The extra millisecond allows for floating-point error.
       if (to - from <= intervalMs + 1) continue
       yield fail({
@@ -83,7 +93,7 @@ export function* keepsInterval(run: Run) {
         expected: intervalMs,
         actual: to - from,
         steps: [
-          step.note(from, `${node} ${from === 0 ? 'started' : 'initiated an exchange'}.`, { node }),
+          step.note(from, `${node} ${from === startedAt ? 'started' : 'initiated an exchange'}.`, { node }),
           step.missing(from + intervalMs, `${node} should have initiated an exchange by now.`, { node }),
         ],
       })

@@ -203,7 +203,7 @@ export function* limitsPayload(run: Run) {
   const values = [...findWrites(run, workload).keys()]
   const treeCost =
     sum(values.map((value) => Buffer.byteLength(JSON.stringify(value)))) * (run.nodes.length - 1)
-  const sizes = run.messages().map(({ event }) => ({ event, bytes: getBodyBytes(event.body) }))
+  const sizes = run.messages({ since: 0 }).map(({ event }) => ({ event, bytes: getBodyBytes(event.body) }))
   const total = sum(sizes.map(({ bytes }) => bytes))
   const largest = maxBy(sizes, ({ bytes }) => bytes)
   if (largest === undefined || total <= payloadFactor * treeCost) return

@@ -319,12 +319,12 @@ function* describeFirstProbe(run: Run, { node: member, at }: EventOf<'crash'>, u
 export function* limitsLoad(run: Run) {
   const load = measureLoad(run)
   if (load <= maxLoad) return
-  const busiest = maxBy(run.nodes, (from) => run.messages({ from }).length) as string
-  const sent = run.messages({ from: busiest }).map(({ event }) => event)
+  const busiest = maxBy(run.nodes, (from) => run.messages({ from, since: 0 }).length) as string
+  const sent = run.messages({ from: busiest, since: 0 }).map(({ event }) => event)
   const text = `${busiest} had sent ${format.count(sent.length, 'message')}, the most of any node.`
   yield fail({
     reason: 'load-too-high',
-    message: `${format.count(run.nodes.length, 'node')} sent ${format.count(run.messages().length, 'message')} in ${format.time(run.trace.end.at)} without any faults: at least ${format.number(Math.floor(load * 10) / 10)} per node per second. The limit is ${maxLoad}.`,
+    message: `${format.count(run.nodes.length, 'node')} sent ${format.count(run.messages({ since: 0 }).length, 'message')} in ${format.time(run.trace.end.at)} without any faults: at least ${format.number(Math.floor(load * 10) / 10)} per node per second. The limit is ${maxLoad}.`,
     expected: maxLoad,
     actual: load,
     steps: sent.slice(-1).map((last) => step.event(last, text)),
@@ -333,7 +333,7 @@ export function* limitsLoad(run: Run) {
 
 /** Rounds the duration up, because a program may send at both the start and the end of the run. */
 export const measureLoad = (run: Run) =>
-  run.messages().length / run.nodes.length / Math.ceil(run.plan.until / 1000)
+  run.messages({ since: 0 }).length / run.nodes.length / Math.ceil(run.plan.until / 1000)
 
 const countMentionedNodes = ({ event }: SentMessage) =>
   new Set(JSON.stringify(event.body).match(/\bn\d+\b/g)).size

@@ -10,7 +10,7 @@ import {
   sum,
 } from '#checks'
 import { gammaTail } from '#statistics'
-import type { Body, EventOf, Json } from '#trace'
+import { type Body, type EventOf, type Json, toNodeTime } from '#trace'
 
 /** φ is 0 until the window has `minGaps` gaps between heartbeats. */
 const minGaps = 5
@@ -29,7 +29,7 @@ const maxUpdateIntervalMs = 4000
 export function* sendsEverySecond(run: Run) {
   const seconds = run.endsAt / 1000
   for (const node of run.nodes) {
-    const sent = run.messages({ from: node, type: 'heartbeats' })
+    const sent = run.messages({ from: node, type: 'heartbeats', since: 0 })
     if (Math.abs(sent.length - seconds) <= seconds / 10) continue
     const excess = sent.length > seconds && sent.at(-1)
     const text = `${node} had sent ${format.count(sent.length, '"heartbeats" message')}.`
@@ -237,7 +237,7 @@ export function replay(run: Run, { isNewer, resetsGaps, usesWallClock, divisor }
     if (event.kind === 'start') tables.set(event.node, new Map())
     if (event.kind === 'clock' && usesWallClock) clockOffsets.set(event.node, event.stepMs)
     if (event.kind === 'deliver') {
-      const at = event.at + (clockOffsets.get(event.dest) ?? 0)
+      const at = toNodeTime(run.plan, event.dest, event.at) + (clockOffsets.get(event.dest) ?? 0)
       for (const [peer, entry] of Object.entries(parseTable(run.messageOf(event).event.body) ?? {})) {
         const stored = tables.get(event.dest)?.get(peer)
         if (peer === event.dest || (stored && !isNewer(entry, stored.entry))) continue

@@ -16,7 +16,7 @@ export const neverForwards: Mistake = {
     const hasNeighbors = nodes.some((node) => (topology?.[node] ?? nodes.slice(1)).length > 0)
     if (!hasNeighbors || run.index.serverMessages.length > 0) return
     // Nodes that are isolated for the whole run have no reason to send.
-    if (run.partitions.some(({ from, to, links }) => from === 0 && to >= until && links.size >= linkCount))
+    if (run.partitions.some(({ from, to, links }) => from <= 0 && to >= until && links.size >= linkCount))
       return
     for (const event of run.events('learn')) {
       const label = formatObserved(event)

@@ -3,7 +3,7 @@
  *
  * Your file's default export is a setup function that registers message handlers and timers. The workbench
  * calls it once per node, and starts delivering messages when it returns. A node that crashes loses all its
- * state, and the function runs again when the node restarts.
+ * state, and the function runs again when the node restarts. Don't assume that nodes' timers are in phase, or that they aren't.
  *
  * ```ts
  * import type { Node } from 'gossip-workbench'

@@ -49,6 +49,11 @@ describe('shrinkFailure', () => {
     expect(plans.slice(1)).toMatchObject([{ operations: [operations[1]] }, { nodes: ['n3', 'n4'] }])
   })
 
+  it("removes the start spread if the failure doesn't need it", async () => {
+    const spread = simulateProgram(storeOnlyProgram, { ...run.plan, startSpreadMs: 1000 })
+    expect((await shrink(lostValuesCheck.evaluate, spread)).at(-1)?.startSpreadMs).toBe(0)
+  })
+
   it('removes isolated nodes before their requests', async () => {
     const plans = await shrink(
       ({ index }) =>

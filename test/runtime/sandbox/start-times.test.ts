@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest'
+import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
+import { nodeIds } from '../../../lib/rules/scenarios/topologies.ts'
+import { hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
+import { epochMs } from '../../../lib/simulator/trace/clock.ts'
+import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import { createPlan, request } from '../../support/run.ts'
+import { setUpHarness } from './harness.ts'
+
+const harness = await setUpHarness()
+const nodes = nodeIds(5)
+
+/** Returns each node's log lines. */
+async function runSource(source: string, overrides: Partial<Plan> = {}, name = 'program.ts') {
+  const { observe: _, ...plan } = createPlan({
+    nodes,
+    startSpreadMs: 1000,
+    until: 700,
+    contract: {},
+    ...overrides,
+  })
+  const [trace] = await runBundle(harness.sandbox, await harness.bundle(source, name), [plan])
+  expect(trace?.end.kind).toBe('finished')
+  const logs = trace?.events.filter((event) => event.kind === 'log') ?? []
+  return plan.nodes.map((id) => logs.filter(({ node }) => node === id))
+}
+
+const runSetup = (body: string, overrides?: Partial<Plan>) =>
+  runSource(
+    `const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
+     export default (node) => { const tick = () => node.log(Date.now()); ${body} }`,
+    overrides,
+  )
+
+/** Each node must have logged its clock at startup, and then every 200 ms. */
+function expectOwnPhases(logs: Awaited<ReturnType<typeof runSource>>): void {
+  const phases = logs.map(([start, ...ticks]) => {
+    const startedAt = Number(start?.text) - epochMs
+    const expected = [200, 400, 600].map((ms) => startedAt + ms)
+    expect(ticks.slice(0, 3).map(({ text }) => Number(text) - epochMs)).toEqual(expected)
+    expect(ticks.slice(0, 3).map(({ at }) => Math.floor(at))).toEqual(expected)
+    return startedAt % 200
+  })
+  expect(new Set(phases).size).toBe(nodes.length)
+}
+
+describe("a timer counts from its node's own start", () => {
+  it.each([
+    'node.every(200, tick)',
+    'setInterval(tick, 200)',
+    'void (async () => { for (;;) { await sleep(200); tick() } })()',
+    'void (async () => { for (let at = Date.now(); ; tick()) await sleep((at += 200) - Date.now()) })()',
+    'void (async () => { for (let at = 0; ; tick()) await sleep((at += 200) - performance.now()) })()',
+  ])('%s', async (timer) => {
+    expectOwnPhases(await runSetup(`tick(); ${timer}`))
+  })
+
+  it('even if a setup request starts it', async () => {
+    const operations = nodes.map((node) => ({ ...request(0, node, 'go'), isSetup: true }))
+    const body = `node.on('go', () => { tick(); node.every(200, tick); return { type: 'go_ok' } })`
+    expectOwnPhases(await runSetup(body, { operations }))
+  })
+
+  it.runIf(hasGoToolchain())('in Go', { timeout: 180_000 }, async () => {
+    const source = `package main
+      import ("bufio"; "encoding/json"; "fmt"; "os"; "time")
+      func main() {
+        var init struct { Src, Dest string; Body map[string]any }
+        line, _ := bufio.NewReader(os.Stdin).ReadBytes('\\n')
+        json.Unmarshal(line, &init)
+        body := map[string]any{"type": "init_ok", "in_reply_to": init.Body["msg_id"]}
+        json.NewEncoder(os.Stdout).Encode(map[string]any{"src": init.Dest, "dest": init.Src, "body": body})
+        for ticks := time.Tick(200 * time.Millisecond); ; <-ticks {
+          fmt.Fprintln(os.Stderr, time.Now().UnixMilli())
+        }
+      }`
+    expectOwnPhases(await runSource(source, {}, 'main.go'))
+  })
+})
+
+it.each(['ping()', 'node.after(1, ping)'])('a peer answers %s within a round trip', async (call) => {
+  const logs = await runSetup(`
+    node.on('ping', () => ({ type: 'pong' }))
+    const ping = () => Promise.all(node.peers.map((peer) => node.rpc(peer, { type: 'ping' }, { timeoutMs: 21 }))).then(tick)
+    ${call}`)
+  expect(logs.map(({ length }) => length)).toEqual([1, 1, 1, 1, 1])
+})
+
+it('starts nodes throughout the spread, at times that follow the seed and survive renumbering', async () => {
+  const listStarts = async (overrides: Partial<Plan>) =>
+    (await runSetup('tick()', overrides)).map(([log]) => Number(log?.text) - epochMs)
+  const starts = await listStarts({ nodes: nodeIds(100) })
+  expect(new Set(starts.map((ms) => Math.floor(ms / 250)))).toEqual(new Set([-4, -3, -2, -1]))
+  expect(await listStarts({ nodes: ['n1', 'n2'], rngIds: { n2: 'n9' } })).toEqual([starts[0], starts[8]])
+  expect(await listStarts({ seed: 2 })).not.toEqual(starts.slice(0, 5))
+  expect(await listStarts({ startSpreadMs: 0 })).toEqual([0, 0, 0, 0, 0])
+})
