@@ -35,7 +35,7 @@ export function createNodeHarness(
     },
     setTimer(timer, ms) {
       activeTimers.add(timer)
-      queue.schedule(queue.now + ms, timer)
+      queue.schedule(queue.now + (ms || 1), timer)
     },
     clearTimer: (timer) => activeTimers.delete(timer),
     now: () => queue.now,

@@ -223,8 +223,8 @@ export class ProcessNode implements ProgramInstance {
       return
     }
     this.#tasks.push(task)
-    // Lines from the same chunk share one timer.
+    // Lines from the same chunk share one timer, which takes a microsecond.
     if (this.#tasks.length === 1)
-      queueMicrotask(() => this.#interrupt(() => host.setTimer(++this.#lastTimerId, 0)))
+      queueMicrotask(() => this.#interrupt(() => host.setTimer(++this.#lastTimerId, 0.001)))
   }
 }

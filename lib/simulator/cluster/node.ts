@@ -174,7 +174,9 @@ export class SimNode {
           return
         }
         this.#timers.set(timer, this.cause)
-        context.onTimerSet(this, timer, incarnation, now() + Math.max(1, toMicros(ms)))
+        // A delay of 0 only yields, as `setImmediate` does, so it doesn't wait for the node's clock to start.
+        const at = ms === 0 ? context.now() + toMicros(1) : now() + Math.max(1, toMicros(ms))
+        context.onTimerSet(this, timer, incarnation, at)
       },
       clearTimer: (timer) => {
         this.#timers.delete(timer)

@@ -8,7 +8,7 @@ export type NodePort = {
   peers?: string[] | undefined
   /** Sends a copy of `body` with the given IDs. Throws a TypeError with the path of any non-JSON value. */
   send(dest: string, body: object, msgId: number | undefined, inReplyTo: number | undefined): void
-  /** Schedules one call to `NodeRuntime.fireTimer`. */
+  /** Schedules one call to `NodeRuntime.fireTimer`. As in Node.js, a delay of 0 takes 1 ms. */
   setTimer(timer: number, ms: number): void
   clearTimer(timer: number): void
   /** The node's wall-clock time since the Unix epoch. */

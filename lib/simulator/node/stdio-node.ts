@@ -203,7 +203,7 @@ export class StdioNode {
     else {
       this.#isReady = true
       // The program is still executing, so deliver the queued messages from a timer.
-      if (this.#queued.length > 0) this.#program.after(1, () => this.#flushQueue())
+      if (this.#queued.length > 0) this.#program.after(0, () => this.#flushQueue())
     }
   }
 

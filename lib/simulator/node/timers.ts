@@ -37,7 +37,7 @@ export function createTimers(port: NodePort): TimerRegistry {
     set(ms, run, repeat, activity) {
       if (typeof run !== 'function')
         throw new TypeError(`${activity} needs a function to call, not ${run === null ? 'null' : typeof run}`)
-      const delay = clampDelay(ms)
+      const delay = clampDelay(ms) || (repeat ? 1 : 0)
       const timer = ++lastTimerId
       tasks[timer] = { run, everyMs: repeat ? delay : undefined, activity }
       port.setTimer(timer, delay)
@@ -68,8 +68,8 @@ export function isThenable(result: unknown): result is PromiseLike<unknown> {
   )
 }
 
-/** As in Node.js, an invalid delay or one below 1 ms becomes 1 ms. */
+/** As in Node.js, an invalid delay or one below 1 ms means as soon as possible. */
 function clampDelay(ms: unknown): number {
-  const delay = typeof ms === 'number' ? ms : typeof ms === 'string' ? +ms : 1
-  return delay >= 1 ? min(delay, maxDelayMs) : 1
+  const delay = typeof ms === 'number' ? ms : typeof ms === 'string' ? +ms : 0
+  return delay >= 1 ? min(delay, maxDelayMs) : 0
 }

@@ -74,14 +74,16 @@ describe("a timer counts from its node's own start", () => {
           fmt.Fprintln(os.Stderr, time.Now().UnixMilli())
         }
       }`
-    expectOwnPhases(await runSource(source, {}, 'main.go'))
+    const runs = [await runSource(source, {}, 'main.go'), await runSetup('tick(); node.every(200, tick)')]
+    const [go, nodeApi] = runs.map((logs) => logs.map((lines) => lines.map(({ at }) => at)))
+    expect(go).toEqual(nodeApi)
   })
 })
 
 it.each(['ping()', 'node.after(1, ping)'])('a peer answers %s within a round trip', async (call) => {
   const logs = await runSetup(`
-    node.on('ping', () => ({ type: 'pong' }))
-    const ping = () => Promise.all(node.peers.map((peer) => node.rpc(peer, { type: 'ping' }, { timeoutMs: 21 }))).then(tick)
+    node.on('ping', () => new Promise((resolve) => setImmediate(resolve)).then(() => ({ type: 'pong' })))
+    const ping = () => Promise.all(node.peers.map((peer) => node.rpc(peer, { type: 'ping' }, { timeoutMs: 22 }))).then(tick)
     ${call}`)
   expect(logs.map(({ length }) => length)).toEqual([1, 1, 1, 1, 1])
 })
