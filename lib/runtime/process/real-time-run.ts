@@ -75,7 +75,8 @@ export class RealTimeRun {
   #tick = () => {}
 
   constructor(plan: Plan, command: SpawnCommand, host: RealTimeHost, options: RealTimeOptions) {
-    this.#plan = plan
+    // The simulator can't hold back a process's clocks, so checks must not find seeded start times in the trace's plan.
+    this.#plan = { ...plan, startSpreadMs: 0 }
     this.#command = command
     this.#host = host
     this.#options = options
@@ -85,8 +86,7 @@ export class RealTimeRun {
     }
     for (const { body, isSetup } of plan.operations) if (isSetup) this.#setupTypes.add(body.type)
     this.#simulation = new Simulation(
-      // A process has its own clocks, which the simulator can't hold back.
-      { ...plan, startSpreadMs: 0 },
+      this.#plan,
       { create: (host) => this.#create(host) },
       {
         record: (event) => this.#record(event),

@@ -4,6 +4,7 @@ import type { RealTimeOptions } from '../../../lib/runtime/process/real-time-run
 import { RealTimeRunner } from '../../../lib/runtime/process/real-time-runner.ts'
 import { createClockReader } from '../../../lib/simulator/trace/clock.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import { getStartMs } from '../../../lib/simulator/trace/start-times.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { createTempDir } from '../../cli/workbench.ts'
@@ -135,6 +136,12 @@ describe('a program that runs as a process', () => {
     const date = createClockReader(await runNode(''))('n1', { id: 0, at: 0 })
     expect(date).toBeGreaterThanOrEqual(before)
     expect(date).toBeLessThanOrEqual(Date.now())
+  })
+
+  it("doesn't claim the simulator's start times", async () => {
+    const { plan, events } = await runNode('', { nodes: ['n1', 'n2'], startSpreadMs: 1000, until: 100 })
+    const starts = events.filter(({ kind }) => kind === 'start').map(({ at }) => at)
+    expect(plan.nodes.map((node) => getStartMs(plan, node))).toEqual(starts)
   })
 
   it('gets a hint to flush stdout when init times out', async () => {
