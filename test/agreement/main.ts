@@ -1,76 +1,37 @@
-// Compares each program's simulated verdict with its real-time verdict. A correct program takes about a minute.
+// Compares the simulator with real processes.
 // Usage: npm run agreement -- solutions|variants|mistakes [task or program…]
+//        npm run agreement -- timing [--runs 5] [task…]
 import path from 'node:path'
-import { UserError } from '../../lib/common/user-error.ts'
+import { parseArgs } from 'node:util'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
-import type { Task } from '../../lib/course/track/task.ts'
-import { gradeRuns } from '../../lib/grading/grade/grade.ts'
-import {
-  gradeInRealTime,
-  planRealTimeRuns,
-  toRealTimeGrader,
-} from '../../lib/grading/real-time/grade-in-real-time.ts'
-import type { Report } from '../../lib/report/report.ts'
-import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
-import { RealTimeRunner } from '../../lib/runtime/process/real-time-runner.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
-import type { Plan } from '../../lib/simulator/trace/plan.ts'
-import { realTime } from '../support/real-time.ts'
+import { compareTiming } from './timing.ts'
+import { compareVerdicts } from './verdicts.ts'
 
 const root = findPackageRoot()
-const [kind = 'solutions', ...filters] = process.argv.slice(2)
-if (kind !== 'solutions' && kind !== 'variants' && kind !== 'mistakes')
-  throw new Error(`Expected solutions, variants or mistakes, but got "${kind}".`)
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { runs: { type: 'string', default: '5' } },
+})
+const [kind = 'solutions', ...filters] = positionals
+if (kind !== 'solutions' && kind !== 'variants' && kind !== 'mistakes' && kind !== 'timing')
+  throw new Error(`Expected solutions, variants, mistakes or timing, but got "${kind}".`)
+const isSelected = (name: string) => filters.length === 0 || filters.includes(name)
+const tasks = allTasks(loadTrack(root))
 const sandbox = new Sandbox(path.join(root, 'dist'), 1)
-for (const task of allTasks(loadTrack(root))) {
-  for (const file of kind === 'solutions' ? [solutionFile(task)] : listPrograms(task, kind)) {
-    const name = `${task.number}/${path.parse(file).name}`
-    if (filters.length === 0 || filters.includes(task.number) || filters.includes(name))
-      process.stdout.write(`${[name, ...(await compare(task, file))].join(' | ')}\n`)
+if (kind === 'timing') {
+  const selected = tasks.filter(({ number }) => isSelected(number))
+  if (!(await compareTiming(root, sandbox, selected, Number(values.runs)))) process.exitCode = 1
+} else {
+  for (const task of tasks) {
+    for (const file of kind === 'solutions' ? [solutionFile(task)] : listPrograms(task, kind)) {
+      const name = `${task.number}/${path.parse(file).name}`
+      if (!isSelected(task.number) && !isSelected(name)) continue
+      const cells = await compareVerdicts(root, sandbox, task, file, kind)
+      process.stdout.write(`${[name, ...cells].join(' | ')}\n`)
+    }
   }
 }
 sandbox.close()
-
-/** Simulates the real-time checks and plans, then runs them as processes, starting with any scenario that failed. */
-async function compare(task: Task, file: string): Promise<string[]> {
-  const job = { task, grader: await loadGrader(root, task), file, seed: 1, ...realTime }
-  const runs = planRealTimeRuns(job.grader, job.seed)
-  const simulated = await gradeRuns({ ...job, grader: toRealTimeGrader(job.grader), sandbox }, runs)
-  const passes = simulated.report.verdict === 'passed'
-  if (kind === 'mistakes' && passes) return ['needs the simulation']
-  const isFailing = ({ plan }: { plan: Plan }) =>
-    !passes && plan.scenario === simulated.featuredRun?.plan.scenario
-  const ordered = runs.toSorted((a, b) => Number(isFailing(b)) - Number(isFailing(a)))
-  const args = [path.join(root, 'dist/workbench.js'), 'node', task.number, '--file', file]
-  const runner = new RealTimeRunner({ program: process.execPath, args, cwd: root }, realTime)
-  let runCount = 0
-  const run = (plans: Plan[]) => {
-    runCount += plans.length
-    return runner.run(plans, { isGraded: true })
-  }
-  try {
-    const { report } = await gradeInRealTime(
-      { ...job, commandLine: [process.execPath, ...args] },
-      run,
-      ordered,
-    )
-    const agrees = passes === (report.verdict === 'passed')
-    const needsExactTiming = job.grader.mistakes.find(
-      ({ slug }) => slug === path.parse(file).name,
-    )?.needsExactTiming
-    if (!agrees && needsExactTiming) return ['needs exact timing']
-    if (!agrees) process.exitCode = 1
-    return [agrees ? 'agree' : 'DIFFER', summarize(simulated.report), summarize(report), `${runCount} runs`]
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error
-    process.exitCode = 1
-    return [error.message]
-  }
-}
-
-function summarize({ verdict, checks, mistakes }: Report): string {
-  const failed = checks.filter(({ status, required }) => required && status === 'failed')
-  return [verdict, ...failed.map(({ id }) => id), ...mistakes.map(({ slug }) => `(${slug})`)].join(' ')
-}
