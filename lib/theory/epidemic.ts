@@ -1,12 +1,12 @@
-// Simulates the spread of one message. The last `crashed` nodes never learn it.
+// Simulates the spread of one message in synchronous rounds. The last `crashed` nodes never learn it.
 
 import type { Rng } from '../simulator/random.ts'
 import type { GossipSetting } from './delivery.ts'
 import { PeerSampler } from './peer-sampler.ts'
 
-/** Runs synchronous rounds. Returns the number of informed nodes after 0, 1, … rounds, until it can't change. */
+/** Returns the number of informed nodes after 0, 1, … rounds, until it can't change. */
 export function runEpidemic(setting: GossipSetting, rng: Rng): number[] {
-  const epidemic = new Epidemic(setting, 0, rng)
+  const epidemic = new Epidemic(setting, rng)
   const rounds = setting.rounds === 'inf' ? Number.POSITIVE_INFINITY : setting.rounds
   const { informed } = epidemic
   const counts = [1]
@@ -17,29 +17,20 @@ export function runEpidemic(setting: GossipSetting, rng: Rng): number[] {
   return counts
 }
 
-/**
- * Gives each node a periodic timer with an independent, uniform phase. Messages arrive at once, and wait for the
- * receiver's next tick. Returns the time to inform every live node, in intervals, or undefined if the epidemic dies out.
- */
-export function timeEpidemic(setting: Omit<GossipSetting, 'rounds'>, rng: Rng): number | undefined {
-  const alive = setting.nodes - setting.crashed
-  if (alive === 1) return 0
-  // Nodes are interchangeable, so numbering them by phase and picking a random source replaces an event queue.
-  const epidemic = new Epidemic(setting, Math.floor(rng() * alive), rng)
-  for (let period = 0; epidemic.isSpreading; period++) {
-    for (let node = 0; node < alive; node++) {
-      epidemic.tick(node)
-      if (epidemic.informed.length === alive) return period + drawSortedUniform(node, alive, rng)
-    }
-  }
-  return undefined
-}
+/** `counts` (informed nodes by round) and `messages` stop at the deadline. `isComplete` says whether all are ever informed. */
+export type EpidemicRun = { counts: number[]; messages: number; isComplete: boolean }
 
-/** The entry at `index` of `count` sorted uniform numbers. The largest of n is U^(1/n), and the rest lie below it. */
-function drawSortedUniform(index: number, count: number, rng: Rng): number {
-  let logarithm = 0
-  for (let rank = count; rank > index; rank--) logarithm += Math.log(rng()) / rank
-  return Math.exp(logarithm)
+export function runInRounds(setting: Omit<GossipSetting, 'rounds'>, deadline: number, rng: Rng): EpidemicRun {
+  const counts = runEpidemic({ ...setting, rounds: 'inf' }, rng)
+  let messages = 0
+  for (const [round, count] of counts.slice(0, deadline).entries())
+    messages +=
+      (count - (counts[round - 1] ?? 0)) * Math.min(countSends(setting), setting.fanout * (deadline - round))
+  return {
+    counts: counts.slice(0, deadline + 1),
+    messages,
+    isComplete: counts.at(-1) === setting.nodes - setting.crashed,
+  }
 }
 
 /** Roughly how many messages one run sends: until the nodes stop, or a coupon collector would have every node. */
@@ -49,8 +40,12 @@ export function estimateRunCost(setting: Omit<GossipSetting, 'rounds'>): number 
 }
 
 /** The sends per node. It's 0 if none can arrive, so that such a run ends. */
-function countUsefulSends({ model, fanout, loss, maxSends }: Omit<GossipSetting, 'rounds'>): number {
-  if (fanout === 0 || loss === 1) return 0
+function countUsefulSends(setting: Omit<GossipSetting, 'rounds'>): number {
+  return setting.fanout === 0 || setting.loss === 1 ? 0 : countSends(setting)
+}
+
+/** The messages that a node sends before it stops. */
+export function countSends({ model, fanout, maxSends }: Omit<GossipSetting, 'rounds'>): number {
   return model === 'once' ? fanout : (maxSends ?? Number.POSITIVE_INFINITY)
 }
 
@@ -64,13 +59,13 @@ class Epidemic {
   readonly #rng: Rng
   #senders = 0
 
-  constructor(setting: Omit<GossipSetting, 'rounds'>, source: number, rng: Rng) {
+  constructor(setting: Omit<GossipSetting, 'rounds'>, rng: Rng) {
     this.#sendsLeft = new Float32Array(setting.nodes - setting.crashed).fill(-1)
     this.#sends = countUsefulSends(setting)
     this.#loss = setting.loss
     this.#sampler = new PeerSampler(setting.nodes, setting.fanout, rng)
     this.#rng = rng
-    this.#inform(source)
+    this.#inform(0)
   }
 
   get isSpreading(): boolean {

@@ -5,6 +5,9 @@ import { meter } from './meter.ts'
 const questions = [
   '--rounds 8',
   '--fanout 3 --rounds 10 --interval 200',
+  '--interval 200 --deadline 1000 --loss 0.05',
+  '--interval 200 --deadline 1000 --loss 0.05 --fanout 4',
+  '--preset memberlist --deadline 2000 --max-sends 8',
   '--preset memberlist',
   '--preset memberlist --loss 0.1',
   '--preset memberlist --rounds 10',

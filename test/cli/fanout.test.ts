@@ -165,6 +165,21 @@ describe('workbench fanout', () => {
     })
   })
 
+  it('finds the smallest fanout for a deadline, which may be given in intervals', async () => {
+    const line = '--nodes 25 --target 0.99 --interval 100'
+    const result = await solve(`${line} --deadline 400`)
+    expect(result).toMatchObject({ deadlineMs: 400, method: 'simulated', minFanout: 3, tooClose: false })
+    const { stdout, stderr } = await runWorkbench(`fanout ${line} --rounds 4 --json`)
+    expect(JSON.parse(stdout)).toEqual(result)
+    expect(stderr).toContain('--deadline 400')
+  })
+
+  it("doesn't claim a target that its sample can't confirm", async () => {
+    const text = await fanout('--nodes 25 --interval 100 --deadline 400 --target 0.9999 --trials 200')
+    expect(text).toMatch(/may be the smallest.*66,344 runs.*~100%.*enough.*\?/s)
+    expect(text).not.toContain('✓')
+  })
+
   it('reports an unreachable target', async () => {
     const line = '--nodes 100 --target 0.99 --rounds 1 --loss 0.5'
     expect((await solve(line)).minFanout).toBeNull()
@@ -205,6 +220,11 @@ describe('workbench fanout', () => {
     ['--nodes 10 --preset memberlist --model once', 'two-send-limits'],
     ['--nodes 10 --max-sends 4 --formulas', 'no-formulas'],
     ['--nodes 1000000 --preset memberlist --rounds 10', 'too-large-to-simulate'],
+    ['--deadline 1000', 'no-interval'],
+    ['--interval 200 --deadline 1000 --rounds 5', 'two-deadlines'],
+    ['--interval 200 --deadline 1000 --solve rounds --fanout 2', 'deadline-given'],
+    ['--interval 200 --formulas', 'no-formulas'],
+    ['--nodes 1000000 --interval 200 --deadline 1000', 'too-large-to-simulate'],
     ['--nodes 10 --solve rounds', 'no-fanout'],
     ['--nodes 10 --solve rounds --fanout 10', 'fanout-too-large'],
     ['--nodes 10 --solve rounds --fanout 2 --rounds 3', 'rounds-given'],

@@ -1,30 +1,28 @@
 import { type ErrorBounds, getErrorBounds } from '../../theory/accuracy.ts'
-import { type GossipSetting, type RoundLimit, solveDelivery } from '../../theory/delivery.ts'
+import { type RoundLimit, solveDelivery } from '../../theory/delivery.ts'
 import { getMaxFanout } from '../../theory/exact/send-limit.ts'
-import {
-  findMinFanout,
-  findSmallest,
-  listNearbyFanouts,
-  meetsTarget,
-  type ReachGoal,
-} from '../../theory/minimum-fanout.ts'
+import { findMinFanout, listNearbyFanouts, meetsTarget, type ReachGoal } from '../../theory/minimum-fanout.ts'
 import { findMinRounds, meetsTargetEventually } from '../../theory/minimum-rounds.ts'
 import { compareFormulas, type FormulaComparison } from './formulas.ts'
 import {
-  countTrials,
   type MonteCarloResult,
   measureSpreadTime,
   runMonteCarlo,
   type SampledDelivery,
   type SampledReach,
+  type SampledSetting,
   type SpreadTime,
   simulateDelivery,
+  summarizeTrials,
   type TrialOptions,
 } from './monte-carlo.ts'
+import { findMinSends, type SendLimitAdvice, simulateMinFanout, straddlesTarget } from './search.ts'
+import { needsSimulation } from './time-model.ts'
 
 /** Asks for the minimum fanout, the minimum rounds, or the probability that a given setting reaches every node. */
 export type FanoutQuery = Omit<ReachGoal, 'rounds'> &
   TrialOptions & {
+    /** Selects the model of time, and the meaning of `rounds`: see time-model.ts. */
     intervalMs?: number | undefined
     preset?: 'memberlist' | undefined
     showsFormulas: boolean
@@ -51,6 +49,8 @@ export type FanoutResults = Solution & {
   /** Undefined for a simulated result, whose `reach` has an interval. */
   errorBounds: ErrorBounds
   shortfall: Shortfall | undefined
+  /** The smallest send limit that meets the target, if the query's limit is what misses it. */
+  minSends: SendLimitAdvice | undefined
   /** Whether sampling error could change the answer. */
   isTooClose: boolean
   time: SpreadTime | undefined
@@ -60,9 +60,9 @@ export type FanoutResults = Solution & {
 
 /** Answers a valid query. It can take seconds, so the command and the UI call it in a worker thread. */
 export function calculateFanout(query: FanoutQuery): FanoutResults {
-  const { intervalMs, trials, seed, showsFormulas } = query
+  const { intervalMs, showsFormulas } = query
   const solution = solve(query)
-  const { fanout, rounds, method, delivery, isMet } = solution
+  const { fanout, rounds, method, delivery, reach, isMet } = solution
   const setting = { ...query, fanout, rounds }
   return {
     ...solution,
@@ -70,16 +70,26 @@ export function calculateFanout(query: FanoutQuery): FanoutResults {
     errorBounds:
       method === 'simulated' ? undefined : getErrorBounds(setting, method, delivery.byRound.length - 1),
     shortfall: isMet ? undefined : findShortfall(setting),
+    minSends: isMet
+      ? undefined
+      : findMinSends(
+          { ...setting, rounds: query.solve === 'rounds' ? 'inf' : rounds },
+          query.solve === 'fanout',
+        ),
     isTooClose: isTooClose(query, solution),
     time: intervalMs === undefined ? undefined : measureSpreadTime(setting, intervalMs),
-    trials: trials === undefined || needsSimulation(query) ? undefined : runMonteCarlo(setting, trials, seed),
+    trials: reportTrials(setting, reach),
     formulas: showsFormulas && query.solve !== 'rounds' ? compareFormulas(setting) : undefined,
   }
 }
 
-/** Counting rounds under a send limit makes every sender's age part of the state, which is too large to solve. */
-export function needsSimulation(query: FanoutQuery): boolean {
-  return query.maxSends !== undefined && (query.solve === 'rounds' || query.rounds !== 'inf')
+/** The runs that the query asked for. A simulated result has already made them. */
+function reportTrials(setting: SampledSetting, { delivered }: SampledReach): MonteCarloResult | undefined {
+  const { trials, seed, fanout } = setting
+  if (trials === undefined) return undefined
+  return delivered === undefined
+    ? runMonteCarlo(setting, trials, seed)
+    : summarizeTrials(delivered, trials, fanout)
 }
 
 function solve(query: FanoutQuery): Solution {
@@ -111,23 +121,8 @@ function solve(query: FanoutQuery): Solution {
   }
 }
 
-const simulate = (setting: GossipSetting & TrialOptions) =>
+const simulate = (setting: SampledSetting) =>
   ({ method: 'simulated', delivery: simulateDelivery(setting) }) as const
-
-function simulateMinFanout(goal: ReachGoal & TrialOptions) {
-  const max = getMaxFanout(goal)
-  // The search simulates several fanouts, so each gets fewer runs.
-  const trials = goal.trials ?? countTrials({ ...goal, fanout: max }) / 2
-  const deliveries: SampledDelivery[] = []
-  const deliveryAt = (fanout: number) =>
-    (deliveries[fanout] ??= simulateDelivery({ ...goal, fanout, trials }))
-  const minFanout = findSmallest(
-    (fanout) => meetsTarget(deliveryAt(fanout).reach, goal.target),
-    Math.min(1, max),
-    max,
-  )
-  return { minFanout, deliveryAt, methodAt: () => 'simulated' as const }
-}
 
 function findShortfall(goal: ReachGoal & { fanout: number }): Shortfall {
   if (goal.loss === 1) return 'network'
@@ -142,7 +137,5 @@ function isTooClose(query: FanoutQuery, { fanout, rounds, delivery, rows }: Solu
     solve === 'rounds'
       ? delivery.byRound.slice(0, Number(rounds) + 1)
       : rows.filter((row) => row.fanout <= fanout).map((row) => row.delivery.reach)
-  return deciding.some(
-    ({ pMiss, interval }) => pMiss > 0 && interval && interval.low < target && target < interval.high,
-  )
+  return deciding.some((reach) => straddlesTarget(reach, target))
 }

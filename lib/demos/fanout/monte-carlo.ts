@@ -1,28 +1,36 @@
 import { sum } from '../../common/collections.ts'
 import { createRng } from '../../simulator/random.ts'
 import { getErrorBounds } from '../../theory/accuracy.ts'
-import { type GossipSetting, solveDelivery } from '../../theory/delivery.ts'
-import { estimateRunCost, runEpidemic, timeEpidemic } from '../../theory/epidemic.ts'
+import { type GossipSetting, isDeliveryCertain, solveDelivery } from '../../theory/delivery.ts'
+import { countSends, estimateRunCost, runEpidemic, runInRounds } from '../../theory/epidemic.ts'
 import type { ReachStats } from '../../theory/exact/gossip-params.ts'
 import { meetsTargetEventually } from '../../theory/minimum-rounds.ts'
 import { estimateQuantile, type QuantileEstimate } from '../../theory/statistics/quantile-interval.ts'
 import { type ConfidenceInterval, wilsonInterval } from '../../theory/statistics/wilson-interval.ts'
+import { runOnTimers } from '../../theory/timer-epidemic.ts'
 
 /** Without `trials`, the number of runs depends on their cost. */
 export type TrialOptions = { trials?: number | undefined; seed?: number | undefined }
+export type SampledSetting = GossipSetting & TrialOptions & { intervalMs?: number | undefined }
 
 const confidence = 0.99
 /** Fewer runs have no 99th percentile. */
-const minTrials = 100
+export const minTrials = 100
 /** Budgets in simulated messages: under a second, and several seconds. */
 const [usualCost, maxCost] = [8e6, 2e8]
 
-/** 1,000 to 10,000 runs, or fewer if they're costly. Returns 0 if a useful number would take too long. */
-export function countTrials(setting: Omit<GossipSetting, 'rounds'> & TrialOptions): number {
+/** At least 1,000 runs, unless they're costly. Returns 0 if a useful number would take too long. */
+function countTrials(setting: Omit<SampledSetting, 'rounds'>, effort = 1): number {
   const cost = estimateRunCost(setting)
   if (setting.trials !== undefined) return cost > maxCost ? 0 : setting.trials
-  const trials = Math.min(10_000, Math.max(1000, usualCost / cost), maxCost / cost)
+  const trials = Math.min(effort * 10_000, Math.max(1000, (effort * usualCost) / cost), maxCost / cost)
   return Math.floor(trials / minTrials) * minTrials
+}
+
+/** A run on timers is cheaper, and ends on the tick that informs the last node, so the fanout barely affects its cost. */
+export function countDeliveryTrials(setting: Omit<SampledSetting, 'rounds'>): number {
+  if (setting.intervalMs === undefined) return countTrials(setting)
+  return countTrials({ ...setting, model: 'forever', fanout: 1 }, 2)
 }
 
 /** `delivered` runs informed every live node. `share` is their fraction, and `low` and `high` are its Wilson interval. */
@@ -36,61 +44,87 @@ export function runMonteCarlo(setting: GossipSetting, trials: number, seed = 1):
   let delivered = 0
   for (let trial = 0; trial < trials; trial++)
     if (runEpidemic(setting, rng).at(-1) === nodes - crashed) delivered++
+  return summarizeTrials(delivered, trials, fanout)
+}
+
+export function summarizeTrials(delivered: number, trials: number, fanout: number): MonteCarloResult {
   const interval = wilsonInterval(delivered, trials, 1 - confidence)
   return { trials, delivered, fanout, share: delivered / trials, ...interval, confidence }
 }
 
-/** `interval` is the confidence interval of a simulated pAll. */
+/** `interval` is the confidence interval of a simulated pAll, and `delivered` counts the runs that finished in time. */
 export type SampledReach = ReachStats & {
   interval?: ConfidenceInterval & { confidence: number; trials: number }
+  delivered?: number
 }
 export type SampledDelivery = { reach: SampledReach; byRound: SampledReach[]; messages: number }
 
+const maxListedRounds = 4096
+
 /**
- * The reach by round under a send limit, for "inf" until the longest run ends. The final P(all) has a solver, so the
- * runs estimate only how many of the complete epidemics finish by each round. A lucky sample can't exceed the limit.
+ * The reach by round, until the deadline or the end of the longest run. The final P(all) has a solver, so the runs
+ * estimate only how many of the complete epidemics finish by each round. A lucky sample can't exceed the limit.
  */
-export function simulateDelivery(setting: GossipSetting & TrialOptions): SampledDelivery {
-  const { nodes, crashed, fanout, maxSends = fanout, seed = 1 } = setting
-  const alive = nodes - crashed
-  const unlimited = { ...setting, rounds: 'inf' } as const
-  const trials = countTrials(setting)
-  const rng = createRng(seed, 'trials')
-  // Both are indexed by round, and summed over the runs.
-  const newlyInformed: number[] = []
-  const newlyComplete: number[] = []
-  for (let trial = 0; trial < trials; trial++) {
-    const counts = runEpidemic(unlimited, rng)
-    for (const [round, count] of counts.entries()) {
-      newlyInformed[round] = (newlyInformed[round] ?? 0) + count - (counts[round - 1] ?? 0)
-      newlyComplete[round] = (newlyComplete[round] ?? 0) + Number(count === alive)
-    }
-  }
-  const { method, delivery } = solveDelivery(unlimited)
-  const final = delivery.reach
-  const solverError = method === 'exact' ? 0 : (getErrorBounds(setting, method, 'inf')?.pAll ?? 0)
-  const complete = sum(newlyComplete)
-  const rounds = setting.rounds === 'inf' ? newlyInformed.length - 1 : setting.rounds
-  const byRound = Array.from({ length: rounds + 1 }, (_, round): SampledReach => {
-    const inTime = sum(newlyComplete.slice(0, round + 1))
-    const share = inTime / Math.max(1, complete)
-    const { low, high } = wilsonInterval(inTime, complete, 1 - confidence)
+export function simulateDelivery(setting: SampledSetting): SampledDelivery {
+  const alive = setting.nodes - setting.crashed
+  const deadline = setting.rounds === 'inf' ? maxListedRounds : setting.rounds
+  const trials = setting.trials ?? countDeliveryTrials(setting)
+  const { newlyInformed, newlyComplete, complete, messages } = tallyRuns(setting, deadline, trials)
+  const { final, solverError } = solveFinalReach(setting)
+  const estimateReach = (round: number): SampledReach => {
+    const delivered = sum(newlyComplete.slice(0, round + 1))
+    const share = delivered / Math.max(1, complete)
+    const isCertain = alive === 1 || (isDeliveryCertain(setting) && Math.min(round, deadline) >= 1)
+    const { low, high } = isCertain
+      ? { low: 1, high: 1 }
+      : wilsonInterval(delivered, complete, 1 - confidence)
+    // A sample without a miss doesn't make a miss impossible.
+    const floor = isCertain ? 0 : Number.MIN_VALUE
     return {
       pAll: final.pAll * share,
-      pMiss: Math.min(1, final.pMiss + final.pAll * (1 - share)),
-      missed: Math.max(final.missed, alive - sum(newlyInformed.slice(0, round + 1)) / trials),
+      pMiss: Math.max(floor, Math.min(1, final.pMiss + final.pAll * (1 - share))),
+      missed: Math.max(floor, final.missed, alive - sum(newlyInformed.slice(0, round + 1)) / trials),
       interval: {
         low: Math.max(0, final.pAll - solverError) * low,
         high: Math.min(1, final.pAll + solverError) * high,
         confidence,
         trials,
       },
+      delivered,
     }
-  })
-  const sends = newlyInformed
-    .slice(0, rounds)
-    .map((count, round) => count * Math.min(maxSends, fanout * (rounds - round)))
-  return { reach: byRound[rounds] as SampledReach, byRound, messages: sum(sends) / trials }
+  }
+  const byRound = newlyInformed.slice(0, maxListedRounds + 1).map((_, round) => estimateReach(round))
+  return { reach: estimateReach(Math.ceil(deadline)), byRound, messages: messages / trials }
+}
+
+/** Sums over the runs. The arrays are indexed by round. */
+function tallyRuns(setting: SampledSetting, deadline: number, trials: number) {
+  const run = setting.intervalMs === undefined ? runInRounds : runOnTimers
+  const rng = createRng(setting.seed ?? 1, 'trials')
+  const newlyInformed: number[] = []
+  const newlyComplete: number[] = []
+  const totals = { complete: 0, messages: 0 }
+  for (let trial = 0; trial < trials; trial++) {
+    const { counts, messages, isComplete } = run(setting, deadline, rng)
+    totals.complete += Number(isComplete)
+    totals.messages += messages
+    for (const [round, count] of counts.entries()) {
+      newlyInformed[round] = (newlyInformed[round] ?? 0) + count - (counts[round - 1] ?? 0)
+      newlyComplete[round] = (newlyComplete[round] ?? 0) + Number(count === setting.nodes - setting.crashed)
+    }
+  }
+  return { ...totals, newlyInformed, newlyComplete }
+}
+
+/** The reach with no deadline. Nodes that never stop sending reach every node, unless no message can arrive. */
+function solveFinalReach(setting: GossipSetting): { final: ReachStats; solverError: number } {
+  if (countSends(setting) === Number.POSITIVE_INFINITY) {
+    const missed = setting.fanout === 0 || setting.loss === 1 ? setting.nodes - setting.crashed - 1 : 0
+    return { final: { pAll: Number(missed === 0), pMiss: Number(missed > 0), missed }, solverError: 0 }
+  }
+  const { method, delivery } = solveDelivery({ ...setting, rounds: 'inf' })
+  const solverError = method === 'exact' ? 0 : (getErrorBounds(setting, method, 'inf')?.pAll ?? 0)
+  return { final: delivery.reach, solverError }
 }
 
 /** In milliseconds, over the `delivered` runs that informed every live node. */
@@ -100,7 +134,7 @@ export type SpreadTime =
   | { kind: 'too-rare' }
   | { kind: 'too-costly' }
 
-/** Independent timers share no rounds, so a round limit doesn't apply. */
+/** Includes the runs that finish after the deadline. */
 export function measureSpreadTime(
   setting: Omit<GossipSetting, 'rounds'> & TrialOptions,
   intervalMs: number,
@@ -110,7 +144,7 @@ export function measureSpreadTime(
   // An epidemic that barely survives takes far longer to simulate than its messages suggest.
   if (!meetsTargetEventually({ ...setting, target: 0.001 })) return { kind: 'too-rare' }
   const rng = createRng(setting.seed ?? 1, 'timers')
-  const times = Array.from({ length: trials }, () => timeEpidemic(setting, rng))
+  const times = Array.from({ length: trials }, () => runOnTimers(setting, 0, rng).drawTime())
     .flatMap((intervals) => (intervals === undefined ? [] : intervals * intervalMs))
     .sort((a, b) => a - b)
   const delivered = times.length

@@ -6,7 +6,13 @@ import type { RenderOptions } from '../format/render-options.ts'
 import { wrapSimple } from '../format/simple-line.ts'
 import { renderTable } from '../format/simple-table.ts'
 import { fanoutChartTitle, renderFanoutChart } from './fanout-chart.ts'
-import { formatInterval, formatProbability, formatSmallProbability, keepUncertain } from './format.ts'
+import {
+  formatInterval,
+  formatPAll,
+  formatProbability,
+  formatSmallProbability,
+  keepUncertain,
+} from './format.ts'
 import { renderRoundCurve } from './round-curve.ts'
 import {
   describeAccuracy,
@@ -17,6 +23,7 @@ import {
   describeShortfall,
   describeTime,
   describeTrials,
+  suggestTrials,
 } from './sentences.ts'
 
 /** `fraction` is P(all) as an exact fraction, if it's short enough to print. */
@@ -26,12 +33,12 @@ export function renderFanoutReport(
   fraction?: string,
 ): string[] {
   const { width, paint } = style
-  const canvas = { ...style, width: Math.min(width, 64), height: 11 }
   return joinSections(style, [
     wrapSimple(describeAnswer(results), width).map((line) => paint('title', line)),
     describeShortfall(results),
+    suggestTrials(results),
     describeAssumptions(results),
-    results.rows.length > 1 ? [paint('strong', fanoutChartTitle), ...renderFanoutChart(results, canvas)] : [],
+    renderChart(results, style, 11),
     fraction === undefined ? '' : `P(all) with K = ${results.fanout} is exactly ${fraction}.`,
     describeTrials(results),
     results.query.solve === 'rounds' ? renderRounds(results, style) : renderDetails(results, style),
@@ -41,12 +48,20 @@ export function renderFanoutReport(
   ])
 }
 
-/** An evaluated setting, for a narrow pane under its answer. */
+function renderChart(results: FanoutResults, style: RenderOptions, height: number): string[] {
+  if (results.rows.length <= 1) return []
+  const canvas = { ...style, width: Math.min(style.width, 64), height }
+  return [style.paint('strong', fanoutChartTitle), ...renderFanoutChart(results, canvas)]
+}
+
+/** For a narrow pane under the answer. */
 export function renderSettingDetails(results: FanoutResults, style: RenderOptions): string[] {
   const { 'P(all)': _, ...cells } = formatReach(results.reach, results)
   const metrics = { ...cells, 'mean messages': formatMetric(Math.round(results.delivery.messages)) }
   return joinSections(style, [
+    renderChart(results, style, 10),
     [
+      ...(results.rows.length > 1 ? [`With K = ${results.fanout}:`] : []),
       ...Object.entries(metrics).map(([label, value]) => `${capitalize(label)}: ${value}`),
       describeAccuracy(results),
     ].join('\n'),
@@ -110,14 +125,12 @@ function renderRounds(results: FanoutResults, style: RenderOptions): string[] {
 }
 
 /** A row's cells, by heading. A sample can't resolve a tiny P(some missed), so it shows its interval instead. */
-function formatReach(
-  { pAll, pMiss, missed, interval }: SampledReach,
-  { query, fanout, rounds }: FanoutResults,
-): Record<string, string> {
+function formatReach(reach: SampledReach, { query, fanout, rounds }: FanoutResults): Record<string, string> {
+  const { pMiss, missed, interval } = reach
   const { nodes, crashed, target, showsFormulas } = query
   const bound = keepUncertain(1 - computeIndependentMiss({ ...query, fanout }, rounds), nodes - 1 - fanout)
   return {
-    'P(all)': formatProbability(keepUncertain(pAll, pMiss), target),
+    'P(all)': formatPAll(reach, target),
     ...(interval
       ? { '99% confidence interval': formatInterval(interval, target) }
       : { 'P(some missed)': formatSmallProbability(pMiss) }),

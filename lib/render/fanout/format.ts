@@ -1,4 +1,5 @@
 import { formatPortion } from '../../common/format.ts'
+import type { SampledReach } from '../../demos/fanout/monte-carlo.ts'
 import type { ConfidenceInterval } from '../../theory/statistics/wilson-interval.ts'
 
 /**
@@ -12,6 +13,14 @@ export function formatProbability(probability: number, target: number): string {
 }
 
 const maxDecimals = 6
+
+/** A sample in which every run succeeds, or none does, supports neither ">99.99%" nor "0.00%". */
+export function formatPAll({ pAll, pMiss, interval }: SampledReach, target: number): string {
+  const text = formatProbability(keepUncertain(pAll, pMiss), target)
+  if (interval === undefined || interval.low === interval.high) return text
+  if (pAll === 0) return '~0%'
+  return pMiss < Math.min(1e-4, 0.5 / interval.trials) ? '~100%' : text
+}
 
 export function formatInterval({ low, high }: ConfidenceInterval, target: number): string {
   return `${formatProbability(low, target)} to ${formatProbability(high, target)}`

@@ -3,27 +3,39 @@
 import { formatDuration, formatFullList, formatMetric, pluralize } from '../../common/format.ts'
 import type { FanoutResults } from '../../demos/fanout/calculate.ts'
 import { getMemberlistDefaults } from '../../demos/fanout/memberlist.ts'
+import { dependsOnTimers, getDeadlineMs } from '../../demos/fanout/time-model.ts'
 import type { QuantileEstimate } from '../../theory/statistics/quantile-interval.ts'
-import { formatInterval, formatProbability, keepUncertain } from './format.ts'
+import { formatInterval, formatPAll, formatProbability } from './format.ts'
 
 const nameEveryNode = ({ crashed }: FanoutResults['query']) => `every ${crashed > 0 ? 'live ' : ''}node`
+
+/** Unlike `formatDuration`, this never rounds. */
+const formatDeadline = (ms: number) => (ms < 1000 ? `${ms} ms` : `${ms / 1000} s`)
 
 export function describeAnswer(results: FanoutResults): string {
   const { query, fanout, rounds, reach, method, isMet, isTooClose, shortfall } = results
   const { target, maxSends } = query
-  const goal = `${nameEveryNode(query)} with probability ${target}`
+  const deadlineMs = getDeadlineMs(query)
+  const everyNode = `${nameEveryNode(query)}${deadlineMs === undefined ? '' : ` within ${formatDeadline(deadlineMs)}`}`
+  const goal = `${everyNode} with probability ${target}`
   const doubt = isTooClose ? ' That is within sampling error, so the true answer may differ.' : ''
   switch (query.solve) {
     case 'probability': {
-      const pAll = `${method === 'simulated' ? 'an estimated ' : ''}${formatProbability(keepUncertain(reach.pAll, reach.pMiss), target)}`
+      const pAll = `${method === 'simulated' ? 'an estimated ' : ''}${formatPAll(reach, target).replace('~', '')}`
       const verdict = isTooClose ? 'is within sampling error of' : isMet ? 'meets' : 'misses'
-      return `K = ${fanout} reaches ${nameEveryNode(query)} ${pAll} of the time, which ${verdict} the target of ${target}.`
+      return `K = ${fanout} reaches ${everyNode} ${pAll} of the time, which ${verdict} the target of ${target}.`
     }
     case 'fanout':
-      if (isMet) return `K = ${fanout} is the smallest fanout that reaches ${goal}.${doubt}`
+      if (isMet && isTooClose)
+        return `K = ${fanout} may be the smallest fanout that reaches ${goal}, but the result is within sampling error of that target.`
+      if (isMet) return `K = ${fanout} is the smallest fanout that reaches ${goal}.`
       return `No K reaches ${goal}${maxSends === undefined ? ', even when nodes send to all their peers' : ''}.${doubt}`
     case 'rounds': {
-      const count = pluralize(Number(rounds), 'round')
+      const ms = getDeadlineMs({ ...query, rounds })
+      const count =
+        ms === undefined
+          ? pluralize(Number(rounds), 'round')
+          : `${pluralize(Number(rounds), 'interval')} (${formatDeadline(ms)})`
       if (isMet) return `It takes ${count} to reach ${goal}.${doubt}`
       if (shortfall === 'rounds') return `It takes more than ${count} to reach ${goal}.${doubt}`
       return `The probability of reaching ${nameEveryNode(query)} never rises to ${target}, in any number of rounds.`
@@ -31,31 +43,59 @@ export function describeAnswer(results: FanoutResults): string {
   }
 }
 
-export function describeShortfall({ shortfall, query, isTooClose }: FanoutResults): string {
+export function describeShortfall(results: FanoutResults): string {
+  return `${describeObstacle(results)} ${describeMinSends(results)}`.trim()
+}
+
+function describeMinSends({ minSends }: FanoutResults): string {
+  if (minSends === undefined) return ''
+  const { maxSends, fanout, isTooClose } = minSends
+  return `The smallest send limit that meets the target is ${maxSends}, with K = ${fanout}${isTooClose ? ', but that is within sampling error' : ''}.`
+}
+
+function describeObstacle({ shortfall, query, isTooClose }: FanoutResults): string {
+  const time = dependsOnTimers(query) ? 'deadline' : 'number of rounds'
   const repair = 'Anti-entropy (task 2.4) closes the gap.'
   switch (shortfall) {
     case undefined:
       return ''
     case 'rounds':
       if (isTooClose || query.solve === 'rounds') return ''
+      if (dependsOnTimers(query))
+        return `${Number(query.rounds) < 1 ? 'The first node may wait a whole interval before it sends. ' : ''}A later deadline or a shorter interval would meet the target.`
       return `More rounds would meet the target.${query.solve === 'fanout' ? ' Anti-entropy (task 2.4) also closes the gap.' : ''}`
     case 'fanout':
-      return `No number of rounds can meet the target without a larger fanout. ${repair}`
+      return `No ${time} can meet the target without a larger fanout. ${repair}`
     case 'sends':
-      return `No fanout or number of rounds can meet the target, because nodes stop sending too soon. ${repair}`
+      return `No fanout or ${time} can meet the target, because nodes stop sending too soon. ${repair}`
     case 'network':
       return 'No setting can meet the target while every message is lost.'
   }
 }
 
+export function suggestTrials({ isTooClose, query: { target }, reach }: FanoutResults): string {
+  if (!isTooClose) return ''
+  // If all n runs succeed, the 99% Wilson interval starts at n / (n + z²).
+  const needed = Math.ceil((6.635 * target) / (1 - target))
+  const advice = 'Use --trials to simulate more runs.'
+  if (needed <= (reach.interval?.trials ?? 0)) return advice
+  return `Confirming this target takes at least ${pluralize(needed, 'run')}. ${advice}`
+}
+
 export function describeAssumptions({ query, fanout, rounds }: FanoutResults): string {
-  const { nodes, crashed, loss, model, maxSends, solve } = query
-  const until = rounds === 'inf' ? 'until no senders remain' : `for ${pluralize(rounds, 'round')}`
+  const { nodes, crashed, loss, model, maxSends, solve, intervalMs } = query
+  const [always, next] =
+    intervalMs === undefined
+      ? ['in every round', 'in the round']
+      : [`every ${formatDeadline(intervalMs)}`, `within ${formatDeadline(intervalMs)}`]
+  const span =
+    intervalMs === undefined ? `for ${pluralize(Number(rounds), 'round')}` : 'on independent timers'
+  const until = rounds === 'inf' ? 'until no senders remain' : span
   const limit = maxSends === undefined ? '' : ` up to ${pluralize(maxSends, 'message')} per node,`
   const rule =
     model === 'forever'
-      ? `every informed node sends to K distinct peers in every round,${limit}`
-      : 'a node sends to K distinct peers once, in the round after it is informed,'
+      ? `every informed node sends to K distinct peers ${always},${limit}`
+      : `a node sends to K distinct peers once, ${next} after it is informed,`
   const crashes = crashed === 0 ? '' : `, ${formatMetric(crashed)} of them crashed`
   const losses = loss === 0 ? '' : `; each message is lost with probability ${loss}`
   return `${solve === 'rounds' ? `K = ${fanout}; ` : ''}${pluralize(nodes, 'node')}${crashes}; ${rule} ${until}${losses}.`
@@ -75,7 +115,7 @@ export function describeTime({ time, query, fanout, rounds }: FanoutResults): st
       const { median, p99, delivered, trials } = time
       const runs = `${delivered < trials ? `the ${formatMetric(delivered)} successes in ` : ''}${pluralize(trials, 'simulated run')}`
       return [
-        `Time to reach ${nameEveryNode(query)}${rounds === 'inf' ? '' : ', with no round limit'}:`,
+        `Time to reach ${nameEveryNode(query)}${rounds === 'inf' ? '' : ', with no deadline'}:`,
         `median ${formatQuantile(median)}`,
         `p99 ${formatQuantile(p99)}`,
         `The ranges are 99% confidence intervals from ${runs}, with K = ${fanout}, on independent ${formatMetric(query.intervalMs ?? 0)} ms timers.`,
@@ -89,8 +129,8 @@ function formatQuantile({ value, low, high }: QuantileEstimate): string {
 }
 
 /** Compares the simulation with the computed probability. */
-export function describeTrials({ trials, reach: { pAll }, query }: FanoutResults): string {
-  if (trials === undefined) return ''
+export function describeTrials({ trials, method, reach: { pAll }, query }: FanoutResults): string {
+  if (trials === undefined || method === 'simulated') return ''
   const { delivered, trials: total, share, low, high } = trials
   const verdict =
     pAll >= low && pAll <= high
@@ -101,8 +141,11 @@ export function describeTrials({ trials, reach: { pAll }, query }: FanoutResults
 }
 
 export function describeAccuracy({ method, errorBounds, reach, rows, query }: FanoutResults): string {
-  if (reach.interval)
-    return `Estimated from ${pluralize(reach.interval.trials, 'simulated run')}${rows.length > 1 ? ' per fanout' : ''}.`
+  if (reach.interval) {
+    const counts = [reach.interval.trials, ...rows.map((row) => row.delivery.reach.interval?.trials ?? 0)]
+    const [min, max] = [Math.min(...counts), Math.max(...counts)]
+    return `Estimated from ${min < max ? `${formatMetric(min)} to ` : ''}${pluralize(max, 'simulated run')}${rows.length > 1 ? ' per fanout' : ''}.`
+  }
   const hybrid = 'Computed exactly while few nodes are informed, then approximated by mean and variance.'
   if (errorBounds === undefined) {
     const range = query.maxSends === undefined ? 'fanouts up to 20 and 200 rounds' : 'up to 20 sends per node'

@@ -110,6 +110,75 @@ it.each<[Partial<FanoutQuery>, string | undefined]>([
   expect(calculate({ nodes: 100, ...changes }).shortfall).toBe(shortfall)
 })
 
+describe('a deadline on independent timers', () => {
+  const onTimers = (changes: Partial<FanoutQuery>) => calculate({ intervalMs: 100, ...changes })
+
+  it.each([
+    [300, 3, 5, 0.05, 0.873],
+    [300, 4, 5, 0.05, 0.998],
+    [25, 2, 4, 0, 0.814],
+    [25, 3, 4, 0, 0.996],
+  ])('matches an independent simulation: %i nodes, K = %i', (nodes, fanout, rounds, loss, pAll) => {
+    const { reach } = onTimers({ nodes, fanout, rounds, loss, trials: 4000 })
+    expect(Math.abs(reach.pAll - pAll)).toBeLessThan(4 * Math.sqrt((pAll * (1 - pAll)) / 4000))
+  })
+
+  it.each<[Partial<FanoutQuery>, number, number, number]>([
+    // The source ticks in time with probability 1/2, and its peer ticks after it with probability 1/8.
+    [{ nodes: 2, rounds: 0.5 }, 0.5, 0.5, 0.625],
+    // The sum of n uniform waits is below 1 with probability 1/n!, and the second hop picks the last node half the time.
+    [{ nodes: 3, rounds: 1, model: 'once' }, 0.25, 0.75, 1 + 1 / 2 + 1 / 12],
+    [{ nodes: 3, rounds: 1, crashed: 1, loss: 0.5 }, 0.25, 0.75, 1.125],
+    [{ nodes: 3, rounds: 2.5, loss: 1 }, 0, 2, 2.5],
+  ])('matches the closed form for %o', (changes, pAll, missed, messages) => {
+    const { reach, delivery } = onTimers({ fanout: 1, ...changes } as Partial<FanoutQuery>)
+    for (const error of [reach.pAll - pAll, reach.missed - missed, delivery.messages - messages])
+      expect(Math.abs(error)).toBeLessThan(0.02)
+  })
+
+  it('completes as often as the exact solver says, given time', () => {
+    const setting = { nodes: 8, crashed: 2, loss: 0.3, maxSends: 5 }
+    const { trials } = onTimers({ ...setting, rounds: 1000, trials: 20_000 })
+    expect(Math.abs(Number(trials?.share) - calculate(setting).reach.pAll)).toBeLessThan(0.012)
+  })
+
+  it.each<[Partial<FanoutQuery>, object]>([
+    [{ rounds: 0.5 }, { isMet: false, shortfall: 'rounds', isTooClose: false }],
+    [
+      { rounds: 20, target: 0.9999 },
+      { isMet: true, isTooClose: true },
+    ],
+    [
+      { rounds: 20, target: 1 },
+      { isMet: true, fanout: 24, isTooClose: false },
+    ],
+    [
+      { rounds: 0.5, nodes: 1 },
+      { isMet: true, fanout: 0, isTooClose: false },
+    ],
+    [{ solve: 'rounds', fanout: 2, target: 0.7 }, { rounds: 4 }],
+  ])('solves %o', (changes, expected) => {
+    expect(
+      onTimers({ nodes: 25, solve: 'fanout', trials: 500, ...changes } as Partial<FanoutQuery>),
+    ).toMatchObject(expected)
+  })
+})
+
+// With two nodes and half the messages lost, S sends succeed with probability 1 − 2^−S, and take S rounds.
+it.each<[Partial<FanoutQuery>, number | undefined]>([
+  [{}, 4],
+  [{ solve: 'rounds' }, 4],
+  [{ rounds: 6 }, 4],
+  [{ rounds: 6, intervalMs: 100 }, 4],
+  [{ rounds: 3, intervalMs: 100 }, undefined],
+  [{ maxSends: 5 }, undefined],
+  [{ loss: 1 }, undefined],
+  [{ nodes: 100, loss: 0, target: 0.99, solve: 'fanout' }, 9],
+])('finds the smallest send limit for %o: %s', (changes, expected) => {
+  const query = { nodes: 2, fanout: 1, loss: 0.5, maxSends: 2, target: 0.9, ...changes }
+  expect(calculate(query as Partial<FanoutQuery>).minSends?.maxSends).toBe(expected)
+})
+
 describe('the time to reach every node', () => {
   it.each<[string, Partial<FanoutQuery>, number, number]>([
     ['one uniform wait', { nodes: 2, rounds: 1 }, 0.5, 0.99],
@@ -142,7 +211,7 @@ describe('the time to reach every node', () => {
     [{ rounds: 5, loss: 1 }, 'too-rare'],
     [{ rounds: 5, trials: 99 }, 'too-few'],
     [{ rounds: 5, loss: 0.999999 }, 'too-costly'],
-    [{ rounds: 5, nodes: 1e9 }, 'too-costly'],
+    [{ maxSends: 20, nodes: 1e9 }, 'too-costly'],
   ])('is withheld for %o: %s', (changes, kind) => {
     expect(calculate({ intervalMs: 200, ...changes }).time?.kind).toBe(kind)
   })

@@ -8,10 +8,11 @@ export const fanoutCommand = {
     'fanout --nodes 25 --target 0.99 --rounds 5': 'as a table',
     'fanout --nodes 25 --target 0.99 --rounds 5 --json': 'as JSON',
     'fanout --nodes 25 --fanout 3 --rounds 5': 'your setting',
+    'fanout --nodes 300 --interval 200 --deadline 1000': 'by a deadline',
     'fanout --nodes 99 --preset memberlist': 'real defaults',
   },
   description:
-    'Calculates the smallest fanout that reaches every live node with the target probability. With --fanout, it evaluates that setting instead. The result is exact unless an error bound is shown. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
+    'Calculates the smallest fanout that reaches every live node with the target probability. With --fanout, it evaluates that setting instead. Rounds are synchronous, and the result is exact unless an error bound is shown. With --interval, nodes run on independent timers instead, and --rounds counts intervals. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
   options: {
     nodes,
     target: {
@@ -44,8 +45,13 @@ export const fanoutCommand = {
     },
     interval: {
       flags: '--interval <ms>',
-      help: "time between a node's rounds; adds the time to reach every node",
+      help: "time between a node's rounds, on its own timer",
       integer: { min: 1, max: 3_600_000 },
+    },
+    deadline: {
+      flags: '--deadline <ms>',
+      help: 'time allowed to reach every node; requires --interval or --preset',
+      integer: { min: 1, max: 86_400_000 },
     },
     preset: {
       flags: '--preset <name>',

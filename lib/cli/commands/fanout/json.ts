@@ -1,5 +1,6 @@
 import type { FanoutResults } from '../../../demos/fanout/calculate.ts'
 import type { SampledReach } from '../../../demos/fanout/monte-carlo.ts'
+import { getDeadlineMs, needsSimulation } from '../../../demos/fanout/time-model.ts'
 import type { RoundLimit } from '../../../theory/delivery.ts'
 import { computeIndependentMiss } from '../../../theory/textbook.ts'
 
@@ -8,7 +9,7 @@ import { computeIndependentMiss } from '../../../theory/textbook.ts'
  * that don't apply are undefined, so they aren't printed.
  */
 export function fanoutToJson(results: FanoutResults) {
-  const { query, method, errorBounds, shortfall, isTooClose, time, trials } = results
+  const { query, method, errorBounds, shortfall, minSends, isTooClose, time, trials } = results
   const { nodes, target, loss, crashed, model, maxSends, intervalMs, preset } = query
   return {
     nodes,
@@ -20,11 +21,14 @@ export function fanoutToJson(results: FanoutResults) {
     model,
     maxSends,
     intervalMs,
+    deadlineMs: getDeadlineMs(query),
     preset,
     method,
     promise: errorBounds ?? null,
     ...answerToJson(results),
     shortfall,
+    minSends: minSends?.maxSends,
+    minSendsTooClose: minSends?.isTooClose,
     tooClose: method === 'simulated' ? isTooClose : undefined,
     timeMs:
       time &&
@@ -44,7 +48,9 @@ function answerToJson({ query, fanout, rounds, isMet, rows, delivery }: FanoutRe
     coverage: 1 - missed / (query.nodes - query.crashed),
   })
   const getBound = (k: number, limit: RoundLimit) =>
-    query.maxSends === undefined ? computeIndependentMiss({ ...query, fanout: k }, limit) : null
+    query.maxSends === undefined && !needsSimulation(query)
+      ? computeIndependentMiss({ ...query, fanout: k }, limit)
+      : null
   switch (query.solve) {
     case 'probability':
       return { ...reachToJson(delivery.reach), messages: delivery.messages, meetsTarget: isMet }

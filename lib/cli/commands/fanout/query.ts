@@ -1,7 +1,8 @@
 import { UserError } from '../../../common/user-error.ts'
-import { type FanoutQuery, needsSimulation } from '../../../demos/fanout/calculate.ts'
+import type { FanoutQuery } from '../../../demos/fanout/calculate.ts'
 import { getMemberlistDefaults } from '../../../demos/fanout/memberlist.ts'
-import { countTrials } from '../../../demos/fanout/monte-carlo.ts'
+import { countDeliveryTrials } from '../../../demos/fanout/monte-carlo.ts'
+import { dependsOnTimers, getDeadlineMs, needsSimulation } from '../../../demos/fanout/time-model.ts'
 import { getMaxFanout } from '../../../theory/exact/send-limit.ts'
 import type { FanoutInvocation } from './command.ts'
 
@@ -9,13 +10,17 @@ type Options = FanoutInvocation['options']
 
 /** Lists the defaults that the answer depends on. An evaluated probability doesn't depend on the target. */
 export function describeAssumedDefaults(
-  { nodes, target, rounds }: Options,
+  { nodes, target, rounds, deadline }: Options,
   query: FanoutQuery,
 ): string | undefined {
+  const deadlineMs = getDeadlineMs(query)
   const options = [
     ...(nodes === undefined ? [`--nodes ${query.nodes}`] : []),
     ...(target === undefined && query.solve !== 'probability' ? [`--target ${query.target}`] : []),
-    ...(rounds === undefined && query.solve !== 'rounds' ? [`--rounds ${query.rounds}`] : []),
+    ...(rounds === undefined && deadlineMs === undefined && query.solve !== 'rounds'
+      ? [`--rounds ${query.rounds}`]
+      : []),
+    ...(deadline === undefined && deadlineMs !== undefined ? [`--deadline ${deadlineMs}`] : []),
   ]
   return options.length === 0 ? undefined : `Assumed: ${options.join(' ')}.`
 }
@@ -25,10 +30,17 @@ export function parseFanoutQuery(options: Options): FanoutQuery {
   const query = buildQuery(options)
   if (query.trials !== undefined && query.nodes > 1_000_000)
     throw new UserError('too-many-nodes', '--trials supports up to 1,000,000 nodes.')
-  if (needsSimulation(query) && countTrials({ fanout: getMaxFanout(query), ...query }) === 0)
+  if (needsSimulation(query) && countDeliveryTrials({ fanout: getMaxFanout(query), ...query }) === 0)
     throw new UserError(
       'too-large-to-simulate',
-      'This cluster is too large to count rounds under a send limit. Ask for the final result with --rounds inf.',
+      query.maxSends === undefined
+        ? 'This setting sends too many messages to simulate on timers. Use --rounds without --interval or --deadline.'
+        : 'This setting sends too many messages to simulate over time. Ask for the final result with --rounds inf, and no --deadline.',
+    )
+  if (query.showsFormulas && dependsOnTimers(query))
+    throw new UserError(
+      'no-formulas',
+      "--formulas can't be used with --interval: the formulas count synchronous rounds.",
     )
   return query
 }
@@ -49,6 +61,7 @@ function buildQuery(options: Options): FanoutQuery {
     interval: intervalMs = defaults?.intervalMs,
   } = options
   if (fanout !== undefined) validateFanout(fanout, nodes)
+  const deadline = parseDeadline(options, intervalMs)
   const showsFormulas = options.formulas === true
   const common = {
     nodes,
@@ -64,7 +77,7 @@ function buildQuery(options: Options): FanoutQuery {
     showsFormulas,
   } as const
   // High loss prolongs the early phase of the epidemic, which is computed state by state and can take minutes.
-  const maxRounds = loss > 0.4 && nodes - crashed > 20_000 ? 200 : undefined
+  const maxRounds = intervalMs === undefined && loss > 0.4 && nodes - crashed > 20_000 ? 200 : undefined
   if (solve === 'rounds') {
     if (fanout === undefined) throw new UserError('no-fanout', '--solve rounds requires --fanout.')
     if (options.rounds !== undefined)
@@ -74,7 +87,7 @@ function buildQuery(options: Options): FanoutQuery {
   if (solve === 'fanout' && options.fanout !== undefined)
     throw new UserError('fanout-given', "--solve fanout can't be used with --fanout. Omit one of them.")
   const stopsSending = model === 'once' || maxSends !== undefined
-  const rounds = options.rounds ?? (stopsSending ? 'inf' : 5)
+  const rounds = deadline ?? options.rounds ?? (stopsSending ? 'inf' : 5)
   if (rounds === 'inf' && !stopsSending)
     throw new UserError(
       'never-ends',
@@ -87,6 +100,24 @@ function buildQuery(options: Options): FanoutQuery {
     )
   if (solve === 'fanout' || fanout === undefined) return { ...common, solve: 'fanout', rounds }
   return { ...common, solve: 'probability', fanout, rounds }
+}
+
+/** Returns the deadline in intervals. */
+function parseDeadline(
+  { deadline, rounds, solve }: Options,
+  intervalMs: number | undefined,
+): number | undefined {
+  if (deadline === undefined) return undefined
+  if (rounds !== undefined)
+    throw new UserError('two-deadlines', '--deadline and --rounds both limit the time. Omit one of them.')
+  if (solve === 'rounds')
+    throw new UserError('deadline-given', "--solve rounds can't be used with --deadline. Omit one of them.")
+  if (intervalMs === undefined)
+    throw new UserError(
+      'no-interval',
+      "--deadline requires --interval, the time between a node's rounds. To count rounds instead, use --rounds.",
+    )
+  return deadline / intervalMs
 }
 
 function validateSendLimit({ maxSends, preset, model, formulas }: Options): void {

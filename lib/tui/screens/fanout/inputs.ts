@@ -2,14 +2,14 @@ import { getMemberlistDefaults } from '../../../demos/fanout/memberlist.ts'
 import { formatMetric } from '../../../render/format/text.ts'
 import type { InfectionModel } from '../../../theory/delivery.ts'
 
-/** The calculator uses `rounds`. An evaluated setting uses `maxRounds` and `maxSends`, which may be `unlimited`. */
+/** With an interval, `deadlineMs` takes the place of `rounds`. */
 export type NumberField =
   | 'target'
   | 'nodes'
   | 'rounds'
   | 'loss'
   | 'fanout'
-  | 'maxRounds'
+  | 'deadlineMs'
   | 'maxSends'
   | 'intervalMs'
 export type FanoutSettings = Record<NumberField, number> & {
@@ -19,7 +19,7 @@ export type FanoutSettings = Record<NumberField, number> & {
 export type FanoutField = keyof FanoutSettings
 
 /** Zero can be typed, and is only a few steps from the usual values. */
-export const unlimited = 0
+export const unset = 0
 
 export const fieldLabels: Record<FanoutField, string> = {
   target: 'Target P(all)',
@@ -29,10 +29,12 @@ export const fieldLabels: Record<FanoutField, string> = {
   model: 'Nodes send',
   preset: 'Preset',
   fanout: 'Fanout (K)',
-  maxRounds: 'Rounds (R)',
+  deadlineMs: 'Deadline (ms)',
   maxSends: 'Max sends',
   intervalMs: 'Interval (ms)',
 }
+
+const unsetLabels: Partial<Record<NumberField, string>> = { fanout: 'smallest', intervalMs: 'none' }
 
 const counts = Array.from({ length: 30 }, (_, index) => index + 1)
 
@@ -40,12 +42,12 @@ const counts = Array.from({ length: 30 }, (_, index) => index + 1)
 const steps: Record<NumberField, number[]> = {
   target: [0.5, 0.9, 0.95, 0.99, 0.999, 0.9999, 0.99999, 0.999999],
   nodes: [2, 3, 4, 5, 7, 10, 15, 25, 50, 100, 200, 500, 1000],
-  rounds: counts,
+  rounds: [unset, ...counts],
   loss: [0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5],
-  fanout: counts,
-  maxRounds: [unlimited, ...counts],
-  maxSends: [unlimited, ...counts, 40, 50, 100],
-  intervalMs: [1, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 60_000],
+  fanout: [unset, ...counts],
+  deadlineMs: [unset, 100, 200, 300, 400, 500, 750, 1000, 1500, 2000, 3000, 5000, 10_000, 60_000, 600_000],
+  maxSends: [unset, ...counts, 40, 50, 100],
+  intervalMs: [unset, 1, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 60_000],
 }
 
 export function stepSetting(settings: FanoutSettings, field: FanoutField, by: 1 | -1): FanoutSettings {
@@ -53,7 +55,13 @@ export function stepSetting(settings: FanoutSettings, field: FanoutField, by: 1 
   if (field === 'preset')
     return settings.preset
       ? { ...settings, preset: undefined }
-      : { ...settings, ...getMemberlistDefaults(settings.nodes), maxRounds: unlimited, preset: 'memberlist' }
+      : {
+          ...settings,
+          ...getMemberlistDefaults(settings.nodes),
+          model: 'forever',
+          deadlineMs: settings.intervalMs === unset ? unset : settings.deadlineMs,
+          preset: 'memberlist',
+        }
   const current = settings[field]
   const next =
     by === 1
@@ -74,7 +82,7 @@ export function formatSetting(settings: FanoutSettings, field: FanoutField): str
   if (field === 'model') return settings.model === 'forever' ? 'every round' : 'once'
   if (field === 'preset') return settings.preset ?? 'none'
   if (field === 'target' || field === 'loss') return `${settings[field]}`
-  return settings[field] === unlimited ? 'no limit' : formatMetric(settings[field])
+  return settings[field] === unset ? (unsetLabels[field] ?? 'no limit') : formatMetric(settings[field])
 }
 
 type ParsedInput = { kind: 'valid'; value: number } | { kind: 'invalid'; message: string }

@@ -9,6 +9,7 @@ import {
 } from '../../../render/fanout/fanout-text.ts'
 import { formatProbability, formatSmallProbability, keepUncertain } from '../../../render/fanout/format.ts'
 import { describeAnswer, describeAssumptions, describeShortfall } from '../../../render/fanout/sentences.ts'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { renderTable } from '../../../render/format/simple-table.ts'
 import { formatMetric, wrap } from '../../../render/format/text.ts'
 import { Pane } from '../../kit/components/pane.tsx'
@@ -20,7 +21,7 @@ import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { createFanoutCalculator } from './effects.ts'
-import { type FanoutField, fieldLabels, formatSetting } from './inputs.ts'
+import { fieldLabels, formatSetting } from './inputs.ts'
 import { getFanoutKeymap } from './keys.ts'
 import { type FanoutState, fanoutSlot, fanoutTabs, listFields } from './state.ts'
 
@@ -38,11 +39,12 @@ type TabProps = { fanout: FanoutState; results: FanoutResults | undefined; place
 
 function FanoutScreen({ screen: fanout }: ScreenProps<FanoutState>) {
   const { tab, outcome, pending } = fanout
-  const results = outcome?.kind === 'solved' ? outcome.results : undefined
-  const placeholder = outcome?.kind === 'error' && !pending ? outcome.message : 'Calculating...'
+  const results = outcome.kind === 'solved' ? outcome.results : undefined
+  const placeholder = outcome.kind === 'error' && !pending ? outcome.message : 'Calculating...'
   const props = { fanout, results, placeholder }
-  // A setting's times are simulated even if its probability is exact, so that tab labels each.
-  const method = results && tab !== 'My setting' ? methodLabels[results.method] : ''
+  // Times are simulated even if the probability is exact, so the details label each.
+  const method =
+    results && (!results.time || results.method === 'simulated') ? methodLabels[results.method] : ''
   return (
     <Screen title="Fanout calculator" status={pending ? 'calculating' : method}>
       <Tabs names={fanoutTabs} selected={tab} />
@@ -51,43 +53,49 @@ function FanoutScreen({ screen: fanout }: ScreenProps<FanoutState>) {
         <Pane title="Formulas" isFocused>
           <ScrollText
             render={(style) =>
-              results && !pending ? renderDetails(results, style) : wrap(placeholder, style.width)
+              results && !pending ? renderFormulas(results, style) : wrap(placeholder, style.width)
             }
           />
         </Pane>
       )}
-      {tab === 'My setting' && <Evaluation {...props} />}
     </Screen>
   )
 }
 
-function Calculator(props: TabProps) {
-  const { fanout, results, placeholder } = props
-  const { paint } = useTheme()
-  const { columns, rows } = useWindowSize()
-  const hasChart = columns >= 76
-  const isLarge = columns >= 110 && rows >= 32
-  if (rows < 20 || columns < 60) {
-    const answer =
-      results && !fanout.pending
-        ? `Minimum K for P(all) ${results.query.target}: ${results.isMet ? results.fanout : 'none'}`
-        : placeholder
-    return (
-      <>
-        <Text> {paint('fresh', answer)}</Text>
-        <InputsPane {...fanout} />
-      </>
-    )
-  }
+function renderFormulas(results: FanoutResults, style: RenderOptions): string[] {
   const note =
-    isLarge && results ? describeAssumptions(results) : 'K is the number of peers a node sends to in a round.'
+    'The textbook formulas count synchronous rounds with no send limit. To see them, set Interval and Max sends to 0.'
+  return [...renderDetails(results, style), ...(results.formulas ? [] : ['', ...wrap(note, style.width)])]
+}
+
+/** Such an answer needs no times, confidence intervals or caveats, which leaves room for a large chart. */
+function isMinFanoutInRounds({ query, rounds, method }: FanoutResults): boolean {
+  return query.solve === 'fanout' && rounds !== 'inf' && method !== 'simulated'
+}
+
+/** The formulas have their own tab. */
+function omitFormulas(results: FanoutResults): FanoutResults {
+  return { ...results, query: { ...results.query, showsFormulas: false }, formulas: undefined }
+}
+
+function Calculator(props: TabProps) {
+  const { fanout, results } = props
+  const { columns, rows } = useWindowSize()
+  if (rows < 20 || columns < 60) return <SmallCalculator {...props} />
+  const hasDetails = results !== undefined && !isMinFanoutInRounds(results)
+  const hasChart = !hasDetails && columns >= 76
+  const isLarge = columns >= 110 && rows >= 32
+  const note =
+    results && (isLarge || results.time)
+      ? describeAssumptions(results)
+      : 'K is the number of peers a node sends to in a round.'
   return (
     <>
       <AnswerPane {...props} note={note} />
       <Box flexGrow={1} flexBasis={0}>
-        <Box flexDirection="column" width={hasChart ? 32 : '100%'}>
-          <InputsPane {...fanout} />
-          {results && <OutcomePane results={results} hasTable={isLarge} />}
+        <Box flexDirection="column" width={hasChart || hasDetails ? 32 : '100%'}>
+          <InputsPane {...fanout} maxFields={rows - (results && !hasDetails ? 17 : 15)} />
+          {results && !hasDetails && <OutcomePane results={results} hasTable={isLarge} />}
         </Box>
         {hasChart && results && (
           <Pane title={fanoutChartTitle} aria-hidden>
@@ -95,40 +103,42 @@ function Calculator(props: TabProps) {
             <Plot draw={(canvas) => renderFanoutChart(results, canvas)} />
           </Pane>
         )}
+        {hasDetails && (
+          <Pane title="Details">
+            <ScrollText
+              scrollKeys={pageKeys}
+              render={(style) => renderSettingDetails(omitFormulas(results), style)}
+            />
+          </Pane>
+        )}
       </Box>
     </>
   )
 }
 
-function Evaluation(props: TabProps) {
-  const { fanout, results, placeholder } = props
-  const { columns, rows } = useWindowSize()
-  if (rows < 20 || columns < 60)
+function SmallCalculator({ fanout, results, placeholder }: TabProps) {
+  const { paint } = useTheme()
+  const { rows } = useWindowSize()
+  if (results && isMinFanoutInRounds(results)) {
+    const answer = `Minimum K for P(all) ${results.query.target}: ${results.isMet ? results.fanout : 'none'}`
     return (
       <>
-        <InputsPane {...fanout} fields={[fanout.field]} />
-        <ScrollText
-          scrollKeys={pageKeys}
-          render={(style) =>
-            results && !fanout.pending ? renderFanoutReport(results, style) : wrap(placeholder, style.width)
-          }
-        />
+        <Text> {paint('fresh', fanout.pending ? placeholder : answer)}</Text>
+        <InputsPane {...fanout} maxFields={Math.max(1, rows - 7)} />
       </>
     )
+  }
   return (
     <>
-      <AnswerPane {...props} note="" />
-      <Box flexGrow={1} flexBasis={0}>
-        <Box flexDirection="column" width={32}>
-          <InputsPane {...fanout} />
-        </Box>
-        <Pane title="Details">
-          <ScrollText
-            scrollKeys={pageKeys}
-            render={(style) => (results ? renderSettingDetails(results, style) : [])}
-          />
-        </Pane>
-      </Box>
+      <InputsPane {...fanout} maxFields={1} />
+      <ScrollText
+        scrollKeys={pageKeys}
+        render={(style) =>
+          results && !fanout.pending
+            ? renderFanoutReport(omitFormulas(results), style)
+            : wrap(placeholder, style.width)
+        }
+      />
     </>
   )
 }
@@ -145,17 +155,15 @@ function AnswerPane({ fanout: { pending }, results, placeholder, note }: TabProp
   )
 }
 
-function InputsPane({
-  settings,
-  field: selected,
-  draft,
-  tab,
-  fields = listFields(tab),
-}: FanoutState & { fields?: FanoutField[] }) {
+function InputsPane({ settings, field: selected, draft, maxFields }: FanoutState & { maxFields: number }) {
   const { paint, symbols } = useTheme()
+  const fields = listFields(settings)
+  const position = fields.indexOf(selected) + 1
+  const first = Math.max(0, position - maxFields)
+  const hint = maxFields < fields.length ? ` ${position}/${fields.length}` : ''
   return (
-    <Pane title="Inputs (type a number)" fitsContent isFocused>
-      {fields.map((field) => {
+    <Pane title={`Inputs${hint} (type a number)`} fitsContent isFocused>
+      {fields.slice(first, first + maxFields).map((field) => {
         const label = fieldLabels[field]
         const isSelected = field === selected
         const value = isSelected && draft !== '' ? `${draft}_` : formatSetting(settings, field)

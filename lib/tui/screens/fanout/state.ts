@@ -1,4 +1,5 @@
 import { calculateFanout, type FanoutQuery, type FanoutResults } from '../../../demos/fanout/calculate.ts'
+import { dependsOnTimers } from '../../../demos/fanout/time-model.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 import {
@@ -7,10 +8,10 @@ import {
   type FanoutSettings,
   type NumberField,
   stepSetting,
-  unlimited,
+  unset,
 } from './inputs.ts'
 
-export const fanoutTabs = ['Calculator', 'Formulas', 'My setting'] as const
+export const fanoutTabs = ['Calculator', 'Formulas'] as const
 type FanoutTab = (typeof fanoutTabs)[number]
 
 export type FanoutOutcome = { kind: 'solved'; results: FanoutResults } | { kind: 'error'; message: string }
@@ -21,9 +22,9 @@ export type FanoutState = {
   field: FanoutField
   /** The text typed into the selected field, until it's applied. */
   draft: string
-  /** The query being calculated. Until it's done, `outcome` is the tab's previous one, if any. */
+  /** The query being calculated. Until it's done, `outcome` is the previous one. */
   pending: FanoutQuery | undefined
-  outcome: FanoutOutcome | undefined
+  outcome: FanoutOutcome
 }
 
 export type FanoutAction =
@@ -32,10 +33,9 @@ export type FanoutAction =
   | { kind: 'fanout-apply'; field: NumberField; value: number }
   | { kind: 'fanout-calculated'; outcome: FanoutOutcome }
 
-export function listFields(tab: FanoutTab): [FanoutField, ...FanoutField[]] {
-  return tab === 'My setting'
-    ? ['preset', 'nodes', 'fanout', 'maxRounds', 'maxSends', 'intervalMs', 'loss', 'target']
-    : ['target', 'nodes', 'rounds', 'loss', 'model']
+export function listFields({ intervalMs }: FanoutSettings): FanoutField[] {
+  const limit = intervalMs === unset ? 'rounds' : 'deadlineMs'
+  return ['target', 'nodes', limit, 'loss', 'model', 'intervalMs', 'fanout', 'maxSends', 'preset']
 }
 
 /** Starts with the cluster size that most tasks use, which is small enough to solve at once. */
@@ -47,12 +47,12 @@ export function openFanout(): FanoutState {
     loss: 0,
     model: 'forever',
     preset: undefined,
-    fanout: 3,
-    maxRounds: 5,
-    maxSends: unlimited,
-    intervalMs: 200,
+    fanout: unset,
+    deadlineMs: 1000,
+    maxSends: unset,
+    intervalMs: unset,
   }
-  const outcome = { kind: 'solved', results: calculateFanout(toQuery('Calculator', settings)) } as const
+  const outcome = { kind: 'solved', results: calculateFanout(toQuery(settings)) } as const
   return { tab: 'Calculator', settings, field: 'target', draft: '', pending: undefined, outcome }
 }
 
@@ -61,13 +61,10 @@ export const fanoutSlot = createSlot('fanout', reduceFanout)
 export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutState {
   const { field, settings } = state
   switch (action.kind) {
-    case 'fanout-tab': {
-      const tab = cycle(fanoutTabs, state.tab, action.by) ?? state.tab
-      if (tab !== 'My setting' && state.tab !== 'My setting') return { ...state, tab }
-      return applySettings({ ...state, tab, field: listFields(tab)[0], outcome: undefined }, settings)
-    }
+    case 'fanout-tab':
+      return { ...state, tab: cycle(fanoutTabs, state.tab, action.by) ?? state.tab }
     case 'fanout-field': {
-      const fields = listFields(state.tab)
+      const fields = listFields(settings)
       return { ...state, field: fields[fields.indexOf(field) + action.by] ?? field }
     }
     case 'fanout-adjust':
@@ -83,32 +80,45 @@ export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutSt
 
 function applySettings(state: FanoutState, settings: FanoutSettings): FanoutState {
   const applied = { ...state, settings, draft: '' }
-  const message = state.tab === 'My setting' ? findContradiction(settings) : undefined
+  const query = toQuery(settings)
+  const message = findContradiction(query)
   return message === undefined
-    ? { ...applied, pending: toQuery(state.tab, settings) }
+    ? { ...applied, pending: query }
     : { ...applied, pending: undefined, outcome: { kind: 'error', message } }
 }
 
-function findContradiction({ nodes, fanout, maxRounds, maxSends }: FanoutSettings): string | undefined {
-  if (fanout >= nodes) return `The fanout must be at most ${nodes - 1}, the number of peers.`
-  if (maxRounds === unlimited && maxSends === unlimited)
-    return 'Limit the rounds or the sends, or the nodes never stop sending.'
+type FormQuery = Exclude<FanoutQuery, { solve: 'rounds' }>
+
+function findContradiction(query: FormQuery): string | undefined {
+  const { nodes, model, rounds, maxSends, intervalMs } = query
+  if (query.solve === 'probability' && query.fanout >= nodes)
+    return `The fanout must be at most ${nodes - 1}, the number of peers.`
+  if (model === 'once' && maxSends !== undefined)
+    return 'Nodes that send once already have a send limit. Set Max sends to 0, or send every round.'
+  if (model === 'forever' && rounds === 'inf' && maxSends === undefined)
+    return `${intervalMs === undefined ? 'Limit the rounds or' : 'Set a deadline or limit'} the sends, or the nodes never stop sending.`
   return undefined
 }
 
-function toQuery(tab: FanoutTab, settings: FanoutSettings): FanoutQuery {
-  const { target, nodes, loss, rounds, model, fanout, maxRounds, maxSends, intervalMs, preset } = settings
-  const common = { target, nodes, loss, crashed: 0 }
-  if (tab !== 'My setting') return { ...common, solve: 'fanout', model, rounds, showsFormulas: true }
-  return {
-    ...common,
-    solve: 'probability',
-    model: 'forever',
-    fanout,
-    rounds: maxRounds === unlimited ? 'inf' : maxRounds,
-    maxSends: maxSends === unlimited ? undefined : maxSends,
+function toQuery(settings: FanoutSettings): FormQuery {
+  const { target, nodes, loss, model, fanout, preset } = settings
+  const [maxSends, intervalMs] = [settings.maxSends, settings.intervalMs].map((value) =>
+    value === unset ? undefined : value,
+  )
+  const limit = intervalMs === undefined ? settings.rounds : settings.deadlineMs / intervalMs
+  const rounds = limit === unset ? 'inf' : limit
+  const showsFormulas = maxSends === undefined && !dependsOnTimers({ intervalMs, rounds })
+  const common = {
+    target,
+    nodes,
+    loss,
+    crashed: 0,
+    model,
+    rounds,
+    maxSends,
     intervalMs,
     preset,
-    showsFormulas: false,
-  }
+    showsFormulas,
+  } as const
+  return fanout === unset ? { ...common, solve: 'fanout' } : { ...common, solve: 'probability', fanout }
 }

@@ -39,11 +39,26 @@ describe('fanout screen', () => {
     const { press } = await renderApp({
       calculateFanout: async (query) => calculateFanout({ ...query, trials: 200 }),
     })
-    expect(await press('f', 'shift-tab', 'right', 'down', ...'99', 'enter')).toMatch(
-      /97\.11%.*Anti-entropy.*median/s,
+    expect(
+      await press('f', ...Array(8).fill('down'), 'right', ...Array(7).fill('up'), ...'99', 'enter'),
+    ).toMatch(/97\.11%.*Anti-entropy.*median/s)
+    expect(await press('right')).toMatch(/99\.95%.*Max sends +12.*memberlist/s)
+    expect(await press(...Array(6).fill('down'), '0', 'enter')).toMatch(/never stop sending.*Preset +none/s)
+  })
+
+  it.each([
+    [40, 12],
+    [80, 24],
+  ])('solves for a deadline, then evaluates a fanout, at %i×%i', async (columns, rows) => {
+    const { press, session } = await renderApp(
+      { calculateFanout: async (query) => calculateFanout({ ...query, trials: 1000 }) },
+      { columns, rows },
     )
-    expect(await press('right')).toMatch(/99\.95%.*memberlist.*Max sends +12/s)
-    expect(await press('down', 'down', 'down', '0', 'enter')).toMatch(/never stop sending.*Preset +none/s)
+    expect(await press('f', ...Array(5).fill('down'), ...'400', 'enter')).toMatch(/within\s+1\s+s/)
+    expect(await press('down', '2', 'enter')).toMatch(/Fanout \(K\) +2/)
+    expect(inspect(session).fanout?.outcome).toMatchObject({
+      results: { query: { solve: 'probability', rounds: 2.5 }, isMet: false },
+    })
   })
 
   it('takes keys during a calculation, and discards an answer that comes too late', async () => {
@@ -97,7 +112,7 @@ describe('fanout screen', () => {
 
   it.each([
     ['nodes', -1, { settings: { nodes: 2 }, pending: { nodes: 2 } }],
-    ['rounds', -1, { settings: { rounds: 1 } }],
+    ['rounds', -1, { settings: { rounds: 0 }, outcome: { kind: 'error' } }],
     ['target', 1, { settings: { target: 0.999999 } }],
   ] as const)('stops %s at its limit in direction %i', (field, by, expected) => {
     const actions = Array(20).fill({ kind: 'fanout-adjust', by })
