@@ -20,6 +20,9 @@ async function measure(task: string, main: ProgramMain, overrides: Partial<Plan>
   return { rows: table.rows, text: `${summary} ${limitation}` }
 }
 
+/** For a count that depends on when each round happens. */
+const lockstep = { startSpreadMs: 0 }
+
 const sendTo = (node: Node, peers: readonly string[], body: Body) => {
   for (const peer of peers) node.send(peer, body)
 }
@@ -85,10 +88,30 @@ it('1.3: lost messages count, and the origin counts as reached', async () => {
 })
 
 it('1.3: messages after the last arrival count separately', async () => {
-  const { rows, text } = await measure('1.3', createPusher(2500), { loss: 0 })
-  // The writes are at 1,000 to 1,188 ms. All 600 links carry a message at 2.5 s and at 5 s.
-  expect(rows[1]?.slice(2)).toEqual([1, 2510 - 1094, 600, 600])
-  expect(text).toContain('1.32 s to 1.51 s')
+  const { rows, text } = await measure('1.3', createPusher(2500), { ...lockstep, loss: 0 })
+  // The write is at 1 s. All 600 links carry a message at 2.5 s and at 5 s.
+  expect(rows[1]?.slice(2)).toEqual([1, 1510, 600, 600])
+  expect(text).toContain('took 1.51 s')
+})
+
+it("1.3: each seed's write falls at another point of the round", async () => {
+  const { rows, text } = await measure('1.3', createPusher(1000), { nodes: ['n1', 'n2'], loss: 0 })
+  // The wait is uniform over a second, so the mean of 10 has a standard error of 91 ms.
+  expect(Math.abs(Number(rows[1]?.[3]) - 510)).toBeLessThan(3 * 91)
+  expect(text).toMatch(/took [\d.]+ ms to /)
+})
+
+it.each(['1.1', '1.2', '1.4', '2.1', '4.5'])("%s: a value's cost leaves out startup", async (task) => {
+  function quiet(node: Node) {
+    createDirect()(node)
+    for (const type of ['bench_write', 'bench_read']) accept(node, type)
+  }
+  const { rows } = await measure(task, (node) => {
+    quiet(node)
+    node.on('hello', () => {})
+    sendTo(node, node.peers, { type: 'hello' })
+  })
+  expect(rows).toEqual((await measure(task, quiet)).rows)
 })
 
 it('1.4: latency includes the time that the origin holds a value', async () => {
@@ -108,7 +131,7 @@ it('1.4: latency includes the time that the origin holds a value', async () => {
 })
 
 it('1.5: the idle rate holds for a slow timer', async () => {
-  const { rows, text } = await measure('1.5', createPusher(3000))
+  const { rows, text } = await measure('1.5', createPusher(3000), lockstep)
   // The faults end at 11,167, 11,500 and 11,833 ms, and the fourth round arrives at 12,010. 12 of 20 links are blocked.
   expect(rows[0]?.slice(1)).toEqual([510, 3 * 12, expect.any(Number), expect.closeTo(20 / 3, 9), 510])
   expect(text).toContain('177 ms to 843 ms')
@@ -150,7 +173,7 @@ it('2.3: idle traffic includes answers', async () => {
 
 it('2.3: convergence counts from the last write', async () => {
   const operations = [broadcast(100, 'n1', 1), broadcast(700, 'n2', 2)]
-  const { text } = await measure('2.3', createPusher(1000), { operations, loss: 0 })
+  const { text } = await measure('2.3', createPusher(1000), { ...lockstep, operations, loss: 0 })
   expect(text).toContain('converged 310 ms after')
 })
 
@@ -162,6 +185,7 @@ it('2.4: an exchange is a tick and its tock, and a repair includes the next 500 
     node.on('give', () => void seen.add(2))
   }
   const { rows, text } = await measure('2.4', repairsOnce, {
+    ...lockstep,
     operations: [broadcast(100, 'n1', 2)],
     faults: [{ kind: 'partition', name: 'split', from: 0, to: 1100, links: [{ from: ['n1'], to: ['n2'] }] }],
   })
@@ -187,6 +211,16 @@ it("2.5: costs are per request, and a node isn't its own peer", async () => {
   expect(rows[0]?.slice(2)).toEqual([3, 70, '> 2 s', 3 * bytes])
   expect(text).toContain('cost 3 messages')
   expect(text).toContain('2 of the 2 others')
+})
+
+it('2.5: a slow value gets the full 2 s at every setting', async () => {
+  const { rows } = await measure('2.5', createDirect(), {
+    nodes: ['n1', 'n2'],
+    operations: [broadcast(2090, 'n1', 1)],
+    faults: [],
+    deliveryDelays: { 'n1>n2#1': [1900] },
+  })
+  expect(rows.map((row) => row[4])).toEqual(Array(7).fill(1900))
 })
 
 it('3.1: a star depends on its center', async () => {
@@ -234,7 +268,7 @@ it('3.3: only the first copy of a value is a delivery', async () => {
 })
 
 it('3.4: the sides merge in the first round after healing', async () => {
-  const { text } = await measure('3.4', (node) => {
+  function blocker(node: Node) {
     let blocked: string[] = []
     for (const type of ['partition', 'heal'])
       node.on(type, (body) => {
@@ -243,7 +277,8 @@ it('3.4: the sides merge in the first round after healing', async () => {
       })
     node.filter(({ src }) => !blocked.includes(src))
     createPusher(1000)(node)
-  })
+  }
+  const { text } = await measure('3.4', blocker, lockstep)
   // Six links lose the rounds of 4 s to 8 s. The heals are at 8,037 to 8,883 ms.
   expect(text).toMatch(/30 messages.*127 ms to 973 ms/)
 })
@@ -333,7 +368,7 @@ it('5.2: a φ that rises by 1 every 500 ms is a timeout', async () => {
       suspects: [],
     }))
   }
-  const { rows } = await measure('5.2', fixedRate, { loss: 0 })
+  const { rows } = await measure('5.2', fixedRate, { ...lockstep, loss: 0 })
   // On average, the last heartbeat arrives 490 ms before the crash. Polls alternate between 240 and 740 ms of silence.
   const near = (ms: number) => expect.closeTo(ms, -0.5)
   expect(rows[1]?.slice(2)).toEqual([near(1500 - 490), 0, near(1500), 0])
@@ -342,7 +377,7 @@ it('5.2: a φ that rises by 1 every 500 ms is a timeout', async () => {
 })
 
 it('5.3: the largest messages, early and late', async () => {
-  const { text } = await measure('5.3', createLogger(1000))
+  const { text } = await measure('5.3', createLogger(1000), lockstep)
   // n1 adds two of the five elements, and removes and re-adds each 13 times by 7 s, and 48 times in all.
   expect(text).toContain(`${5 * 48} times`)
   expect(text).toContain(`${getLogBytes(2 + 4 * 13)} B in the first 8 s, and ${getLogBytes(2 + 4 * 48)} B`)

@@ -11,7 +11,10 @@ const plan = definePlans({
 /** Just before an RPC to the crashed node times out, which programs for this task don't have to handle. */
 const beforeTimeoutMs = 1090
 
-const summarize = (run: Run) => ({ forwards: run.forwards().length, latencyMs: measureBroadcast(run).maxMs })
+const summarize = (run: Run) => ({
+  forwards: run.forwards({ since: 0 }).length,
+  latencyMs: measureBroadcast(run).maxMs,
+})
 const countMissed = (run: Run) => run.replicas.nodesMissing(42).length
 
 export const debrief: DebriefSpec = {
@@ -20,7 +23,7 @@ export const debrief: DebriefSpec = {
     const [floodRun, treeRun] = await Promise.all([runEarlier('1.1', healthy), run(healthy)])
     const [flood, tree] = [summarize(floodRun.run), summarize(treeRun)]
     const relays = treeRun.nodes.filter((node) => node !== 'n1')
-    const victim = maxBy(relays, (node) => treeRun.messages({ from: node }).length) as string
+    const victim = maxBy(relays, (node) => treeRun.messages({ from: node, since: 0 }).length) as string
     const until = Math.max(beforeTimeoutMs, 101 + (tree.latencyMs ?? 0))
     const crash = () => plan({ faults: [{ kind: 'crash', node: victim, at: 50 }], until })
     const [floodCrash, treeCrash] = await Promise.all([runEarlier('1.1', crash), run(crash)])

@@ -1,47 +1,39 @@
 import { type DebriefSpec, format, type Run, sum } from '#checks'
-import {
-  broadcastDefaults,
-  broadcastRequest,
-  definePlans,
-  gridTopology,
-  type Rng,
-  randInt,
-  times,
-} from '#scenarios'
+import { broadcastDefaults, broadcastRequest, definePlans, gridTopology, planSeeds } from '#scenarios'
 import { convergenceMs } from './checks.ts'
 
-const seeds = 5
+/** One value's time varies by about a fifth with the phases of the timers. */
+const seeds = 10
 const loss = 0.2
 
-/** The write follows any gossip at startup, and falls at a different point of the round for each seed. */
-const listPlans = (loss: number) =>
-  times(seeds, (index) => (rng: Rng) => {
-    const writeAt = 1000 + 47 * index
-    const plan = definePlans(broadcastDefaults)({
-      topology: gridTopology(5),
-      requests: [broadcastRequest(writeAt, 'n1', 42)],
-      loss,
-      readAt: 'never',
-      until: writeAt + convergenceMs,
-    })
-    return { ...plan, seed: randInt(rng, 1, 1_000_000) + index }
-  })
+/** After any gossip at startup. */
+const writeAt = 1000
+
+const plan = definePlans({
+  ...broadcastDefaults,
+  topology: gridTopology(5),
+  requests: [broadcastRequest(writeAt, 'n1', 42)],
+  readAt: 'never',
+  until: writeAt + convergenceMs,
+})
 
 /** The tree is always ours. The learner's file for 1.2 may no longer be a tree, and could even be this same program. */
 export const debrief: DebriefSpec = {
   async measure({ run, runReference }) {
-    const measure = async (design: string, loss: number, runPlan: typeof run) => ({
+    const measure = async (design: string, loss: number, runPlan: typeof run, count = seeds) => ({
       design,
       loss,
-      ...summarize(await Promise.all(listPlans(loss).map(runPlan))),
+      ...summarize(await Promise.all(planSeeds(count, () => plan({ loss })).map(runPlan))),
     })
-    const rows = await Promise.all(
-      [0, loss].flatMap((loss) => [
-        measure('our 1.2 tree', loss, (plan) => runReference('tree', plan)),
-        measure('your gossip', loss, run),
-      ]),
-    )
-    const [tree, gossip] = [rows[2] as Spread, rows[3] as Spread]
+    const runTree: typeof run = (plan) => runReference('tree', plan)
+    const rows = await Promise.all([
+      // The tree has no timers, so without loss, every seed gives the same figures.
+      measure('our 1.2 tree', 0, runTree, 1),
+      measure('your gossip', 0, run),
+      measure('our 1.2 tree', loss, runTree),
+      measure('your gossip', loss, run),
+    ])
+    const [, , tree, gossip] = rows
     const range =
       gossip.reached === 1
         ? ` Depending on the seed, yours took ${format.durationRange(gossip.spreadsMs)}.`
@@ -62,7 +54,7 @@ export const debrief: DebriefSpec = {
           row.loss,
           row.reached,
           // A design that gives up early mustn't look fast.
-          row.reached === 1 ? sum(row.spreadsMs) / seeds : 'incomplete',
+          row.reached === 1 ? row.spreadMs : 'incomplete',
           row.spreading,
           row.afterward,
         ]),
@@ -73,14 +65,13 @@ export const debrief: DebriefSpec = {
   },
 }
 
-type Spread = ReturnType<typeof summarize>
-
 function summarize(runs: Run[]) {
   const samples = runs.map(measureSpread)
   const mean = (key: keyof (typeof samples)[number]) =>
     sum(samples.map((sample) => sample[key])) / runs.length
   return {
     reached: mean('reached'),
+    spreadMs: mean('spreadMs'),
     spreadsMs: samples.map(({ spreadMs }) => spreadMs),
     spreading: Math.round(mean('spreading')),
     afterward: Math.round(mean('afterward')),
@@ -91,7 +82,7 @@ function summarize(runs: Run[]) {
 function measureSpread(run: Run) {
   const arrivals = [...run.replicas.learned(42).values()].map(({ at }) => at)
   const [first, last] = [Math.min(...arrivals), Math.max(...arrivals)]
-  const sendTimes = run.messages().flatMap(({ event }) => (event.at >= first ? event.at : []))
+  const sendTimes = run.messages({ since: first }).map(({ event }) => event.at)
   const spreading = sendTimes.filter((at) => at < last).length
   return {
     reached: arrivals.length / run.nodes.length,

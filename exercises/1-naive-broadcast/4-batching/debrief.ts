@@ -1,6 +1,6 @@
 import { type DebriefSpec, format, sum } from '#checks'
 import { measureBroadcast } from '#demos'
-import { createRng, lineTopology, type Rng, randInt, times } from '#scenarios'
+import { lineTopology, planSeeds } from '#scenarios'
 import { planSteadyLoad } from './scenarios.ts'
 
 const seeds = 3
@@ -11,16 +11,14 @@ const maxBatch = 100
 /** The summary claims a trade-off only if both figures change by at least this ratio. */
 const minRatio = 1.1
 
-const planRun = (maxDelayMs: number, index: number) => (rng: Rng) => {
-  const seed = randInt(rng, 1, 1_000_000) + index
-  return { ...planSteadyLoad(createRng(seed, 'load'), lineTopology(5), { maxBatch, maxDelayMs }), seed }
-}
-
 export const debrief: DebriefSpec = {
   async measure({ run }) {
     const measure = async (maxDelayMs: number) => {
-      const runs = await Promise.all(times(seeds, (index) => run(planRun(maxDelayMs, index))))
-      const forwards = sum(runs.map((result) => result.forwards().length / result.replicas.stored.size))
+      const plans = planSeeds(seeds, (rng) => planSteadyLoad(rng, lineTopology(5), { maxBatch, maxDelayMs }))
+      const runs = await Promise.all(plans.map(run))
+      const forwards = sum(
+        runs.map((result) => result.forwards({ since: 0 }).length / result.replicas.stored.size),
+      )
       const medians = runs.flatMap((result) => measureBroadcast(result).medianMs ?? [])
       const latencyMs = medians.length === seeds ? sum(medians) / seeds : null
       return { maxDelayMs, forwards: forwards / seeds, latencyMs, medians }

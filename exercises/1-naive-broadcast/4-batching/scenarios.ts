@@ -77,7 +77,10 @@ function fillSlots(rng: Rng, slots: { at: number; node: string }[]): ClientReque
 /** A value every 5 ms for a second. */
 export function planSteadyLoad(rng: Rng, topology: Topology, limits?: BatchLimits) {
   const nodes = Object.keys(topology)
-  const configure = limits ? configureAll(50, nodes, () => limits) : []
+  // A later `configure` would restart the timers in lockstep.
+  const configure = limits
+    ? configureAll(0, nodes, () => limits).map((request) => ({ ...request, isSetup: true }))
+    : []
   const writes = randomBroadcasts(rng, nodes, { count: 200, from: 100, everyMs: 5 })
   return plan({ topology, requests: [...configure, ...writes] })
 }
@@ -265,12 +268,12 @@ export const problem: Problem = {
       requests: times(6, (index) => broadcastRequest(100 + 5 * index, 'n1', index + 1)),
     }),
   *evaluate(run) {
-    const onLink = run.forwards({ from: 'n1', to: 'n2' })
+    const onLink = run.forwards({ from: 'n1', to: 'n2', since: 0 })
     const [first, last, values] = [onLink[0], onLink.at(-1), run.replicas.stored.size]
     if (first === undefined || last === undefined || onLink.length < values) return
     yield fail({
       reason: 'one-value-per-message',
-      message: `Four nodes sent ${run.forwards().length} messages for ${values} values. In ${format.time(last.event.at - first.event.at)}, n1 sent n2 ${onLink.length} messages that could have been one.`,
+      message: `Four nodes sent ${run.forwards({ since: 0 }).length} messages for ${values} values. In ${format.time(last.event.at - first.event.at)}, n1 sent n2 ${onLink.length} messages that could have been one.`,
       steps: onLink.map((sent) => step.sent(sent)),
     })
   },

@@ -1,6 +1,6 @@
 import { type DebriefSpec, format, type Run, sum } from '#checks'
 import { measureBroadcast } from '#demos'
-import { createRng, fullMeshTopology, nodeIds, type Rng, randInt, times } from '#scenarios'
+import { fullMeshTopology, nodeIds, planSeeds, type Rng } from '#scenarios'
 import { envelopeBytes, type PlanDraft } from '#trace'
 import { healWithinMs } from './checks.ts'
 import { planPartition } from './scenarios.ts'
@@ -19,12 +19,11 @@ const references = {
 }
 
 /** The faults end at even steps over a second, so that no timer is favored by firing just after all of them. */
-const plans = times(seeds, (index) => (rng: Rng) => {
-  const seed = randInt(rng, 1, 1_000_000) + index
+const plans = planSeeds(seeds, (rng, index) => {
   const from = 1000 + Math.round((1000 * (index + 0.5)) / seeds)
   const sides = [nodeIds(5).slice(0, 2), nodeIds(5).slice(2)] as const
   const setup = { topology: fullMeshTopology(5), from, to: from + partitionMs, sides, writes }
-  return { ...planPartition(createRng(seed, 'load'), setup), seed, until: setup.to + healWithinMs + idleMs }
+  return { ...planPartition(rng, setup), until: setup.to + healWithinMs + idleMs }
 })
 
 /** The same runs with another fault: n5 restarts empty when the partition would have healed, well after the last write. */
@@ -56,7 +55,7 @@ export const debrief: DebriefSpec = {
     const [{ delays }] = rows
     const range = delays.length === seeds ? `; yours converged in ${format.durationRange(delays)}` : ''
     return {
-      summary: `A full mesh of 5 takes ${writes} writes during a 10 s partition (mean of ${seeds} seeds${range}). In the last column, a node restarts empty instead, and our acks never resend an acked value. Our designs all retry once a second, and our anti-entropy also floods new values.`,
+      summary: `A full mesh of 5 takes ${writes} writes during a 10 s partition (mean of ${seeds} seeds${range}). In the last column, a node restarts empty instead, and our acks never resend an acked value. Our designs all retry once a second, but our anti-entropy waits only for the first node to retry.`,
       table: {
         columns: [
           { heading: 'design' },

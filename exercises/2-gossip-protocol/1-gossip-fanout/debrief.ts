@@ -28,7 +28,7 @@ function summarize(run: Run) {
   const pmf = computeReachDistribution({ nodes, fanout, excludesSource: true })
   return [
     fanout,
-    Math.round(run.forwards().length / values),
+    Math.round(run.forwards({ since: 0 }).length / values),
     formatSampledMean(reached.map((count) => count / nodes)),
     formatRate(sum(pmf.map((p, count) => p * count)) / nodes),
     formatSampledRate(reached.filter((count) => count === nodes).length, values),

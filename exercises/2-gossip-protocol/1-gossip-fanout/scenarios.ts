@@ -181,12 +181,13 @@ export const problem: Problem = {
     }),
   *evaluate(run) {
     const last = run.events('learn').at(-1)
-    const later = run.messages().filter(({ event }) => last && event.at > last.at)
+    const sent = run.messages({ since: run.requests('broadcast')[0]?.invokedAt ?? 0 })
+    const later = sent.filter(({ event }) => last && event.at > last.at)
     const final = later.at(-1)?.event
     if (!last || !final || later.length < run.nodes.length) return
     yield fail({
       reason: 'keeps-sending',
-      message: `The nodes sent ${run.messages().length} messages to spread one value to ${run.nodes.length} nodes, and ${later.length} of those after every node had it.`,
+      message: `The nodes sent ${sent.length} messages to spread one value to ${run.nodes.length} nodes, and ${later.length} of those after every node had it.`,
       value: 42,
       steps: [
         step.event(last, `${last.node} was the last node to get 42.`, 42),

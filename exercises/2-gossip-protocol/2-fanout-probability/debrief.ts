@@ -22,7 +22,7 @@ export const debrief: DebriefSpec = {
     const enough = pools.find(({ successes, trials }) => successes / trials >= target)?.params.fanout
     const answer = enough === undefined ? 'never met the target' : `met the target with K = ${enough}`
     return {
-      summary: `For ${nodes} nodes, ${rounds} rounds and a ${format.percent(target)} target, the one-sender bound says K = ${bound}. Your simulation ${answer}. The bound is the probability that the first node alone reaches a given peer. P(all) is the probability that gossip reaches every node. Each row has ${format.count(batches * batchSize, 'trial')} with no faults, and parentheses show 95% confidence intervals.`,
+      summary: `For ${nodes} nodes, ${rounds} synchronous rounds and a ${format.percent(target)} target, the one-sender bound says K = ${bound}. Your simulation ${answer}. The bound is the probability that the first node alone reaches a given peer. P(all) is the probability that gossip reaches every node. Each row has ${format.count(batches * batchSize, 'trial')} with no faults, and parentheses show 95% confidence intervals.`,
       table: {
         columns: ['K', 'one-sender bound', 'your P(all)', 'theory'].map((heading) => ({ heading })),
         rows: pools.map(({ params, successes, trials, theory }) => [

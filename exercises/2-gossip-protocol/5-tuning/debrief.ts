@@ -1,11 +1,19 @@
 import { type DebriefSpec, format, groupBy, maxBy, type Run, sum } from '#checks'
+import { planSeeds } from '#scenarios'
 import { envelopeBytes, isToOtherNode } from '#trace'
 import { limits, measureCost, measureLatency } from './checks.ts'
 import { planSweep, type Settings, sweepLoadMs, sweepTailMs } from './scenarios.ts'
 
-const sweep: Settings[] = [200, 50].flatMap((intervalMs) =>
+/** The timers' phases move a median by about 5% at 200 ms. Faster rounds vary less, and cost much more to simulate. */
+const slowRounds = { intervalMs: 200, seeds: 3 }
+
+const sweep: Settings[] = [slowRounds.intervalMs, 50].flatMap((intervalMs) =>
   [2, 4, 8].map((fanout) => ({ fanout, intervalMs })),
 )
+
+/** Usually enough for the last value to spread. Most of a longer tail would be idle gossip. */
+const estimateTailMs = (settings: Settings | undefined) =>
+  settings ? 400 + (12 * settings.intervalMs) / settings.fanout : limits.maxMs
 
 export const debrief: DebriefSpec = {
   scenarios: ['load-partitioned'],
@@ -13,21 +21,25 @@ export const debrief: DebriefSpec = {
     const [graded] = getGradedRuns('load-partitioned')
     const rows = await Promise.all(
       [undefined, ...sweep].map(async (settings, index) => {
-        const swept = await run((rng) => planSweep(rng, settings))
-        const { medianMs, maxMs } = measureLatency(swept)
-        const { perOp, counted, requests } = measureCost(swept)
+        const seeds = settings?.intervalMs === slowRounds.intervalMs ? slowRounds.seeds : 1
+        const measure = async (tailMs: number) => {
+          const plans = planSeeds(seeds, (rng) => planSweep(rng, settings, tailMs))
+          return summarize(await Promise.all(plans.map(run)))
+        }
+        const short = await measure(estimateTailMs(settings))
+        const { perOp, medianMs, maxMs, bytes } = short.isComplete ? short : await measure(sweepTailMs)
         return [
           String.fromCharCode(65 + index),
           settings ? `${settings.fanout} / ${settings.intervalMs} ms` : 'defaults',
           perOp,
           // The run gives each value only this long, so a longer latency is unknown.
           ...[medianMs, maxMs].map((ms) => (ms <= sweepTailMs ? ms : `> ${format.duration(sweepTailMs)}`)),
-          sum(counted.map(({ event }) => envelopeBytes(event.src, event.dest, event.body))) / requests,
+          bytes,
         ]
       }),
     )
     return {
-      summary: `In grading, your defaults cost ${format.metric(measureCost(graded).perOp)} messages per request with a partition. Each row is one run of the same ${format.duration(sweepLoadMs)} load on 25 nodes, without faults. Messages and bytes are per request, and the times are for a value to reach every node.`,
+      summary: `In grading, your defaults cost ${format.metric(measureCost(graded).perOp)} messages per request with a partition. Each row runs the same ${format.duration(sweepLoadMs)} load on 25 nodes without faults, once (at ${slowRounds.intervalMs} ms, the median of ${slowRounds.seeds} seeds). Costs are per request, and times are to reach every node.`,
       table: {
         columns: [
           { heading: '' },
@@ -43,6 +55,25 @@ export const debrief: DebriefSpec = {
       limitation: describeBusiestNode(graded),
     }
   },
+}
+
+/** Takes the median over the runs, which stays finite if only one of three missed a value. */
+function summarize(runs: Run[]) {
+  const samples = runs.map((run) => {
+    const { medianMs, maxMs } = measureLatency(run)
+    const { perOp, counted, requests } = measureCost(run)
+    const bytes = sum(counted.map(({ event }) => envelopeBytes(event.src, event.dest, event.body)))
+    return { perOp, medianMs, maxMs, bytes: bytes / requests }
+  })
+  const findMedian = (key: keyof (typeof samples)[number]) =>
+    samples.map((sample) => sample[key]).sort((a, b) => a - b)[Math.floor(runs.length / 2)] as number
+  return {
+    perOp: findMedian('perOp'),
+    medianMs: findMedian('medianMs'),
+    maxMs: findMedian('maxMs'),
+    bytes: findMedian('bytes'),
+    isComplete: samples.every(({ maxMs }) => Number.isFinite(maxMs)),
+  }
 }
 
 function describeBusiestNode(run: Run): string {

@@ -78,16 +78,20 @@ export const sweepLoadMs = 2000
 export const sweepTailMs = 2000
 
 /** A short load, after every node has received these settings, if any. */
-export function planSweep(rng: Rng, settings: Settings | undefined) {
+export function planSweep(rng: Rng, settings: Settings | undefined, tailMs = sweepTailMs) {
   const nodes = nodeIds(25)
+  // Unless it's part of the setup, `configure` restarts the timers in lockstep.
   const setup = settings
-    ? nodes.map((node) => configureRequest(0, node, settings.fanout, settings.intervalMs))
+    ? nodes.map((node) => ({
+        ...configureRequest(0, node, settings.fanout, settings.intervalMs),
+        isSetup: true,
+      }))
     : []
   const [from, to] = [100, 100 + sweepLoadMs]
   return plan({
     topology: grid,
     requests: [...setup, ...drawLoad(rng, nodes, from, to)],
-    until: to + sweepTailMs,
+    until: to + tailMs,
   })
 }
 

@@ -5,10 +5,9 @@ import {
   nodeIds,
   partition,
   partitionInHalf,
+  planSeeds,
   type Rng,
-  randInt,
   randomDistinctValues,
-  times,
 } from '#scenarios'
 import type { Fault } from '#trace'
 import { findPeerArrivals, repairMs, warmUpEndsAt } from './checks.ts'
@@ -32,7 +31,7 @@ export const debrief: DebriefSpec = {
   async measure({ run }) {
     const rows = await Promise.all(
       Object.entries(conditions).map(async ([label, getFaults]) => {
-        const runs = times(trials, (trial) => run((rng) => planTrial(rng, trial, getFaults)))
+        const runs = planSeeds(trials, (rng, trial) => planTrial(rng, trial, getFaults)).map(run)
         return { label, ...measureDeliveries(await Promise.all(runs)) }
       }),
     )
@@ -84,11 +83,7 @@ function planTrial(rng: Rng, trial: number, getFaults: (victims: string[]) => Fa
     return broadcastRequest(at, writers[index % writers.length] as string, value)
   })
   const setup = { topology: fullMeshTopology(nodes.length), requests, faults: getFaults(victims) }
-  // Every extra run gets the same RNG, so each trial needs its own seed.
-  return {
-    ...plan({ ...setup, readAt: 'never', until: healAt + repairMs }),
-    seed: randInt(rng, 1, 1_000_000) + trial,
-  }
+  return plan({ ...setup, readAt: 'never', until: healAt + repairMs })
 }
 
 function measureDeliveries(runs: Run[]): Deliveries {

@@ -1,5 +1,5 @@
 import { type DebriefSpec, format, type Run } from '#checks'
-import { broadcastRequest, type Rng, randInt, sendToAll } from '#scenarios'
+import { broadcastRequest, planSeeds, sendToAll } from '#scenarios'
 import type { Operation } from '#trace'
 import { findBlockedArrivals } from './checks.ts'
 import { healRequest, partitionRequest, planMesh } from './scenarios.ts'
@@ -14,7 +14,7 @@ const healTimes = [8037, 8251, 8463, 8679, 8883]
 const reads = { 'before the partition': 3500, 'after a write on each side': 7500, 'after healing': 12_000 }
 
 /** Only one side blocks, so that the other keeps sending and the trace shows the dropped messages. */
-function planPartition(rng: Rng, healAt: number) {
+function planPartition(healAt: number) {
   const requests = [
     broadcastRequest(100, 'n1', 11),
     ...left.flatMap((node) => [partitionRequest(4000, node, right), healRequest(healAt, node)]),
@@ -22,13 +22,13 @@ function planPartition(rng: Rng, healAt: number) {
     broadcastRequest(4200, 'n5', 33),
     ...Object.values(reads).flatMap((at) => sendToAll(at, ['n1', 'n5'], { type: 'read' })),
   ]
-  // Every extra run gets the same RNG, so each heal time needs its own seed.
-  return { ...planMesh(5, requests), seed: randInt(rng, 1, 1_000_000) + healAt }
+  return planMesh(5, requests)
 }
 
 export const debrief: DebriefSpec = {
   async measure(context) {
-    const runs = await Promise.all(healTimes.map((at) => context.run((rng) => planPartition(rng, at))))
+    const plans = planSeeds(healTimes.length, (_, index) => planPartition(healTimes[index] as number))
+    const runs = await Promise.all(plans.map(context.run))
     const [run] = runs as [Run]
     const mergeTimes = runs.map(measureMergeMs)
     const outcome = mergeTimes.every(Number.isFinite)

@@ -1,5 +1,5 @@
 import { type DebriefSpec, format, type Run, sum } from '#checks'
-import { convergeWithinMs, randInt, times } from '#scenarios'
+import { convergeWithinMs, planSeeds } from '#scenarios'
 import { isKeyNotFound } from '#stores'
 import {
   envelopeBytes,
@@ -17,9 +17,7 @@ const seeds = 3
 export const debrief: DebriefSpec = {
   async measure({ run }) {
     const measure = async (size: number, fault: DebriefFault) => {
-      const runs = await Promise.all(
-        times(seeds, (index) => run((rng) => planFixedLoad(size, fault, randInt(rng, 1, 1_000_000) + index))),
-      )
+      const runs = await Promise.all(planSeeds(seeds, (rng) => planFixedLoad(rng, size, fault)).map(run))
       return { size, fault, ...measureStore(runs) }
     }
     // Every other row differs from the baseline in one way.
@@ -68,7 +66,7 @@ export function measureStore(runs: Run[]) {
     const ms = findPercentile(durations, percent)
     return Number.isFinite(ms) ? ms : null
   }
-  const messages = runs.flatMap((run) => run.messages().filter(isToOtherNode))
+  const messages = runs.flatMap((run) => run.messages({ since: 0 }).filter(isToOtherNode))
   const bytes = sum(messages.map(({ event }) => envelopeBytes(event.src, event.dest, event.body)))
   const staleness = runs.flatMap((run) => run.requests('bench_read').map((read) => isStale(run, read)))
   return {

@@ -3,7 +3,6 @@ import {
   type ClientRequest,
   convergeWithinMs,
   createLimitRuns,
-  createRng,
   definePlans,
   drawKeySlots,
   drawOperationMix,
@@ -187,8 +186,8 @@ const debriefFaults = {
 export type DebriefFault = keyof typeof debriefFaults
 
 /** Keys take turns, so the latest write to a key is always the one that its reads follow. */
-export function planFixedLoad(size: number, fault: DebriefFault, seed: number) {
-  const [nodes, rng] = [nodeIds(size), createRng(seed, 'fixed load')]
+export function planFixedLoad(rng: Rng, size: number, fault: DebriefFault) {
+  const nodes = nodeIds(size)
   const gapMs = (load.to - load.from) / fixedLoad.writes
   const writeTimes = times(fixedLoad.writes, (index) => load.from + Math.floor((index + rng()) * gapMs))
   const requests = writeTimes.flatMap((at, index) => {
@@ -201,7 +200,7 @@ export function planFixedLoad(size: number, fault: DebriefFault, seed: number) {
     ]
   })
   const until = load.to + convergeWithinMs
-  return { ...planStore(nodes, requests, { ...debriefFaults[fault](rng, nodes), until }), seed }
+  return planStore(nodes, requests, { ...debriefFaults[fault](rng, nodes), until })
 }
 
 /** Ends with reads of every key, once the cluster has had time to converge after `quietAt`. */
@@ -301,7 +300,7 @@ export const problem: Problem = {
     if (!write || !last || read?.reply?.body.type !== 'error') return
     yield fail({
       reason: 'stale-read',
-      message: `n5 missed a write that n1 had acknowledged. The write spread for ${format.duration(last.at - write.received.at)}, and the nodes sent ${run.messages().length} messages in ${format.duration(run.plan.until)}.`,
+      message: `n5 missed a write that n1 had acknowledged. The write spread for ${format.duration(last.at - write.received.at)}, and the nodes sent ${run.messages({ since: 0 }).length} messages in ${format.duration(run.plan.until)}.`,
       value: write.entryId,
       steps: [
         describeWrite(write, ', which acknowledged it'),

@@ -332,8 +332,7 @@ export function* limitsLoad(run: Run) {
 }
 
 /** Rounds the duration up, because a program may send at both the start and the end of the run. */
-export const measureLoad = (run: Run) =>
-  run.messages().length / run.nodes.length / Math.ceil(run.plan.until / 1000)
+const measureLoad = (run: Run) => run.messages().length / run.nodes.length / Math.ceil(run.plan.until / 1000)
 
 const countMentionedNodes = ({ event }: SentMessage) =>
   new Set(JSON.stringify(event.body).match(/\bn\d+\b/g)).size

@@ -59,10 +59,12 @@ function summarize(run: Run) {
     const first = findSuspicions(run, node).find((entry) => entry.observer !== node && entry.at > at)
     return first ? first.at - at : downMs
   })
+  const load = sent.length / run.nodes.length / ((faultFree.to - faultFree.from) / 1000)
   return {
     nodes: run.nodes.length,
     delays,
-    load: sent.length / run.nodes.length / ((faultFree.to - faultFree.from) / 1000),
+    // A third digit would show only which replies fell just outside the interval.
+    load: Number(load.toPrecision(2)),
     detectionMs: delays.sort((a, b) => a - b)[Math.floor(crashCount / 2)] ?? downMs,
   }
 }

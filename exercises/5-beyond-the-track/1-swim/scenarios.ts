@@ -20,7 +20,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Contract, Fault } from '#trace'
-import { dropWithinMs, measureLoad, rejoinWithinMs, suspicionMs, trustsReachableNodes } from './checks.ts'
+import { dropWithinMs, rejoinWithinMs, suspicionMs, trustsReachableNodes } from './checks.ts'
 
 const columns = ['node', 'state', 'incarnation']
 
@@ -236,7 +236,8 @@ export const problem: Problem = {
   },
   evaluate(run) {
     const finding = trustsReachableNodes(run)
-    const load = `Each of ${run.nodes.length} nodes sent ${Math.round(measureLoad(run))} heartbeats a second.`
+    const inOneSecond = run.messages({ since: 0 }).filter(({ event }) => event.at < 1000)
+    const load = `Each of ${run.nodes.length} nodes sent ${inOneSecond.length / run.nodes.length} heartbeats a second.`
     return finding && { ...finding, message: `${load} Still, ${finding.message}` }
   },
 }

@@ -1,5 +1,5 @@
 import { type DebriefSpec, format, type Run } from '#checks'
-import { times } from '#scenarios'
+import { planSeeds } from '#scenarios'
 import { mean, type PhiReading, replayReference } from './checks.ts'
 import { planPolls, thresholds } from './scenarios.ts'
 
@@ -15,7 +15,7 @@ const untilMs = 170_000
 export const debrief: DebriefSpec = {
   async measure({ run }) {
     const measure = async (loss: number) => {
-      const runs = await Promise.all(times(runCount, (index) => run(() => planCrash(loss, index))))
+      const runs = await Promise.all(planSeeds(runCount, (_, index) => planCrash(loss, index)).map(run))
       return thresholds.map((threshold) => ({ loss, threshold, ...compareWithTimeout(runs, threshold) }))
     }
     const [reliable, lossy] = await Promise.all([measure(0), measure(0.5)])
@@ -48,11 +48,7 @@ export const debrief: DebriefSpec = {
 function planCrash(loss: number, index: number) {
   // The crashes are spread evenly over the heartbeat period.
   const at = healthy.to + Math.round((1000 * (index + 0.5)) / runCount)
-  return {
-    ...planPolls(nodeCount, untilMs, [{ kind: 'crash', node: crashedNode, at }]),
-    loss,
-    seed: index + 1,
-  }
+  return { ...planPolls(nodeCount, untilMs, [{ kind: 'crash', node: crashedNode, at }]), loss }
 }
 
 type Comparison = {

@@ -57,6 +57,7 @@ export {
   randomBroadcasts,
   readRequest,
 } from '../../rules/scenarios/periodic.ts'
+export { planSeeds } from '../../rules/scenarios/plan-seeds.ts'
 export { randomGraph, randomTree } from '../../rules/scenarios/random-graph.ts'
 export {
   convergeWithinMs,

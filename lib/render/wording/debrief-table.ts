@@ -8,6 +8,8 @@ import { formatDebriefTable } from './metrics.ts'
 const plotRows = 6
 const plotColumns = 23
 const gap = 3
+/** A longer list of overlapping points would push the plot below the table. */
+const maxOverlapsWidth = 9
 
 /** A debrief's table, with its plot beside it if there's room, and otherwise below it. A screen reader gets no plot. */
 export function renderDebriefTable({ table, plot }: DebriefFindings, style: RenderOptions): string[] {
@@ -35,7 +37,8 @@ function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderO
       row < y.limitCells && column < x.limitCells ? shade : ' ',
     ),
   )
-  const notes = new Set([`${shade} in both limits`])
+  const notes = [`${shade} in budget`]
+  const labelsByCell = new Map<string, string[]>()
   let offScale = 0
   for (const row of table.rows) {
     const [column, line] = [x.locate(row), cells[y.locate(row) ?? -1]]
@@ -43,11 +46,16 @@ function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderO
       offScale++
       continue
     }
-    const isTaken = line[column] !== shade && line[column] !== ' '
-    line[column] = isTaken ? '+' : sanitize(String(row[0])).charAt(0)
-    if (isTaken) notes.add('+ overlap')
+    const [cell, label] = [`${column} ${y.locate(row)}`, sanitize(String(row[0])).charAt(0)]
+    const others = labelsByCell.get(cell) ?? []
+    labelsByCell.set(cell, [...others, label])
+    line[column] = others.length > 0 ? '+' : label
   }
-  if (offScale > 0) notes.add(`${offScale} off scale`)
+  const overlaps = [...labelsByCell.values()]
+    .flatMap((group) => (group.length > 1 ? group.join('/') : []))
+    .join(' ')
+  if (overlaps !== '') notes.push(`+ ${overlaps.length <= maxOverlapsWidth ? overlaps : 'overlap'}`)
+  if (offScale > 0) notes.push(`${offScale} off scale`)
   // A row is labeled with its upper edge.
   const labels = new Map([
     [plotRows - 1, y.max],
@@ -62,7 +70,7 @@ function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderO
   const ticks = `${start.padEnd(margin + 1 + x.limitCells)} ${x.limit}`
   const fitsMax = ticks.length + 1 + x.max.length <= margin + 2 + plotColumns
   return [
-    `${y.heading.padStart(margin)}  ${[...notes].join(', ')}`,
+    `${y.heading.padStart(margin)}  ${notes.join(', ')}`,
     ...cells
       .map((line, row) => `${(labels.get(row) ?? '').padStart(margin)} ${vertical}${line.join('')}`)
       .reverse(),

@@ -32,6 +32,8 @@ export type MessageFilter = {
   type?: string
   carrying?: Value
   droppedBy?: DropReason
+  /** Sent at this time or later. A rate over the run's length needs 0, which leaves out startup. */
+  since?: number
 }
 
 /** What a node was handling when it sent a message or changed its state. Node startup counts as a timer. */
@@ -100,9 +102,10 @@ export class Run {
   }
 
   /** Node-to-node messages, including replies and those that were dropped. */
-  messages({ from, to, type, carrying, droppedBy }: MessageFilter = {}): SentMessage[] {
+  messages({ from, to, type, carrying, droppedBy, since = -Infinity }: MessageFilter = {}): SentMessage[] {
     return (from === undefined ? this.index.serverMessages : this.#listSentBy(from)).filter(
-      ({ event: { dest, body }, drops }) =>
+      ({ event: { at, dest, body }, drops }) =>
+        at >= since &&
         (to === undefined || dest === to) &&
         (type === undefined || body.type === type) &&
         (droppedBy === undefined || drops.some(({ reason }) => reason === droppedBy)) &&

@@ -34,7 +34,7 @@ export type DebriefSpec = {
 export type DebriefContext = {
   /** The graded runs of a scenario in `DebriefSpec.scenarios`, one for each seed. */
   getGradedRuns(scenario: string): [Run, ...Run[]]
-  /** Runs the learner's program. Every extra run starts from the same RNG state. */
+  /** Runs the learner's program. Every extra run starts from the same RNG state, so use `planSeeds` for an average. */
   run(plan: PlanBuilder): Promise<Run>
   /** Runs the program for an earlier task. `label` is "your 2.3" if the learner has passed it, and otherwise "our 2.3". */
   runEarlier(task: string, plan: PlanBuilder): Promise<{ run: Run; label: string }>

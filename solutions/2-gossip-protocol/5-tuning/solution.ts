@@ -10,9 +10,9 @@ const repairEveryMs = 1000
  * Periodic push gossip, with no tree and no hub. Rounds carry only recent values, which keeps them small. About one round
  * per second carries the whole set, which repairs a partition.
  *
- * The defaults send 25 × 8 / 0.11 = 1,818 messages per second, or about 20 per request. The interval is just above the
- * latency of a hop, and the simulated nodes start their timers together, so a relayed value waits only 10 ms for the next
- * round. Real timers are out of phase, so it would wait about half an interval.
+ * The defaults send 25 × 8 / 0.11 = 1,818 messages per second, or about 20 per request. The nodes' timers are out of
+ * phase, so a value waits 55 ms per hop on average. It takes many paths and only the fastest counts, so the median value
+ * reaches every node in about 350 ms.
  */
 export default function (node: Node<'2.5'>) {
   const learnedInRound = new Map<Value, number>()

@@ -29,8 +29,12 @@ it('says when points share a cell or are missing', () => {
     ['B', 1, 101],
     ['C', 1, '> 2 s'],
   ])
-  expect(text).toContain('+ overlap, 1 off scale')
+  expect(text).toContain('+ A/B, 1 off scale')
   expect(text).toMatch(/│░+\+░/)
+})
+
+it("doesn't name the overlapping points if there are too many", () => {
+  expect(render([...'ABCDEF'].map((label) => [label, 1, 100]))).toContain('+ overlap')
 })
 
 it('moves below the table in a narrow window, and is omitted for a screen reader', () => {

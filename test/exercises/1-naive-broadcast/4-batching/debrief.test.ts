@@ -13,6 +13,12 @@ it('measures the trade-off of the program that was graded', async () => {
   expect(summary).toContain('buys fewer messages')
 })
 
+it('keeps the timers out of phase when it configures the nodes', async () => {
+  const [, , long] = (await measureDebrief(grader, ticker)).table.rows
+  // The median value makes three hops. That takes 2.5 intervals in lockstep, and about 1.5 out of phase.
+  expect(long?.[2]).toBeLessThan(2.25 * 250)
+})
+
 it("claims no trade-off if the delay doesn't change the figures", async () => {
   const { summary, table } = await measureDebrief(grader, noBatching)
   expect(table.rows.map((row) => row[1])).toEqual([4, 4, 4])

@@ -1,8 +1,15 @@
 import { expect, it } from 'vitest'
+import { measureLatency } from '../../../../exercises/2-gossip-protocol/5-tuning/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
+import { planSweep } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
+import { sum } from '../../../../lib/common/collections.ts'
+import type { RunEvaluation } from '../../../../lib/grading/evaluate/evaluate.ts'
+import { buildSeededPlan } from '../../../../lib/rules/grader/planned-runs.ts'
+import type { Rng } from '../../../../lib/simulator/random.ts'
 import solution from '../../../../solutions/2-gossip-protocol/5-tuning/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { setUpMutants } from '../../../support/mutants.ts'
+import { runPlan } from '../../../support/run.ts'
 
 const loadTask = await setUpMutants()
 
@@ -23,10 +30,53 @@ it("sweeps the program's own settings", async () => {
     settings.map(([fanout, intervalMs]) => expect.closeTo(predict(fanout, intervalMs), 0)),
   )
   const medians = table.rows.map(([, , , median]) => Number(median))
-  expect(medians.slice(1)).toEqual(medians.slice(1).sort((a, b) => b - a))
+  // More messages are always faster. D and E cost the same, so either can win.
+  for (const tied of [3, 4]) {
+    const byCost = [1, 2, tied, 5, 6].map((row) => Number(medians[row]))
+    expect(byCost).toEqual(byCost.toSorted((a, b) => b - a))
+  }
   // D and E send equally many messages, but a longer interval puts more values in each.
   const [, , , slowRounds, fastRounds] = table.rows.map((row) => Number(row[5]))
   expect(slowRounds).toBeGreaterThan(1.5 * Number(fastRounds))
+})
+
+/** Grades our solution on the `load` run, with other defaults. */
+async function gradeLoad(fanout: number, intervalMs: number) {
+  const toSource = (k: number, ms: number) => `fanout = ${k}\n  let timer = node.every(${ms},`
+  const { gradeMutant } = await loadTask('2.5')
+  const [evaluation] = await gradeMutant(
+    'solution.ts',
+    toSource(8, 110),
+    toSource(fanout, intervalMs),
+    'load',
+  )
+  return evaluation as RunEvaluation
+}
+
+const medianMeasures = {
+  'as defaults': async (intervalMs: number) => measureLatency((await gradeLoad(5, intervalMs)).run).medianMs,
+  'through configure': async (intervalMs: number) => {
+    const plan = (rng: Rng) => planSweep(rng, { fanout: 5, intervalMs })
+    const runs = [1, 2, 3].map((seed) => runPlan(solution, buildSeededPlan({ name: 'sweep', plan }, seed)))
+    return sum(runs.map((run) => measureLatency(run).medianMs)) / runs.length
+  },
+}
+
+// In lockstep, a value that takes 100 ms just misses a round at one interval, and just catches it at the other.
+it.each(Object.entries(medianMeasures))('finds 100 and 101 ms equally fast %s', async (_, measure) => {
+  const [at100, at101] = [await measure(100), await measure(101)]
+  expect(Math.abs(at100 / at101 - 1)).toBeLessThan(0.03)
+  // As 25 real processes, K = 5 every 101 ms had medians of 422 and 427 ms.
+  expect(Math.abs(at101 / 425 - 1)).toBeLessThan(0.1)
+})
+
+it.each([
+  [8, 110],
+  [10, 100],
+])('meets the budget with %i peers every %i ms, as the hints suggest', async (fanout, intervalMs) => {
+  const { findings } = await gradeLoad(fanout, intervalMs)
+  const held = findings.filter(({ finding }) => finding.kind === 'holds').map(({ check }) => check.id)
+  expect(held).toEqual(expect.arrayContaining(['message-cost', 'latency']))
 })
 
 it('leaves the star within reach of a hub', async () => {

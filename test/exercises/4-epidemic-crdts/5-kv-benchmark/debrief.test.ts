@@ -6,7 +6,11 @@ import {
   measureStore,
 } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/debrief.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
-import { planFixedLoad } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/scenarios.ts'
+import {
+  type DebriefFault,
+  planFixedLoad,
+} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/scenarios.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
@@ -37,8 +41,8 @@ it('shows that gossip converges more slowly under faults, with more stale reads'
 })
 
 it('gives every row the same requests at the same times, and the same duration', () => {
-  const describeLoad = (...row: Parameters<typeof planFixedLoad>) => {
-    const { operations, until } = planFixedLoad(...row)
+  const describeLoad = (size: number, fault: DebriefFault, seed: number) => {
+    const { operations, until } = planFixedLoad(createRng(seed, 'load'), size, fault)
     return { until, requests: operations.map(({ at, body }) => ({ at, body })) }
   }
   expect(describeLoad(25, 'none', 7)).toEqual(describeLoad(5, 'none', 7))
