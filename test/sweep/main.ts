@@ -5,6 +5,7 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
+import { setFlagsFromString } from 'node:v8'
 import { groupBy } from '../../lib/common/collections.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
@@ -14,6 +15,7 @@ import type { GradeOptions } from '../../lib/grading/grade/job.ts'
 import type { CheckResult, Report } from '../../lib/report/report.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { getGeneratedScenarios, isGeneratedPlan, planRuns } from '../../lib/rules/grader/planned-runs.ts'
+import { jitFlags } from '../../lib/runtime/sandbox/jit-flags.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import { selectTasks } from '../support/select-tasks.ts'
 
@@ -25,6 +27,7 @@ const [seeds, minGeneratedRuns] = [Number(values.seeds), Number(values.runs)]
 if (![seeds, minGeneratedRuns].every(Number.isSafeInteger))
   throw new Error('--seeds and --runs must be integers.')
 
+setFlagsFromString(jitFlags.join(' '))
 const root = findPackageRoot()
 const sandbox = new Sandbox(path.join(root, 'dist'), Math.min(availableParallelism(), 4))
 try {
