@@ -18,8 +18,24 @@ const dayMs = 86_400_000
 const spansDays = (ms: number) => ms >= 2 * dayMs && ms < Infinity
 const formatWholeDays = (ms: number) => `${Math.floor(ms / dayMs)} d`
 
+/** A run's times are negative until its workload begins. Anything under a microsecond is a rounding error. */
+const isStartup = (ms: number) => ms <= -0.001
+
+/** Every formatter of a run's times prints this instead of a negative number. */
+export const startupTime = 'startup'
+
+/** For a clause about the time `ms` that would read badly with `startupTime` in it, such as "at 2 s of 10 s". */
+export function formatTimeClause(ms: number, clause: string): string {
+  return isStartup(ms) ? `during ${startupTime}` : clause
+}
+
 /** A time with enough precision to compare it with a limit: "318.4 ms", "10.25 s". */
 export function formatTime(ms: number): string {
+  return isStartup(ms) ? startupTime : formatClockReading(ms)
+}
+
+/** `formatTime` for a node's own clock, which skew can make negative at any point in a run. */
+export function formatClockReading(ms: number): string {
   if (spansDays(ms)) return formatExactTime(ms)
   const rounded = round(ms, 1)
   return rounded < 1000 ? `${rounded} ms` : `${round(ms / 1000, 2)} s`
@@ -43,17 +59,24 @@ export const formatSkew = (ms: number) =>
 export const formatOffset = (ms: number) => `${ms < 0 ? '-' : '+'}${formatSkew(Math.abs(ms))}`
 
 /** Seconds with fixed decimals: "17.10 s". Use this instead of `toFixed`, which rounds some halves down. */
-export function formatFixedSeconds(ms: number, decimals: number): string {
+function formatFixedSeconds(ms: number, decimals: number): string {
   return `${round(ms / 1000, decimals).toFixed(decimals)} s`
 }
 
-/** At most six characters for times under 100 s. */
+/** A time with fixed decimals, so that a list of them lines up. */
+export function formatFixedTime(ms: number, decimals: number): string {
+  return isStartup(ms) ? startupTime : formatFixedSeconds(ms, decimals)
+}
+
+/** At most six characters for times from 0 to 100 s. */
 export function formatShortTime(ms: number): string {
+  if (isStartup(ms)) return startupTime
   return ms < 999.5 ? `${Math.round(ms)} ms` : formatFixedSeconds(ms, ms < 9995 ? 2 : 1)
 }
 
 /** More precise than `formatDuration` above one second, to distinguish nearby events. */
 export function formatExactTime(ms: number): string {
+  if (isStartup(ms)) return startupTime
   // Smaller offsets only order the events of one instant.
   if (Math.abs(ms) < 0.001) return formatDuration(0)
   // A paused cluster can get this far.
@@ -174,6 +197,7 @@ export function formatPortion(part: number, whole: number, decimals: number): st
 /** The formatters that graders use, under one name. */
 export const format = {
   time: formatTime,
+  clockReading: formatClockReading,
   duration: formatDuration,
   number: formatNumber,
   metric: formatMetric,

@@ -1,4 +1,10 @@
-import { formatNumber, formatOccurrences, formatTime, formatValue } from '../common/format.ts'
+import {
+  formatNumber,
+  formatOccurrences,
+  formatTime,
+  formatTimeClause,
+  formatValue,
+} from '../common/format.ts'
 import { fail, type Violation } from '../rules/checks/finding.ts'
 import { type Step, step } from '../rules/checks/steps.ts'
 import { isClient, withoutIds } from '../simulator/protocol/message.ts'
@@ -63,7 +69,8 @@ function isRepetitive(events: TraceEvent[], length: number): boolean {
 /** Shows the message loop if `findStormCutoff` stopped the run, and otherwise the most frequent message. */
 export function explainMessageStorm({ events, end }: Trace): Violation {
   const sends = getRecentSends(events.length, events)
-  const total = `The nodes had sent ${formatNumber((sends.at(-1)?.message ?? 0) + 1)} messages by ${formatTime(end.at)}.`
+  const time = formatTimeClause(end.at, `by ${formatTime(end.at)}`)
+  const total = `The nodes had sent ${formatNumber((sends.at(-1)?.message ?? 0) + 1)} messages ${time}.`
   const loop = end.kind === 'capped' && end.cap === 'repeats' ? findLoop(sends, events) : []
   if (loop.length === 0)
     return fail({ reason: 'message-storm', message: total, at: end.at, steps: [describeMostFrequent(sends)] })

@@ -12,6 +12,7 @@ import type { BuildError } from '../runtime/program/source-location.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { RunEnd, TraceEvent } from '../simulator/trace/event.ts'
 import type { Plan } from '../simulator/trace/plan.ts'
+import { toPublicTime } from '../simulator/trace/start-times.ts'
 import type { TimedTrace, Trace } from '../simulator/trace/trace.ts'
 import {
   estimateEventBytes,
@@ -59,7 +60,7 @@ export async function prepareTest(program: TestProgram, context: TestContext): P
   return (plan) => {
     let lastSeconds = -1
     const onProgress = (ms: number) => {
-      const seconds = Math.floor(ms / 1000)
+      const seconds = Math.floor(toPublicTime(ms) / 1000)
       if (seconds !== lastSeconds) showStatus(`${seconds} of ${plan.until / 1000} s`)
       lastSeconds = seconds
     }

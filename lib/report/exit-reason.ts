@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { formatTimeClause } from '../common/format.ts'
 import { sanitizeLog } from '../common/sanitize.ts'
 import { formatLocation } from '../runtime/program/source-location.ts'
 import { explainUnsupportedEnd } from '../runtime/program/unsupported.ts'
@@ -50,7 +51,7 @@ export function getExitReason(
     case 'capped':
       return {
         verdict: 'budget-exceeded',
-        fatalError: `${location}: ${isStorm ? 'a message storm: ' : ''}${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? `at ${end.at} ms` : activity}.`,
+        fatalError: `${location}: ${isStorm ? 'a message storm: ' : ''}${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? formatTimeClause(end.at, `at ${end.at} ms`) : activity}.`,
       }
   }
 }
@@ -88,7 +89,7 @@ function describeActivity({ node, at, while: label }: AbnormalExit, isRealTime: 
 }
 
 function describeTime(ms: number, isRealTime: boolean): string {
-  return `at ${ms} ms of ${isRealTime ? 'the run' : 'simulated time'}`
+  return formatTimeClause(ms, `at ${ms} ms of ${isRealTime ? 'the run' : 'simulated time'}`)
 }
 
 function describeCap(cap: CapName, limit: number): string {

@@ -1,4 +1,4 @@
-import { formatFixedSeconds } from '../common/format.ts'
+import { formatFixedTime } from '../common/format.ts'
 import type { Violation } from '../rules/checks/finding.ts'
 import type { Step } from '../rules/checks/steps.ts'
 
@@ -36,5 +36,5 @@ export function formatStep({ at, text }: Step): string {
 }
 
 export function formatStepTime(ms: number): string {
-  return formatFixedSeconds(ms, 2)
+  return formatFixedTime(ms, 2)
 }

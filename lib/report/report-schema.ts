@@ -8,7 +8,7 @@ import type { UnsupportedFault } from '../runtime/process/unsupported-faults.ts'
 import type { RunSize } from '../simulator/trace/plan.ts'
 import { explanationSchema, slipSchema } from './explanation.ts'
 import { debrief, differences, step } from './rule-schemas.ts'
-import { count, string, strings, taskNumberSchema, time, value } from './schema-fields.ts'
+import { count, duration, string, strings, taskNumberSchema, time, value } from './schema-fields.ts'
 
 const run = { scenario: string, seed: count }
 const runSize = schemaFor<RunSize>()(
@@ -128,7 +128,7 @@ export const reportSchema = z.object({
   /** Set for a stub if the learner has passed the task in another language, with this Go file or `--bin` command. */
   passedWith: z.string().optional(),
   /** 0 if timing was omitted to keep the report reproducible. */
-  durationMs: time,
+  durationMs: duration,
   /** Set for real-time grading: how many of the task's scenarios ran. These runs can't be replayed. */
   realTime: z.object({ scenarios: count, of: count, uninjectedFaults }).optional(),
   /** In declaration order. */

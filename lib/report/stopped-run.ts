@@ -1,6 +1,13 @@
 // The wording for a run that heavy traffic or an earlier violation kept from finishing.
 
-import { formatBytes, formatDuration, formatNumber, formatTime, pluralize } from '../common/format.ts'
+import {
+  formatBytes,
+  formatDuration,
+  formatNumber,
+  formatTime,
+  formatTimeClause,
+  pluralize,
+} from '../common/format.ts'
 import { describeTraffic, isHeavyTraffic } from '../rules/checks/network/heavy-traffic.ts'
 import type { Run } from '../rules/checks/run.ts'
 import { formatLocation } from '../runtime/program/source-location.ts'
@@ -9,8 +16,8 @@ import type { RunEnd } from '../simulator/trace/event.ts'
 
 /** For a run that is the reason for having no verdict. */
 export function explainInconclusiveRun(run: Run): string {
-  const { plan, end } = run.trace
-  return `No failure had been found when the ${describeRun(run)} reached the simulator's limit of ${formatLimit(end)}, at ${formatTime(end.at)} of ${formatTime(plan.until)}. ${describeTraffic(run)} ${getAdvice(end)}`
+  const { end } = run.trace
+  return `No failure had been found when the ${describeRun(run)} reached the simulator's limit of ${formatLimit(end)}, ${describeStopTime(run)}. ${describeTraffic(run)} ${getAdvice(end)}`
 }
 
 function getAdvice(end: RunEnd): string {
@@ -27,10 +34,13 @@ function getAdvice(end: RunEnd): string {
 
 /** For a run in a report that has a verdict anyway. */
 export function describeStoppedRun(run: Run): string {
-  const { plan, end } = run.trace
+  const { end } = run.trace
   const traffic = isHeavyTraffic(run) ? ` ${describeTraffic(run)}` : ''
-  return `The ${describeRun(run)} was stopped at ${formatTime(end.at)} of ${formatTime(plan.until)}, after ${formatLimit(end)}.${traffic}`
+  return `The ${describeRun(run)} was stopped ${describeStopTime(run)}, after ${formatLimit(end)}.${traffic}`
 }
+
+const describeStopTime = ({ trace: { plan, end } }: Run) =>
+  formatTimeClause(end.at, `at ${formatTime(end.at)} of ${formatTime(plan.until)}`)
 
 const describeRun = ({ plan }: Run) => `${plan.scenario} run (${pluralize(plan.nodes.length, 'node')})`
 

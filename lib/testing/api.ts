@@ -37,8 +37,8 @@ export type ProgramPath = string | { readonly href: string }
 export interface ClusterOptions {
   file: ProgramPath
   /**
-   * Starts the cluster that `workbench play` starts for this task, such as `'1.5'`. The task then supplies the defaults
-   * for `nodes`, `topology` and `latencyMs`, and enables `replicas` and steady traffic.
+   * Starts the cluster that `workbench play` starts for this task, such as `'1.5'`, but with the latency that it's graded
+   * on. The task supplies the defaults for `nodes`, `topology` and `latencyMs`, and enables `replicas` and steady traffic.
    */
   task?: string
   /** Runs a plan file that the playground saved, and continues from its end. Allows no other option but `file`. */
@@ -59,6 +59,11 @@ export interface ClusterOptions {
   topology?: 'mesh' | 'line' | 'ring' | 'star' | { readonly [node: string]: readonly string[] } | false
   /** The delay of each message between nodes. A range also reorders messages. Default: 10. */
   latencyMs?: LatencyMs
+  /**
+   * Each node's timers start at a seeded time, up to this long before time 0, so they're out of phase as in a real cluster.
+   * With 0, they all start at time 0, and tick in lockstep. At most 60,000. Default: 1,000.
+   */
+  startSpreadMs?: number
   /** The probability that a message between nodes arrives twice. Default: 0. */
   duplicate?: number
   /** The initial offset of each node's wall clock, such as `{ n2: -500 }`. */
@@ -75,10 +80,11 @@ export type LatencyMs = number | { min: number; max: number } | { mean: number }
 export interface Cluster {
   /** The node IDs, `n1` first. */
   readonly nodes: readonly string[]
-  /** The simulated milliseconds since the cluster started. */
+  /** The simulated milliseconds since startup ended. */
   readonly now: number
   /**
    * Every event so far, such as sends, deliveries, drops and log lines. Still readable after the program fails.
+   * The events of startup come first, in order, and all have `at: 0`.
    *
    * It keeps only the first 1,000 log lines, or 100,000 with `task`, `plan` or more than 200 nodes. Stdin/stdout nodes
    * always split 1,000 lines evenly. Reading a trace that has reached its limit prints a warning.

@@ -34,6 +34,7 @@ const clusterOptions = z.strictObject({
   seed: number.optional(),
   topology: topology.optional(),
   latencyMs: latencyMs.optional(),
+  startSpreadMs: number.optional(),
   duplicate: number.optional(),
   clockSkewMs: z.record(node, number).optional(),
 } satisfies Record<keyof ClusterOptions, z.ZodType>)

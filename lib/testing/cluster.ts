@@ -16,6 +16,7 @@ import type { Bundle } from '../runtime/program/source-location.ts'
 import { type Body, withoutIds } from '../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../simulator/trace/event.ts'
 import { observesReplicas, type Plan, type PlannedOperation } from '../simulator/trace/plan.ts'
+import { toPublicTime } from '../simulator/trace/start-times.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import type * as api from './api.ts'
 import { checkArguments, withArgumentChecks } from './arguments.ts'
@@ -34,20 +35,20 @@ export const createCluster: typeof api.createCluster = async (options) => {
   const bundle = await buildProgram(file)
   requireProgramFits(bundle, plan)
   let trace: Trace
-  const checkedTraces = new WeakSet<Trace>()
+  let publicEvents: TraceEvent[] | undefined
   let hasWarned = false
   const enqueue = createQueue()
 
   async function commit(next: Plan): Promise<void> {
     trace = await runPlan(bundle, next)
     plan = next
+    publicEvents = undefined
     throwIfFailed(trace, file)
   }
 
   /** Warns at most once, and only a test that reads the trace. */
   function warnOfDroppedLogs(): void {
-    if (hasWarned || checkedTraces.has(trace)) return
-    checkedTraces.add(trace)
+    if (hasWarned) return
     const warning = describeDroppedLogs(trace, bundle)
     hasWarned = warning !== undefined
     if (warning !== undefined) process.emitWarning(warning, { code: 'logs-dropped' })
@@ -117,14 +118,20 @@ export const createCluster: typeof api.createCluster = async (options) => {
       return plan.until
     },
     get trace() {
-      warnOfDroppedLogs()
-      return trace.events
+      if (publicEvents === undefined) warnOfDroppedLogs()
+      publicEvents ??= trace.events.map(toPublicEvent)
+      return publicEvents
     },
     get replicas() {
       return readReplicas(trace)
     },
     ...methods,
   }
+}
+
+function toPublicEvent(event: TraceEvent): TraceEvent {
+  const at = toPublicTime(event.at)
+  return at === event.at ? event : { ...event, at }
 }
 
 async function buildProgram(file: string): Promise<Bundle> {

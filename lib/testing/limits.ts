@@ -1,7 +1,7 @@
 // The limits of a test cluster, and the errors and warnings that explain them.
 
 import { groupBy } from '../common/collections.ts'
-import { formatNumber, formatTime, pluralize } from '../common/format.ts'
+import { formatNumber, formatTime, formatTimeClause, pluralize } from '../common/format.ts'
 import { UserError } from '../common/user-error.ts'
 import { isGoProgram } from '../runtime/program/go-code.ts'
 import { isStdioProgram } from '../runtime/program/script.ts'
@@ -71,13 +71,15 @@ const clusterCapUnits: { [Cap in CapName]?: string } = {
   'trace-size': 'MB of trace',
 }
 
+const describeElapsed = (at: number) => formatTimeClause(at, `after ${formatTime(at)} of simulated time`)
+
 /** Returns undefined unless the run stopped at a limit that may be no fault of the program. */
 export function findLimitError({ plan, events, end }: Trace): UserError | undefined {
   const cluster = `The cluster of ${pluralize(plan.nodes.length, 'node')}`
   if (end.kind === 'out-of-memory' && isLargeCluster(plan))
     return new UserError(
       'out-of-memory',
-      `${cluster} exceeded the sandbox's ${end.limitMb} MB of memory, which all nodes share, after ${formatTime(events.at(-1)?.at ?? 0)} of simulated time. Use fewer nodes, or keep less on each, such as copies of \`node.peers\` or of the topology.`,
+      `${cluster} exceeded the sandbox's ${end.limitMb} MB of memory, which all nodes share, ${describeElapsed(events.at(-1)?.at ?? 0)}. Use fewer nodes, or keep less on each, such as copies of \`node.peers\` or of the topology.`,
     )
   if (end.kind !== 'capped') return undefined
   if (end.cap === 'realms')
@@ -90,7 +92,7 @@ export function findLimitError({ plan, events, end }: Trace): UserError | undefi
   const site = end.location && ` The last step ran ${end.location.file}:${end.location.line} on ${end.node}.`
   return new UserError(
     'budget-exceeded',
-    `${cluster} exceeded the workbench's limit of ${formatNumber(end.limit)} ${unit} after ${formatTime(end.at)} of simulated time.${site ?? ''} Use fewer nodes or simulate less time. If you expected far less activity, look for a message storm or a loop.`,
+    `${cluster} exceeded the workbench's limit of ${formatNumber(end.limit)} ${unit} ${describeElapsed(end.at)}.${site ?? ''} Use fewer nodes or simulate less time. If you expected far less activity, look for a message storm or a loop.`,
   )
 }
 

@@ -6,7 +6,12 @@ import { resolveTask } from '../course/track/resolve-task.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { checkProgramFile } from '../course/workspace/program-file.ts'
 import { readPlanFile } from '../playground/play/plan-file.ts'
-import { createTaskPlan, getPlaygroundDefaults, preparePlanForPlayground } from '../playground/play/setup.ts'
+import {
+  buildFeaturedPlan,
+  createTaskPlan,
+  getPlaygroundDefaults,
+  preparePlanForPlayground,
+} from '../playground/play/setup.ts'
 import type { Grader } from '../rules/grader/grader.ts'
 import { loadGrader } from '../rules/grader/load-grader.ts'
 import {
@@ -26,7 +31,7 @@ import {
 import { copyBody } from '../simulator/protocol/json-copy.ts'
 import type { Body } from '../simulator/protocol/message.ts'
 import { defaultCaps, type Latency, type Plan, type Topology } from '../simulator/trace/plan.ts'
-import { defaultStartSpreadMs } from '../simulator/trace/start-times.ts'
+import { defaultStartSpreadMs, maxStartSpreadMs } from '../simulator/trace/start-times.ts'
 import type { ClusterOptions, LatencyMs, ProgramPath } from './api.ts'
 import { buildTopology, maxNodes, raiseCapsIfLarge } from './limits.ts'
 
@@ -82,7 +87,9 @@ export async function loadInitialPlan(options: ClusterOptions): Promise<{ plan: 
       : custom.topology
   const plan = {
     ...createTaskPlan(grader, { count, seed: custom.seed, topology }),
-    ...(overrides.latencyMs !== undefined && { latency: custom.latency }),
+    // The playground slows messages down so that they can be watched. A test needs the network that the task is graded on.
+    latency: overrides.latencyMs === undefined ? buildFeaturedPlan(grader).latency : custom.latency,
+    ...(overrides.startSpreadMs !== undefined && { startSpreadMs: overrides.startSpreadMs }),
     ...(overrides.duplicate !== undefined && { duplicate: overrides.duplicate }),
     ...(overrides.clockSkewMs !== undefined && { skew: overrides.clockSkewMs }),
   }
@@ -96,6 +103,8 @@ function loadTaskGrader(name: string): Promise<Grader> {
 /** Validates and copies the options. Later changes to them would otherwise rewrite the cluster's history. */
 function toPlanSetup(options: Omit<ClusterOptions, 'file'>): LivePlanSetup {
   const { nodes: count = 3, topology = 'mesh', latencyMs = 10, duplicate = 0, clockSkewMs = {} } = options
+  const { startSpreadMs = defaultStartSpreadMs } = options
+  requireInteger('startSpreadMs', startSpreadMs, 0, maxStartSpreadMs)
   requireInteger('nodes', count, 1, maxNodes)
   requireNumber('duplicate', duplicate, 0, 1)
   const nodes = nodeIds(count)
@@ -108,7 +117,7 @@ function toPlanSetup(options: Omit<ClusterOptions, 'file'>): LivePlanSetup {
     ...(topology !== false && { topology: toTopology(topology, nodes) }),
     latency: toLatency(latencyMs),
     duplicate,
-    startSpreadMs: defaultStartSpreadMs,
+    startSpreadMs,
     skew: { ...clockSkewMs },
     services: true,
     contract: {},

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { expectSuccess, expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir, solutionPath } from './workbench.ts'
 
-const logLine = /^ +0 ms +n1 +a\.ts:1 +Set\(1\) \{ 7 \}$/m
+const logLine = /^ *(startup|0 ms) +n1 +a\.ts:1 +Set\(1\) \{ 7 \}$/m
 
 function writeLoggingProgram(source: string): string {
   const cwd = createTempDir()

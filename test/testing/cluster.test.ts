@@ -15,6 +15,7 @@ const folder = createTempDir({
   node.on('fuse', ({ ms }) => void node.after(ms, () => { node.log('last words'); throw new Error('boom') }))
   node.on('spin', () => { for (;;) {} })
 }`,
+  'ticker.ts': `export default (node) => { node.log('started'); node.every(1000, () => node.log('tick')) }`,
   'broken.ts': 'export default function ( {',
 })
 const start = (options: Partial<ClusterOptions> = {}) =>
@@ -208,6 +209,27 @@ describe('rejects', () => {
   })
 })
 
+describe.each([{}, { task: '0.1', nodes: 3 }])('startup with the options %j', (options) => {
+  async function listLogTimes(text: string, spread: Partial<ClusterOptions> = {}) {
+    const cluster = await start({ file: join(folder, 'ticker.ts'), ...options, ...spread })
+    await cluster.advance(1000)
+    return cluster.trace.flatMap((event) => (event.kind === 'log' && event.text === text ? event.at : []))
+  }
+
+  it('is at time 0 in the trace', async () => {
+    expect(await listLogTimes('started')).toEqual([0, 0, 0])
+  })
+
+  it('leaves the timers out of phase, unless startSpreadMs is 0', async () => {
+    expect(new Set(await listLogTimes('tick')).size).toBe(3)
+    expect(await listLogTimes('tick', { startSpreadMs: 0 })).toEqual([1000, 1000, 1000])
+  })
+
+  it.each([-1, 0.5, 60_001])('rejects a spread of %d ms', async (startSpreadMs) => {
+    await expect(start({ ...options, startSpreadMs })).rejects.toMatchObject({ code: 'out-of-range' })
+  })
+})
+
 describe('a cluster for a task', () => {
   const file = programPath('1.5', 'variants/batched-acks.ts')
 
@@ -218,6 +240,19 @@ describe('a cluster for a task', () => {
     await cluster.send('n1', { type: 'broadcast', message: 7 })
     await cluster.advance(5)
     expect(cluster.replicas).toEqual({ n1: [7], n2: [], n4: [7] })
+  })
+
+  it('has the latency that the task is graded on', async () => {
+    const cluster = await createCluster({ file: programPath('2.4', 'solution.ts'), task: '2.4' })
+    await cluster.advance(2000)
+    const { trace, nodes } = cluster
+    const delays = trace.flatMap((event) => {
+      if (event.kind !== 'deliver' || !nodes.includes(event.src) || !nodes.includes(event.dest)) return []
+      const sent = trace.find((other) => other.kind === 'send' && other.message === event.message)
+      return sent?.at ? event.at - sent.at : []
+    })
+    expect(new Set(delays).size).toBeGreaterThan(5)
+    expect(delays.filter((ms) => ms < 5 || ms > 20)).toEqual([])
   })
 
   it('sends steady traffic', async () => {

@@ -280,8 +280,8 @@ function explainOverwrite(write: Write, old: Write): string {
   if (write.clock > old.clock) return rule
   const clocks =
     write.clock === old.clock
-      ? `both were written at a clock time of ${format.time(write.clock)}`
-      : `its clock time, ${format.time(write.clock)}, is before ${format.time(old.clock)}`
+      ? `both were written at a clock time of ${format.clockReading(write.clock)}`
+      : `its clock time, ${format.clockReading(write.clock)}, is before ${format.clockReading(old.clock)}`
   return `${rule} It needs the higher timestamp, although ${clocks}.`
 }
 
@@ -349,8 +349,8 @@ function explainSurvivors(run: Run, [winner, ...siblings]: Write[], read: Read):
     return 'Every other write was overwritten, or has a lower timestamp.'
   const tied = losers.find((write) => write.clock === winner.clock)
   return tied
-    ? `It ties with ${tied.node}'s ${format.value(tied.value)} at ${format.time(winner.clock)}, and ${winner.node} is the higher node ID.`
-    : `It has the latest timestamp, ${format.time(winner.clock)} on ${winner.node}'s clock.`
+    ? `It ties with ${tied.node}'s ${format.value(tied.value)} at ${format.clockReading(winner.clock)}, and ${winner.node} is the higher node ID.`
+    : `It has the latest timestamp, ${format.clockReading(winner.clock)} on ${winner.node}'s clock.`
 }
 
 /** A read must return the context that lets the client's next write replace all the siblings. */

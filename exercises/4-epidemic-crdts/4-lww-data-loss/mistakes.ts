@@ -116,7 +116,7 @@ export const mistakes: Mistake[] = [
       if (!isLwwMode(run) || !failing?.isClientWrite) return
       const [[write], [kept]] = [failing.incoming, failing.after]
       if (!write || !kept || kept.clock <= write.clock) return
-      const text = `${write.node} acknowledged ${formatVersion(write)} at ${format.time(write.clock)} on its own clock, but kept ${formatVersion(kept)}, written at ${format.time(kept.clock)} on ${kept.node}'s clock.`
+      const text = `${write.node} acknowledged ${formatVersion(write)} at ${format.clockReading(write.clock)} on its own clock, but kept ${formatVersion(kept)}, written at ${format.clockReading(kept.clock)} on ${kept.node}'s clock.`
       yield cite([write.operation], text)
     },
     /** With a single node, a write can't lose to a peer with a faster clock. */

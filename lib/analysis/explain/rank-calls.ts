@@ -86,7 +86,7 @@ function findStandIn(
     step.at === subject.endsAt && step.link && previous ? previous.at : step.at,
     calls.recording.until === undefined
       ? Infinity
-      : (own.findLast(({ activity }) => activity === timerLabel)?.at ?? 0),
+      : (own.findLast(({ activity }) => activity === timerLabel)?.at ?? -Infinity),
   )
   const servesOtherLink = (call: CodeStep) => {
     const edits = calls.editsOf(call)

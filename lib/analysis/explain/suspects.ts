@@ -133,7 +133,7 @@ function findSilentSender(evidence: Evidence): Suspects | undefined {
   // The last round may have picked another peer.
   const firings = round.sends.length > 0 ? (calls.firedTimer(round)?.firings ?? []) : []
   const start = firings.findLast(
-    (call) => call.at <= round.at && call.at >= (write?.at ?? 0) && findNext(call, evidence),
+    (call) => call.at <= round.at && call.at >= (write?.at ?? -Infinity) && findNext(call, evidence),
   )
   const exchange: CodeStep[] = []
   for (let call = start; call; call = findNext(call, evidence)) exchange.push(call)

@@ -17,7 +17,7 @@ export function countDuplicates(network: NetworkView, node: string, at: number):
 }
 
 /** The messages that peers sent to `node` from time `from` through `at`, in send order. */
-export function listInbound(network: NetworkView, node: string, at: number, from = 0): SentMessage[] {
+export function listInbound(network: NetworkView, node: string, at: number, from = -Infinity): SentMessage[] {
   const inbound = indexTraffic(network).get(node)?.inbound ?? []
   return inbound.slice(
     countPrefix(inbound, ({ event }) => event.at < from),
@@ -31,7 +31,7 @@ export function deliveryStatusAt({ deliveries, drops }: SentMessage, at: number)
 }
 
 export function carriesValue({ event, isReply }: SentMessage, value: PropagatedValue): boolean {
-  if (event.at < (value.written?.at ?? 0)) return false
+  if (event.at < (value.written?.at ?? -Infinity)) return false
   // A tombstone names a value without spreading it, and a count in an ack can equal one by coincidence.
   const isAmbiguous = isReply || isSmallNumber(value) || wasEverDropped(value)
   if (isAmbiguous && !presenceAt(value, event.src, event.at)) return false

@@ -97,7 +97,7 @@ export function buildValueFlow(
   let last = lastFlows.get(index)
   if (last === undefined || last.value !== value) {
     // A live view keeps moving on to new values, and can't afford to search all earlier messages for each.
-    const from = isLive && value ? getFirstAppearance(value) : 0
+    const from = isLive && value ? getFirstAppearance(value) : -Infinity
     last = { value, read: createTraceReader(foldFlowMessages(value, from)) }
     lastFlows.set(index, last)
   }

@@ -1,4 +1,4 @@
-import { formatTime, pluralize } from '../../common/format.ts'
+import { formatTime, formatTimeClause, pluralize } from '../../common/format.ts'
 import { describeEarlyVerdict, stageLabels } from '../../render/wording/verdict-wording.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import type { CheckResult } from '../../report/report.ts'
@@ -56,7 +56,8 @@ function applyEvent(
       return { status: `${pluralize(event.runs, 'run')} queued` }
     case 'traffic': {
       const { scenario, messages, at, until } = event
-      const status = `Running ${scenario}: ${pluralize(messages, 'message')} by ${formatTime(at)} of ${formatTime(until)}`
+      const time = formatTimeClause(at, `by ${formatTime(at)} of ${formatTime(until)}`)
+      const status = `Running ${scenario}: ${pluralize(messages, 'message')} ${time}`
       return { ...snapshot, status }
     }
     case 'run': {

@@ -4,8 +4,8 @@ import type { UserSession } from '../../course/workspace/learner.ts'
 import { paintAnsi, paintPlain, shouldUseColor } from '../../render/format/paint.ts'
 import type { RenderOptions } from '../../render/format/render-options.ts'
 import { detectSymbols } from '../../render/format/symbols.ts'
-import type { Step } from '../../rules/checks/steps.ts'
 import type { InterruptListener } from './interruption.ts'
+import { formatJsonOutput } from './json-output.ts'
 import type { OutputStream } from './output.ts'
 import { findTerminalObstacles, type TerminalObstacle } from './terminal-obstacles.ts'
 
@@ -59,7 +59,7 @@ export function createContext(
     height: (stdoutIsTty && stdout.rows) || 24,
     print: (...lines) =>
       out.write(lines.map((line) => `${line}\n`).join(''), stdoutIsTty ? 'colors' : 'none'),
-    printJson: (data) => out.write(`${JSON.stringify(data, omitLayoutHints, 2)}\n`),
+    printJson: (data) => out.write(`${formatJsonOutput(data)}\n`),
     printRaw: (line) => out.writeRaw(`${line}\n`),
     notify: (message) => err.write(`${localizeCommands(message)}\n`, stdoutIsTty ? 'colors' : 'none'),
     writeStderr: (text) => err.write(text, stderrIsTty ? 'progress' : 'none'),
@@ -75,9 +75,4 @@ export function createContext(
 function getWidthFromEnv({ COLUMNS = '' }: NodeJS.ProcessEnv): number {
   const columns = Number(COLUMNS)
   return /^\d+$/.test(COLUMNS) && columns >= 20 && columns <= 500 ? columns : 80
-}
-
-/** Several commands print steps, and this field matters only to our own diagrams. */
-function omitLayoutHints(key: string, value: unknown): unknown {
-  return key === ('restatesMessage' satisfies keyof Step) ? undefined : value
 }

@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { formatTime } from '../../common/format.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
@@ -101,5 +102,5 @@ export async function runComparison({
 }
 
 function describeFailure({ name, program }: Contender, { plan, end }: Trace): string {
-  return `"${name}" (${program}) didn't finish "${plan.scenario}", seed ${plan.seed}: ${end.kind} at ${end.at} ms.`
+  return `"${name}" (${program}) didn't finish "${plan.scenario}", seed ${plan.seed}: ${end.kind} at ${formatTime(end.at)}.`
 }

@@ -8,6 +8,7 @@ import { measureTraffic } from '../../simulator/trace/metrics.ts'
 /**
  * A whole run's cost and latency, without the metrics that have no meaning in that run. Times are simulated
  * milliseconds, and bytes include the JSON envelope. As in Maelstrom, `msgsPerOp` counts reads as operations.
+ * Traffic counts from time 0, so that the length of startup doesn't affect it.
  */
 export function computeMetrics(
   run: Run,

@@ -8,6 +8,7 @@ import { quantities } from '../../course/track/limits.ts'
 import { maxMs } from '../../rules/scenarios/live-plan.ts'
 import { fieldKindNames } from '../../simulator/protocol/contract.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { maxStartSpreadMs } from '../../simulator/trace/start-times.ts'
 import { getPausedMs } from './cluster-pause.ts'
 
 const maxNodes = 200
@@ -172,7 +173,7 @@ function createPlanSchema(nodes: string[]) {
     reorderMs: time.optional(),
     deliveryDelays: z.record(messageId, z.array(time).max(10)).optional(),
     faultFreeAt: time.optional(),
-    startSpreadMs: z.int().min(0).max(60_000).optional(),
+    startSpreadMs: z.int().min(0).max(maxStartSpreadMs).optional(),
     epochMs: count.optional(),
     // A shrunk plan may keep the skew of the nodes that it dropped.
     skew: z.record(nodeId, offset).optional(),

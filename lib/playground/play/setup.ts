@@ -45,14 +45,18 @@ export function getPlaygroundDefaults({ playground = {}, contract }: Grader) {
   return { count, shape: 'topology' in contract ? topology : undefined }
 }
 
+/** Its seed is fixed, so that a cluster's own seed changes the run but not the setup. */
+export function buildFeaturedPlan({ scenarios, featuredScenario }: Grader): Plan {
+  return buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)
+}
+
 /** Like `createPlaygroundPlan`, but for a cluster of any size and topology. */
 export function createTaskPlan(
   grader: Grader,
   { count, seed, topology }: { count: number; seed: number; topology: Topology | undefined },
 ): Plan {
-  const { playground = {}, scenarios, featuredScenario, contract } = grader
-  // A fixed seed, so that `seed` changes the run but not the setup.
-  const featured = buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)
+  const { playground = {}, contract } = grader
+  const featured = buildFeaturedPlan(grader)
   const { observe, chart, replicas, services, allowsAnyLink, teachesTopology } = featured
   const polls = listDocumentedPolls(featured)
   const { latency = { kind: 'constant', ms: 100 } } = playground

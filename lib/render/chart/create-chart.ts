@@ -14,6 +14,8 @@ export function createRunChart(
   focus: LocatedFailure | undefined,
   preferredNode = network.trace.plan.nodes.find((node) => node === focus?.check.value) ?? focus?.node,
 ): RunChart | undefined {
+  // A chart begins at time 0, so it has nothing to show of a run that ended during startup.
+  if (network.propagation.end < 0) return undefined
   const { chart, faults, nodes } = network.trace.plan
   const subject = preferredNode ?? faults.find((fault) => 'node' in fault)?.node ?? nodes[0] ?? ''
   switch (chart?.kind) {

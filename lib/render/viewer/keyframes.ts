@@ -45,7 +45,7 @@ export const listFailureTimes = ({ check: { steps = [] }, at }: LocatedFailure) 
   at,
 ]
 
-/** Covers the whole run so far, to scale, so that its markers don't jump as the run grows. */
+/** Covers the run since time 0, to scale, so that its markers don't jump as the run grows. */
 export function buildLiveTimeline(network: NetworkView, flow: ValueFlow): Timeline {
   const { propagation, partitions } = network
   const { values, health, end } = propagation
@@ -58,7 +58,7 @@ export function buildLiveTimeline(network: NetworkView, flow: ValueFlow): Timeli
     end,
   ])
   return [...times]
-    .filter((at) => at <= end)
+    .filter((at) => at === end || (0 <= at && at < end))
     .sort((a, b) => a - b)
     .map((at) => ({ at, position: at === end ? 1 : at / end }))
 }

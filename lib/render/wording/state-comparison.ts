@@ -1,5 +1,5 @@
 import { abbreviateValue } from '../../common/abbreviate.ts'
-import { formatTime, formatValue } from '../../common/format.ts'
+import { formatClockReading, formatTime, formatValue } from '../../common/format.ts'
 import type { StateComparison, StateReason, StateRow } from '../../rules/checks/state-comparison.ts'
 import { formatVector } from '../../simulator/protocol/version-vector.ts'
 import { sanitize } from '../format/text.ts'
@@ -28,7 +28,7 @@ const columns: Record<string, (row: StateRow) => string | undefined> = {
   value: ({ value, element }) => element ?? (value === undefined ? 'no value' : formatValue(value)),
   version: ({ vc }) => vc && formatVector(vc),
   ts: ({ ts, tsAbove }) => (tsAbove === undefined ? ts?.toString() : `> ${tsAbove}`),
-  clock: ({ clock }) => (clock === undefined ? undefined : formatTime(clock)),
+  clock: ({ clock }) => (clock === undefined ? undefined : formatClockReading(clock)),
   node: ({ node }) => node,
   tag: ({ tag }) => tag && `${tag.node}'s add at ${formatTime(tag.at)}`,
 }

@@ -1,6 +1,7 @@
 import { readFileSync, writeSync } from 'node:fs'
 import inspector from 'node:inspector'
 import { isDeepStrictEqual } from 'node:util'
+import { formatFixedTime } from '../../common/format.ts'
 import type { NodeProgram } from '../../simulator/cluster/program.ts'
 import type { Recorder } from '../../simulator/cluster/recorder.ts'
 import { simulate } from '../../simulator/cluster/simulate.ts'
@@ -51,7 +52,7 @@ let eventCount = 0
 const recorder: Recorder = {
   record(event) {
     if (event.kind === 'log' && isSelected)
-      inspector.console.log('%s', `[${event.node} ${(event.at / 1000).toFixed(3)} s] ${event.text}`)
+      inspector.console.log('%s', `[${event.node} ${formatFixedTime(event.at, 3)}] ${event.text}`)
     return eventCount++
   },
   end() {},

@@ -2,7 +2,7 @@ import type { Body, Json, Value } from '../protocol/message.ts'
 
 /**
  * An event in a run. `id` is its index in `Trace.events`, and `at` is simulated milliseconds with microsecond
- * precision, negative during startup (see start-times.ts).
+ * precision, negative during startup (see start-times.ts). The testing API reports those times as 0.
  * `cause` is the ID of the event that triggered it. Kinds and fields are part of the saved-run format.
  */
 export type TraceEvent = { id: number; at: number; cause?: number } & (

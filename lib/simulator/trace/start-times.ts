@@ -10,6 +10,8 @@ import type { Plan, PlanDraft } from './plan.ts'
 /** A multiple of most gossip intervals, whose phases are therefore uniform. */
 export const defaultStartSpreadMs = 1000
 
+export const maxStartSpreadMs = 60_000
+
 /** Completes a draft. Its nodes start at different times, unless it sets `startSpreadMs` to 0. */
 export function toSeededPlan(scenario: string, seed: number, draft: PlanDraft): Plan {
   return { scenario, seed, startSpreadMs: defaultStartSpreadMs, ...draft }
@@ -29,6 +31,11 @@ export function getStartMs(plan: Plan, node: string): number {
 /** The time of the run's first event. */
 export function getFirstStartMs(plan: Plan): number {
   return plan.nodes.reduce((first, node) => Math.min(first, getStartMs(plan, node)), 0)
+}
+
+/** A time as a number for the learner, in JSON or the testing API. As text, it's "startup" (see common/format.ts). */
+export function toPublicTime(at: number): number {
+  return Math.max(0, at)
 }
 
 /** The time that the node perceives at `at`, before any skew. A timer that it sets then counts from the result. */

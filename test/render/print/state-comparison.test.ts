@@ -29,3 +29,8 @@ it('shortens values and moves notes to keep the deciding field in a narrow pane'
     '✗ has        no value',
   ])
 })
+
+it('keeps the sign of a clock that is behind', () => {
+  const comparison = compareKey('n1', 'x', { has: [{ value: 'a', clock: -400 }] })
+  expect(renderComparison(comparison, plainStyle(70)).at(-1)).toContain('-400 ms')
+})

@@ -1,11 +1,12 @@
 import { join } from 'node:path'
-import { formatTime } from '../../../common/format.ts'
+import { formatTime, startupTime } from '../../../common/format.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { defaultInspectorPort } from '../../../course/workspace/templates.ts'
 import { bundleProgram } from '../../../runtime/build/bundle.ts'
 import { inspectRun } from '../../../runtime/inspector/inspect-run.ts'
 import type { RunnerStep } from '../../../runtime/sandbox/ipc.ts'
+import { getFirstStartMs } from '../../../simulator/trace/start-times.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { ReplayInvocation } from './command.ts'
 
@@ -14,7 +15,7 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
   run: { id: string; file: string; rerun(): Promise<Result> },
   { options, context }: ReplayInvocation,
 ): Promise<Result> {
-  const { node, at = '0ms', port = defaultInspectorPort } = options
+  const { node, at = startupTime, port = defaultInspectorPort } = options
   const fromMs = parseStartTime(at)
   if (run.file.endsWith('.go'))
     throw new UserError(
@@ -33,7 +34,8 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
     distFolder: join(findPackageRoot(), 'dist'),
     bundle: bundled.bundle,
     node,
-    fromMs,
+    // That includes `--at 0ms`, because --json reports startup as 0.
+    fromMs: fromMs < 0 ? getFirstStartMs(trace.plan) : fromMs,
     port,
     onExit: context.onExit,
     onProgress: (message) =>
@@ -59,6 +61,7 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
 
 /** Reports round their times, so this returns the earliest time that a report could print as `text`. */
 function parseStartTime(text: string): number {
+  if (text === startupTime) return -Infinity
   const [, number, decimals = '', unit] = /^(\d+(?:\.(\d+))?) ?(ms|s)$/.exec(text) ?? []
   if (number === undefined)
     throw new UserError('invalid-time', `--at expects a time such as 4.5s or 300ms, but got "${text}".`)

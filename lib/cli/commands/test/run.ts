@@ -1,6 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { explainFailure } from '../../../analysis/explain/explain.ts'
 import { escapeJson } from '../../../common/escape.ts'
+import { formatFixedTime } from '../../../common/format.ts'
 import { sanitizeLog } from '../../../common/sanitize.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { explainTestRun } from '../../../maelstrom/explain.ts'
@@ -156,7 +157,7 @@ function* renderTestLog(
     if ((event.kind === 'send' && logNetSend) || (event.kind === 'deliver' && logNetRecv)) {
       const { at, kind, message, src, dest } = event
       const json = JSON.stringify({ src, dest, body: kind === 'send' ? event.body : bodies.get(message) })
-      yield `${(at / 1000).toFixed(3)} s ${kind === 'send' ? 'send' : 'recv'} ${escapeJson(json)}`
+      yield `${formatFixedTime(at, 3)} ${kind === 'send' ? 'send' : 'recv'} ${escapeJson(json)}`
     }
   }
 }

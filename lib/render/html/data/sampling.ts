@@ -25,7 +25,10 @@ function appendChange<T>(series: TimeSeries<T>, at: number, value: T): void {
 /** Evaluates a view model at the start of the run and at each of `times`. */
 export function sampleSeries<T>(times: number[], evaluate: (at: number) => T): TimeSeries<T> {
   const series: TimeSeries<T> = []
-  for (const at of sortTimes([0, ...times])) appendChange(series, at, evaluate(at))
+  const sorted = sortTimes([0, ...times])
+  // The first sample also stands for all earlier times, and the clock can go back into startup.
+  if (times.some((at) => at <= 0)) sorted.unshift((sorted[0] ?? 0) - 1)
+  for (const at of sorted) appendChange(series, at, evaluate(at))
   return series
 }
 

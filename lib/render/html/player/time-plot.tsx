@@ -95,6 +95,8 @@ export function TimePlot({ run, at, label, height, children }: TimePlotProps) {
 function pickTicks(timeline: Timeline, failedAt: number | undefined): number[] {
   const ticks: Timeline = []
   for (const keyframe of timeline) {
+    // All of startup has the same label.
+    if (keyframe.at < 0 && ticks.length > 0) continue
     const isCrowded = keyframe.position - (ticks.at(-1)?.position ?? -1) < minTickGap
     if (keyframe.position === 1 || (!isCrowded && keyframe.position < 1 - minTickGap)) ticks.push(keyframe)
   }

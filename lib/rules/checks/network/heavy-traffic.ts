@@ -3,6 +3,7 @@ import { formatBytes, formatMetric, formatPercent, formatValue, pluralize } from
 import type { CapName } from '../../../simulator/trace/event.ts'
 import { getBodyBytes } from '../../../simulator/trace/lazy-body.ts'
 import { defaultCaps } from '../../../simulator/trace/plan.ts'
+import { getStartMs } from '../../../simulator/trace/start-times.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import type { Run } from '../run.ts'
 import { isStorm } from './storms.ts'
@@ -91,7 +92,9 @@ export function describeTraffic(run: Run): string {
   const heaviest = maxBy(types, ({ bytes }) => bytes)
   if (heaviest === undefined) return 'By then, the nodes had sent each other no messages.'
   const bytes = sum(types.map((type) => type.bytes))
-  const seconds = run.endsAt / 1000
+  // The messages include those of startup, so each node's time counts from its own start.
+  const seconds =
+    sum(run.nodes.map((node) => run.endsAt - getStartMs(run.plan, node))) / run.nodes.length / 1000
   const rate =
     seconds >= 1 ? `, or ${formatMetric(messages.length / run.nodes.length / seconds)}/s per node` : ''
   const largest = formatBytes(maxBy(heaviest.sent, (sent) => sent.bytes)?.bytes ?? 0)

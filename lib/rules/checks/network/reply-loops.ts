@@ -1,5 +1,5 @@
 import { maxBy } from '../../../common/collections.ts'
-import { formatNumber, formatTime, formatType } from '../../../common/format.ts'
+import { capitalize, formatNumber, formatTime, formatTimeClause, formatType } from '../../../common/format.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 
@@ -25,5 +25,6 @@ export function describeReplyLoop(run: Run): string | undefined {
   const [last, { length, from }] = longest
   const { src, dest, body, at } = last.event
   const request = run.triggerOf(last).body?.type
-  return `Your nodes reply to replies, in a loop: ${src} answered ${formatType(request)} reply from ${dest} with ${formatType(body.type)}. From ${formatTime(from)} to ${formatTime(at)} of the ${run.plan.scenario} run, these two nodes exchanged ${formatNumber(length)} replies in a row. Don't reply to a message that has \`in_reply_to\`.`
+  const interval = formatTimeClause(at, `from ${formatTime(from)} to ${formatTime(at)}`)
+  return `Your nodes reply to replies, in a loop: ${src} answered ${formatType(request)} reply from ${dest} with ${formatType(body.type)}. ${capitalize(interval)} of the ${run.plan.scenario} run, these two nodes exchanged ${formatNumber(length)} replies in a row. Don't reply to a message that has \`in_reply_to\`.`
 }

@@ -41,14 +41,16 @@ export function moveClock(play: PlayState, to: number): PlayState {
   // An error in the previous plan's trace may not happen in this one.
   const endsAt = (play.shown?.plan === play.plan ? getAbnormalEnd(play)?.at : undefined) ?? Infinity
   if (to >= endsAt) return { ...play, at: endsAt, isPlaying: false }
-  const at = Math.max(0, to)
+  // Only stepping back enters startup.
+  const at = Math.max(Math.min(0, play.at), to)
   return { ...extendPlan(play, at), at, reached: Math.max(play.reached, at) }
 }
 
 export function stepBack(play: PlayState): PlayState {
   const clock = getClock(play)
   const event = play.viewer?.network.trace.events.findLast((other) => other.at < clock && isVisible(other))
-  return moveClock(play, event?.at ?? 0)
+  const at = event?.at ?? Math.min(0, clock)
+  return moveClock({ ...play, at }, at)
 }
 
 /** Moves to the next event, or to the first time that a message is in flight, and then opens its picker. */

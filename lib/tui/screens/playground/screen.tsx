@@ -90,7 +90,7 @@ function formatClock(play: PlayState, { paint, symbols }: Theme): string {
   const { speed, hasTraffic, isBehind, reached } = play
   const at = getClock(play)
   const isRunning = isClockRunning(play)
-  const time = formatExactTime(at) + (at < reached - 1 ? ` of ${formatExactTime(reached)}` : '')
+  const time = formatExactTime(at) + (at >= 0 && at < reached - 1 ? ` of ${formatExactTime(reached)}` : '')
   return [
     hasTraffic && 'traffic on',
     isRunning && isBehind && paint('warn', 'slowed'),

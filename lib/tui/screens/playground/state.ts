@@ -152,7 +152,7 @@ export const hasError = (play: PlayState) => play.error !== undefined || isAtAbn
 
 /** Actions take effect just after the clock, so that they never change an event that is on screen. */
 export function getActionTime(play: PlayState): number {
-  return Math.min(play.plan.until, Math.floor(getClock(play)) + 1)
+  return Math.min(play.plan.until, Math.floor(Math.max(0, getClock(play))) + 1)
 }
 
 export function isClockRunning(play: PlayState | undefined): boolean {

@@ -1,5 +1,5 @@
 import { Box, Text } from 'ink'
-import { formatDuration } from '../../../common/format.ts'
+import { formatShortTime } from '../../../common/format.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import { describeConditions } from '../../../render/viewer/run-conditions.ts'
 import { getCheckBadge } from '../../../render/wording/check-wording.ts'
@@ -43,7 +43,7 @@ export function GradingView({ run }: { run: RunState }) {
       <Lines lines={checklist} />
       {preview && rows - checklist.length - 4 >= minTableRows && (
         <Pane
-          title={`${name} at ${formatDuration(preview.viewer.at)}${symbols.separator}${describeConditions(preview.source.plan)}`}
+          title={`${name} at ${formatShortTime(preview.viewer.at)}${symbols.separator}${describeConditions(preview.source.plan)}`}
         >
           <PropagationTable viewer={preview.viewer} />
         </Pane>
