@@ -37,7 +37,10 @@ it.each(['1.5', '2.4', '4.3', '4.4'])(
       writeFileSync(path, serializePlanFile({ task, plan: shown.plan }))
       const [replayed] = await runBundle(sandbox, bundle, [(await readPlanFile(path)).plan])
       expect(JSON.stringify(replayed)).toBe(JSON.stringify(shown))
-      if (index === 0) expect((await createCluster({ file, plan: path })).trace).toEqual(shown.events)
+      if (index === 0)
+        expect((await createCluster({ file, plan: path })).trace).toEqual(
+          shown.events.map((event) => ({ ...event, at: Math.max(0, event.at) })),
+        )
     }
   },
 )

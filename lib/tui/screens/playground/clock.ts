@@ -4,6 +4,7 @@ import { advancePlan } from '../../../rules/scenarios/live-plan.ts'
 import { listInFlight, type MessageInFlight } from '../../../rules/scenarios/messages.ts'
 import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import { getFirstStartMs } from '../../../simulator/trace/start-times.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import { getSpeedup } from './challenge-state.ts'
 import {
@@ -41,8 +42,8 @@ export function moveClock(play: PlayState, to: number): PlayState {
   // An error in the previous plan's trace may not happen in this one.
   const endsAt = (play.shown?.plan === play.plan ? getAbnormalEnd(play)?.at : undefined) ?? Infinity
   if (to >= endsAt) return { ...play, at: endsAt, isPlaying: false }
-  // Only stepping back enters startup.
-  const at = Math.max(Math.min(0, play.at), to)
+  // Rewinding stops at 0. Only a step back, or an error, takes the clock into startup.
+  const at = Math.max(getClock(play) < 0 ? getFirstStartMs(play.plan) : 0, to)
   return { ...extendPlan(play, at), at, reached: Math.max(play.reached, at) }
 }
 

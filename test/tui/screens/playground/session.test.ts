@@ -122,6 +122,15 @@ describe('the clock', () => {
     expect(play().at).toBe(401)
   })
 
+  it('steps back into startup, where an action takes effect once startup is over', async () => {
+    const { press, play } = await startPlayground()
+    await press(':start', 'left')
+    expect(getClock(play())).toBeLessThan(0)
+    await press('x')
+    expect(play().plan.faults).toEqual([{ kind: 'crash', node: 'n1', at: 1 }])
+    expect(play().feedback).toBeUndefined()
+  })
+
   it('waits while the action list is open', async () => {
     const { press, play, tick } = await startPlayground()
     await press(':')
