@@ -75,5 +75,5 @@ it('explains that missing values arrived after the final reads', async () => {
     ...['--rate', '30'],
   )
   expect(code).toBe(1)
-  expect(collapseWhitespace(stdout)).toMatch(/still (spreading|propagating).* 20\.3\d* s/)
+  expect(collapseWhitespace(stdout)).toMatch(/still (spreading|propagating).* 20\.27 s/)
 })
