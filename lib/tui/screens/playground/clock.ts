@@ -4,6 +4,7 @@ import { advancePlan } from '../../../rules/scenarios/live-plan.ts'
 import { listInFlight, type MessageInFlight } from '../../../rules/scenarios/messages.ts'
 import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import { getFirstStartMs } from '../../../simulator/trace/start-times.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import { getSpeedup } from './challenge-state.ts'
 import {
@@ -41,14 +42,16 @@ export function moveClock(play: PlayState, to: number): PlayState {
   // An error in the previous plan's trace may not happen in this one.
   const endsAt = (play.shown?.plan === play.plan ? getAbnormalEnd(play)?.at : undefined) ?? Infinity
   if (to >= endsAt) return { ...play, at: endsAt, isPlaying: false }
-  const at = Math.max(0, to)
+  // Rewinding stops at 0. Only a step back, or an error, takes the clock into startup.
+  const at = Math.max(getClock(play) < 0 ? getFirstStartMs(play.plan) : 0, to)
   return { ...extendPlan(play, at), at, reached: Math.max(play.reached, at) }
 }
 
 export function stepBack(play: PlayState): PlayState {
   const clock = getClock(play)
   const event = play.viewer?.network.trace.events.findLast((other) => other.at < clock && isVisible(other))
-  return moveClock(play, event?.at ?? 0)
+  const at = event?.at ?? Math.min(0, clock)
+  return moveClock({ ...play, at }, at)
 }
 
 /** Moves to the next event, or to the first time that a message is in flight, and then opens its picker. */
