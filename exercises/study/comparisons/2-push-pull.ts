@@ -18,7 +18,7 @@ const latencyMs = 10
 const settleMs = 2000
 const downtimeMs = 200
 const restartCount = 10
-/** The extra 10 ms spread the restarts evenly over a round, because a restart just before a round favors push. */
+/** The extra 10 ms keep the restarted nodes' timers out of lockstep. */
 const restartEveryMs = 310
 const loss = 0.3
 const lastWriteAt = 50 + (valueCount - 1) * everyMs
@@ -60,7 +60,7 @@ const comparison: Comparison = {
     },
     {
       name: 'restart',
-      title: `After the last value, ${restartCount} nodes restart in turn with empty state, at different points in their peers' rounds. A restarted node's own first round comes a full interval later.`,
+      title: `After the last value, ${restartCount} nodes restart in turn with empty state. A restarted node's own first round comes a full interval later.`,
       plan(seed) {
         const victims = toShuffled(createRng(seed, 'crash'), nodes).slice(0, restartCount)
         const faults = victims.map((node, index) => {

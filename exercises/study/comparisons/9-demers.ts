@@ -37,7 +37,7 @@ function createTrial(k: number): ComparisonTrial {
 const comparison: Comparison = {
   slug: 'demers',
   title: 'Rumor mongering, as in Demers et al. (1987)',
-  question: `One of 1,000 nodes starts a rumor. In each ${cycleMs} ms cycle, the nodes that know it spread it to random peers, until they lose interest. How many nodes never hear it, and do our programs match the paper?`,
+  question: `One of 1,000 nodes starts a rumor. As in the paper, the nodes run in lockstep. In each ${cycleMs} ms cycle, the nodes that know it spread it to random peers, until they lose interest. How many nodes never hear it, and do our programs match the paper?`,
   contenders: [
     {
       name: 'push, feedback, counter',

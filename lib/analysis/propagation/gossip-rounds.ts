@@ -1,24 +1,20 @@
 import { quantile } from '../../common/collections.ts'
 import { type IndexedTrace, memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
 import { findGossipRounds } from '../../rules/checks/rounds/rounds.ts'
-import { solveInfectAndDie } from '../../theory/exact/infect-and-die.ts'
-import { solveInfectForever } from '../../theory/exact/infect-forever.ts'
 import { hasPropagation, type NetworkView } from './network-view.ts'
 import type { PresenceInterval, PropagatedValue } from './propagation.ts'
 import { getOriginTime, presenceAt } from './propagation.ts'
+import { fitReachModel, type GossipSchedule } from './reach-model.ts'
+import { type ReachModel, sampleReach } from './sample-reach.ts'
 import { carriesValue } from './traffic.ts'
 
-/** The times of one value's events in one round, and the number of nodes expected to have it afterward. */
+/** The times of one value's events in one round. */
 export type RoundActivity = {
   arrivals: number[]
   sends: number[]
   duplicates: number[]
   drops: number[]
-  predicted: number | undefined
 }
-
-/** Without `intervalMs`, nodes forward on receipt and a round is one hop. `fanout` is undefined if it varies. */
-type GossipSchedule = { intervalMs: number | undefined; fanout: number | undefined }
 
 export function hasRounds(network: NetworkView): boolean {
   return (
@@ -37,7 +33,7 @@ export const detectSchedule = memoizePerRun((run: IndexedTrace): GossipSchedule 
     configure !== undefined && 'fanout' in configure && !('gossip_interval_ms' in configure)
   const rounds = findGossipRounds(run).filter(({ triggeredBy }) => forwardsOnce || triggeredBy === undefined)
   const fanout = findTypical(rounds.map(({ peers }) => peers.length))
-  if (forwardsOnce) return { intervalMs: undefined, fanout }
+  if (forwardsOnce) return { intervalMs: undefined, fanout, rounds }
 
   const previousRoundAt = new Map<string, number>()
   const gaps: number[] = []
@@ -47,7 +43,7 @@ export const detectSchedule = memoizePerRun((run: IndexedTrace): GossipSchedule 
     previousRoundAt.set(node, at)
   }
   const intervalMs = findTypical(gaps)
-  return intervalMs === undefined ? undefined : { intervalMs, fanout }
+  return intervalMs === undefined ? undefined : { intervalMs, fanout, rounds }
 })
 
 const roundsByValue = new WeakMap<PropagatedValue, RoundActivity[]>()
@@ -61,15 +57,13 @@ export function listRounds(network: NetworkView, value: PropagatedValue): RoundA
     intervalMs === undefined || hops === 0 ? hops : 1 + Math.floor((at - getOriginTime(value)) / intervalMs)
   const arrivals = [...value.presence.values()].flatMap((intervals) => intervals.slice(0, 1))
   const lastRound = 1 + Math.max(0, ...arrivals.map(({ from, hops }) => getRound(from, hops)))
-  const predictions = predictReach(network, lastRound)
   const rounds = Array.from(
     { length: lastRound + 1 },
-    (_, round): RoundActivity => ({
+    (): RoundActivity => ({
       arrivals: [],
       sends: [],
       duplicates: [],
       drops: [],
-      predicted: predictions?.[round],
     }),
   )
 
@@ -93,21 +87,19 @@ export function listRounds(network: NetworkView, value: PropagatedValue): RoundA
   return rounds
 }
 
-/** A budget, in multiplications, that keeps computing the prediction within one frame. */
-const maxEffort = 5e6
+/** `reach` is the number of nodes that are expected to have the value after each round. */
+type ReachPrediction = { model: ReachModel; reach: number[] }
 
-/** The calculator's model needs a fixed fanout, a full mesh, and no faults other than random loss. */
-function predictReach(network: NetworkView, rounds: number): number[] | undefined {
-  const { nodes, topology = {}, faults, loss = 0 } = network.trace.plan
-  const { fanout, intervalMs } = detectSchedule(network) ?? {}
-  const isFullMesh = Object.values(topology).every((neighbors) => neighbors.length >= nodes.length - 1)
-  if (fanout === undefined || fanout >= nodes.length || !isFullMesh || faults.length > 0) return undefined
-  const params = { nodes: nodes.length, fanout, loss, crashed: 0 }
-  const reach =
-    intervalMs === undefined
-      ? solveInfectAndDie(params, rounds, maxEffort)
-      : solveInfectForever(params, rounds, maxEffort)
-  return reach?.map(({ missed }) => nodes.length - missed)
+const predictionsByValue = new WeakMap<PropagatedValue, ReachPrediction | undefined>()
+
+export function predictReach(network: NetworkView, value: PropagatedValue): ReachPrediction | undefined {
+  if (!predictionsByValue.has(value)) {
+    const schedule = detectSchedule(network)
+    const model = schedule && fitReachModel(network, value, schedule)
+    const reach = model && sampleReach(model, listRounds(network, value).length - 1)
+    predictionsByValue.set(value, model && reach && { model, reach })
+  }
+  return predictionsByValue.get(value)
 }
 
 /** The number that at least three quarters of the samples equal, if there is one. */

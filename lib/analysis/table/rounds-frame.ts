@@ -1,7 +1,8 @@
 import { formatDuration, formatObserved, formatPercent, formatPortion } from '../../common/format.ts'
-import { detectSchedule, listRounds } from '../propagation/gossip-rounds.ts'
+import { detectSchedule, listRounds, predictReach } from '../propagation/gossip-rounds.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import type { PropagatedValue } from '../propagation/propagation.ts'
+import type { ReachModel } from '../propagation/sample-reach.ts'
 import { carriesValue, deliveryStatusAt } from '../propagation/traffic.ts'
 import type { FrameColumn, FrameRow, TableFrame } from './frame.ts'
 import { sliceAround } from './window.ts'
@@ -15,7 +16,7 @@ export function buildRoundsFrame(
 ): TableFrame {
   const size = network.propagation.nodes.length
   const rounds = listRounds(network, value)
-  const hasPrediction = rounds[0]?.predicted !== undefined
+  const { model, reach } = predictReach(network, value) ?? {}
   const count = (times: number[]) => times.filter((time) => time <= at).length
   const current = rounds.findLastIndex(({ arrivals, sends }) => count(arrivals) + count(sends) > 0)
   const createColumn = (label: string, isSummary = true): FrameColumn => ({
@@ -25,8 +26,9 @@ export function buildRoundsFrame(
     isNumeric: true,
   })
   let reached = 0
-  const rows = rounds.map(({ arrivals, sends, duplicates, drops, predicted }, round): FrameRow => {
+  const rows = rounds.map(({ arrivals, sends, duplicates, drops }, round): FrameRow => {
     reached += count(arrivals)
+    const predicted = reach?.[round]
     const prediction = predicted === undefined ? [] : [{ text: formatPortion(predicted, size, 1) }]
     const label = String(round)
     if (round > current) return { label, cells: [{}, ...prediction] }
@@ -53,7 +55,7 @@ export function buildRoundsFrame(
     labelWidth: 0,
     columns: [
       createColumn('reached', false),
-      ...[...(hasPrediction ? ['predicted'] : []), 'sent', 'new', 'dups', 'dropped'].map((label) =>
+      ...[...(reach ? ['predicted'] : []), 'sent', 'new', 'dups', 'dropped'].map((label) =>
         createColumn(label),
       ),
       { label: '', width: 8, isSummary: true, grows: true },
@@ -62,15 +64,15 @@ export function buildRoundsFrame(
     isCompact: false,
     omittedColumns: [0, 0],
     omittedRows: before + after > 0 ? `${visible.length} of ${rows.length} rounds` : '',
-    caption: describeModel(network, hasPrediction),
+    caption: describeModel(network, model),
   }
 }
 
-function describeModel(network: NetworkView, hasPrediction: boolean): string {
-  const { intervalMs, fanout } = detectSchedule(network) ?? {}
+function describeModel(network: NetworkView, model: ReachModel | undefined): string {
+  const { intervalMs } = detectSchedule(network) ?? {}
   const round = `A round is ${intervalMs === undefined ? 'one hop' : formatDuration(intervalMs)}.`
-  if (!hasPrediction) return `${round} Predictions need a fixed fanout on a healthy full mesh.`
-  const { loss } = network.trace.plan
-  const model = intervalMs === undefined ? 'forwarding once' : 'push gossip'
-  return `${round} Predicted: the mean for ${model}, fanout ${fanout}${loss ? `, ${formatPercent(loss)} loss` : ''}.`
+  if (!model) return `${round} Predictions need plain gossip on a healthy full mesh.`
+  const { rule, fanout, loss } = model
+  const design = rule.kind === 'once' ? 'forwarding once' : rule.pulls ? 'push-pull' : 'push'
+  return `${round} Predicted: sampled mean for ${design}, fanout ${fanout}${loss ? `, ${formatPercent(loss)} loss` : ''}.`
 }

@@ -10,7 +10,7 @@ import type { Value } from '../../simulator/protocol/message.ts'
 import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
-/** Only acknowledged values and traffic between nodes count, including replies. */
+/** Only acknowledged values and traffic between nodes count, including replies. Traffic during startup doesn't. */
 export const broadcastMetrics = {
   messagesPerValue: {
     id: 'messagesPerValue',
@@ -18,7 +18,7 @@ export const broadcastMetrics = {
     legend: 'Costs per value include idle rounds, so periodic gossip costs more per value at a lower load.',
     unit: 'count',
     winnerLabel: 'fewest messages',
-    measure: (run) => run.index.serverMessages.length / listAckedValues(run).length,
+    measure: (run) => measureTraffic(run.index).messages / listAckedValues(run).length,
   },
   bytesPerValue: {
     id: 'bytesPerValue',

@@ -145,10 +145,15 @@ async function runAndRead(
 ) {
   const observe = client.observe(keys)
   const reads = listReadRequests(observe).flatMap((body) => sendToAll(readAt, nodes, body))
+  // As a setup request, it keeps the timers that it restarts out of lockstep.
+  const startup = client.setup
+    ? sendToAll(0, nodes, client.setup).map((request) => ({ ...request, isSetup: true }))
+    : []
   // 4.4 promises that a client always uses the same node.
-  const operations = [...(client.setup ? sendToAll(0, nodes, client.setup) : []), ...requests, ...reads].map(
-    (request) => ({ ...request, client: request.node.replace('n', 'c') }),
-  )
+  const operations = [...startup, ...requests, ...reads].map((request) => ({
+    ...request,
+    client: request.node.replace('n', 'c'),
+  }))
   const plan = definePlans({ contract, nodes, latency, observe, lingerMs: 100, awaitsReplies: true })
   const result = await run(seed, plan({ ...setup, requests: operations }))
   if (result === undefined) return undefined

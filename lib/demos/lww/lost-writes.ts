@@ -6,6 +6,7 @@ import { nodeIds } from '../../rules/scenarios/topologies.ts'
 import { VersionedWorkload, versionsContract } from '../../rules/scenarios/versions.ts'
 import { createRng } from '../../simulator/random.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { toSeededPlan } from '../../simulator/trace/start-times.ts'
 import { type CartTally, listFinalReads, planCartUpdate } from './cart.ts'
 import { planWrites, raceKey } from './config.ts'
 
@@ -58,7 +59,7 @@ export function buildLostWritePlan(
   for (const node of nodes) workload.read(finalReadAt, node, raceKey)
   // Only the final reads matter, and observing every step would double the run time.
   const draft = plan({ nodes, requests: workload.operations, skew, until: finalReadAt + 200 })
-  return { scenario: `losses-${mode}`, seed, ...draft }
+  return toSeededPlan(`losses-${mode}`, seed, draft)
 }
 
 /** Adds up one tally per run. Both modes must have acknowledged the same items. */

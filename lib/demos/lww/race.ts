@@ -27,7 +27,8 @@ export type PlannedRace = { plan: Plan; writes: PlannedWrite[]; resolution: Plan
 
 /**
  * Partitions every replica from the others while each client reads and writes at its own replica, then heals the
- * partition. Both modes get the same requests, timing and seed.
+ * partition. Both modes get the same requests, timing and seed. The partition decides which items are lost, so the nodes
+ * can stay in lockstep.
  */
 export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
   const { replicas, seed, skewMs } = config

@@ -136,7 +136,7 @@ export class SimNetwork {
   }
 }
 
-function sampleLatency(latency: Latency, rng: Rng): number {
+export function sampleLatency(latency: Latency, rng: Rng): number {
   switch (latency.kind) {
     case 'constant':
       return latency.ms

@@ -81,7 +81,7 @@ function computeClaims(): string[] {
     `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds in ${formatPercent(fiveRounds.deliveryAt(3).reach.pAll)} of runs`,
     `the formula's answer of ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} for comparison`,
     `Missing at least one of the ${25 - 1} peers is up to ${25 - 1} times`,
-    `Periodic rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds in ${formatPercent(solveForever(7).deliveryAt(2).reach.pAll)} of runs`,
+    `Synchronous rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds in ${formatPercent(solveForever(7).deliveryAt(2).reach.pAll)} of runs`,
     `With 25 nodes, a value reaches ${fanout2[0]} of them on average, but reaches all of them in only ${fanout2[1]} of runs`,
     `With …, the numbers are ${fanout3[0]} and ${fanout3[1]}`,
     // The grader for 2.1 checks 2,000 broadcasts against these values.

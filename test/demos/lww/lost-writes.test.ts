@@ -33,8 +33,8 @@ function sampleLossRate(clients: number, rng: () => number): number {
     events.push({ at, apply: () => copy.at > get(to).at && Object.assign(get(to), copy) })
     return at
   }
-  for (let at = 200; at <= 3400; at += 200)
-    for (const replica of [0, 1, 2]) {
+  for (const replica of [0, 1, 2])
+    for (let at = 200 * rng(); at <= 3400; at += 200) {
       const peer = (replica + (rng() < 0.5 ? 1 : 2)) % 3
       transfer(peer, replica, transfer(replica, peer, at))
     }
@@ -53,9 +53,9 @@ describe('the loss rate', () => {
   // The percentages are those in docs/experiments.md.
   it.each([
     [1, 0],
-    [2, 27],
-    [4, 43],
-    [8, 55],
+    [2, 25],
+    [4, 39],
+    [8, 51],
   ])('with %i clients is about %i in 100, as in an independent model', async (clients, percent) => {
     const rng = createRng(1, 'model')
     const expected = sum(Array.from({ length: 2000 }, () => sampleLossRate(clients, rng))) / 2000

@@ -1,6 +1,6 @@
 import stringWidth from 'string-width'
 import { expect, it } from 'vitest'
-import { hasRounds, listRounds } from '../../../lib/analysis/propagation/gossip-rounds.ts'
+import { hasRounds, listRounds, predictReach } from '../../../lib/analysis/propagation/gossip-rounds.ts'
 import {
   buildNetworkView,
   hasPropagation,
@@ -128,7 +128,9 @@ it('every forward-once message either informs a node or is a duplicate', async (
   const rounds = networks.flatMap((network) =>
     network.propagation.values.flatMap((value) => listRounds(network, value).slice(1)),
   )
-  expect(rounds.some(({ predicted }) => predicted !== undefined)).toBe(true)
+  expect(
+    networks.some((network) => network.propagation.values.some((value) => predictReach(network, value))),
+  ).toBe(true)
   for (const { sends, arrivals, duplicates } of rounds)
     expect(sends).toHaveLength(arrivals.length + duplicates.length)
 })
