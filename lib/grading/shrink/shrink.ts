@@ -44,8 +44,9 @@ async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
     return options.failingRun
   options.onShrink(options.failingRun)
   const shrinker = new Shrinker(options)
-  await shrinker.removeStartSpread()
+  // This comes first, because the steps of a shrunk run also cite the requests that aren't involved.
   await shrinker.focus()
+  await shrinker.removeStartSpread()
   // Isolated nodes don't affect each other, but their dropped gossip would use up the event budget.
   if (areNodesIsolated(shrinker.best.run)) await shrinker.reduce(nodeReduction)
   for (let improved = true; improved; ) {
