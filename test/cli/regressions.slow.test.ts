@@ -118,6 +118,15 @@ it("1.5 rejects a cursor from the asker's own round counter, and shows the start
   expect(failure?.steps?.[0]).toMatchObject({ at: 0, isContext: true, standsFor: { kind: 'fault' } })
 })
 
+it.each([
+  ['3.1-startup-handshake', 'generated'],
+  ['3.2-timeout-from-first-round-trip', 'generated'],
+  ['5.1-pings-at-startup', 'fault-free'],
+  ['5.4-slow-open', 'generated'],
+])('%s, which uses its clock during startup, passes %s', async (name, scenario) => {
+  expect(await findVerdict(name, scenario)).toBe('passed')
+})
+
 async function listFailedChecks(task: string, source: string, scenario: string, seed: number) {
   const options = await harness.createGradeOptions(task, source)
   const plan = buildScenarioPlan(options.grader, scenario, seed)

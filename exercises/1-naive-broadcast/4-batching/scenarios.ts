@@ -74,7 +74,7 @@ function fillSlots(rng: Rng, slots: { at: number; node: string }[]): ClientReque
   return slots.map(({ at, node }, index) => broadcastRequest(at, node, values[index] as number))
 }
 
-/** A value every 5 ms for a second. */
+/** A value every 5 ms for a second. Its cost and latency are reported, so the flush timers must be out of phase. */
 export function planSteadyLoad(rng: Rng, topology: Topology, limits?: BatchLimits) {
   const nodes = Object.keys(topology)
   // A later `configure` would restart the timers in lockstep.
@@ -82,7 +82,7 @@ export function planSteadyLoad(rng: Rng, topology: Topology, limits?: BatchLimit
     ? configureAll(0, nodes, () => limits).map((request) => ({ ...request, isSetup: true }))
     : []
   const writes = randomBroadcasts(rng, nodes, { count: 200, from: 100, everyMs: 5 })
-  return plan({ topology, requests: [...configure, ...writes] })
+  return plan({ topology, requests: [...configure, ...writes], startSpreadMs: 1000 })
 }
 
 /**

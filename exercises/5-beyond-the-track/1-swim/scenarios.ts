@@ -33,6 +33,9 @@ const observe = { request: { type: 'members' }, reply: 'members_ok', field: 'mem
 const latency = { kind: 'uniform', min: 10, max: 50 } as const
 export const plan = definePlans({ contract, observe, latency, chart: { kind: 'members' }, lingerMs: 200 })
 
+/** For the runs that allow no suspicion, because a node that starts late could rightly be suspected. */
+const lockstep = { startSpreadMs: 0 }
+
 const stallMs = 4000
 /** Long enough for a restarted node to rejoin before the next fault. */
 const recoveryMs = rejoinWithinMs + 1000
@@ -81,7 +84,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'fault-free',
     title: '20 nodes, no faults.',
-    plan: () => plan({ nodes: nodeIds(20), readAt: 15_000 }),
+    plan: () => plan({ nodes: nodeIds(20), readAt: 15_000, ...lockstep }),
   },
   {
     name: 'broken-link',
@@ -90,7 +93,7 @@ export const scenarios: Scenario[] = [
       const [a = '', b = ''] = toShuffled(rng, nodeIds(8))
       // The probability that no ping uses this link is (6/7)^58, about 10⁻⁴.
       const faults = [partition('one link', 0, 31_000, partitionBetween([a], [b]))]
-      return plan({ nodes: nodeIds(8), faults, readAt: 30_000 })
+      return plan({ nodes: nodeIds(8), faults, readAt: 30_000, ...lockstep })
     },
   },
   {
@@ -166,7 +169,7 @@ export const scenarios: Scenario[] = [
       const [a = '', b = ''] = toShuffled(rng, nodes)
       return [partition('one link', randInt(rng, 0, endsAt), endsAt + 12_000, partitionBetween([a], [b]))]
     },
-    workload: (_, { nodes, endsAt }) => plan({ nodes, readAt: endsAt + 13_000 }),
+    workload: (_, { nodes, endsAt }) => plan({ nodes, readAt: endsAt + 13_000, ...lockstep }),
   }),
 ]
 

@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../common/format.ts'
+import { formatExactTime, formatTimeClause } from '../../common/format.ts'
 import type { CodeExcerpt, ExplainedEvent, Explanation, NodeChange } from '../../report/explanation.ts'
 import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { addSlipToExplanation } from '../../report/slip.ts'
@@ -70,7 +70,7 @@ function dateCode(event: ExplainedEvent): ExplainedEvent {
 
 function addTime(text: string, at: number, shownAt: number): string {
   const time = formatExactTime(at)
-  return time === formatExactTime(shownAt) ? text : `${text} at ${time}`
+  return time === formatExactTime(shownAt) ? text : `${text} ${formatTimeClause(at, `at ${time}`)}`
 }
 
 /** Gives each event its code and variables. Adds the likeliest calls that no step cites, and a timeout that followed. */

@@ -13,6 +13,7 @@ import { sortSteps } from './step-order.ts'
 import { type Step, step } from './steps.ts'
 
 const maxListedRequests = 4
+const maxListedStarts = 3
 /** For each kind of fault. */
 const maxListedFaults = 3
 
@@ -29,29 +30,26 @@ export function addContextSteps(run: Run, violation: Violation): Violation {
     value: violation.value,
     until: Math.max(violation.at, ...steps.map(({ at }) => at)),
   }
-  const added = [
-    listStartSpread,
-    listFaults,
-    listRestarts,
-    listLatencyChanges,
-    listRequests,
-    listMessageFaults,
-  ]
-    .flatMap((list) => list(run, cited))
-    .map((other): Step => ({ ...other, isContext: true }))
+  const others = [listFaults, listRestarts, listLatencyChanges, listRequests, listMessageFaults].flatMap(
+    (list) => list(run, cited),
+  )
+  const added = [...listStartSpread(run, violation), ...others].map(
+    (other): Step => ({ ...other, isContext: true }),
+  )
   return { ...violation, steps: sortSteps([...added, ...steps]) }
 }
 
 /** Shrinking keeps the spread only if the failure needs it. */
-function listStartSpread({ plan }: Run): Step[] {
+function listStartSpread({ plan }: Run, { steps }: Violation): Step[] {
   if (!plan.shrunkFrom || startsInLockstep(plan)) return []
-  const [first, ...later] = plan.nodes
-    .map((node) => ({ node, at: getStartMs(plan, node) }))
+  const cited = steps.toReversed().flatMap(({ node, link }) => [node, link?.to, link?.from])
+  const [first, ...later] = [...new Set([...cited, ...plan.nodes])]
+    .flatMap((node) => (node && plan.nodes.includes(node) ? { node, at: getStartMs(plan, node) } : []))
+    .slice(0, maxListedStarts)
     .sort((a, b) => a.at - b.at)
   if (first === undefined) return []
-  const delays = later.map(({ node, at }) => `${node}'s ${formatTime(at - first.at)} later`)
-  const others = delays.length > 2 ? [`finally ${delays.at(-1)}`] : delays
-  const text = `${formatList([`${first.node}'s timers started first`, ...others])}.`
+  const delays = later.map(({ node, at }) => `${node} started ${formatTime(at - first.at)}`)
+  const text = `${formatList(delays)} after ${first.node}.`
   return [{ ...step.note(first.at, text), standsFor: { kind: 'fault', count: 1 } }]
 }
 

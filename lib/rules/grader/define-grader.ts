@@ -51,5 +51,8 @@ export function defineGrader(spec: Omit<Grader, 'checks'> & { checks: CheckSpec[
     scenarios: only.filter((name) => !except.includes(name)),
     modes,
   }))
-  return addReplicaRules({ ...spec, checks })
+  const isNetworkReliable = !spec.scenarios.some(
+    ({ faultModel }) => faultModel?.partitions || faultModel?.loss,
+  )
+  return addReplicaRules({ ...spec, checks, isNetworkReliable })
 }

@@ -50,6 +50,11 @@ export type Grader = {
   playground?: PlaygroundSpec
   /** The ID of the check that the stub should fail. Omit it if the stub replies with a "Not written yet" error. */
   expectedStubFailure?: string
+  /**
+   * Set by `defineGrader` if no fault model has partitions or loss. A correct program may then count on hearing from every peer
+   * in time, which a late start would break. So the graded runs are in lockstep, unless they set `startSpreadMs`.
+   */
+  isNetworkReliable?: boolean
   /** Set by `toIntegerGrader`. */
   integersOnly?: boolean
   /** Moves a request's timestamps, for a real-time or shrunk run that starts `byMs` later than planned. */

@@ -20,7 +20,10 @@ export function addReplicaRules(grader: Grader): Grader {
     ...grader,
     scenarios: scenarios.map((scenario) => ({
       ...scenario,
-      plan: (rng, seed) => addRules(scenario.name, scenario.plan(rng, seed)),
+      plan: (rng, seed) => ({
+        ...(grader.isNetworkReliable && { startSpreadMs: 0 }),
+        ...addRules(scenario.name, scenario.plan(rng, seed)),
+      }),
     })),
     ...(problem && {
       problem: {

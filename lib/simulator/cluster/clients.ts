@@ -67,7 +67,8 @@ export class SimClient {
     const message = this.#host.send({ src: this.id, dest: operation.node, body })
     this.#outstanding.message = message
     const timeout = toMicros(operation.timeoutMs ?? clientTimeoutMs)
-    this.#host.scheduleAt(this.#host.now() + timeout, () => this.#expire(msgId))
+    // During startup, the node's timers may not be running yet.
+    this.#host.scheduleAt(Math.max(0, this.#host.now()) + timeout, () => this.#expire(msgId))
   }
 
   receive(message: Message): void {

@@ -2,8 +2,8 @@
 // hops within one interval, and spreads about twice as fast as in lockstep.
 //
 // The workload begins at time 0, so **startup** has negative times. Each node's clocks stand still until its start time,
-// which shifts every kind of timer alike, and makes none fire early. The node already handles messages meanwhile. Otherwise,
-// a request sent at startup could time out in a task that promises a reliable network.
+// which shifts every kind of timer alike, and makes none fire early. The node already handles messages meanwhile, so
+// that a request sent at startup doesn't wait. A reply that needs a timer does wait (see `Grader.isNetworkReliable`).
 import { createRng } from '../random.ts'
 import type { Plan, PlanDraft } from './plan.ts'
 
