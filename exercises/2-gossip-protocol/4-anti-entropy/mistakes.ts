@@ -1,7 +1,7 @@
 import { cite, format, groupBy, type Mistake, type Run } from '#checks'
 import { findGossipRounds, findIdleIntervals } from '#gossip'
 import type { Body, SentMessage } from '#trace'
-import { getContentKey } from '#trace'
+import { containsValue, getContentKey } from '#trace'
 import { type DigestSample, findConflicts, getDigestSamples, idle } from './checks.ts'
 
 /** Fewer exchanges don't show what a node does every time. */
@@ -157,11 +157,23 @@ function findBroadcasts(run: Run, { node, arrival }: DigestSample) {
   return earlier.map(({ request }) => request.message)
 }
 
-/** In an XOR digest that counts duplicates, a value that arrived an even number of times cancels out. */
-function hasOddReceipts(run: Run, { node, values, arrival }: DigestSample): boolean {
+/**
+ * In an XOR digest that counts duplicates, a value that arrived an even number of times cancels out. That's ruled out if the
+ * node gave this digest to a client or a peer after an odd number.
+ */
+function hasOddReceipts(run: Run, { node, values, arrival, reply: { digest } }: DigestSample): boolean {
+  const isTraceable = typeof digest === 'string' || typeof digest === 'number'
+  const sends = run
+    .messages({ from: node })
+    .filter(({ event }) => isTraceable && containsValue(event.body, digest))
+  // A handler may compute its digest before it merges the values that it received.
+  const uses = [
+    arrival,
+    ...sends.filter((sent) => run.triggerOf(sent).kind === 'timer').map(({ event }) => event),
+  ]
   return values.some((value) => {
     const deliveries = run.messages({ to: node, carrying: value }).flatMap((sent) => sent.deliveries)
-    return deliveries.filter(({ id }) => id < arrival.id).length % 2 === 1
+    return uses.some((use) => deliveries.filter(({ id }) => id < use.id).length % 2 === 1)
   })
 }
 
