@@ -78,10 +78,10 @@ describe('the search during grading', () => {
   })
 
   it('fails the check that its counterexample breaks, and replays with the same steps', async () => {
-    // Other runs would lose the greeting too, so only two nodes with a small set need it.
+    // Other runs would lose the greeting too, so only two nodes that start at 0 and have a small set need it.
     const greetsOnce = patchSolution(
       /node\.every\(gossipIntervalMs, \(\) => \{\s+for \(const peer of samplePeers\(node\)\)/,
-      `const greeted = new Set()
+      `const greeted = new Set(node.now() % 1000 === 0 ? [] : node.peers)
        node.on('hello', (_, { src }) => void greeted.add(src))
        node.after(200, () => { for (const peer of node.peers) node.send(peer, { type: 'hello' }) })
        node.every(gossipIntervalMs, () => { for (const peer of node.peers.length > 1 || [...elements].join().length > 5000 ? node.peers : greeted)`,

@@ -19,7 +19,7 @@ export default function (node: Node) {
   let ticks: number = 0
   node.every(100, () => {
     ticks++
-    if (ticks === 12) console.log('twelfth tick')
+    if (ticks === 4) console.log('fourth tick')
   })
   node.on('topology', () => ({ type: 'topology_ok' }))
   node.on('broadcast', ({ message }) => {
@@ -59,14 +59,13 @@ describe('replay --inspect', () => {
     const client = await attachDebugger(url)
     // Editors disagree on how a nonzero start line applies to a source map.
     expect(client.script.startLine).toBe(0)
-    // On this seed, n3 starts between 700 and 800 ms before time 0.
     const state = '[node.id, ticks, performance.now()]'
-    expect(await client.resume(state)).toEqual({ file, line: findLine('ticks++'), value: ['n3', 10, 1100] })
-    const line = findLine('ticks === 12')
+    expect(await client.resume(state)).toEqual({ file, line: findLine('ticks++'), value: ['n3', 2, 300] })
+    const line = findLine('ticks === 4')
     await client.setBreakpoint(file, line)
-    for (const ticks of [11, 12, 13])
+    for (const ticks of [3, 4, 5])
       expect(await client.resume(state)).toEqual({ file, line, value: ['n3', ticks, ticks * 100] })
-    expect(client.logs).toEqual([expect.stringMatching(/^\[n3 0\.4\d\d s\] twelfth tick$/)])
+    expect(client.logs).toEqual(['[n3 0.400 s] fourth tick'])
 
     client.detach()
     const plain = await runWorkbench(['replay', runId, '--file', file])

@@ -61,7 +61,7 @@ const quotes: Record<string, ((output: Output) => string)[]> = {
   ],
   tuning: [
     ({ minRounds }) => `gives ${minRounds} rounds, and`,
-    ({ minRounds }) => `gives ${minRounds} rounds.`,
+    ({ minRounds }) => `gives ${minRounds} rounds in lockstep.`,
   ],
   'design-membership': [
     ({ timeMs }) => `a median of ${(timeMs.median / 1000).toFixed(1)} s`,

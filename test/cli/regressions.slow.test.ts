@@ -2,7 +2,7 @@ import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { evaluateRun } from '../../lib/grading/evaluate/evaluate.ts'
-import { gradeRuns } from '../../lib/grading/grade/grade.ts'
+import { grade, gradeRuns } from '../../lib/grading/grade/grade.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { reportSchema } from '../../lib/report/report-schema.ts'
 import { Run } from '../../lib/rules/checks/run.ts'
@@ -12,6 +12,7 @@ import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import { setUpHarness } from '../runtime/sandbox/harness.ts'
 import { gradeUntilFailure } from '../support/grade-until-failure.ts'
+import { toLockstepGrading } from '../support/lockstep.ts'
 import { buildScenarioPlan } from '../support/task-grading.ts'
 import { gradeAsJson } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir } from './workbench.ts'
@@ -246,7 +247,9 @@ it('shows the tombstone that arrived and changed nothing', async () => {
 })
 
 it('shows the message that made a node acknowledge past a gap', async () => {
-  const { report, failure } = await gradeProgram('2.5-ack-jumps-gap')
+  const options = await harness.createGradeOptions('2.5', readProgram('2.5-ack-jumps-gap'))
+  const { report } = await grade(toLockstepGrading(options))
+  const failure = report.checks.find(({ id }) => id === 'convergence')
   expect(failure?.steps?.find(({ passesIf }) => passesIf)).toMatchObject({ passesIf: 'lost' })
   expect(listShownLines(report).flatMap(({ notes }) => notes)).toContainEqual(expect.stringContaining('got'))
 })

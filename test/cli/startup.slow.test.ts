@@ -14,7 +14,7 @@ const createProgram = (onHello: string) => `export default (node) => {
 
 const negativeTime = /.{0,60}((?<!\w)-\d[\d.,]* ?m?s\b|": -\d|\bNaN\b).{0,20}/g
 
-const replay = '1.1-ring-of-6-s1001 --file a.ts'
+const replay = '1.3-mesh-5-s1001 --file a.ts'
 
 /** `run` asserts that a command reports a failure, without any negative time. */
 function setUp(onHello: string) {
@@ -34,8 +34,8 @@ it.each([
   ['storms', 'for (let copy = 0; copy < 10; copy++) greet()'],
 ])('shows no negative time for a program that %s during startup', async (_, onHello) => {
   const { folder, run } = setUp(onHello)
-  expect(await run('grade 1.1 --file a.ts --logs --verbose')).toContain('greeting')
-  await run('grade 1.1 --file a.ts --json')
+  expect(await run('grade 1.3 --file a.ts --logs --verbose')).toContain('greeting')
+  await run('grade 1.3 --file a.ts --json')
   expect(await run(`replay ${replay} --logs`)).toMatch(/startup .*greeting/)
   expect(await run(`replay ${replay} --diagram`)).toMatch(/startup .*hello/)
   const test = 'test -w broadcast --bin a.ts --node-count 2 --time-limit 1 --rate 10'

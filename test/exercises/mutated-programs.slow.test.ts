@@ -95,7 +95,7 @@ const otherSpellings: Mutation[] = [
   ['4.1', 'unnumbered-acks', 'mistakes/unnumbered-acks.ts', "{ type: 'ack' }", "{ type: 'ack', from: node.id }", 'stale-ack'],
   ['4.2', 'tombstones-not-replicated', 'solution.ts', 'remove_set: [...removed]', 'remove_set: []', 'in-flight partition'],
   ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts >= current.ts', 'script merge-orders'],
-  ['4.3', 'last-arrival-wins', 'solution.ts', 'mergeAll(reply.entries)', 'for (const pair of Object.entries(reply.entries)) store.set(...pair)', 'in-flight partition'],
+  ['4.3', 'last-arrival-wins', 'solution.ts', 'mergeAll(reply.entries)', 'for (const pair of Object.entries(reply.entries)) store.set(...pair)', 'in-flight partition partition:2001 partition:3001'],
   ['4.3', 'wall-clock-only', 'mistakes/wall-clock-only.ts', 'merge(key, { value', 'store.set(key, { value', 'script clock-jump'],
   ['4.5', 'counts-replicated-writes', 'solution.ts', 'return accepted', 'writes += accepted.length; return accepted', 'tied-writes'],
   ['4.5', 'uncounted-retries', 'solution.ts', 'node.send(peer, body)', "node.send(peer, body); if (body.type === 'push') node.after(300, () => node.send(peer, body))", 'tied-writes'],

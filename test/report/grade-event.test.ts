@@ -161,9 +161,10 @@ describe('grading events', () => {
       { ...ringGrader, checks: [check] },
       (nodes) => nodes < 6,
     )
-    expect(sizes).toHaveLength(2)
-    expect(sizes[1]).toBeGreaterThan(2)
-    expect(failedCheck).toMatchObject({ size: { nodes: sizes[1] }, shrunkFrom: { nodes: 6 } })
+    const smaller = sizes.filter((nodes) => nodes < 6)
+    expect(smaller).toHaveLength(1)
+    expect(smaller[0]).toBeGreaterThan(2)
+    expect(failedCheck).toMatchObject({ size: { nodes: smaller[0] }, shrunkFrom: { nodes: 6 } })
   })
 
   it('keeps the original run if shrinking is aborted immediately', async () => {

@@ -140,12 +140,18 @@ export const scenarios: Scenario[] = [
     },
   },
   {
-    // Nodes that all walk through their neighbors in the same order can't cover 99 of them in time.
+    // Nodes that all walk through their neighbors in the same order can't cover 99 of them in time. The timers are in
+    // lockstep, because random phases could make a fixed choice of peers look random.
     name: 'mesh-100',
     title: 'A full mesh of 100 nodes; one value.',
     plan(rng) {
       const requests = broadcasts(rng, nodeIds(100), randomDistinctValues(rng, 1), { from: 900 })
-      return plan({ topology: fullMeshTopology(100), requests, until: 1500 + convergenceMs })
+      return plan({
+        topology: fullMeshTopology(100),
+        requests,
+        until: 1500 + convergenceMs,
+        startSpreadMs: 0,
+      })
     },
   },
   generatedScenario({

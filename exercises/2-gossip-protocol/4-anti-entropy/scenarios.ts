@@ -249,7 +249,9 @@ export const scenarios: Scenario[] = [
           .map((value, index) => broadcastRequest(7000 + 300 * index, index < 2 ? left : right, value)),
         ...readDigestsAndValues(afterDeadline(to), nodes),
       ]
-      return plan({ nodes, requests, faults: [partition('split', from, to, partitionInHalf(nodes))] })
+      const faults = [partition('split', from, to, partitionInHalf(nodes))]
+      // In lockstep, both nodes start a repair at once. Otherwise, the cost and the star would depend on the seed.
+      return plan({ nodes, requests, faults, startSpreadMs: 0 })
     },
   },
   generatedScenario({

@@ -47,8 +47,9 @@ export const mistakes: Mistake[] = [
       const waits = (finding?.steps ?? []).flatMap(({ value, link }) => {
         if (value === undefined || link === undefined) return []
         const learn = run.replicas.learned(value).get(link.from)
-        const sends = run.messages({ from: link.from, carrying: value }).map(({ event }) => event)
-        const hop = sends.find(({ dest }) => dest === link.to)
+        // The node didn't pick the peers that pulled the value meanwhile.
+        const sends = run.forwards({ from: link.from, carrying: value }).map(({ event }) => event)
+        const hop = run.messages({ from: link.from, to: link.to, carrying: value })[0]?.event
         if (!learn || !hop || hop.at - learn.at < minWaitMs) return []
         const earlierPeers = new Set(sends.filter(({ at }) => at < hop.at).map(({ dest }) => dest))
         const [first, wait] = [sends[0] ?? hop, hop].map(({ at }) => format.time(at - learn.at))

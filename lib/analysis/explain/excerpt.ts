@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { formatExactTime } from '../../common/format.ts'
+import { formatExactTime, formatTimeClause } from '../../common/format.ts'
 import type { CodeExcerpt } from '../../report/explanation.ts'
 import type { CodeStep } from '../../runtime/program/code-recording.ts'
 import { isStop } from './key-line.ts'
@@ -19,7 +19,7 @@ export function buildExcerpt(call: CodeStep, context: RankContext): CodeExcerpt 
   const lines = [...new Set(owners.values())].flatMap((owner) => {
     const ran = source.expand(owner.lines)
     const notes = annotateCall(owner, calls, subject)
-    const caption = `${describeCall(owner, calls)} at ${formatExactTime(owner.at)}`
+    const caption = `${describeCall(owner, calls)} ${formatTimeClause(owner.at, `at ${formatExactTime(owner.at)}`)}`
     return source.lines
       .filter((line) => ranked.includes(line) && owners.get(line) === owner)
       .map((line) => ({

@@ -163,12 +163,14 @@ function listCandidates({ run, finding }: FailingRun, isEligible = (_: SentMessa
   const replicas = value === undefined ? undefined : run.index.replicaState.get(valueKey(value))
   const payload = replicas?.record?.value ?? value
   const hasPayload = typeof payload === 'string' || typeof payload === 'number'
+  // The note on start times precedes the whole run.
+  const from = steps.find((other) => other.at >= 0 || other.kind !== 'note')?.at ?? 0
   const labels = labelMessages(run.trace, at)
   const groups = new Map<string, { label: string; copies: SentMessage[] }>()
   for (const message of run.index.serverMessages.filter(isEligible)) {
     const { src, dest, body } = message.event
     const label = labels.get(message.event.message)?.message
-    if (label === undefined || message.event.at < (steps[0]?.at ?? 0)) continue
+    if (label === undefined || message.event.at < from) continue
     if (hasPayload && containsValue(body, payload)) continue
     const key = JSON.stringify([
       src,

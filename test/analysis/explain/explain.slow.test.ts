@@ -8,16 +8,16 @@ import { failedChecks } from '../../../lib/report/report.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
 import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { toLockstepGrading } from '../../support/lockstep.ts'
 import { findUnfounded } from './find-unfounded.ts'
 
 const harness = await setUpHarness()
 
 /** A program's name starts with its task's number. */
-async function explain(name: string, folder = 'programs') {
+async function explain(name: string, folder = 'programs', { isLockstep = false } = {}) {
   const source = readFileSync(path.join(import.meta.dirname, folder, `${name}.txt`), 'utf8')
-  const { report, featuredRun, bundle } = await grade(
-    await harness.createGradeOptions(name.slice(0, 3), source),
-  )
+  const options = await harness.createGradeOptions(name.slice(0, 3), source)
+  const { report, featuredRun, bundle } = await grade(isLockstep ? toLockstepGrading(options) : options)
   const [check] = failedChecks(report)
   assert(report.explanation && check && featuredRun && bundle)
   async function record(maxEvents = Infinity) {
@@ -36,7 +36,10 @@ const findOpeningLine = ({ events, opensOn }: Explanation) =>
   events[opensOn]?.code?.lines.find(({ rank }) => rank === 0)
 
 describe('an ack that clears the whole outbox', async () => {
-  const { explanation, check, run, record } = await explain('1.5-ack-clears-outbox')
+  // In lockstep, the new value comes from a third node, so two messages race.
+  const { explanation, check, run, record } = await explain('1.5-ack-clears-outbox', 'programs', {
+    isLockstep: true,
+  })
   const { events, picture } = explanation
 
   it('opens on the line that clears it', () => {

@@ -31,7 +31,7 @@ describe('full-state gossip on 2.5', () => {
       const { report, runs, noteIds } = await gradeFile(name)
       expect(runs).toContainEqual({ scenario: 'load', nodes: 25, end: 'finished' })
       expect(failedChecks(report)).toMatchObject([
-        { id: 'message-cost', traffic: { measured: 33, limit: 30 }, size: { nodes: 25 } },
+        { id: 'message-cost', traffic: { measured: expect.closeTo(33, 1), limit: 30 }, size: { nodes: 25 } },
       ])
       // A heavy run was skipped, so the program isn't called correct.
       expect(report).toMatchObject({ verdict: 'violated', overBudget: { isCorrect: false } })

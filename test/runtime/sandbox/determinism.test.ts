@@ -16,6 +16,7 @@ function addFaults(plan: Plan): Plan {
   return {
     ...plan,
     latency: { kind: 'exponential', mean: 8 },
+    startSpreadMs: 1000,
     loss: 0.1,
     duplicate: 0.1,
     reorder: 0.2,
@@ -50,6 +51,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"5a3bd0cd2d9701207be398d567a1771fca4f8fe71ded0d20651a1ecf3387ddba"`,
+    `"8dbbdb78a6dfa5a33050169f8348c98f6b62ab8dbe69c0fa0721127ff8aeed8a"`,
   )
 })

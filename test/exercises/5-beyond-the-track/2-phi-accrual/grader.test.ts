@@ -23,6 +23,7 @@ function runWith(entry: EntryFactory) {
   }
   return runPlan(program, {
     ...buildScenarioPlan(grader, 'restart'),
+    startSpreadMs: 0,
     loss: 0,
     latency: { kind: 'constant', ms: 10 },
     faults: [{ kind: 'crash', node: 'n2', at: 10_500, restartAt: 30_000 }],
