@@ -161,7 +161,7 @@ describe('grading events', () => {
       { ...ringGrader, checks: [check] },
       (nodes) => nodes < 6,
     )
-    const smaller = sizes.filter((nodes) => nodes < 6)
+    const smaller = sizes.filter((nodes) => nodes !== 6)
     expect(smaller).toHaveLength(1)
     expect(smaller[0]).toBeGreaterThan(2)
     expect(failedCheck).toMatchObject({ size: { nodes: smaller[0] }, shrunkFrom: { nodes: 6 } })
