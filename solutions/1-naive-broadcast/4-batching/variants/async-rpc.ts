@@ -33,7 +33,8 @@ export default function (node: Node) {
     if (neighbors.length === 0) markReplicated()
     for (const neighbor of neighbors) {
       try {
-        await node.rpc(neighbor, { type: 'batch', messages: batch.values })
+        // A crashed neighbor holds up the others until this times out.
+        await node.rpc(neighbor, { type: 'batch', messages: batch.values }, { timeoutMs: 200 })
         markReplicated()
       } catch (error) {
         node.log(`${neighbor} did not ack: ${error}`)
