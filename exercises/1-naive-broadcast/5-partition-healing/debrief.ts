@@ -55,7 +55,7 @@ export const debrief: DebriefSpec = {
     const [{ delays }] = rows
     const range = delays.length === seeds ? `; yours converged in ${format.durationRange(delays)}` : ''
     return {
-      summary: `A full mesh of 5 takes ${writes} writes during a 10 s partition (mean of ${seeds} seeds${range}). In the last column, a node restarts empty instead, and our acks never resend an acked value. Our designs all retry once a second, but our anti-entropy waits only for the first node to retry.`,
+      summary: `A full mesh of 5 takes ${writes} writes during a 10 s partition (mean of ${seeds} seeds${range}). In the last column, a node restarts empty instead, and our acks never resend an acked value. Our designs all retry once a second, but in anti-entropy, the earliest timer repairs every node.`,
       table: {
         columns: [
           { heading: 'design' },
