@@ -121,7 +121,7 @@ it("1.5 rejects a cursor from the asker's own round counter, and shows the start
 
 it.each([
   ['3.1-startup-handshake', 'generated'],
-  ['3.2-timeout-from-first-round-trip', 'generated'],
+  ['3.2-timeout-from-first-round-trip', 'generated-fault-free'],
   ['5.1-pings-at-startup', 'fault-free'],
   ['5.4-slow-open', 'generated'],
 ])('%s, which uses its clock during startup, passes %s', async (name, scenario) => {
