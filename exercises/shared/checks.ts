@@ -34,7 +34,7 @@ export const protocolCheck = (sentence: string, rule: Rule, options?: CheckOptio
   rule: sentence,
 })
 
-/** Skips the run's later checks if this rule fails, because their findings would only be its consequences. */
+/** Skips the run's later checks if this rule fails, because they couldn't interpret the run. */
 export const prerequisite =
   (rule: Rule): Rule =>
   (run) => {
@@ -42,6 +42,14 @@ export const prerequisite =
     return finding.kind === 'fails'
       ? { ...finding, skipsLaterChecks: 'it depends on a check that failed' }
       : finding
+  }
+
+/** Like `prerequisite`, for a rule whose violation misleads the later checks only once it has happened. */
+export const withoutConsequences =
+  (rule: Rule): Rule =>
+  (run) => {
+    const finding = applyRule(prerequisite(rule), run)
+    return finding.kind === 'fails' ? { ...finding, keepsEarlierViolations: true } : finding
   }
 
 /** Skips the run's later checks if this rule fails and the workbench couldn't read a node's state. */
@@ -119,5 +127,4 @@ export const sendsOnlyToNeighbors = (options?: CheckOptions) =>
     judges: subjects.messages,
     ...options,
     modes: ['traffic', 'partial-runs'],
-    picture: 'sequence',
   })

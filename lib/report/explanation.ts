@@ -33,6 +33,14 @@ const spreadRow = z.object({
 const tallyRow = z.object({ label: string, nodes: strings, count, note: string })
 const treeRow = z.object({ path: strings, depth: count, children: strings, note: string, isWrong: flag })
 
+/** `caption` says exactly which messages were counted. */
+export const tallySchema = z.object({
+  kind: z.literal('tally'),
+  caption: string,
+  unit: z.enum(['messages', 'bytes']),
+  rows: z.array(tallyRow),
+})
+
 const picture = z.discriminatedUnion('kind', [
   /** The events themselves, on a lifeline for each of `nodes`. `outcome` is what they had when the check failed. */
   z.object({
@@ -48,13 +56,7 @@ const picture = z.discriminatedUnion('kind', [
     partitions: z.array(interval),
     rows: z.array(spreadRow),
   }),
-  /** `caption` says exactly which messages were counted. */
-  z.object({
-    kind: z.literal('tally'),
-    caption: string,
-    unit: z.enum(['messages', 'bytes']),
-    rows: z.array(tallyRow),
-  }),
+  tallySchema,
   z.object({
     kind: z.literal('tree'),
     caption: string,

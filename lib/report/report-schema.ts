@@ -6,7 +6,7 @@ import { maxStars } from '../course/workspace/journal.ts'
 import { pictureKinds } from '../rules/checks/finding.ts'
 import type { UnsupportedFault } from '../runtime/process/unsupported-faults.ts'
 import type { RunSize } from '../simulator/trace/plan.ts'
-import { explanationSchema, slipSchema } from './explanation.ts'
+import { explanationSchema, slipSchema, tallySchema } from './explanation.ts'
 import { debrief, differences, step } from './rule-schemas.ts'
 import { count, duration, string, strings, taskNumberSchema, time, value } from './schema-fields.ts'
 
@@ -28,6 +28,8 @@ const check = z.object({
   /** The rule that a failed check enforces, quoted from the task description. */
   rule: string.optional(),
   message: string,
+  /** Set on the failed check that the report leads with: the earliest violation in its run. */
+  isLeading: z.literal(true).optional(),
   /** From a failed check's `Violation`. */
   reason: string.optional(),
   value: value.optional(),
@@ -37,6 +39,8 @@ const check = z.object({
   steps: z.array(step).optional(),
   /** From a failed check's definition. */
   picture: z.enum(pictureKinds).optional(),
+  /** The messages that `message` counts, if its picture is a tally. */
+  tally: tallySchema.optional(),
   /** Set if the failed check is a traffic rule. A rule that counts something has both numbers. */
   traffic: z.object({ measured: z.number().optional(), limit: z.number().optional() }).optional(),
   /** The smallest failing run. */
@@ -133,9 +137,9 @@ export const reportSchema = z.object({
   realTime: z.object({ scenarios: count, of: count, uninjectedFaults }).optional(),
   /** In declaration order. */
   checks: z.array(check),
-  /** Explains the first failed check, unless there's a fatal error. */
+  /** Explains the leading check, unless there's a fatal error. */
   explanation: explanationSchema.optional(),
-  /** At most one: the likely cause of the fatal error or, without one, of the first failed check. */
+  /** At most one: the likely cause of the fatal error or, without one, of the leading check. */
   mistakes: z.array(diagnosis),
   /** A wrong name in the run of that failure. */
   slip: slipSchema.optional(),

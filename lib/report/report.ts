@@ -32,10 +32,12 @@ export function findLeadingCheck(report: Report): CheckResult | undefined {
   return report.fatalError === '' ? failedChecks(report)[0] : undefined
 }
 
-/** Excludes stars, which can't fail a task. Traffic rules come last, because correctness matters more. */
+/** Excludes stars, which can't fail a task. The leading check comes first. Traffic rules come last, because correctness matters more. */
 export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
-  const failed = checks.filter(({ required, status }) => required && status === 'failed')
-  return [...failed.filter(({ traffic }) => !traffic), ...failed.filter(({ traffic }) => traffic)]
+  const rank = ({ isLeading, traffic }: CheckResult) => (isLeading ? 0 : traffic ? 2 : 1)
+  return checks
+    .filter(({ required, status }) => required && status === 'failed')
+    .sort((a, b) => rank(a) - rank(b))
 }
 
 /** The failed checks in order of importance, then the missed stars. */

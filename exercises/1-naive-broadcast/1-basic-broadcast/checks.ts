@@ -45,6 +45,8 @@ function* enforceBudget(run: Run, budget: (value: Value) => number, formula: str
       value,
       expected: limit,
       actual: forwards.length,
+      // For one value, the sequence of its copies says more.
+      counted: value === undefined ? { noun: 'forward', messages: forwards } : undefined,
       steps: [...explanation, ...describeMessageTypes(forwards)],
     })
   }

@@ -33,6 +33,7 @@ export function* limitsForwards(run: Run) {
     at: excess.forward.event.at,
     expected: limit,
     actual: all.length,
+    counted: { noun: 'forward', messages: all.map(({ forward }) => forward) },
     steps: [step.sent((empty[0] ?? excess).forward)],
   })
 }

@@ -104,13 +104,12 @@ export const limitRuns = createLimitRuns({
 export const problem: Problem = {
   task: '1.1',
   name: 'Sends each node one copy of a value',
-  picture: 'tally',
   plan: () => plan({ topology: gridTopology(3), requests: [broadcastRequest(100, 'n1', 42)] }),
   evaluate(run) {
     const finding = applyRule(limitsForwards, run)
     if (finding.kind !== 'fails') return finding
     const { actual, expected } = finding
     const message = `On a 3×3 grid, one value took ${actual} messages to reach ${expected} other nodes, so ${Number(actual) - Number(expected)} of them were redundant.`
-    return { ...finding, message }
+    return { ...finding, message, counted: { noun: 'message', messages: run.forwards({ carrying: 42 }) } }
   },
 }

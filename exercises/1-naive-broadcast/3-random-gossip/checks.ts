@@ -26,6 +26,7 @@ function* findForwardBursts(run: Run) {
         message: `${node} sent ${format.count(burst.length, 'message')} besides replies within ${format.time(windowMs)}, but the limit is ${maxForwards}.`,
         expected: maxForwards,
         actual: burst.length,
+        counted: { noun: 'message', messages: burst },
         steps: [
           step.sent(first),
           step.note(overLimit.at, `${node} sent ${describeBurst(run, burst)}.`, { node }),
@@ -78,6 +79,7 @@ export function* limitsIdleTraffic(run: Run) {
     at: from,
     expected: idleTraffic.limit,
     actual: rate,
+    counted: { noun: 'message', messages: messages },
     steps: [messages[0] && step.sent(messages[0]), describeBusiestLink(messages)],
   })
 }

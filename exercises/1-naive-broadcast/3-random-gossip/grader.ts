@@ -67,7 +67,7 @@ export default defineGrader({
       'idle-traffic',
       'With all nodes up, sends under 1 message/s per node after 10 s idle',
       limitsIdleTraffic,
-      { judges: idlePeriod, only: idleScenarios, picture: 'tally' },
+      { judges: idlePeriod, only: idleScenarios },
     ),
   ],
   teachesTopology: true,

@@ -148,6 +148,7 @@ export const beatsFloodingBy = (factor: number) => (run: Run) => {
     at: excess.event.at,
     expected: limit,
     actual: forwards.length,
+    counted: { noun: 'forward', messages: forwards },
     steps: [step.sent(excess), step.note(run.trace.end.at, describeBatchSizes(run))],
   })
 }

@@ -67,7 +67,7 @@ export default defineGrader({
       'few-forwards',
       'At 200 values/s on a mesh, sends at most 1/7 as many messages as a flood',
       beatsFloodingBy(7),
-      { judges: subjects.forwards, only: ['mesh-5'], picture: 'tally' },
+      { judges: subjects.forwards, only: ['mesh-5'] },
     ),
     star('durability', 'Acknowledged values survive a crash', keepsAckedValues, {
       judges: subjects.all(subjects.writesToSpread('broadcast'), subjects.crashes),

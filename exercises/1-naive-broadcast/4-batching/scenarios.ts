@@ -261,7 +261,6 @@ export const limitRuns = createLimitRuns({
 export const problem: Problem = {
   task: '1.1',
   name: 'Sends values that arrive together in one message',
-  picture: 'tally',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: fullMeshTopology(4),
@@ -274,6 +273,7 @@ export const problem: Problem = {
     yield fail({
       reason: 'one-value-per-message',
       message: `Four nodes sent ${run.forwards({ since: 0 }).length} messages for ${values} values. In ${format.time(last.event.at - first.event.at)}, n1 sent n2 ${onLink.length} messages that could have been one.`,
+      counted: { noun: 'message', messages: run.forwards({ since: 0 }) },
       steps: onLink.map((sent) => step.sent(sent)),
     })
   },

@@ -32,6 +32,7 @@ export function* limitsRetryRate(run: Run) {
       value,
       expected: limit,
       actual: messages.length,
+      counted: value === undefined ? { noun: 'message', messages } : undefined,
       steps: [...messages.slice(0, 3), overLimit].map((sent) => step.sent(sent, value)),
     })
   }
@@ -62,6 +63,7 @@ export function* limitsPartitionTraffic(run: Run) {
         at,
         expected: limit,
         actual: busiest.length,
+        counted: { noun: 'message', messages: busiest },
         steps: [
           step.note(
             Math.max(0, from - settleMs),

@@ -62,7 +62,6 @@ export default defineGrader({
         judges: quietPartitions,
         // Between back-to-back partitions, a node may send a burst to catch up.
         except: ['generated'],
-        picture: 'tally',
       },
     ),
   ],

@@ -231,12 +231,14 @@ export function* selectsPeersUniformly(run: Run) {
   const bias = worst && testChiSquare(statistic, sum(rows.map(({ peers }) => peers.length - 1)))
   if (!bias) return
   const { node, peers, counts, expected } = worst
-  const maxCount = Math.max(...counts)
-  const favorites = peers.filter((_, index) => counts[index] === maxCount)
-  const unselected = peers.filter((_, index) => counts[index] === 0)
-  const omitted = unselected.length === 0 ? '' : `, and none to ${format.list(unselected)}`
+  const describeCount = (count: number) => {
+    const receivers = peers.filter((_, index) => counts[index] === count)
+    const each = count > 0 && receivers.length > 1 ? ' each' : ''
+    return `${count === 0 ? 'none' : format.number(count)} to ${format.list(receivers)}${each}`
+  }
+  const extremes = [...new Set([Math.max(...counts), Math.min(...counts)])].map(describeCount)
   const shares = new Set([Math.min(...expected), Math.max(...expected)].map(formatRounded))
-  const text = `${node} had picked a peer ${format.times(sum(counts))}, so each peer should have had about ${[...shares].join(' to ')} forwards. It sent ${format.number(maxCount)} to ${format.list(favorites)}${favorites.length > 1 ? ' each' : ''}${omitted}.`
+  const text = `${node} had picked a peer ${format.times(sum(counts))}, so each peer should have had about ${[...shares].join(' to ')} forwards. It sent ${extremes.join(', and ')}.`
   const lastSend = run.messages({ from: node }).at(-1)
   yield fail({
     reason: 'biased-peers',

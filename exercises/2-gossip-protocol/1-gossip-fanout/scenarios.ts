@@ -173,7 +173,6 @@ export const limitRuns = createLimitRuns({
 export const problem: Problem = {
   task: '1.3',
   name: 'Stops sending once every node has the value',
-  picture: 'tally',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: fullMeshTopology(8),
@@ -189,6 +188,7 @@ export const problem: Problem = {
       reason: 'keeps-sending',
       message: `The nodes sent ${sent.length} messages to spread one value to ${run.nodes.length} nodes, and ${later.length} of those after every node had it.`,
       value: 42,
+      counted: { noun: 'message', messages: sent },
       steps: [
         step.event(last, `${last.node} was the last node to get 42.`, 42),
         step.event(final, `${final.src} was still sending.`),

@@ -306,7 +306,7 @@ export const limitRuns = createLimitRuns({
 export const problem: Problem = {
   task: '2.3',
   name: 'Stops sending values once the nodes are in sync',
-  picture: 'tally',
+  picture: 'bytes',
   plan() {
     const requests = times(10, (index) => broadcastRequest(10 + index, 'n1', 40 + index))
     return plan({ nodes: nodeIds(3), requests, until: 3000 })
@@ -320,6 +320,7 @@ export const problem: Problem = {
     yield fail({
       reason: 'redundant-state-transfer',
       message: `After all 3 nodes had all ${run.replicas.stored.size} values, they sent each other ${format.number(sum(later.map(countValues)))} more copies (${format.bytes(sum(later.map(sizeOf)))}) in under 3 s. None was new.`,
+      counted: { noun: 'message', messages: later },
       steps: [
         step.event(last, `${last.node} stored its last value. The nodes were in sync.`),
         step.event(final, `${final.src} was still sending values that ${final.dest} had.`),

@@ -87,6 +87,7 @@ export function* limitsCost(run: Run, limit: number) {
     at,
     expected: limit,
     actual: perOp,
+    counted: { noun: 'message', messages: counted },
     steps: [
       ...run.events('partition', 'heal').map(step.fault),
       ...mostCommon.map((sends) => {

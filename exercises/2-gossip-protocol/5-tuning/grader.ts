@@ -63,7 +63,6 @@ export default defineGrader({
     star('low-cost', 'Costs under 5 messages per request, within the same latency limits', isCheaperAndFast, {
       judges: subjects.all(subjects.messages, fullLoad),
       only: ['load'],
-      picture: 'tally',
     }),
   ],
   mistakes,

@@ -108,10 +108,11 @@ export function* relaysValues(run: Run) {
   const text = `${copies[0].from} delivered it to ${format.count(copies.length, 'node')} itself: ${format.list(copies.map(({ node }) => node))}.`
   yield fail({
     reason: 'origin-sends-directly',
-    message: `${direct.length} of ${format.count(arrivals.length, 'delivery', 'deliveries')} came straight from the value's origin. Expected at most half, because a tree spreads that load. Send each value to a few tree neighbors, and have them forward it.`,
+    message: `${direct.length} of ${format.count(arrivals.length, 'first arrival')} came straight from the value's origin. Expected at most half, because a tree spreads that load. Send each value to a few tree neighbors, and have them forward it.`,
     value,
     expected: Math.floor(arrivals.length / 2),
     actual: direct.length,
+    counted: { noun: 'first arrival', messages: arrivals.map(({ delivery }) => run.messageOf(delivery)) },
     steps: [
       write && step.requested(write, value),
       step.event(run.messageOf(copies[0].delivery).event, text, value),
@@ -134,6 +135,7 @@ export function* treeBeatsGossip(run: Run) {
     at: delivery.at,
     expected: minTreeShare,
     actual: treeCount / arrivals.length,
+    counted: { noun: 'first arrival', messages: arrivals.map((arrival) => run.messageOf(arrival.delivery)) },
     steps: [write && step.requested(write, value), step.event(send, text, value)],
   })
 }
@@ -150,6 +152,7 @@ export function* limitsTreeMessages(run: Run) {
     message: `${format.count(valueCount, 'value')} took ${format.count(sent.length, `"${treeMessageType}" message`)}. Without faults, the limit for ${run.nodes.length} nodes is ${format.number(limit)}: ${treeFactor} × (n − 1) per value.`,
     expected: limit,
     actual: sent.length,
+    counted: { noun: 'message', messages: sent },
     steps: [step.sent(firstExcess)],
   })
 }
@@ -174,6 +177,7 @@ export function* limitsAllMessages(run: Run) {
     at: firstExcess.event.at,
     expected: limit,
     actual: forwards.length,
+    counted: { noun: 'message', messages: forwards },
     steps: [step.sent(firstExcess), ...describeMessageTypes(forwards)],
   })
 }
@@ -203,7 +207,8 @@ export function* limitsPayload(run: Run) {
   const values = [...findWrites(run, workload).keys()]
   const treeCost =
     sum(values.map((value) => Buffer.byteLength(JSON.stringify(value)))) * (run.nodes.length - 1)
-  const sizes = run.messages({ since: 0 }).map(({ event }) => ({ event, bytes: getBodyBytes(event.body) }))
+  const messages = run.messages({ since: 0 })
+  const sizes = messages.map(({ event }) => ({ event, bytes: getBodyBytes(event.body) }))
   const total = sum(sizes.map(({ bytes }) => bytes))
   const largest = maxBy(sizes, ({ bytes }) => bytes)
   if (largest === undefined || total <= payloadFactor * treeCost) return
@@ -215,6 +220,7 @@ export function* limitsPayload(run: Run) {
     at: run.trace.end.at,
     expected: payloadFactor * treeCost,
     actual: total,
+    counted: { noun: 'message', messages: messages },
     steps: [step.event(event, text)],
   })
 }

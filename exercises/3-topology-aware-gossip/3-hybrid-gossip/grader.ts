@@ -55,12 +55,10 @@ export default defineGrader({
       // In a small cluster, an origin's tree neighbors can be most of the nodes.
       only: ['fault-free-25'],
       modes: ['no-shrink'],
-      picture: 'tally',
     }),
     check('tree-share', 'Without faults, the tree beats gossip to a node 95% of the time', treeBeatsGossip, {
       judges: peerArrivals,
       only: ['fault-free-25', 'shuffled-10'],
-      picture: 'tally',
     }),
     check('cost', budget, limitsTreeMessages, { judges: subjects.forwards, ...budgetOptions }),
     check('cost', budget, limitsAllMessages, { judges: subjects.forwards, ...budgetOptions }),

@@ -1,6 +1,12 @@
 import { check, defineGrader, subjects } from '#checks'
 import { convergeWithinMs } from '#scenarios'
-import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
+import {
+  prerequisite,
+  protocolCheck,
+  readValidator,
+  repliesAsDocumented,
+  withoutConsequences,
+} from '../../shared/checks.ts'
 import { challenges } from './challenges.ts'
 import {
   converges,
@@ -64,7 +70,7 @@ export default defineGrader({
       except: isolated,
       modes: ['partial-runs'],
     }),
-    check('writes-win', beatsSeenEntries, prerequisite(writesWin), {
+    check('writes-win', beatsSeenEntries, withoutConsequences(writesWin), {
       judges: subjects.replies('write'),
       except: ['script', 'merge-orders'],
     }),

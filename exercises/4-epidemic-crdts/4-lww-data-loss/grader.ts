@@ -5,7 +5,12 @@ import {
   repairContexts,
   versionsReplySchemas as replySchemas,
 } from '#scenarios'
-import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
+import {
+  protocolCheck,
+  readValidator,
+  repliesAsDocumented,
+  withoutConsequences,
+} from '../../shared/checks.ts'
 import {
   assignsVectors,
   converges,
@@ -44,7 +49,7 @@ export default defineGrader({
     check(
       'vectors',
       "vv mode: a client's nth write to a key has count n; context sets the rest",
-      prerequisite(assignsVectors),
+      withoutConsequences(assignsVectors),
       { judges: subjects.replies('vv_write'), ...inVvMode, modes: ['partial-runs'] },
     ),
     protocolCheck(

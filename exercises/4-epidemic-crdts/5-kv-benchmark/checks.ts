@@ -423,7 +423,7 @@ export function* reportsLag(run: Run) {
       const lags = measureLags(run, node, arrival)
       const expected = findPercentile(lags, percent)
       const stored = `It had stored ${format.count(lags.length, 'write')} from other nodes`
-      const message = `${node} reported convergence_ms.${field}: ${format.value(actual)}. Expected ${format.number(expected)}. ${stored}${lags.length === 0 ? '' : `, which took ${formatLags(lags)} ms from the client's write`}.`
+      const message = `${node} reported convergence_ms.${field}: ${format.value(actual)}. Expected ${format.number(expected)} ± ${lagToleranceMs}. ${stored}${lags.length === 0 ? '' : `, which took ${formatLags(lags)} ms from the client's write`}.`
       yield failRequest(operation, {
         reason: `wrong-lag-${field}`,
         replyField: 'convergence_ms',

@@ -1,6 +1,11 @@
 import { check, defineGrader, subjects } from '#checks'
 import { convergeWithinMs } from '#scenarios'
-import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
+import {
+  protocolCheck,
+  readValidator,
+  repliesAsDocumented,
+  withoutConsequences,
+} from '../../shared/checks.ts'
 import {
   converges,
   neverReverts,
@@ -37,7 +42,7 @@ export default defineGrader({
     ),
     protocolCheck(
       "A node's reads include every write that the node has acknowledged.",
-      prerequisite(writesAreVisible),
+      withoutConsequences(writesAreVisible),
     ),
     protocolCheck(
       'Store only values that a client wrote and that reached the node in messages.',

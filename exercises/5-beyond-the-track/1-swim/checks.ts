@@ -327,6 +327,7 @@ export function* limitsLoad(run: Run) {
     message: `${format.count(run.nodes.length, 'node')} sent ${format.count(run.messages({ since: 0 }).length, 'message')} in ${format.time(run.trace.end.at)} without any faults: at least ${format.number(Math.floor(load * 10) / 10)} per node per second. The limit is ${maxLoad}.`,
     expected: maxLoad,
     actual: load,
+    counted: { noun: 'message', messages: run.messages({ since: 0 }) },
     steps: sent.slice(-1).map((last) => step.event(last, text)),
   })
 }

@@ -51,7 +51,7 @@ export default defineGrader({
       'message-growth',
       'Messages grow by at most 50% in 24 s of re-adding five elements',
       limitsMessageGrowth,
-      { judges: subjects.messages, only: ['churn'], modes: ['no-shrink'], picture: 'bytes' },
+      { judges: subjects.messages, only: ['churn'], modes: ['no-shrink'] },
     ),
   ],
   mistakes,

@@ -122,6 +122,7 @@ export function* catchesUpCheaply(run: Run) {
       at,
       expected: maxCatchUpBytes,
       actual: bytes,
+      counted: { noun: 'message', messages: distinct.map(([first]) => first) },
       steps: [
         ...run.events('partition', 'heal').map(step.fault),
         ...received.slice(-1).map((sent) => step.received(sent)),

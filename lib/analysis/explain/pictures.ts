@@ -1,17 +1,13 @@
-import { compareNaturally, groupBy, sum } from '../../common/collections.ts'
-import { formatExactTime, formatList, formatTime, formatValue, pluralize } from '../../common/format.ts'
+import { compareNaturally, groupBy } from '../../common/collections.ts'
+import { formatExactTime, formatList, formatTime, formatValue } from '../../common/format.ts'
 import type { ExplainedEvent, Picture, SpreadRow, TallyRow, TreeRow } from '../../report/explanation.ts'
 import type { CheckResult } from '../../report/report.ts'
 import { getReportedNeighbors } from '../../rules/checks/overlay/tree-info.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { toMicros } from '../../simulator/cluster/event-queue.ts'
 import { valueKey } from '../../simulator/protocol/message.ts'
-import { getBodyBytes } from '../../simulator/trace/lazy-body.ts'
-import type { SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { Subject } from './subject.ts'
-
-/** Leaves room for the code at 80×24. */
-const maxRows = 5
+import { maxPictureRows } from './tally.ts'
 
 /** The picture that the check asks for. It's a sequence if the run has nothing to draw that picture from. */
 export function buildPicture(
@@ -20,16 +16,17 @@ export function buildPicture(
   events: ExplainedEvent[],
   run: Run,
 ): Picture {
-  const kind = check.picture ?? (check.traffic && check.value === undefined ? 'tally' : 'sequence')
   const builders = {
     sequence: () => undefined,
     spread: buildSpread,
-    tally: buildTally,
-    bytes: buildTally,
+    tally: () => check.tally,
+    bytes: () => check.tally,
     peers: buildPeerTally,
     tree: buildTree,
   }
-  return builders[kind](check, subject, run) ?? buildSequence(check, subject, events, run)
+  return (
+    builders[check.picture ?? 'sequence'](check, subject, run) ?? buildSequence(check, subject, events, run)
+  )
 }
 
 function buildSequence(
@@ -79,7 +76,8 @@ function buildSpread(
   // A check that no arrival was late for fails at the last one, and a rounding error mustn't turn that into a limit.
   const isLate = (at: number) => limitAt !== undefined && toMicros(at) > toMicros(limitAt)
   const cited = arrivals.filter(({ node }) => node === first.node || route.includes(node))
-  const shown = cited.length < maxRows ? cited : [...cited.slice(0, maxRows - 2), ...cited.slice(-1)]
+  const shown =
+    cited.length < maxPictureRows ? cited : [...cited.slice(0, maxPictureRows - 2), ...cited.slice(-1)]
   const rows = shown.map((arrival): SpreadRow => {
     const { node, at } = arrival
     const { kind, from } = run.triggerOf(arrival)
@@ -126,48 +124,6 @@ function buildSpread(
   }
 }
 
-/** A small cluster gets a row for each sender and message type. In a large one, the senders of each type share a row. */
-function buildTally({ value, picture }: CheckResult, _subject: Subject, run: Run): Picture | undefined {
-  const messages = value === undefined ? run.messages() : run.forwards({ carrying: value })
-  if (messages.length === 0) return undefined
-  const bySender = groupBy(messages, ({ event }) => `${event.src} ${event.body.type}`)
-  const groups = bySender.size <= maxRows ? bySender : groupBy(messages, ({ event }) => event.body.type)
-  const unit = picture === 'bytes' ? 'bytes' : 'messages'
-  const countBytes = (group: SentMessage[]) => sum(group.map(({ event }) => getBodyBytes(event.body)))
-  const measure = (group: SentMessage[]) => (unit === 'bytes' ? countBytes(group) : group.length)
-  const describeNodes = (nodes: string[]) =>
-    nodes.length > 2 ? pluralize(nodes.length, 'node') : nodes.join(', ')
-  const toRow = (group: SentMessage[]): TallyRow => {
-    const [senders, receivers] = (['src', 'dest'] as const).map((end) => [
-      ...new Set(group.map(({ event }) => event[end])),
-    ]) as [string[], string[]]
-    const types = [...new Set(group.map(({ event }) => event.body.type))]
-    const route =
-      senders.length > 2
-        ? `from ${pluralize(senders.length, 'node')}`
-        : `${senders.join(', ')} to ${describeNodes(receivers)}`
-    return {
-      label: types.length === 1 ? String(types[0]) : `${types.length} other types`,
-      nodes: senders,
-      count: measure(group),
-      note: unit === 'bytes' ? `in ${pluralize(group.length, 'message')}, ${route}` : route,
-    }
-  }
-  const sorted = [...groups.values()].sort((a, b) => measure(b) - measure(a))
-  const rows = (
-    sorted.length > maxRows ? [...sorted.slice(0, maxRows - 1), sorted.slice(maxRows - 1).flat()] : sorted
-  ).map(toRow)
-  return {
-    kind: 'tally',
-    unit,
-    caption:
-      value === undefined
-        ? 'Messages between nodes in the whole run'
-        : `Messages with ${formatValue(value)} in the whole run, without replies`,
-    rows,
-  }
-}
-
 /** Whom the node at fault chose. Peers with the same count share a row, and so do those between the extremes. */
 function buildPeerTally(
   _check: CheckResult,
@@ -186,7 +142,7 @@ function buildPeerTally(
     count,
     note: nodes.length > 1 ? 'each' : '',
   })
-  const middle = all.length > maxRows ? all.slice(2, -2) : []
+  const middle = all.length > maxPictureRows ? all.slice(2, -2) : []
   const between = middle.flatMap(([, nodes]) => nodes)
   const rows =
     middle.length === 0

@@ -38,7 +38,11 @@ function summarizeParts({ tally, failure }: Selection, task: string): Part[] {
     const counts = getCheckTally(tally, check)
     const failingRuns = check === failure?.check ? [failure.failingRun] : counts.failingRuns
     const result = summarizeCheck(check, task, { ...counts, failingRuns })
-    return { check, result, isPlanned: counts.planned > 0 }
+    return {
+      check,
+      result: check === failure?.check ? { ...result, isLeading: true } : result,
+      isPlanned: counts.planned > 0,
+    }
   })
   // Stars require a pass, or a program that does nothing would win most of them.
   const hasPassed = parts.every(allowsPass)

@@ -1,3 +1,4 @@
+import { describePicture } from '../../analysis/explain/tally.ts'
 import { formatList } from '../../common/format.ts'
 import { toFailureDetails } from '../../report/failure-details.ts'
 import { describeLimit } from '../../report/limit-reached.ts'
@@ -38,12 +39,18 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
 
 /** Evaluates each check only when its finding is requested. */
 export function* evaluateChecks(grader: Grader, run: Run): Generator<RunEvaluation['findings'][number]> {
-  let skipped: Finding | undefined
+  let blocker: Violation | undefined
   for (const check of grader.checks.filter((other) => canEvaluate(other, run))) {
-    const finding: Finding = skipped ?? judgeRun(check, run)
-    if (finding.kind === 'fails' && finding.skipsLaterChecks) skipped = skip(finding.skipsLaterChecks)
+    const finding: Finding = blocker ? judgeAfter(blocker, check, run) : judgeRun(check, run)
+    if (finding.kind === 'fails' && finding.skipsLaterChecks) blocker = finding
     yield { check, finding }
   }
+}
+
+function judgeAfter(blocker: Violation, check: Check, run: Run): Finding {
+  const finding = blocker.keepsEarlierViolations && judgeRun(check, run)
+  const isEarlier = finding && finding.kind === 'fails' && finding.at < blocker.at
+  return isEarlier ? finding : skip(blocker.skipsLaterChecks ?? '')
 }
 
 /** Finding no violation counts as holding only if the run had something for the check to judge. */
@@ -156,7 +163,7 @@ export function buildFailedResult(
       message: [finding.message, ...describeLimit(run.plan, passesWith)].join(' '),
       threshold: { quantity: run.plan.limit.quantity, failsWith: run.plan.limit.amount, passesWith },
     }),
-    ...(check.picture && { picture: check.picture }),
+    ...describePicture(check.picture, finding),
     ...(isTrafficRule(check) && { traffic: hasNumbers ? { measured, limit } : {} }),
     scenario,
     ...(shape && { shape }),
@@ -199,11 +206,27 @@ function getComplexity({ trace }: Run): number {
   return nodes.length * 1e6 + faults.length
 }
 
-/** One result for each check that failed in the run, including stars. */
-export function listFailedResults({ run, findings }: RunEvaluation, task: string): CheckResult[] {
-  return uniqueById(
+/**
+ * One run's violations, earliest first, because the later ones are usually consequences. Ties keep their order. Traffic
+ * rules and stars come last: the network has no capacity to exceed, so their violations have no consequences.
+ */
+export function sortViolations(violations: FailedCheck[]): FailedCheck[] {
+  const rank = ({ check }: FailedCheck) => (check.isStar ? 2 : Number(isTrafficRule(check)))
+  return violations.toSorted((a, b) => rank(a) - rank(b) || a.failingRun.finding.at - b.failingRun.finding.at)
+}
+
+/** Includes stars. See `sortViolations` for the order. */
+export function listViolations({ run, findings }: RunEvaluation): FailedCheck[] {
+  return sortViolations(
     findings.flatMap(({ check, finding }) =>
-      finding.kind === 'fails' ? buildFailedResult(check, task, { run, finding }) : [],
+      finding.kind === 'fails' ? { check, failingRun: { run, finding } } : [],
     ),
+  )
+}
+
+/** One result for each check that failed in the run, starting with the one to lead with. */
+export function listFailedResults(evaluation: RunEvaluation, task: string): CheckResult[] {
+  return uniqueById(
+    listViolations(evaluation).map(({ check, failingRun }) => buildFailedResult(check, task, failingRun)),
   )
 }

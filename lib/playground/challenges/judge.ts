@@ -1,3 +1,4 @@
+import { describePicture } from '../../analysis/explain/tally.ts'
 import type { Explanation } from '../../report/explanation.ts'
 import { toFailureDetails } from '../../report/failure-details.ts'
 import type { CheckResult } from '../../report/report.ts'
@@ -60,7 +61,7 @@ export function judgeChallenge(grader: Grader, challenge: Challenge, trace: Trac
         name: finding.message,
         status: 'failed',
         required: true,
-        ...(picture && { picture }),
+        ...describePicture(picture, finding),
         ...toFailureDetails(addContextSteps(run, finding)),
       }
       return { kind: 'won', moves: countMoves(trace.plan), symptom }

@@ -1,5 +1,5 @@
 import type { Body, Json, Value } from '../../simulator/protocol/message.ts'
-import type { Operation } from '../../simulator/trace/trace-index.ts'
+import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { Run } from './run.ts'
 import { sortSteps } from './step-order.ts'
 import { type Step, step } from './steps.ts'
@@ -34,13 +34,17 @@ export type Violation = {
   actual?: Json | Body | undefined
   /** What led to the failure, in time order. */
   steps: Step[]
+  /** The very messages that `message` counts, and its word for one of them. A tally is drawn from these, and needs them. */
+  counted?: { noun: string; messages: SentMessage[] } | undefined
   /** Set if the run's later checks would mislead, as after a malformed reply. It says why, as for `skip`. */
   skipsLaterChecks?: string | undefined
+  /** Set if they would mislead only from `at` on, so that an earlier violation still counts. */
+  keepsEarlierViolations?: true
 }
 
 /**
- * How a failure is drawn: as a `sequence` of events, the `spread` of a late value over time, a `tally` of all messages or
- * of their `bytes`, a tally of one node's choice of `peers`, or the overlay `tree`.
+ * How a failure is drawn: as a `sequence` of events, the `spread` of a late value over time, a `tally` of the counted
+ * messages or of their `bytes`, a tally of one node's choice of `peers`, or the overlay `tree`.
  */
 export const pictureKinds = ['sequence', 'spread', 'tally', 'bytes', 'peers', 'tree'] as const
 

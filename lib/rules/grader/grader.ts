@@ -33,7 +33,7 @@ export type Grader = {
   scenarios: Scenario[]
   /** How to reach each limit. `loadGrader` adds a scenario for those that task.md states. */
   limitRuns?: LimitRuns
-  /** A report leads with the first one that failed, so list a check before those that its violation can break. */
+  /** A report shows a run that fails the first failed check, and leads with its earliest violation. Ties go to the first. */
   checks: Check[]
   /** Only the first mistake with evidence is reported, so list the most specific ones first. */
   mistakes: Mistake[]
@@ -172,7 +172,7 @@ export type Check = {
   deadlineMs?: number
   /** When the rule requires replicas to be correct, besides `deadlineMs`. `defineGrader` adds both to the plans that the check judges. */
   expects?: ReplicaRules | ((plan: PlanDraft) => ReplicaRules)
-  /** How a failure is drawn. It's a sequence by default, and a tally for a traffic rule that isn't about one value. */
+  /** How a failure is drawn. By default, it's a tally if the violation has `counted` messages, and otherwise a sequence. */
   picture?: PictureKind
   /** A run without this is "not checked", unless it breaks the rule. `check` and `star` require it. */
   judges?: CheckSubject

@@ -19,6 +19,7 @@ export function checkQuiescence(run: Run, quietAfterMs: number): Finding {
       message: `Message storm: ${pluralize(requests, 'client request')} caused ${pluralize(serverMessages.length, 'message')}, so the run was stopped. Traffic should die down by itself.`,
       at: end.at,
       actual: serverMessages.length,
+      counted: { noun: 'message', messages: serverMessages },
       steps: [lastRequest && step.requested(lastRequest), describeBusiestLink(serverMessages)],
     })
   }
@@ -32,6 +33,7 @@ export function checkQuiescence(run: Run, quietAfterMs: number): Finding {
     at: first.event.at,
     expected: 0,
     actual: late.length,
+    counted: { noun: 'message', messages: late },
     steps: [lastRequest && step.requested(lastRequest), step.sent(first), describeBusiestLink(late)],
   })
 }
