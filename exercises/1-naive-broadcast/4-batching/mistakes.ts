@@ -100,12 +100,13 @@ export const mistakes: Mistake[] = [
         ({ sent: { event }, values }) => values.length === getLimitsAt(run, event.src, event).maxBatch,
       )
       if (!flushesWhenFull) return
-      const unsent = findOverdueValues(run).filter(
-        ({ node, value }) => run.messages({ from: node, carrying: value }).length === 0,
-      )
-      for (const { node, value, learned } of unsent) {
-        const text = `${node} stored ${format.value(value)} at ${format.time(learned.at)} and hadn't sent it by ${format.time(run.trace.end.at)}. Nodes sent full batches, but none from a timer, which left ${format.count(unsent.length, 'value')} unsent.`
-        yield cite([learned], text)
+      for (const { node, value, learned, flush } of findOverdueValues(run)) {
+        if (!flush && run.messages({ from: node, carrying: value }).length > 0) continue
+        const outcome = flush
+          ? `sent it only at ${format.time(flush.event.at)}`
+          : `hadn't sent it by ${format.time(run.trace.end.at)}`
+        const text = `${node} stored ${format.value(value)} at ${format.time(learned.at)} and ${outcome}. Nodes sent full batches, but none from a timer.`
+        yield cite([learned, flush], text)
       }
     },
     isRefutedBy: (run) => findTimerFlushes(run).length > 0,

@@ -1,4 +1,4 @@
-import { type CheckOptions, check, defineGrader, type Rule, subjects } from '#checks'
+import { applyRule, type CheckOptions, check, defineGrader, type Rule, subjects } from '#checks'
 import { broadcastWorkload as workload } from '#sets'
 import { protocolCheck, readsAtOnceWithoutSideEffects, repliesAsDocumented } from '../../shared/checks.ts'
 import {
@@ -15,8 +15,16 @@ import { selectsIndependently, selectsUniformlyForEachSender } from './independe
 import { mistakes } from './mistakes.ts'
 import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
+/** A statistic is about the whole run, however early the choices that illustrate it. */
+const judgedAtEnd =
+  (rule: Rule): Rule =>
+  (run) => {
+    const finding = applyRule(rule, run)
+    return finding.kind === 'fails' ? { ...finding, at: run.trace.end.at } : finding
+  }
+
 const uniformityCheck = (rule: Rule, options: CheckOptions) =>
-  check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', rule, {
+  check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', judgedAtEnd(rule), {
     judges: peerChoices,
     picture: 'peers',
     ...options,

@@ -1,11 +1,14 @@
 import { groupBy } from '../../common/collections.ts'
 import type { LocalValue } from '../../runtime/program/code-recording.ts'
 
+/** `pass` counts from 1, and is set if the local had other values in the loop's other passes. */
+export type SelectedLocal = LocalValue & { pass?: number }
+
 /**
  * One value for each of a call's locals. A loop's values all come from one pass: the first with a value that matches a test,
  * tried in order. Without such a pass, a local whose value varied is left out.
  */
-export function selectLocals(locals: LocalValue[], tests: ((value: string) => boolean)[]): LocalValue[] {
+export function selectLocals(locals: LocalValue[], tests: ((value: string) => boolean)[]): SelectedLocal[] {
   const entries = locals.map((local, index) => ({ ...local, index }))
   const sites = [...groupBy(entries, ({ name, line }) => `${line.line} ${line.file} ${name}`).values()]
   const varies = (site: LocalValue[]) => site.some(({ value }) => value !== site[0]?.value)
@@ -16,11 +19,14 @@ export function selectLocals(locals: LocalValue[], tests: ((value: string) => bo
   // Every pass starts by setting the loop's variable, which is the first local that is still being set once the anchor is.
   const anchorStart = Number(sites.find((site) => site.includes(anchor))?.[0].index)
   const starts = sites.find((site) => varies(site) && site.some(({ index }) => index > anchorStart)) ?? []
-  const from = starts[countUpToAnchor(starts) - 1]?.index ?? 0
-  const to = starts[countUpToAnchor(starts)]?.index ?? Infinity
+  const pass = countUpToAnchor(starts)
+  const from = starts[pass - 1]?.index ?? 0
+  const to = starts[pass]?.index ?? Infinity
   return sites.flatMap((site) => {
     const isOutside = site[0].index < Number(starts[0]?.index)
     const values = isOutside ? site : site.filter(({ index }) => from <= index && index < to)
-    return varies(values) ? [] : values.slice(0, 1)
+    const [first] = values
+    if (first === undefined || varies(values)) return []
+    return varies(site) && pass > 0 ? { ...first, pass } : first
   })
 }

@@ -106,6 +106,8 @@ export function listUnanswered(sender: CodeStep, until: CodeStep, { run }: CallI
 /** `isEffect` is false for a value that the line only read or computed. */
 export type LineNote = { line: CodeLine; text: string; isEffect: boolean }
 
+type ValueNote = { line: CodeLine; text: string; pass?: number | undefined }
+
 /** What each line of a call did: its edits, sends, caught errors and timers, and then the values that it used. */
 export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject): LineNote[] {
   const { edits, variables } = calls.stateOf(call)
@@ -144,9 +146,9 @@ export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject
   const bindings = locals.filter(({ name, isOperand }) => !isOperand && !variables.parts.has(name))
   // A value is stated once, except that each condition has its own operands.
   const stated = new Set<string>()
-  const values = [
-    ...[...operands, ...bindings].flatMap(({ name, value, line }) =>
-      value === undefined ? [] : { line, text: `${escapeText(name)} = ${formatRecorded(value)}` },
+  const values: ValueNote[] = [
+    ...[...operands, ...bindings].flatMap(({ name, value, line, pass }) =>
+      value === undefined ? [] : { line, pass, text: `${escapeText(name)} = ${formatRecorded(value)}` },
     ),
     // A part of a variable that a condition tested says more than the whole.
     ...listReads(call, calls).filter(
@@ -156,11 +158,17 @@ export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject
         ),
     ),
   ].filter(({ text }, index) => (!stated.has(text) && stated.add(text)) || index < operands.length)
+  const shown = values.filter(({ text }) => text.length <= maxNoteLength)
+  // Effects add up over a loop's passes, so a value from one pass would seem to contradict them.
+  const namePass = (note: ValueNote) =>
+    note.pass !== undefined &&
+    effects.length > 0 &&
+    shown.find(({ line, pass }) => pass && calls.source.get(line) === calls.source.get(note.line)) === note
+      ? `pass ${note.pass}: `
+      : ''
   return [
     ...effects.flatMap(({ line, text }) => (line ? { line, text, isEffect: true } : [])),
-    ...values.flatMap(({ line, text }) =>
-      text.length <= maxNoteLength ? { line, text, isEffect: false } : [],
-    ),
+    ...shown.map((note) => ({ line: note.line, text: namePass(note) + note.text, isEffect: false })),
   ]
 }
 

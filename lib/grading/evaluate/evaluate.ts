@@ -207,12 +207,13 @@ function getComplexity({ trace }: Run): number {
 }
 
 /**
- * One run's violations, earliest first, because the later ones are usually consequences. Ties keep their order. Traffic
- * rules and stars come last: the network has no capacity to exceed, so their violations have no consequences.
+ * One run's violations, earliest first, because the later ones are usually consequences. Traffic rules and then stars come
+ * last, in their own order: the network has no capacity to exceed, so being over budget has no consequences.
  */
 export function sortViolations(violations: FailedCheck[]): FailedCheck[] {
   const rank = ({ check }: FailedCheck) => (check.isStar ? 2 : Number(isTrafficRule(check)))
-  return violations.toSorted((a, b) => rank(a) - rank(b) || a.failingRun.finding.at - b.failingRun.finding.at)
+  const getTime = (violation: FailedCheck) => (rank(violation) === 0 ? violation.failingRun.finding.at : 0)
+  return violations.toSorted((a, b) => rank(a) - rank(b) || getTime(a) - getTime(b))
 }
 
 /** Includes stars. See `sortViolations` for the order. */

@@ -4,14 +4,7 @@ import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
 import { buildDiagnosis, findMistake, type RunFailure } from './diagnose.ts'
-import {
-  type FailedCheck,
-  type FailingRun,
-  isTrafficRule,
-  sortBySize,
-  sortViolations,
-  uniqueById,
-} from './evaluate.ts'
+import { type FailedCheck, type FailingRun, isTrafficRule, sortBySize, uniqueById } from './evaluate.ts'
 import { getCheckTally, type Tally } from './tally.ts'
 
 /** The failure that a report leads with, and the mistake that explains it. */
@@ -25,27 +18,23 @@ export type FeaturedFailure = FailedCheck & {
 export type Selection = Readonly<{ tally: Tally; failure: FeaturedFailure | undefined }>
 
 /**
- * Picks a run that fails the first failed check, with traffic rules last, and leads with that run's earliest violation.
- * It's the smallest run that shows a known mistake, or else the smallest. Hand-written runs come first, because they were
- * designed to teach.
+ * Picks the first required check that failed, with traffic rules last, and the smallest of its failing runs that shows a
+ * known mistake, or else the smallest. Hand-written runs come first, because they were designed to teach.
  */
 export function selectFailure(tally: Tally): FeaturedFailure | undefined {
-  const { grader, missedGoal } = tally
-  const checks = listRivalChecks(tally)
-  if (checks[0] === undefined)
+  const { grader, missedGoal, fatalRun, witnesses } = tally
+  const [check] = listRivalChecks(tally)
+  if (check === undefined)
     return missedGoal && tally.standing !== 'incorrect'
       ? { kind: 'missed-goal', ...missedGoal, mistake: undefined }
       : undefined
   const isGenerated = ({ run }: FailingRun) => isGeneratedPlan(grader, run.trace.plan)
-  const violations = checks.flatMap((check) =>
-    getCheckTally(tally, check).failingRuns.map((failingRun) => ({ check, failingRun })),
+  const failingRuns = sortBySize(getCheckTally(tally, check).failingRuns).sort(
+    (a, b) => Number(isGenerated(a)) - Number(isGenerated(b)),
   )
-  const candidates = sortBySize(getCheckTally(tally, checks[0]).failingRuns)
-    .sort((a, b) => Number(isGenerated(a)) - Number(isGenerated(b)))
-    .flatMap(
-      ({ run }) => sortViolations(violations.filter(({ failingRun }) => failingRun.run === run))[0] ?? [],
-    )
-  return featureFailure(tally, candidates)
+  const found = fatalRun ? undefined : findMistake(grader.mistakes, failingRuns, witnesses)
+  const failingRun = found?.failure ?? (failingRuns[0] as FailingRun)
+  return { kind: 'violation', check, failingRun, mistake: found?.mistake }
 }
 
 /** The failed checks that a report may lead with: those about correctness, or else the traffic rules. */
@@ -57,17 +46,6 @@ export function listRivalChecks(tally: Tally): Check[] {
   const broken = failed.filter((check) => !isTrafficRule(check))
   const applicable = broken.filter((check) => !explainNotApplicable(grader, check))
   return [applicable, broken].find(({ length }) => length > 0) ?? failed
-}
-
-/** The first of the candidates that shows a known mistake, or else the first. There must be one. */
-export function featureFailure(
-  { grader, fatalRun, witnesses }: Tally,
-  candidates: FailedCheck[],
-): FeaturedFailure {
-  const failingRuns = candidates.map(({ failingRun }) => failingRun)
-  const found = fatalRun ? undefined : findMistake(grader.mistakes, failingRuns, witnesses)
-  const featured = candidates[found ? failingRuns.indexOf(found.failure) : 0] as FailedCheck
-  return { kind: 'violation', ...featured, mistake: found?.mistake }
 }
 
 /** The run that the report shows for a failed check. */

@@ -21,22 +21,32 @@ export type SingleRun = {
 export async function confirmDiagnosis(
   job: GradingJob,
   judgment: Judgment,
-  { grader, original }: SingleRun,
+  singleRun: SingleRun,
 ): Promise<Judgment> {
   const diagnosis = diagnoseSelection(judgment)
   if (diagnosis === undefined) return judgment
   const { tally, failure } = judgment
-  const tallyRuns = async (runs: PlannedRun[]) =>
-    runScenarios(await buildJob({ ...job, grader, onEvent: () => {} }, runs))
-  const addWitnesses = async (single: Tally): Promise<Tally> => {
-    const { witnesses } = await tallyRuns(planRuns(grader, toGradingSeed(diagnosis.seed)))
-    return { ...single, witnesses }
-  }
-  if (tally.fatalRun || failure === undefined) return { ...judgment, tally: await addWitnesses(tally) }
-  const unshrunk = original && (await tallyRuns([original]))
+  const withWitnesses = (single: Tally) => addWitnesses(job, single, singleRun, diagnosis.seed)
+  if (tally.fatalRun || failure === undefined) return { ...judgment, tally: await withWitnesses(tally) }
+  const unshrunk = singleRun.original && (await tallyRuns(job, singleRun, [singleRun.original]))
   // An edited program may no longer fail the original run.
   const diagnosed = unshrunk && selectFailure(unshrunk)?.check.id === failure.check.id ? unshrunk : tally
   let mistake = selectFailure(diagnosed)?.mistake
-  if (mistake?.isRefutedBy) mistake = selectFailure(await addWitnesses(diagnosed))?.mistake
+  if (mistake?.isRefutedBy) mistake = selectFailure(await withWitnesses(diagnosed))?.mistake
   return { ...judgment, failure: { ...failure, mistake } }
+}
+
+/** Gives a single run's tally the witnesses of the full grading that has a run with this seed. */
+export async function addWitnesses(
+  job: GradingJob,
+  tally: Tally,
+  singleRun: SingleRun,
+  runSeed: number,
+): Promise<Tally> {
+  const { witnesses } = await tallyRuns(job, singleRun, planRuns(singleRun.grader, toGradingSeed(runSeed)))
+  return { ...tally, witnesses }
+}
+
+async function tallyRuns(job: GradingJob, { grader }: SingleRun, runs: PlannedRun[]): Promise<Tally> {
+  return runScenarios(await buildJob({ ...job, grader, onEvent: () => {} }, runs))
 }

@@ -1,41 +1,16 @@
 // The stages that replace a judgment's counterexample with one that's easier to read.
 
 import type { Bundle } from '../../runtime/program/source-location.ts'
-import { buildFailedResult, evaluateRun, type FailingRun, listViolations } from '../evaluate/evaluate.ts'
-import { bundleSolution, keepIfFair } from '../evaluate/fairness.ts'
-import {
-  diagnoseSelection,
-  type FeaturedFailure,
-  featureFailure,
-  listRivalChecks,
-} from '../evaluate/select-failure.ts'
+import { buildFailedResult, type FailingRun } from '../evaluate/evaluate.ts'
+import { bundleSolution } from '../evaluate/fairness.ts'
+import { diagnoseSelection, type FeaturedFailure } from '../evaluate/select-failure.ts'
 import { addScheduleSteps } from '../explore/describe-schedule.ts'
 import { addCounterfactual } from '../shrink/counterfactuals.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
 
-/** A rule reports only one of its violations, so shrinking can uncover an earlier one. That one is then shrunk in turn. */
-export async function shrinkCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
-  const shrunk = await shrinkFeaturedRun(job, judgment)
-  const earlier = await findEarlierViolation(job, shrunk)
-  return earlier ? shrinkFeaturedRun(job, { ...shrunk, failure: earlier }) : shrunk
-}
-
-/** It's looked for among the checks that have already failed, because shrinking must not change a verdict. */
-async function findEarlierViolation(job: GradingJob, { tally, failure }: Judgment) {
-  if (!failure?.failingRun.run.plan.shrunkFrom) return undefined
-  const { run, finding } = failure.failingRun
-  const checks = listRivalChecks(tally).filter(({ modes }) => !modes.includes('no-shrink'))
-  if (checks.every((check) => check === failure.check)) return undefined
-  const grader = { ...job.grader, checks }
-  const evaluation = evaluateRun(grader, run)
-  const [first] = listViolations(evaluation)
-  if (first === undefined || first.failingRun.finding.at >= finding.at) return undefined
-  return (await keepIfFair({ ...job, grader }, evaluation)) && featureFailure(tally, [first])
-}
-
-function shrinkFeaturedRun(job: GradingJob, judgment: Judgment): Promise<Judgment> {
+export function shrinkCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
   const { task, grader, sandbox, onEvent, shrinkSignal } = job
   return replaceCounterexample(job, judgment, async (failure, program) => {
     const onShrink = (failingRun: FailingRun) => {

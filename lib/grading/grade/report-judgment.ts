@@ -1,5 +1,6 @@
 import { addDifferences, addExplanation } from './amend-result.ts'
 import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
+import { findEarlierFailure } from './earliest-violation.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
 import { explainCounterexample, shrinkCounterexample } from './refine-counterexample.ts'
@@ -23,9 +24,11 @@ export async function reportJudgment(
 ): Promise<GradeResult> {
   let judgment = singleRun ? await confirmDiagnosis(job, judged, singleRun) : judged
   // In real time, a rerun is slow and may not repeat the failure.
-  if (job.execution.kind !== 'real-time') {
-    if (shrinks) judgment = await shrinkCounterexample(job, judgment)
-    judgment = await explainCounterexample(job, judgment)
-  }
+  const canRerun = job.execution.kind !== 'real-time'
+  const shrink = (current: Judgment) => (canRerun && shrinks ? shrinkCounterexample(job, current) : current)
+  judgment = await shrink(judgment)
+  const earlier = await findEarlierFailure(job, judgment, singleRun)
+  if (earlier) judgment = await shrink({ ...judgment, failure: earlier })
+  if (canRerun) judgment = await explainCounterexample(job, judgment)
   return addExplanation(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))
 }

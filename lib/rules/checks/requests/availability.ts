@@ -37,7 +37,7 @@ export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: num
     return fail({
       reason,
       message: `A node should reply to "${request.type}" within ${formatTime(withinMs)}, even during a partition. ${node} ${outcome}`,
-      at: Math.min(reply?.at ?? Infinity, deadline),
+      at: invokedAt,
       steps: [
         start?.kind === 'partition' && step.fault(start),
         step.requested(operation),
