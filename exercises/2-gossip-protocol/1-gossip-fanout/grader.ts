@@ -24,7 +24,7 @@ const judgedAtEnd =
   }
 
 const uniformityCheck = (rule: Rule, options: CheckOptions) =>
-  check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', judgedAtEnd(rule), {
+  check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', rule, {
     judges: peerChoices,
     picture: 'peers',
     ...options,
@@ -60,11 +60,15 @@ export default defineGrader({
     // A correct program fails them by chance less than once in a million runs.
     uniformityCheck(selectsPeersUniformly, { only: ['mesh-5', 'many-values'] }),
     // Shrinking would reduce the sample size.
-    uniformityCheck(selectsPairsUniformly, { only: ['many-values'], modes: ['no-shrink'] }),
-    uniformityCheck(matchesCoverageTheory, { only: ['many-values'], modes: ['no-shrink'] }),
+    uniformityCheck(judgedAtEnd(selectsPairsUniformly), { only: ['many-values'], modes: ['no-shrink'] }),
+    uniformityCheck(judgedAtEnd(matchesCoverageTheory), { only: ['many-values'], modes: ['no-shrink'] }),
     // These biases cancel out in a picture of each peer's total.
     ...[selectsUniformlyForEachSender, selectsIndependently].map((rule) =>
-      uniformityCheck(rule, { only: ['many-values'], modes: ['no-shrink'], picture: 'sequence' }),
+      uniformityCheck(judgedAtEnd(rule), {
+        only: ['many-values'],
+        modes: ['no-shrink'],
+        picture: 'sequence',
+      }),
     ),
   ],
   mistakes,

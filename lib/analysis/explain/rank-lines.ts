@@ -13,7 +13,7 @@ import { listInvolved, type Suspect, type Suspects } from './suspects.ts'
 const maxLines = 32
 /** The lines that each suspect gets before either gets more. */
 const firstSuspectLines = 3
-const secondSuspectLines = 2
+const secondSuspectLines = 3
 const maxRelatedLines = 5
 const maxSkippedLines = 2
 /** More would read as fragments. */

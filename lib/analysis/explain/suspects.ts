@@ -7,7 +7,7 @@ import { isClient, isHeader } from '../../simulator/protocol/message.ts'
 import { startupLabel, timerLabel } from '../../simulator/trace/event.ts'
 import { observesReplicas } from '../../simulator/trace/plan.ts'
 import type { CallIndex } from './calls.ts'
-import { wasStopped } from './key-line.ts'
+import { isStop, wasStopped } from './key-line.ts'
 import { editsOtherLink, editsPeer, removesSubject, type Subject } from './subject.ts'
 
 /** `failing` is the call behind the step that the check blames. `cited` are the calls in which its steps happened. */
@@ -22,6 +22,7 @@ export type Suspects = [first: Suspect, second?: Suspect | undefined]
 /** The first rule that applies decides. */
 export function findSuspects(evidence: Evidence): Suspects {
   return (
+    findDecisiveDelivery(evidence) ??
     findExpiry(evidence) ??
     findBlamedHandler(evidence) ??
     findIgnoredUpdate(evidence) ??
@@ -29,6 +30,17 @@ export function findSuspects(evidence: Evidence): Suspects {
     findSilentSender(evidence) ??
     addOrigin(evidence.failing, evidence)
   )
+}
+
+/** The run would pass if a message had been lost, so its handler did the damage. */
+function findDecisiveDelivery(evidence: Evidence): Suspects | undefined {
+  const { subject, calls } = evidence
+  const event =
+    calls.run.trace.events[subject.steps.find(({ passesIf }) => passesIf === 'lost')?.eventId ?? -1]
+  const call = event && 'message' in event && calls.callOf(calls.run.index.sent[event.message]?.deliveries[0])
+  if (!call || call.lines.length === 0) return undefined
+  const [, origin] = addOrigin(call, evidence)
+  return [{ call, line: calls.editsOf(call).at(-1)?.line }, origin]
 }
 
 /** A timer on the wrong node discarded the value without sending it. */
@@ -101,7 +113,7 @@ function findWriteBeforeRead({ calls, failing: blamed, cited, subject }: Evidenc
   return [write, { call: failing, line }]
 }
 
-/** A node had the value and stopped sending it, because it dropped it, an exchange broke off, or it gave up on the peer. */
+/** A node had the value and didn't pass it on: it dropped it, left it out of an exchange, or gave up on the peer. */
 function findSilentSender(evidence: Evidence): Suspects | undefined {
   const { subject, calls, failing } = evidence
   const remote = findRemoteWrite(evidence)
@@ -116,52 +128,47 @@ function findSilentSender(evidence: Evidence): Suspects | undefined {
   const round = write ? (rounds.findLast(({ at }) => at > write.at) ?? write) : failing
   const removal = findRemoval(node, subject, calls)
   if (removal && removal.call !== write) return [removal, { call: round }]
+  const exchange = findFailedExchange(evidence)
+  if (exchange) return exchange
   if (round.activity !== timerLabel) return addOrigin(round, evidence)
-  // A round that only asks isn't the way that the value leaves the node.
-  const arrival = evidence.cited.find((call) => call.node === node && storesSubject(call, evidence))
-  const stores = arrival ? calls.editsOf(arrival).map(({ path }) => path[0] ?? '') : []
-  const readsValue = ({ lines }: CodeStep) => stores.some((name) => calls.source.listNames(lines).has(name))
-  const answer = evidence.cited.findLast(
-    (call) =>
-      call.node === node &&
-      call !== arrival &&
-      calls.senderOf(call) &&
-      call.sends.length > 0 &&
-      readsValue(call),
-  )
-  if (answer && round.sends.length > 0 && !readsValue(round)) return addOrigin(answer, evidence)
-  // The last round may have picked another peer.
-  const firings = round.sends.length > 0 ? (calls.firedTimer(round)?.firings ?? []) : []
-  const start = firings.findLast(
-    (call) => call.at <= round.at && call.at >= (write?.at ?? -Infinity) && findNext(call, evidence),
-  )
-  const exchange: CodeStep[] = []
-  for (let call = start; call; call = findNext(call, evidence)) exchange.push(call)
-  const [end, previous] = exchange.reverse()
-  if (end && previous && (end.caught.length > 0 || wasStopped(end, calls)))
-    return end.node === node ? [{ call: end }, { call: previous }] : [{ call: previous }, { call: end }]
   const belief = calls
     .findInputs(round)
     .find(({ call, edit }) => call !== write && editsPeer(edit, node, subject))
-  if (belief === undefined) return addOrigin(round, evidence)
-  const change = { call: belief.call, line: belief.edit.line }
+  if (belief === undefined) {
+    const [first, origin] = addOrigin(round, evidence)
+    const arrival = findArrival(round, evidence)
+    return [first, origin ?? (arrival && { call: arrival })]
+  }
   // Removing a peer is often routine, so a condition that stopped the round says more.
-  return belief.edit.kind === 'removed' && wasStopped(round, calls)
-    ? addOrigin(round, evidence)
-    : [change, { call: round }]
+  if (belief.edit.kind === 'removed' && wasStopped(round, calls)) return addOrigin(round, evidence)
+  return [{ call: belief.call, line: belief.edit.line }, { call: calls.senderOf(belief.call) ?? round }]
 }
 
-/** The call that continues an exchange between the failure's two nodes: a request's timeout, or a message's handler. */
-function findNext(call: CodeStep, { subject, calls }: Evidence): CodeStep | undefined {
-  const peer = subject.nodes.find((node) => node !== call.node)
-  const message = call.sends
-    .map(({ eventId }) => calls.run.trace.events[eventId])
-    .find((event) => event?.kind === 'send' && event.dest === peer)
-  if (message?.kind !== 'send') return undefined
-  const timeout = calls.timersOf(call.node).find(({ setBy, line }) => setBy === call && !line)?.firings[0]
-  return [timeout, calls.callOf(calls.run.index.sent[message.message]?.deliveries[0])].find(
-    (next) => next && next.lines.length > 0 && next.at <= subject.endsAt,
-  )
+/** The last of the picture's messages whose handler withheld the value, and the call that last changed what it was asked. */
+function findFailedExchange(evidence: Evidence): Suspects | undefined {
+  const { calls, cited } = evidence
+  const call = cited
+    .flatMap((receiver) => [calls.senderOf(receiver) ?? [], receiver].flat())
+    .findLast((handler) => withholdsSubject(handler, evidence))
+  const request = call && calls.senderOf(call)
+  if (!call || !request) return undefined
+  const inputs = calls.findInputs(request).filter((input) => input.call.activity !== request.activity)
+  const input = inputs.find((other) => cited.includes(other.call)) ?? inputs[0]
+  return [{ call }, input ? { call: input.call, line: input.edit.line } : { call: request }]
+}
+
+/** Whether a node that had the value handled a peer's message by reading its store, and then answered or stopped. */
+function withholdsSubject(handler: CodeStep, evidence: Evidence): boolean {
+  const { calls, subject } = evidence
+  const arrival = findArrival(handler, evidence)
+  const lacking = subject.cause?.link?.to ?? subject.cause?.node
+  if (!arrival || handler.node === lacking || !calls.senderOf(handler)) return false
+  const listEdited = (call: CodeStep) => calls.editsOf(call).map(({ path }) => path[0] ?? '')
+  const deciding = calls.source
+    .listInOrder(handler.lines)
+    .filter((line) => handler.sends.length > 0 || isStop(line, handler, calls))
+  const [read, stores] = [calls.source.listNames(deciding), listEdited(arrival)]
+  return stores.some((name) => read.has(name)) && !listEdited(handler).some((name) => stores.includes(name))
 }
 
 /** The other calls that had a part in a call's outcome: the cited ones, and the rest of its exchange. */
@@ -246,6 +253,15 @@ function isRepeat(call: CodeStep, calls: CallIndex): boolean {
     payload.length > 0 &&
     calls.callsOf(call.node).find((other) => isDeepStrictEqual(getPayload(other), payload)) !== call
   )
+}
+
+/** The earlier call in which the node stored the value, unless it has restarted since. */
+function findArrival(call: CodeStep, evidence: Evidence): CodeStep | undefined {
+  const own = evidence.calls.callsOf(call.node)
+  const arrival = own
+    .slice(0, own.indexOf(call))
+    .findLast((other) => other.activity === startupLabel || storesSubject(other, evidence))
+  return arrival?.activity === startupLabel ? undefined : arrival
 }
 
 function storesSubject({ eventId }: CodeStep, { calls, subject }: Evidence): boolean {

@@ -2,7 +2,13 @@
 // usually its cause, so the report leads with that one.
 
 import { findMistake } from '../evaluate/diagnose.ts'
-import { evaluateRun, type FailedCheck, isTrafficRule, listViolations, sortViolations } from '../evaluate/evaluate.ts'
+import {
+  evaluateRun,
+  type FailedCheck,
+  isTrafficRule,
+  listViolations,
+  sortViolations,
+} from '../evaluate/evaluate.ts'
 import { keepIfFair } from '../evaluate/fairness.ts'
 import { type FeaturedFailure, listRivalChecks } from '../evaluate/select-failure.ts'
 import { getCheckTally } from '../evaluate/tally.ts'

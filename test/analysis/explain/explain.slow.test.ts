@@ -29,11 +29,15 @@ async function explain(name: string, folder = 'programs', { isLockstep = false }
     assert(recording.kind === 'recorded')
     return recording
   }
-  return { explanation: report.explanation, check, run: new Run(featuredRun), record }
+  return { report, explanation: report.explanation, check, run: new Run(featuredRun), record }
 }
 
 const findOpeningLine = ({ events, opensOn }: Explanation) =>
   events[opensOn]?.code?.lines.find(({ rank }) => rank === 0)
+
+/** The lines that even an 80×24 screen has room for. */
+const listFirstLines = ({ events, opensOn }: Explanation) =>
+  events[opensOn]?.code?.lines.flatMap(({ line, rank }) => (rank < 6 ? line : []))
 
 describe('an ack that clears the whole outbox', async () => {
   // In lockstep, the new value comes from a third node, so two messages race.
@@ -160,4 +164,43 @@ it('shows the two versions that a handler compared, and other code only under a 
 it('opens on the merge that stored the wrong value, not on its ack', async () => {
   const { explanation } = await explain('4.5-null-keeps-old-value', '../../cli/regressions')
   expect(findOpeningLine(explanation)?.text).toContain('entry.value ?? old?.value')
+})
+
+it('opens on the handler of the message without which the run would pass', async () => {
+  const { explanation } = await explain('3.3-asks-only-first-holder')
+  const { code, arrow } = explanation.events[explanation.opensOn] ?? {}
+  expect([arrow?.from, arrow?.to, code?.node]).toEqual(['n2', 'n1', 'n1'])
+  expect(findOpeningLine(explanation)?.text).toContain('awaiting.add(id)')
+})
+
+it("opens on the reply that left the value out, not on the sender's idle timer", async () => {
+  const { explanation } = await explain('4.5-changes-since-by-write-time')
+  const { code, arrow } = explanation.events[explanation.opensOn] ?? {}
+  expect([arrow?.from, arrow?.to, code?.node]).toEqual(['n2', 'n1', 'n1'])
+  expect(listFirstLines(explanation)).toContain(34)
+})
+
+it('follows a wrong digest back to the merge that produced it', async () => {
+  const { explanation } = await explain('2.3-delta-credited-to-first-origin')
+  expect(listFirstLines(explanation)).toContain(32)
+})
+
+it("says which pass of a loop a condition's operands come from", async () => {
+  const { explanation } = await explain('1.4-shared-batch-cleared-by-first-flush')
+  const lines = explanation.events[explanation.opensOn]?.code?.lines
+  expect(lines?.find(({ line }) => line === 33)?.notes).toEqual(['pass 2: this.items.length = 0'])
+})
+
+it('names the peer that was picked least, as well as the favorites', async () => {
+  const { check, run } = await explain('2.1-hash-table-walk-as-sample')
+  const { node = '', text } = check.steps?.at(-1) ?? {}
+  const counts = run.nodes.flatMap((to) => (to === node ? [] : run.messages({ from: node, to }).length))
+  expect(text).toContain(`and ${Math.min(...counts)} to`)
+})
+
+it('leads with the dropped sibling, not with the wrong vector that followed from it', async () => {
+  const { report, check, explanation } = await explain('4.4-one-sided-dominance')
+  expect(report.checks.find(({ id }) => id === 'vectors')?.status).toBe('failed')
+  expect(check).toMatchObject({ id: 'siblings', size: { nodes: 1, requests: 2 } })
+  expect(listFirstLines(explanation)).toContain(6)
 })

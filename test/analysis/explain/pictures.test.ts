@@ -1,7 +1,9 @@
 import { assert, expect, it } from 'vitest'
 import { describeStep } from '../../../lib/analysis/explain/events.ts'
 import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
+import { describePicture } from '../../../lib/analysis/explain/tally.ts'
 import type { CheckResult } from '../../../lib/report/report.ts'
+import { fail } from '../../../lib/rules/checks/finding.ts'
 import { type Step, step } from '../../../lib/rules/checks/steps.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { broadcast, simulateProgram } from '../../support/run.ts'
@@ -30,6 +32,12 @@ const run = simulateProgram(relay, {
   observe: { request: { type: 'read' }, reply: 'read_ok', field: 'messages' },
 })
 const [first = 0, second, third] = run.events('learn').map(({ at }) => at)
+
+/** The fields of a check that counted the messages from `since` on. */
+function tally(picture: 'bytes' | undefined, since = 0) {
+  const counted = { noun: 'forward', messages: run.messages({ since }) }
+  return describePicture(picture, fail({ reason: '', message: '', steps: [], counted }))
+}
 
 function draw(fields: Partial<CheckResult>) {
   const steps = [step.neverSent(500, 'n1', 'n4', 7)]
@@ -67,7 +75,7 @@ it("doesn't call the last arrival a limit because of a rounding error", () => {
 })
 
 it('tallies messages by sender, largest first', () => {
-  expect(draw({ picture: 'tally' })).toMatchObject({
+  expect(draw(tally(undefined))).toMatchObject({
     unit: 'messages',
     rows: [
       { nodes: ['n1'], count: 2 },
@@ -76,9 +84,13 @@ it('tallies messages by sender, largest first', () => {
   })
 })
 
+it("leaves out the messages that the check didn't count", () => {
+  expect(draw(tally(undefined, Number(second)))).toMatchObject({ rows: [{ nodes: ['n2'], count: 1 }] })
+})
+
 it('tallies bytes', () => {
   const size = JSON.stringify(run.messages()[0]?.event.body).length
-  expect(draw({ picture: 'bytes' })).toMatchObject({
+  expect(draw(tally('bytes'))).toMatchObject({
     unit: 'bytes',
     rows: [{ count: 2 * size }, { count: size }],
   })
