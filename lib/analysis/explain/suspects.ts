@@ -134,14 +134,14 @@ function findSilentSender(evidence: Evidence): Suspects | undefined {
   const belief = calls
     .findInputs(round)
     .find(({ call, edit }) => call !== write && editsPeer(edit, node, subject))
-  if (belief === undefined) {
-    const [first, origin] = addOrigin(round, evidence)
-    const arrival = findArrival(round, evidence)
-    return [first, origin ?? (arrival && { call: arrival })]
-  }
+  const arrival = write ?? findArrival(round, evidence)
+  const [first, origin] = addOrigin(round, evidence)
   // Removing a peer is often routine, so a condition that stopped the round says more.
-  if (belief.edit.kind === 'removed' && wasStopped(round, calls)) return addOrigin(round, evidence)
-  return [{ call: belief.call, line: belief.edit.line }, { call: calls.senderOf(belief.call) ?? round }]
+  if (belief === undefined || (belief.edit.kind === 'removed' && wasStopped(round, calls)))
+    return [first, origin ?? (arrival && { call: arrival })]
+  // What the peer said about the value may be wrong itself.
+  const source = arrival && arrival.at < belief.call.at ? calls.senderOf(belief.call) : undefined
+  return [{ call: belief.call, line: belief.edit.line }, { call: source ?? round }]
 }
 
 /** The last of the picture's messages whose handler withheld the value, and the call that last changed what it was asked. */
