@@ -36,11 +36,14 @@ export function addSlipToExplanation(explanation: Explanation, slip: Slip | unde
 
 export function addSlipToReport(report: Report, slip: Slip | undefined): Report {
   if (slip === undefined) return report
-  const { mistakes, explanation } = report
+  const { mistakes, explanation, endedIn } = report
+  // A wrong name throws in any run, so what's unusual about this run would only mislead.
+  const hasThrown = slip.kind === 'unknown-name' && slip.file === report.file && slip.line === report.line
   return {
     ...report,
     slip,
     mistakes: slip.isCause ? [] : mistakes,
+    ...(hasThrown && endedIn && { endedIn: { ...endedIn, circumstances: [] } }),
     ...(explanation && { explanation: addSlipToExplanation(explanation, slip) }),
   }
 }

@@ -30,13 +30,33 @@ describe('the installed package', () => {
     expect(stdout.trim()).toBe(version)
   })
 
-  it('depends only on esbuild', async () => {
+  it('depends only on esbuild and TypeScript', async () => {
     const names = await readdir(path.join(folder, 'node_modules'))
     expect(names.filter((name) => !name.startsWith('.')).sort()).toEqual([
       '@esbuild',
+      '@typescript',
       'esbuild',
       'gossip-workbench',
+      'typescript',
     ])
+  })
+
+  it.each([
+    ['node.id', 'node.nodeId', 'nodeId'],
+    ['seen.has', 'seen.contains', 'contains'],
+    ['seen.add', 'sen.add', 'sen'],
+    ['[...seen]', '[...seen.items]', 'items'],
+  ])('names the typo if %s becomes %s', async (from, to, name) => {
+    const cwd = createTempDir({
+      'typo.ts': readFileSync(programPath('1.1', 'solution.ts'), 'utf8').replace(from, to),
+    })
+    const args = [packagePath('dist', 'workbench.js'), 'grade', '1.1', '--file', 'typo.ts']
+    // Without a PATH, no other installation's compiler can help.
+    const env = { ...createCleanEnv(), PATH: '' }
+    const { stdout } = await run(process.execPath, args, { cwd, env }).catch(
+      (error: { stdout: string }) => error,
+    )
+    expect(stdout).toMatch(new RegExp(`^Type error: .*\`${name}\``, 'm'))
   })
 
   it('includes tasks, solutions and compiled graders, but no grader sources', async () => {

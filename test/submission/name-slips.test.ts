@@ -5,6 +5,7 @@ import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { listNameSlips } from '../../lib/submission/compiler/name-slips.ts'
 import {
   type CompilerError,
+  findCompiler,
   getDeclarationsPath,
   runCompiler,
 } from '../../lib/submission/compiler/run-compiler.ts'
@@ -51,6 +52,19 @@ const working = [
   'const f = (body: { type: string }) => [body.topology, body.node_id]',
 ]
 
+const toScript = (code: string) =>
+  `/** @param {import('gossip-workbench').Node<'1.1'>} node */\nexport default function (node) {\n${code}\n}`
+const scripts = {
+  'property.js': toScript('const a = node.nodeIDs'),
+  'variable.mjs': 'export default () => { const seen = 1; return sen }',
+  'stdio.cjs': "require('readline'); total = 1; const seen = new Set(); console.log(total, seen.lenght)",
+  'working.js': toScript(`/** @typedef {{ type: string }} Message */
+const f = (/** @type {Message} */ message) => message.topology
+const state = { count: 0 }; state.extra = 1; state.extra
+class Store { constructor(options) { Object.assign(this, options) } get() { return this.limit } }
+new Store({ limit: 1 })`),
+}
+
 const snippets = [...slips.map(([code]) => code), ...working]
 const toProgram = (code: string) =>
   `import type { Node } from 'gossip-workbench'; import { helper } from './helper.ts'\nexport default (node: Node<'1.1'>) => {\n${code}\n}`
@@ -63,12 +77,13 @@ const corpus = Object.fromEntries([
 ])
 const files = {
   ...corpus,
+  ...scripts,
   ...Object.fromEntries(snippets.map((code, index) => [`${index}.ts`, toProgram(code)])),
   'helper.ts': "export const helper = (node: import('gossip-workbench').Node) => node.peer",
 }
 const folder = createTempDir(files)
 const listPaths = (named: object) =>
-  Object.keys(named).flatMap((name) => (name.endsWith('.ts') ? join(folder, name) : []))
+  Object.keys(named).flatMap((name) => (/\.[cm]?[jt]s$/.test(name) ? join(folder, name) : []))
 let errors: CompilerError[]
 
 beforeAll(async () => {
@@ -91,6 +106,21 @@ it.each(slips)('names the slip in %s', async (code, expected) => {
 it.each(working)('ignores the errors in %s', async (code) => {
   expect(errors.some(({ file, line }) => file === locate(code) && line === 3)).toBe(true)
   expect(await findSlips(locate(code))).toEqual([])
+})
+
+it.each([
+  ['property.js', ['nodeIDs']],
+  ['variable.mjs', ['sen']],
+  ['stdio.cjs', ['lenght']],
+  ['working.js', []],
+])('checks the JavaScript in %s', async (name, names) => {
+  expect(hasErrors(join(folder, name))).toBe(true)
+  expect((await findSlips(join(folder, name))).map((slip) => slip.name)).toEqual(names)
+})
+
+it("has no compiler if TypeScript's package for this platform is missing", () => {
+  const root = createTempDir({ 'node_modules/typescript/package.json': '{}' })
+  expect(findCompiler(root)).toBeUndefined()
 })
 
 it('finds no slip in our own programs, or in the untyped regressions', async () => {

@@ -6,14 +6,15 @@ import { getDeclarationsPath, runCompiler } from './run-compiler.ts'
 const timeoutMs = 20_000
 
 /**
- * Asks the compiler for the unknown names in a TypeScript program, and never rejects. The compiler reads whatever the
- * program imports, with no isolation, so this isn't a stage of grading: `class` and `autograde` must not reach it.
+ * Asks the compiler for the unknown names in a TypeScript or JavaScript program, and never rejects. The compiler reads
+ * whatever the program imports, with no isolation, so this isn't a stage of grading: `class` and `autograde`
+ * must not reach it.
  */
 export async function checkNames(
   { task, file }: { task: string; file: string },
   signal: AbortSignal,
 ): Promise<CompilerFindings | undefined> {
-  if (!/\.[cm]?ts$/.test(file)) return undefined
+  if (!/\.[cm]?[jt]s$/.test(file)) return undefined
   const timeout = new AbortController()
   const timer = setTimeout(() => timeout.abort(), timeoutMs)
   try {

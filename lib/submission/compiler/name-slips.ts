@@ -37,9 +37,10 @@ export function listNameSlips(
   const sources = listSources(bundle)
   // Code that was copied from another task may still have that task's message types.
   const hasTaskTypes = sources.some(({ text }) => /\bNode<\s*['"]([\d.]+)/.exec(text)?.[1] === task)
-  const ownTypes = sources.flatMap(
-    ({ text }) => text.match(/(?<=\b(?:type|interface|class) )\w+(?= ?[=<{]| extends)/g) ?? [],
-  )
+  const ownTypes = sources.flatMap(({ text }) => [
+    ...(text.match(/(?<=\b(?:type|interface|class) )\w+(?= ?[=<{]| extends)/g) ?? []),
+    ...(text.match(/(?<=@typedef \{[^@]*\} )\w+/g) ?? []),
+  ])
   // A stdin/stdout node may declare its envelope in a file of types, which isn't in the bundle.
   if (isStdioProgram(bundle.code)) ownTypes.push('Message')
   return errors.flatMap(({ file, line, column, code, message }): NameSlip[] => {

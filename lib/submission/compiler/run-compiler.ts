@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { findPackageRoot } from '../../course/track/root.ts'
-import { findExecutable } from '../../runtime/process/find-executable.ts'
 import { getGroupId, killGroupsSync, spawnGroup } from '../../runtime/process/process-group.ts'
 import type { SourceLocation } from '../../runtime/program/source-location.ts'
 
@@ -15,25 +14,25 @@ export type CompilerError = SourceLocation & { code: number; message: string }
 export const getDeclarationsPath = () => join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts')
 
 /**
- * The command for the installation's own compiler, which a clone has, or else for the one on the PATH. It runs outside the
- * sandbox, so we never look beside the program, which may be someone else's.
+ * The script of the installation's own compiler. It runs outside the sandbox, so we never look beside the program, which
+ * may be someone else's. Its native part is an optional package, which some platforms and installations lack.
  */
-export function findCompiler(env: NodeJS.ProcessEnv): string[] | undefined {
+export function findCompiler(root = findPackageRoot()): string | undefined {
   try {
-    const manifest = createRequire(join(findPackageRoot(), 'package.json')).resolve('typescript/package.json')
-    return [process.execPath, join(dirname(manifest), 'bin', 'tsc')]
+    const manifest = createRequire(join(root, 'package.json')).resolve('typescript/package.json')
+    createRequire(manifest).resolve(`@typescript/typescript-${process.platform}-${process.arch}/package.json`)
+    return join(dirname(manifest), 'bin', 'tsc')
   } catch {
-    const program = findExecutable('tsc', env)
-    return program === undefined ? undefined : [program]
+    return undefined
   }
 }
 
 /** Type-checks `files` and their imports, if there's a compiler. `signal` kills it. */
 export async function runCompiler(files: string[], signal: AbortSignal): Promise<CompilerError[]> {
   signal.throwIfAborted()
-  const [program, ...script] = findCompiler(process.env) ?? []
-  if (program === undefined) return []
-  const args = [...script, '--project', '.', '--pretty', 'false']
+  const script = findCompiler()
+  if (script === undefined) return []
+  const args = [script, '--project', '.', '--pretty', 'false']
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'gossip-workbench-tsc-')))
   let group: number | undefined
   // Synchronous, because the process exits right after Ctrl-C.
@@ -50,7 +49,7 @@ export async function runCompiler(files: string[], signal: AbortSignal): Promise
   try {
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(createConfig(files)))
     // TypeScript 7's script starts a native program, so it takes a group to kill both.
-    const child = spawnGroup(program, args, { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] })
+    const child = spawnGroup(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] })
     group = getGroupId(child)
     const [output] = await Promise.all([child.stdout ? text(child.stdout) : '', once(child, 'close')])
     group = undefined
@@ -72,6 +71,8 @@ function createConfig(files: string[]) {
     moduleResolution: 'bundler',
     moduleDetection: 'force',
     strict: true,
+    allowJs: true,
+    checkJs: true,
     noEmit: true,
     noErrorTruncation: true,
     skipLibCheck: true,

@@ -156,12 +156,12 @@ function describeDamage(damage: JournalDamage, file: string): string {
   }
 }
 
-export function checkCompiler(env: NodeJS.ProcessEnv): HealthStatus {
-  return findCompiler(env)
+export function checkCompiler(): HealthStatus {
+  return findCompiler()
     ? { kind: 'ok', text: 'TypeScript is installed.' }
     : {
         kind: 'note',
-        text: "TypeScript isn't installed, so failures won't point out misspelled names. Run `npm install --global typescript`.",
+        text: `TypeScript's compiler for ${process.platform}-${process.arch} is missing, so failures won't point out misspelled names. If you installed without optional packages, reinstall with them.`,
       }
 }
 

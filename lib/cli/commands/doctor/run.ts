@@ -33,7 +33,7 @@ export async function run({ context }: Invocation): Promise<number> {
   report(checkWorkspace(context.cwd))
   const link = checkLink(context.cwd)
   if (link) report(link)
-  report(checkCompiler(context.env))
+  report(checkCompiler())
   report(checkEditor(context.env))
   report(checkTerminal(context))
   report(checkColor(context))

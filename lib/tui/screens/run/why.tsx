@@ -73,9 +73,9 @@ function Summary({ run, baseFolder }: WhyPaneProps) {
   }
   const report = getReport(run)
   if (report?.fatalError) {
-    const message = [report.fatalError, ...(report.endedIn?.circumstances ?? [])].join(' ')
+    const { slip, mistakes, endedIn } = addSlipToReport(report, getNameSlip(run))
+    const message = [report.fatalError, ...(endedIn?.circumstances ?? [])].join(' ')
     const frame = report.frame ? sanitize(report.frame).trimEnd().split('\n') : []
-    const { slip, mistakes } = addSlipToReport(report, getNameSlip(run))
     const sections = [
       renderCause(mistakes[0], style),
       renderDifference(report, { ...style, base: baseFolder }),

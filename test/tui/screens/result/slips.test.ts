@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Report } from '../../../../lib/report/report.ts'
-import type { CompilerFindings, NameSlip } from '../../../../lib/report/slip.ts'
+import { addSlipToReport, type CompilerFindings, type NameSlip } from '../../../../lib/report/slip.ts'
 import { getNameSlip } from '../../../../lib/tui/screens/run/state.ts'
 import { passedReport, violatedReport } from '../../../render/reports.ts'
 import { gradeAs } from '../../fakes.ts'
@@ -51,6 +51,13 @@ it("shows the result first, and drops an earlier grading's compiler", async () =
 
 it('ignores findings about another version of the program', async () => {
   expect(await (await gradeWithSlowCompiler(violatedReport)).finish(0, 'other')).toBeUndefined()
+})
+
+it("omits the run's circumstances only if the wrong name's line threw", () => {
+  const endedIn = { scenario: 'script', seed: 1, circumstances: ['n1 is alone in this run.'] }
+  const countAt = (line: number) =>
+    addSlipToReport({ ...violatedReport, line, endedIn }, slip).endedIn?.circumstances.length
+  expect([countAt(7), countAt(8)]).toEqual([0, 1])
 })
 
 it("doesn't compile a program that passes", async () => {
