@@ -4,7 +4,7 @@ type Value = number | string
 
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
+// The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'1.5'>) {
   const seen = new Set<Value>()
 

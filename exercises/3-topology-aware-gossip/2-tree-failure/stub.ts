@@ -9,7 +9,7 @@ type PeerMessages = {
 
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
+// The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'3.2', PeerMessages>) {
   const seen = new Set<Value>()
   // Reuse your tree from task 3.1, and store this node's parent and children here.

@@ -6,7 +6,7 @@ type Version = { value: unknown; vc: Vector }
 
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
+// The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'4.4'>) {
   let mode: 'lww' | 'vv' = 'vv'
   const store = new Map<string, Version[]>()

@@ -1,5 +1,6 @@
 import type { Node } from 'gossip-workbench'
 
+// The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'5.1'>) {
   // Reply with one entry per member, and omit members that this node has dropped. A member's state is 'alive'
   // or 'suspect'. Every node in `node.nodeIds` starts as alive with incarnation 0, as in this example:

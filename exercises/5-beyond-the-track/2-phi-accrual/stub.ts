@@ -1,5 +1,6 @@
 import type { Node } from 'gossip-workbench'
 
+// The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'5.2'>) {
   // A node has two clocks. The time from `node.now()` isn't reset by a crash, but it may jump. The time from
   // `performance.now()` never jumps, but it starts again from 0 when the node restarts.

@@ -2,6 +2,7 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
+// The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'5.3'>) {
   const elements = new Set<Element>()
 

@@ -1,5 +1,6 @@
 import type { Node } from 'gossip-workbench'
 
+// The node API is documented in ../.workbench/types/node-api.md.
 /** This starter code oversells, because nothing stops two nodes from selling the same seat at once. */
 export default function (node: Node<'5.4'>) {
   let seats = 0

@@ -2,7 +2,7 @@ import type { Node } from 'gossip-workbench'
 
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
+// The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'5.5'>) {
   // The request's `delta` field is an integer, which may be negative or zero. Reply with { type: 'add_ok' }.
   node.on('add', () => {

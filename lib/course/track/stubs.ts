@@ -9,12 +9,15 @@ export function readStub({ folder }: Task): string {
 
 /** Whether `source` is the task's stub. Without a task, any task's stub counts. */
 export function isUntouchedStub(source: string, task?: Task): boolean {
-  if (task !== undefined) return removeWhitespace(source) === removeWhitespace(readStub(task))
-  allStubs ??= new Set(allTasks(loadTrack()).map(readStub).map(removeWhitespace))
-  return allStubs.has(removeWhitespace(source))
+  if (task !== undefined) return normalizeStub(source) === normalizeStub(readStub(task))
+  allStubs ??= new Set(allTasks(loadTrack()).map(readStub).map(normalizeStub))
+  return allStubs.has(normalizeStub(source))
 }
 
 let allStubs: Set<string> | undefined
 
-/** Line endings and a byte order mark don't count as edits. */
-const removeWhitespace = (source: string) => source.replace(/\s+/g, '')
+/** Workspaces keep the stubs of earlier releases, in which this line names another file, or is missing. */
+const apiPointer = /^\/\/ The node API is documented in \S+/m
+
+/** Line endings and a byte order mark don't count as edits either. */
+export const normalizeStub = (source: string) => source.replace(apiPointer, '').replace(/\s+/g, '')

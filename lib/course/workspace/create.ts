@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
+import { readCourseFile } from '../installation/build-guard.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { findPackageRoot } from '../track/root.ts'
 import { readStub } from '../track/stubs.ts'
@@ -56,6 +57,12 @@ function markWorkspace(workspace: Workspace): void {
 function refreshTypes(workspace: Workspace, source: string): void {
   writeDeclarations(workspace, 'gossip-workbench.d.ts', readFileSync(source, 'utf8'))
   writeDeclarations(workspace, 'node-crypto.d.ts', nodeCryptoTypes)
+  // Every stub points to this page.
+  writeDeclarations(
+    workspace,
+    'node-api.md',
+    readCourseFile(join(findPackageRoot(), 'exercises', 'node-api.md')),
+  )
 }
 
 function writeDeclarations(workspace: Workspace, name: string, text: string): void {
@@ -64,7 +71,7 @@ function writeDeclarations(workspace: Workspace, name: string, text: string): vo
   writeFileAtomic(workspace, path, text, { durable: false })
 }
 
-/** Updates the type declarations to this release. Only the editor reads them, so a failed write is ignored. */
+/** Updates the type declarations and their guide to this release. Grading doesn't need them, so a failed write is ignored. */
 export function tryRefreshTypes(workspace: Workspace): void {
   try {
     refreshTypes(workspace, join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts'))

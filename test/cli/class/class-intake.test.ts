@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readRoster } from '../../../lib/classroom/intake/roster.ts'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
-import { readStub } from '../../../lib/course/track/stubs.ts'
+import { normalizeStub, readStub } from '../../../lib/course/track/stubs.ts'
 import { addFiles } from '../../course/track/exercises.ts'
 import { expectUsageError, runWorkbench } from '../in-process.ts'
 import { createTempDir } from '../workbench.ts'
@@ -180,8 +180,8 @@ it.each([
 
 // Workspaces keep their old stubs. Before you change one, make `isUntouchedStub` recognize its released text too.
 it('still has the stubs of 1.0.0', () => {
-  const stubs = allTasks(loadTrack()).map(readStub).join('').replace(/\s/g, '')
+  const stubs = allTasks(loadTrack()).map(readStub).map(normalizeStub).join('')
   expect(createHash('sha256').update(stubs).digest('hex')).toBe(
-    'e4af145c7526768147b6a6ee6024389c9f8bf6771931b735b51c00ed8db1c6c8',
+    'bcff1d0e5e62f6107c027fd9ac0ac83d26c9e0a3f26a57771f9e259e57548c95',
   )
 })

@@ -16,6 +16,7 @@ describe('createWorkspace', () => {
       '.vscode/launch.json',
       '.workbench/gossip-workbench.txt',
       '.workbench/types/gossip-workbench.d.ts',
+      '.workbench/types/node-api.md',
       '.workbench/types/node-crypto.d.ts',
       '1-rumors/1-first-word.ts',
       '1-rumors/2-second-hand.ts',
