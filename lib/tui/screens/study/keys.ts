@@ -18,7 +18,7 @@ const clearSearch = bind(
 )
 
 const common: KeyBinding[] = [
-  bind('search', send({ kind: 'study-focus', focus: 'search' }), 'Search the list', 'search'),
+  bind('search', send({ kind: 'study-search', query: '', focus: 'search' }), 'Search the list', 'search'),
   ...appKeys,
 ]
 

@@ -41,20 +41,21 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
   return {
     bindings: [
       open,
-      bindChallengeList(task),
-      unless(
-        !track.entries.some(({ status }) => status === 'passed') &&
-          'Pass a task first. This compares your own programs.',
-        bindEnding(track.entries),
-      ),
-      bind('compare', { kind: 'study', tab: 'comparisons' }, 'Compare designs', 'compare'),
+      // The footer drops keys from its end, so these come before any key that depends on the selection or on progress.
       bind(
         'study',
         { kind: 'study', tab: 'interview' },
         'Study interview questions, mistakes and concepts',
-        'study',
+        'interview',
       ),
       bind('fanout', showFanout, 'Open the fanout calculator', 'fanout'),
+      bindChallengeList(task),
+      unless(
+        !track.entries.some(({ status }) => status === 'passed') &&
+          'Pass a task first. This compares your own programs.',
+        { ...bindEnding(track.entries), label: 'designs' },
+      ),
+      bind('compare', { kind: 'study', tab: 'comparisons' }, 'Compare designs', 'compare'),
       bindLostWrite(state),
       ...ifSelected(bindPlayground),
       ...ifSelected((selected) =>

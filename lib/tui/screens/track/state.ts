@@ -28,7 +28,7 @@ function reduceTrack(track: TrackState, action: TrackAction): TrackState {
     case 'track-select':
       return select(track, action.by)
     case 'track-search':
-      return { ...track, searching: true }
+      return { ...track, searching: true, query: '' }
     case 'track-search-type':
       return select({ ...track, query: track.query + action.text }, 0)
     case 'track-search-erase':

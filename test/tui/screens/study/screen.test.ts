@@ -141,3 +141,11 @@ it('reports a load error', async () => {
   const { press } = await renderApp({ studyTexts: () => Promise.reject(new Error('bad heading')) })
   expect(await press('s')).toContain('bad heading')
 })
+
+it('starts a new search empty', async () => {
+  const { press } = await renderApp()
+  await press('s')
+  await press('tab', '/', 'e', 'enter')
+  expect(await press('esc')).toContain('/ e')
+  expect(await press('/')).toContain('type to filter')
+})

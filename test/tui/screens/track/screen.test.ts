@@ -41,3 +41,18 @@ it('says that a passed task has since failed, even if its title is cut short', a
   )
   expect(text()).toMatch(/✗ 1\.1 .*… ★ passed, then failed/)
 })
+
+it('starts a new search empty', async () => {
+  const { press } = await renderApp()
+  expect(await press('/', ...'2p-set', 'enter', 'esc')).toContain('1 task found')
+  expect(await press('/', ...'TREE adv')).toContain('2 tasks found')
+})
+
+it.each(['new', 'passed'] as const)(
+  'offers interview questions and the fanout calculator at 80 columns if every task is %s',
+  async (status) => {
+    const { press } = await renderApp({ getProgress: () => ({ status, stars: 0, attempts: 0, hints: [] }) })
+    for (const key of ['home', 'page-down', 'end'])
+      expect(await press(key)).toContain('s interview  f fanout')
+  },
+)
