@@ -133,8 +133,8 @@ describe('a scaffolded task', () => {
           write(path.relative(repoCopy, file), `${text}\n`)
       },
       () => write(`exercises/${folder}/hints.md`, hints),
-      () => write(`solutions/${folder}/variants/one.ts`, ''),
-      () => write(`solutions/${folder}/variants/two.js`, ''),
+      () => write(`solutions/${folder}/variants/one.ts`, '// One design.\n'),
+      () => write(`solutions/${folder}/variants/two.js`, '// Another design.\n'),
       () => addTaskTo('exercises/study/interview.md'),
       () => addTaskTo('exercises/study/concepts.md'),
       // Adds a dependency. The "12.75" causes a new lint problem (an untested number), which the next fix resolves.

@@ -1,4 +1,4 @@
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
@@ -95,6 +95,14 @@ describe.concurrent('solution', () => {
     expect(run.code).toBe(0)
   })
 
+  it('lists the other designs, and prints one by name', async () => {
+    const { stderr } = await runWorkbench('solution 1.1 --spoil')
+    expect(stderr).toMatch(/acked-flood +Floods by RPC/)
+    const { stdout } = await runWorkbench(/workbench (solution .*)/.exec(stderr)?.[1] ?? '')
+    expect(stdout.match(/(?<=^\/\/ 1\.1 .*\/)[^/\n]+$/gm)).toEqual(['acked-flood.ts'])
+    await expectUsageError('solution 1.1 nonsense --spoil', 'unknown-design')
+  })
+
   it('includes alternative solutions with --variants', async () => {
     const { stdout } = await runWorkbench('solution 1.1 --spoil --variants')
     expect(stdout.match(/^\/\/ 1\.1 .*/gm)?.length).toBeGreaterThanOrEqual(3)
@@ -115,14 +123,17 @@ describe.concurrent('reset', () => {
 })
 
 it.concurrent.for(['start', 'reset 1.1', 'grade 1.1'])(
-  '%s silently updates old type declarations',
+  '%s silently updates old type declarations, and adds their guide',
   async (command) => {
     const cwd = await createDirWithWorkspace()
     const file = join(cwd, 'gossip-workspace/.workbench/types/gossip-workbench.d.ts')
     const current = readFileSync(file, 'utf8')
     writeFileSync(file, 'export interface Node {}\n')
+    const page = join(file, '../node-api.md')
+    rmSync(page)
     const { stdout, stderr } = await runWorkbench(command, { cwd })
     expect(readFileSync(file, 'utf8')).toBe(current)
+    expect(readFileSync(page, 'utf8')).toMatch(/^# The node API/)
     expect(stdout + stderr).not.toContain('.d.ts')
   },
 )

@@ -11,8 +11,8 @@ type Mutation = [task: string, slug: string, file: string, from: string, to: str
 
 // biome-ignore format: one row per line
 const mutations: Mutation[] = [
-  ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
-  ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
+  ['1.1', 'never-forwards', 'variants/batched-flood.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
+  ['1.5', 'fire-and-forget', 'variants/retry-per-value.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
   ['2.1', 'samples-with-replacement', 'solution.ts', 'picked.push(peer as string)', 'picked.push(peer as string, peer as string)', 'pair few-peers'],
   ['3.2', 'premature-ack', 'solution.ts', 'ackTimeoutMs = 500', 'ackTimeoutMs = 5000', 'crash-after-ack'],
   ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-way-block'],
@@ -20,19 +20,19 @@ const mutations: Mutation[] = [
   ['3.4', 'blocklist-not-replaced', 'solution.ts', '!blocked.has(src))', "src.startsWith('c'))", 'replaced-list'],
   ['4.1', 'type-coercion', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'fault-free'],
   ['4.1', 'merge-not-gossiped', 'solution.ts', 'node.every(', 'node.after(', 'fault-free write-burst lossy partition generated'],
-  ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'script'],
-  ['5.1', 'drop-not-refuted', 'variants/one-number.js', 'version <= table[id]', 'version <= table[id] && (version % 3 < 2 || id === node.id)', 'crash'],
+  ['4.2', 'drops-early-tombstones', 'variants/phase-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'script'],
+  ['5.1', 'drop-not-refuted', 'variants/packed-versions.js', 'version <= table[id]', 'version <= table[id] && (version % 3 < 2 || id === node.id)', 'crash'],
   ['5.1', 'incarnation-not-raised', 'solution.ts', 'updates.forEach(apply)', '', 'stall'],
   ['5.1', 'dropped-is-final', 'solution.ts', 'entry.incarnation > current.incarnation', 'false', 'stall crash'],
   ['4.4', 'merge-drops-siblings', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
   ['4.4', 'merge-drops-siblings', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-vv'],
   ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'script clock-jump'],
-  ['4.3', 'no-tie-breaker', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'merge-orders script'],
-  ['4.3', 'ignores-remote-timestamps', 'variants/versions.js', 'current.ts +', 'current.ts -', 'script slow-clock'],
+  ['4.3', 'no-tie-breaker', 'variants/version-exchange.js', 'part !== b[index]', 'part === b[index]', 'merge-orders script'],
+  ['4.3', 'ignores-remote-timestamps', 'variants/version-exchange.js', 'current.ts +', 'current.ts -', 'script slow-clock'],
   ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts > current.ts || (entry.ts === current.ts && entry.node > node.id)', 'script merge-orders'],
   ['4.3', 'lost-epsilon', 'mistakes/wall-clock-only.ts', "'write_ok', ts }", "'write_ok', ts: store.get(key).ts }", 'clock-jump slow-clock generated:1001 generated:1002 generated:1003 generated:1004 generated:1006 generated:1007 generated:1008'],
   ['4.5', 'counts-replicated-writes', 'solution.ts', 'total_writes: writes', 'total_writes: messages', 'tied-writes'],
-  ['2.4', 'ambiguous-digest-encoding', 'variants/three-legs.ts', '+ fingerprint(message)', '+ (Number(message) || 0)', 'digests generated:1001 generated:1002 generated:1003 generated:1004 generated:1005 generated:1006'],
+  ['2.4', 'ambiguous-digest-encoding', 'variants/syn-ack-ack2.ts', '+ fingerprint(message)', '+ (Number(message) || 0)', 'digests generated:1001 generated:1002 generated:1003 generated:1004 generated:1005 generated:1006'],
   ['2.5', 'excessive-hop-delay', 'variants/hub.ts', 'of node.peers) send', 'of node.peers.slice(1)) send', 'load'],
   ['5.5', 'double-counting', 'solution.ts', 'sum(increments) - sum', 'sum(increments) + sum', 'up-and-down partition'],
   ['5.5', 'merge-picks-one-total', 'shortcuts/operation-log.ts', 'if (applied.has(id))', 'if (applied.size > 0)', 'increments'],
@@ -63,8 +63,8 @@ async function diagnoseMutant(task: string, ...edit: [file: string, from: string
 const races: [task: string, check: string, file: string, from: string, to: string, runs: string][] = [
   ['4.1', 'convergence', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
   ['5.4', 'no-overselling', 'solution.ts', 'Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted', 'reordered-burst:1 reordered-burst:2 reordered-burst:3 reordered-burst:4 reordered-burst:5'],
-  ['4.3', 'convergence', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
-  ['4.5', 'convergence', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
+  ['4.3', 'convergence', 'variants/acked-deltas.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
+  ['4.5', 'convergence', 'variants/log-shipping.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
 ]
 
 it.each(races)(
@@ -100,7 +100,7 @@ const otherSpellings: Mutation[] = [
   ['4.5', 'counts-replicated-writes', 'solution.ts', 'return accepted', 'writes += accepted.length; return accepted', 'tied-writes'],
   ['4.5', 'uncounted-retries', 'solution.ts', 'node.send(peer, body)', "node.send(peer, body); if (body.type === 'push') node.after(300, () => node.send(peer, body))", 'tied-writes'],
   ['2.4', 'ambiguous-digest-encoding', 'solution.ts', 'JSON.stringify(value)', 'String(value)', 'digests'],
-  ['2.4', 'stale-digest', 'variants/three-legs.ts', 'learn(messages)', 'for (const value of messages) seen.add(value)', 'small-set:1001 small-set:1002'],
+  ['2.4', 'stale-digest', 'variants/syn-ack-ack2.ts', 'learn(messages)', 'for (const value of messages) seen.add(value)', 'small-set:1001 small-set:1002'],
   ['2.5', 'excessive-hop-delay', 'variants/hub.ts', 'batchDelayMs = 150', 'batchDelayMs = 600', 'load'],
   ['2.5', 'fire-and-forget', 'variants/hub.ts', 'node.every(1000, repair)', 'node.after(0, () => {})', 'partition'],
   ['5.5', 'double-counting', 'shortcuts/operation-log.ts', 'if (applied.has(id)) return', '', 'increments'],
@@ -123,7 +123,7 @@ describe('valid behavior', () => {
       node.after(2, () => node.reply(message, reply))
     }); onWithDelay('vv_write'`
     const [evaluation] = await gradeMutant(
-      'variants/plain.js',
+      'variants/grow-only-log.js',
       "node.on('vv_write'",
       delayedHandler,
       'slow-clock-lww',

@@ -23,8 +23,8 @@ it.each<[string, Value[], Value[]]>([
   [`${antiEntropy}/references/three-designs.ts`, [3, 4], [23, 24]],
   ['1-naive-broadcast/5-partition-healing/variants/digest.js', [3, 4], [23, 24]],
   ['2-gossip-protocol/5-tuning/variants/tree-and-repair.ts', [3724, 3725], [4045, 4046]],
-  ['3-topology-aware-gossip/3-hybrid-gossip/variants/async-rpc.ts', ['ac1'], ['abP']],
-  ['3-topology-aware-gossip/4-partition-simulation/variants/door.js', [2512, 2513], [4450, 4451]],
+  ['3-topology-aware-gossip/3-hybrid-gossip/variants/tree-and-hashes.ts', ['ac1'], ['abP']],
+  ['3-topology-aware-gossip/4-partition-simulation/variants/firewall.js', [2512, 2513], [4450, 4451]],
 ])('%s reconciles %j with %j, which collide in a simpler hash', async (file, left, right) => {
   const nodes = nodeIds(2)
   const values = [...left, ...right]
@@ -44,8 +44,8 @@ it.each<[string, Value[], Value[]]>([
 describe.each([
   'solution.ts',
   'variants/full-state.ts',
-  'variants/three-legs.ts',
-  'variants/tree.js',
+  'variants/syn-ack-ack2.ts',
+  'variants/merkle-tree.js',
   'repairs/always-full-state.ts',
 ])("the digest of 2.4's %s", async (file) => {
   const main = await load(`${antiEntropy}/${file}`)

@@ -31,7 +31,7 @@ const killedShard = new ReportFolder(join(folder, `shards-${shardCount}/1`))
 function writeClass(): void {
   const examples = [
     'solution.ts',
-    'variants/by-hand.ts',
+    'variants/manual-reply.ts',
     'mistakes/missing-reply.ts',
     'mistakes/drops-falsy-values.ts',
   ]

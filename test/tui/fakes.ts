@@ -55,7 +55,13 @@ export function fakeServices(
     compare: async () => ({ entries: [], comparison: { seed: 1, broadcasts: [], crdts: [], escrow: [] } }),
     recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }),
     checkNames: async () => undefined,
-    revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
+    revealSolution: () => ({
+      own: 'export const mine = 1',
+      designs: [
+        { name: 'solution', file: 'solution.ts', summary: 'Floods.', source: 'export const ours = 2' },
+        { name: 'tree', file: 'tree.js', summary: 'Uses a tree.', source: 'export const other = 3' },
+      ],
+    }),
     lastResult: () => undefined,
     reproduceRun: async () => undefined,
     isCurrent: async () => true,

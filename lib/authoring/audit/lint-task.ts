@@ -4,7 +4,7 @@ import { loadConcepts } from '../../course/study/concepts.ts'
 import { loadInterviewQuestions } from '../../course/study/interview.ts'
 import { loadPrerequisites } from '../../course/study/prerequisites.ts'
 import type { Track } from '../../course/track/load.ts'
-import { listPrograms, solutionsFolder } from '../../course/track/solutions.ts'
+import { listPrograms, maxSummaryLength, readDesign, solutionsFolder } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { findHeadingMismatches, readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints, readTaskText } from '../../course/track/task-text.ts'
@@ -35,6 +35,10 @@ export function lintTask(
     .map(([file]) => toRelative(file))
   const hints = readTaskHints(task).length
   const variants = listPrograms(task, 'variants')
+  const unsummarized = variants
+    .map(readDesign)
+    .filter(({ summary }) => summary === '' || summary.length > maxSummaryLength)
+    .map(({ file }) => path.basename(file))
   const unverified = findUnverifiedNumbers(root, task)
   const sections = readTaskSections(task)
   const words = readTaskText(task).trim().split(/\s+/).length
@@ -53,6 +57,8 @@ export function lintTask(
       `${toRelative(solutionsFolder(task))}/variants needs at least ${minVariants} programs but has ${variants.length}. Add one that passes with a different approach.`,
     !variants.some((file) => file.endsWith('.js')) &&
       "Add a JavaScript variant for learners who don't use TypeScript.",
+    unsummarized.length > 0 &&
+      `Start each variant with a // comment of at most ${maxSummaryLength} characters that sums up its design: ${unsummarized.join(', ')}.`,
     listPrograms(task, 'mistakes').length === 0 && 'Add a mistake: a plausible program that fails.',
     !coversTask(loadInterviewQuestions(root, track)) &&
       `Add ${task.number} to the "tasks" of a new or existing question in exercises/study/interview.md.`,

@@ -8,7 +8,7 @@ import { defaultSeed } from '../../course/track/default-seed.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
-import { solutionFile } from '../../course/track/solutions.ts'
+import { readDesigns } from '../../course/track/solutions.ts'
 import { readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
 import { findEditor, noEditorMessage, openInEditor } from '../../course/workspace/editor.ts'
@@ -139,7 +139,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     revealSolution(task) {
       const solution = {
         own: readFileSync(taskFilePath(workspace, task), 'utf8'),
-        model: readFileSync(solutionFile(task), 'utf8'),
+        designs: readDesigns(task),
       }
       recordSolution(workspace, { task: task.number, at: date() })
       return solution

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
+import { readCourseFile } from '../installation/build-guard.ts'
 import type { Task } from './task.ts'
 
 /** `solutions/` mirrors the folder structure of `exercises/`. */
@@ -19,4 +20,23 @@ export function listPrograms(task: Task, kind: 'variants' | 'mistakes' | 'shortc
   if (!existsSync(folder)) return []
   const files = readdirSync(folder).filter((file) => /\.[jt]s$/.test(file))
   return files.sort().map((file) => path.join(folder, file))
+}
+
+/** A correct program that a learner can read. */
+export type SolutionDesign = { name: string; file: string; summary: string; source: string }
+
+/** With the longest name beside it, a summary fits in one row of 80 columns. */
+export const maxSummaryLength = 54
+
+/** The reference solution, then its variants. A variant's summary is the comment on its first line. */
+export function readDesigns(task: Task): [SolutionDesign, ...SolutionDesign[]] {
+  return [
+    { ...readDesign(solutionFile(task)), summary: 'The reference solution.' },
+    ...listPrograms(task, 'variants').map(readDesign),
+  ]
+}
+
+export function readDesign(file: string): SolutionDesign {
+  const source = readCourseFile(file)
+  return { name: path.parse(file).name, file, summary: /^\/\/ (.*)/.exec(source)?.[1] ?? '', source }
 }

@@ -44,7 +44,7 @@ export function renderNextStep(
     return wrapIndented('', 'To regrade that program, use grade with --file or --bin.', style.width)
   if (isStub) return renderSuggestedCommand('Read the task:', `npx workbench show ${task}`, style)
   return verdict === 'passed'
-    ? renderSuggestedCommand('See the reference solution:', `npx workbench solution ${task}`, style)
+    ? renderSuggestedCommand('See our solution and other designs:', `npx workbench solution ${task}`, style)
     : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}`, style)
 }
 

@@ -18,13 +18,17 @@ export function renderDebrief(
   debrief: Debrief,
   style: RenderOptions,
 ): string[] {
-  return fitSections(maxDebriefLines, [
-    verdict,
-    renderNotes(report, style),
-    ...renderFindings(debrief, style),
-    renderMissedStars(report, style),
-    renderLinks(report, debrief, style),
-  ])
+  const render = (showsQuestion: boolean) =>
+    fitSections(maxDebriefLines, [
+      verdict,
+      renderNotes(report, style),
+      ...renderFindings(debrief, style),
+      renderMissedStars(report, style),
+      renderLinks(report, debrief, showsQuestion, style),
+    ])
+  const lines = render(true)
+  // The interview command prints the question, so it can go to keep the verdict on the screen.
+  return lines.length > maxDebriefLines ? render(false) : lines
 }
 
 export function renderNotes(report: Report, { width, paint }: RenderOptions): string[] {
@@ -82,6 +86,7 @@ function renderMissedStars(report: Report, { width, paint, symbols }: RenderOpti
 function renderLinks(
   report: Report,
   { challenge, question, isComparable, next }: Debrief,
+  showsQuestion: boolean,
   { width, paint }: RenderOptions,
 ): string[] {
   const link = (label: string, command: string, text?: string) => {
@@ -100,8 +105,11 @@ function renderLinks(
       ? link('Star hint', `hint ${task}`)
       : []),
     ...(challenge ? link('Challenge', `play ${task} --challenge`) : []),
-    ...(question === '' ? [] : link('Interview', `interview --task ${task}`, question)),
+    ...(question === ''
+      ? []
+      : link('Interview', `interview --task ${task}`, showsQuestion ? question : undefined)),
     ...(isComparable ? link('Compare', 'compare --mine') : []),
+    ...link('Solutions', `solution ${task}`),
     ...(next ? linkNext(next) : []),
   ]
 }

@@ -6,7 +6,7 @@ const stayAhead = 'Math.max(node.now(), ...(store.get(key) ?? []).map(({ timesta
 await testOmissions('4', [
   ['4.1', 'merge by union', 'mistakes/merge-overwrites-set.ts', 'grow-only', 'script'],
   ['4.1', 'replicate the set', 'solution.ts', 'convergence', 'fault-free', ['of samplePeers(node)', 'of []']],
-  ['4.1', 'repair lost messages', 'variants/news-and-digests.ts', 'convergence', 'partition', ['body.digest !== digest()', 'false']],
+  ['4.1', 'repair lost messages', 'variants/push-and-digests.ts', 'convergence', 'partition', ['body.digest !== digest()', 'false']],
   ['4.2', 'keep tombstones', 'mistakes/no-tombstones.ts', 'stays-removed', 'script'],
   ['4.2', 'make removal permanent', 'mistakes/add-clears-tombstone.ts', 'stays-removed', 'script'],
   ['4.2', 'replicate tombstones', 'solution.ts', 'convergence', 'partition', ['remove_set: [...removed]', 'remove_set: []']],
@@ -21,7 +21,7 @@ await testOmissions('4', [
   ['4.4', 'detect the conflict', 'solution.ts', 'siblings', 'race-vv', ["mode === 'lww'", 'true']],
   ['4.4', 'tell a conflict from an overwrite', 'solution.ts', 'siblings', 'script-vv', ['dominates(other.vc, vc)', 'false']],
   ['4.4', 'build version vectors', 'solution.ts', 'vectors', 'script-vv', ['...context, ', '']],
-  ['4.5', 'report convergence time', 'variants/confirmed-log.ts', 'convergence-time', 'replicas-5', ['convergence_ms: summarize(lags),', '']],
+  ['4.5', 'report convergence time', 'variants/log-shipping.ts', 'convergence-time', 'replicas-5', ['convergence_ms: summarize(lags),', '']],
   ['4.5', 'measure convergence time', 'solution.ts', 'convergence-time', 'replicas-5', ['percentiles(latencies)', 'percentiles([12])']],
   ['4.5', 'measure from the write, not from the last hop', 'solution.ts', 'convergence-time', 'replicas-5-partition', ['node.now() - at', 'Math.min(node.now() - at, 20)']],
   ['4.5', 'measure the tail', 'solution.ts', 'convergence-time', 'replicas-5-partition', ['percentile(0.95)', 'percentile(0.5)']],

@@ -26,7 +26,7 @@ const simulate = async (file: string, plan: Plan) =>
   (await runBundle(sandbox, await bundleOrThrow(file), [plan]))[0] as Trace
 
 /** These don't buffer a lone value, or retry, or send more copies than the challenge lets the learner drop. */
-const unbroken = ['1.4 oldest-first', '3.1 async-rpc', '3.1 plain', '3.3 plumtree']
+const unbroken = ['1.4 nagle', '3.1 subtree-acks', '3.1 wide-tree', '3.3 plumtree']
 
 /** For a cluster that has converged. Dropped messages have their own test. */
 const harmlessFaults: Record<MoveKind, Attack> = {

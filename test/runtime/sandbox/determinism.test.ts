@@ -8,7 +8,7 @@ import { bundleOrThrow, loadTask, openSandbox } from './harness.ts'
 
 const { task, grader } = await loadTask('1.1')
 // This variant uses promises, timers and RPCs, so it has the most potential for nondeterminism.
-const program = path.join(solutionsFolder(task), 'variants/async-rpc.ts')
+const program = path.join(solutionsFolder(task), 'variants/acked-flood.ts')
 
 /** Enables every kind of fault and randomness. */
 function addFaults(plan: Plan): Plan {
@@ -51,6 +51,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"8dbbdb78a6dfa5a33050169f8348c98f6b62ab8dbe69c0fa0721127ff8aeed8a"`,
+    `"1f708f87d637a0cd42044521bc50843595c254d362e317c0df96dc496d8a82fb"`,
   )
 })

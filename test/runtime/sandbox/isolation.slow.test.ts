@@ -106,7 +106,7 @@ describe('patching built-ins', () => {
 })
 
 describe('a correct program that sends requests', () => {
-  const variant = 'solutions/1-naive-broadcast/1-basic-broadcast/variants/async-rpc.ts'
+  const variant = 'solutions/1-naive-broadcast/1-basic-broadcast/variants/acked-flood.ts'
 
   it.each([
     'Object.freeze(Error)',

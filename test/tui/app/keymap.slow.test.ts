@@ -148,9 +148,10 @@ it('runs the same command for a character key on every screen', () => {
     }
   // These screens keep separate state, so one meaning takes several commands.
   expect(Object.fromEntries(Object.entries(commands).filter(([, kinds]) => kinds.size > 1))).toEqual({
-    '/': new Set(['track-search', 'study-focus']),
+    '/': new Set(['track-search', 'study-search']),
     a: new Set(['challenge-list', 'challenge']),
     e: new Set(['edit-task', 'edit']),
+    o: new Set(['solution', 'practice-toggle-answer']),
     q: new Set(['quit', 'pop']),
     v: new Set(['node', 'play-value']),
   })

@@ -1,16 +1,20 @@
-import { readFileSync } from 'node:fs'
-import { relative } from 'node:path'
+import { parse, relative } from 'node:path'
 import { UserError } from '../../../common/user-error.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
-import { listPrograms, solutionFile } from '../../../course/track/solutions.ts'
+import { readDesigns, type SolutionDesign } from '../../../course/track/solutions.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { findLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { recordSolution } from '../../../course/workspace/record.ts'
+import { formatDesignRows } from '../../../render/wording/design-rows.ts'
 import type { SolutionInvocation } from './command.ts'
 
-export async function run({ args: [name = ''], options, context }: SolutionInvocation): Promise<number> {
+export async function run({
+  args: [name = '', designName],
+  options,
+  context,
+}: SolutionInvocation): Promise<number> {
   const task = resolveTask(name, context)
   const learner = findLearner(context)
   const passed = learner !== undefined && getTaskProgress(learner.progress, task).status === 'passed'
@@ -19,14 +23,19 @@ export async function run({ args: [name = ''], options, context }: SolutionInvoc
       'not-passed',
       `You haven't passed ${task.number} yet. Try \`npx workbench hint ${task.number}\`, or add --spoil to see the solution anyway.`,
     )
-  const files = [solutionFile(task), ...(options.variants ? listPrograms(task, 'variants') : [])]
-  for (const [index, file] of files.entries()) {
+  const designs = readDesigns(task)
+  const chosen = designName === undefined ? designs[0] : findDesign(task, designs, designName)
+  const others = designs.filter((design) => design !== chosen)
+  for (const [index, { file, source }] of [chosen, ...(options.variants ? others : [])].entries()) {
     if (index > 0) context.print('')
-    context.print(
-      formatHeader(task, relative(findPackageRoot(), file)),
-      '',
-      readFileSync(file, 'utf8').trimEnd(),
-    )
+    context.print(formatHeader(task, relative(findPackageRoot(), file)), '', source.trimEnd())
+  }
+  const [example] = others
+  if (example && !options.variants) {
+    // This goes to stderr, so that redirected output is only the program.
+    const command = `npx workbench solution ${task.number} ${example.name}${passed ? '' : ' --spoil'}`
+    const rows = formatDesignRows(others).map((row) => `  ${row}`)
+    context.notify(['', 'Other designs:', ...rows, `Read one: ${command}`].join('\n'))
   }
   if (learner !== undefined) {
     recordSolution(learner.workspace, { task: task.number, at: context.date() })
@@ -37,3 +46,10 @@ export async function run({ args: [name = ''], options, context }: SolutionInvoc
 /** The header is a comment, so that the output is still a valid program. */
 const formatHeader = ({ number, title }: Task, file: string) =>
   `// ${number} ${title}: ${file.replaceAll('\\', '/')}`
+
+function findDesign({ number }: Task, designs: SolutionDesign[], name: string): SolutionDesign {
+  const design = designs.find((other) => other.name === parse(name).name)
+  if (design) return design
+  const names = designs.map((other) => other.name).join(', ')
+  throw new UserError('unknown-design', `${number} has no design named "${name}". Choose from: ${names}.`)
+}

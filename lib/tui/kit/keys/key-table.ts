@@ -23,7 +23,7 @@ export const keyTable = {
   nextFailure: { keys: [']'], help: 'Show the next failure' },
   study: { keys: ['s'], help: 'Open the study material' },
   tick: { keys: ['1', '2', '3', '4'], help: 'Tick a key point' },
-  answer: { keys: ['o'], help: 'Open the full answer' },
+  answer: { keys: ['o'], help: 'Open our answer or solution' },
   playground: { keys: ['p'], help: 'Open the playground' },
   fanout: { keys: ['f'], help: 'Calculate a fanout' },
   lostWrite: { keys: ['l'], help: 'Watch a lost write' },

@@ -5,6 +5,7 @@ import type { Prerequisite } from '../../../course/study/prerequisites.ts'
 import type { ReadingItem } from '../../../course/study/reading.ts'
 import type { Rating } from '../../../course/study/sitting.ts'
 import type { Track } from '../../../course/track/load.ts'
+import type { SolutionDesign } from '../../../course/track/solutions.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { TaskSections } from '../../../course/track/task-sections.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
@@ -81,7 +82,7 @@ export type TuiServices = {
     program: { task: string; file: string },
     signal: AbortSignal,
   ): Promise<CompilerFindings | undefined>
-  /** Returns the learner's code and the model solution, and records that the solution was viewed. */
+  /** Returns the learner's code and our designs, and records that the solution was viewed. */
   revealSolution(task: Task): SolutionSources
   /** The task's saved result, which may come from another terminal. */
   lastResult(task: Pick<Task, 'number'>): SavedResult | undefined
@@ -121,7 +122,7 @@ export type TuiClock = {
 /** `hints` lists the revealed hint levels, oldest first. */
 export type TaskProgressSummary = Omit<TrackEntry, 'task'> & { attempts: number; hints: number[] }
 
-export type SolutionSources = { own: string; model: string }
+export type SolutionSources = { own: string; designs: [SolutionDesign, ...SolutionDesign[]] }
 
 export type StudyTexts = {
   interview: InterviewQuestion[]

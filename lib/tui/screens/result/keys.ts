@@ -38,10 +38,12 @@ function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: R
   const unlessRunning = run.outcome.kind === 'running' && 'The program is still being graded.'
   const unlessPassed = !isPassed && 'Pass this task first.'
   const comparison = keyIf(tab === 'Debrief', unless(unlessPassed, bindEnding(listTrackEntries(state))))
-  const solution = unless(
+  const solutionKey = unless(
     unlessPassed,
-    bindAction(revealSolution(task.task), 'Compare your program with the reference solution', 'solution'),
+    bind('answer', revealSolution(task.task), 'Read our solution and the other designs', 'solution'),
   )
+  // The other tabs have no key to spare, so there the footer offers it by name.
+  const solution = tab === 'Debrief' ? solutionKey : { ...solutionKey, meaning: undefined }
   const cause = unless(
     (!getReport(run)?.mistakes.length || getNameSlip(run)?.isCause === true) &&
       'No known mistake was detected.',
@@ -80,7 +82,8 @@ function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: R
     ...(hasDemo ? [keyIf(tab === 'Debrief', bindLostWrite(state))] : []),
     ...(debrief?.completesTrack ? [] : [comparison]),
     ...(isPassed ? fixing : [solution]),
-    bindGrade(task),
+    // The debrief has no key to spare, so it only inherits the task's `g`.
+    ...(tab === 'Debrief' ? [] : [bindGrade(task)]),
     keyIf(!(hasDemo || debrief?.challenge) || tab !== 'Debrief', bindPlayFromHere(task, run)),
     unless(unlessRunning, bindAction({ kind: 'study', tab: 'concepts' }, "Look up this task's concepts")),
     bindWatch(task),

@@ -20,6 +20,7 @@ type DebriefProps = { report: Report; debrief: Debrief }
 /** The title, the tabs, the footer and the terminal's last row. */
 const frameRows = 4
 const maxWidth = 100
+const minScrolledRows = 4
 
 /** Findings are written for 80 columns, so there's no border, and no padding in a window of that width. */
 export function DebriefView(props: DebriefProps) {
@@ -27,26 +28,36 @@ export function DebriefView(props: DebriefProps) {
   const padding = columns >= 82 ? 1 : 0
   const style = { ...useTheme(), width: Math.min(columns - 2 * padding, maxWidth), hideCommandHints: true }
   const height = useIsScreenReaderEnabled() ? Infinity : rows - frameRows
+  const { top, scrolled, bottom } = layOutDebrief(props, height, style)
+  const show = (lines: string[]) => (
+    <Box flexDirection="column" flexShrink={0} paddingX={padding}>
+      <Lines lines={lines} />
+    </Box>
+  )
   return (
-    <ScrollView>
-      <Box flexDirection="column" paddingX={padding}>
-        <Lines lines={renderToFit(props, height, style)} />
-      </Box>
-    </ScrollView>
+    <>
+      {show(top)}
+      <ScrollView>{show(scrolled)}</ScrollView>
+      {show(bottom)}
+    </>
   )
 }
 
-/** If the debrief is too tall, drops the verdict, which the title row repeats. The rest scrolls. */
-function renderToFit({ report, debrief }: DebriefProps, height: number, style: RenderOptions): string[] {
+/** If the debrief is too tall, the verdict and the way forward stay in view, and the rest scrolls between them. */
+function layOutDebrief({ report, debrief }: DebriefProps, height: number, style: RenderOptions) {
   const verdict = renderVerdict(report, style)
+  const { detours, wayForward } = renderNextSteps(debrief, style)
   const lines = fitSections(height, [
     verdict,
     renderNotes(report, style),
     ...renderFindings(debrief, style),
     renderMissedStars(report, style),
-    renderNextSteps(debrief, style),
+    [...detours, ...wayForward],
   ])
-  return lines.length > height ? lines.slice(verdict.length) : lines
+  // In a tiny window, the title row and the footer say the same.
+  if (lines.length <= height || height - verdict.length - wayForward.length < minScrolledRows)
+    return { top: [], scrolled: lines, bottom: [] }
+  return { top: verdict, scrolled: lines.slice(verdict.length, -wayForward.length), bottom: wayForward }
 }
 
 function renderMissedStars(report: Report, style: RenderOptions): string[] {
@@ -74,11 +85,17 @@ function renderNextSteps(
     ? renderStep('d', 'Compare', 'All your broadcast programs on the same workload')
     : []
   const hasDemo = findings.kind === 'measured' && findings.demo === 'lost-write'
-  return [
-    ...(challenge ? renderStep('a', 'Challenge', 'Play the network, and make this design fail') : []),
-    ...(hasDemo ? renderStep('l', 'Lost write', 'Step through a bigger race on the reference store') : []),
-    ...(question === '' ? [] : renderStep('s', 'Interview', question)),
-    ...(completesTrack ? ending : comparison),
-    ...(next ? renderStep('n', 'Next', `${next.number} ${next.title}`) : []),
-  ]
+  return {
+    detours: [
+      ...(challenge ? renderStep('a', 'Challenge', 'Play the network, and make this design fail') : []),
+      ...(hasDemo ? renderStep('l', 'Lost write', 'Step through a bigger race on the reference store') : []),
+      ...(question === '' ? [] : renderStep('s', 'Interview', question)),
+      ...(completesTrack ? [] : comparison),
+    ],
+    wayForward: [
+      ...renderStep('o', 'Solutions', 'Read our solution and the other designs'),
+      ...(completesTrack ? ending : []),
+      ...(next ? renderStep('n', 'Next', `${next.number} ${next.title}`) : []),
+    ],
+  }
 }

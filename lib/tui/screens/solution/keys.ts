@@ -1,13 +1,27 @@
-import { bind, type Keymap } from '../../kit/keys/keymap.ts'
+import { bind, bindPair, type Keymap, unless } from '../../kit/keys/keymap.ts'
 import { appKeys, scrolling } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { bindEdit, bindGrade, bindNextTask } from '../task/bindings.ts'
 import type { TaskState } from '../task/state.ts'
+import { type SolutionState, solutionSlot } from './state.ts'
 
-export function getSolutionKeymap(task: TaskState, state: AppState): Keymap {
+export function getSolutionKeymap(
+  { designs, index }: SolutionState,
+  task: TaskState,
+  state: AppState,
+): Keymap {
   const close = bind('back', { kind: 'pop' }, 'Return to the result', 'close')
+  const switchDesign = unless(
+    designs.length === 1 && 'This task has no other design.',
+    bindPair(
+      'tab',
+      (by) => solutionSlot.set({ index: (index + by + designs.length) % designs.length }),
+      'design',
+    ),
+  )
   return {
     bindings: [
+      switchDesign,
       close,
       bindNextTask(task, state),
       bindEdit(task, state),

@@ -3,9 +3,13 @@ import type { Intent } from '../../kit/keys/keymap.ts'
 import type { SolutionSources } from '../../kit/store/services.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 
-export const solutionSlot = createSlot<SolutionSources>('solution')
+/** `index` selects one of the designs. */
+export type SolutionState = SolutionSources & { index: number }
+
+export const solutionSlot = createSlot<SolutionState>('solution')
 
 export const revealSolution = (task: Task): Intent => ({
   kind: 'solution',
-  perform: ({ services, dispatch }) => dispatch(solutionSlot.push(services.revealSolution(task))),
+  perform: ({ services, dispatch }) =>
+    dispatch(solutionSlot.push({ ...services.revealSolution(task), index: 0 })),
 })

@@ -1,3 +1,5 @@
+// Sends batches along a tree from Kruskal's algorithm.
+
 /**
  * Builds the tree with Kruskal's algorithm, taking edges in alphabetical order, and batches values for 20 ms.
  * The tree is valid, but too deep to earn the bonus star.

@@ -1,3 +1,5 @@
+// Uses a shortest-path tree for each origin.
+
 /** Roots a separate shortest-path tree at each value's origin, which gives every value the lowest latency. */
 import type { Node } from 'gossip-workbench'
 

@@ -1,3 +1,5 @@
+// Pushes all values to random neighbors, forever.
+
 /**
  * The simplest approach: push all values to two random neighbors every 200 ms. Constant repetition handles
  * message loss and restarts, but the traffic never stops.

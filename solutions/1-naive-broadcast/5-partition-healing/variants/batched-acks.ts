@@ -1,3 +1,5 @@
+// Resends a neighbor's unacked values in one batch.
+
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string

@@ -1,3 +1,5 @@
+// Floods, and compares digests to repair losses.
+
 /**
  * Flooding plus anti-entropy in plain JavaScript. Every 500 ms, a node sends its neighbors a digest (a count
  * and a checksum). A neighbor with a different digest sends back all its values.

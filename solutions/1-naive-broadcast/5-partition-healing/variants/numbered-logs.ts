@@ -1,3 +1,5 @@
+// Keeps a log per origin, and compares log lengths.
+
 /**
  * Keeps an append-only log per origin node. Nodes periodically send their log lengths (a version vector), and
  * neighbors send back the missing entries. The next round makes up for any lost message.

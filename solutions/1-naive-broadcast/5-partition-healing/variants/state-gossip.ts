@@ -1,3 +1,5 @@
+// Sends the full state to every neighbor on a timer.
+
 /**
  * Sends the full state to every neighbor every 500 ms. This needs no acks or per-neighbor state, but the
  * traffic never stops.

@@ -1,3 +1,5 @@
+// Queues new values, and flushes them on a timer.
+
 /**
  * Plain JavaScript. Queues new values in an outbox that is flushed every 25 ms, and picks distinct neighbors
  * by rejection sampling.

@@ -1,3 +1,5 @@
+// Exchanges the full state if the digests differ.
+
 /**
  * Sends the digest first, and exchanges values on a mismatch. One missing value triggers a full state
  * transfer, so this misses the star. It also reports `count` and `transferred`, which the task no longer requires.

@@ -1,3 +1,5 @@
+// Sends unacked values to every peer in batches.
+
 /**
  * A full mesh in plain JavaScript. By default, every 350 ms, a node sends every peer the client values that the peer
  * hasn't acked, and piggybacks its own cumulative ack. Values take one hop, but every round costs O(n²)

@@ -1,3 +1,5 @@
+// Sends directly, and repairs with full-state gossip.
+
 /**
  * Sends each value directly to every peer, and repairs partitions with the full-state gossip of 2.3.
  */

@@ -1,3 +1,5 @@
+// Batches values at a hub, and repairs by anti-entropy.
+
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string

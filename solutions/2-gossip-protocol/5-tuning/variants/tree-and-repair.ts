@@ -1,3 +1,5 @@
+// Uses a two-level tree, and repairs with digests.
+
 /**
  * A two-level tree: five hubs forward values to each other and to their own groups. Random pairs of nodes
  * compare digests to repair message loss.

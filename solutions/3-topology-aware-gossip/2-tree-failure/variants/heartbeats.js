@@ -1,3 +1,5 @@
+// Detects crashes with heartbeats instead of acks.
+
 /**
  * Acks immediately and detects crashes with heartbeats. A neighbor may crash between acking and forwarding,
  * so when its heartbeats stop, recent values go directly to its side of the tree.

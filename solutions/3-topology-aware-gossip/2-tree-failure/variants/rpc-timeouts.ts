@@ -1,3 +1,5 @@
+// Detects crashes with an RPC timeout on each forward.
+
 /**
  * Each forward is an RPC with a 500 ms timeout, and its reply is the ack. A node replies only after its own forwards
  * have finished. It also keeps counters that the task no longer asks for.

@@ -1,3 +1,5 @@
+// Acks a value once the whole subtree has it.
+
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string

@@ -1,3 +1,5 @@
+// Prunes a flood into a tree, and grafts to repair it.
+
 /**
  * Plumtree (epidemic broadcast trees). The first values flood a sparse overlay. A link that delivers a
  * duplicate is pruned, which leaves a spanning tree. Pruned links carry only batches of IDs; a node that sees

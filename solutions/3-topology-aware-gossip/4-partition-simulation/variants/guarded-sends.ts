@@ -1,3 +1,5 @@
+// Checks the blocklist on each send and receive.
+
 /**
  * Enforces the blocklist with two wrappers, `onPeerMessage` and `send`, instead of `node.filter`. All peer
  * messages are one-way, so no RPC reply can bypass them. New values are pushed immediately, and the full

@@ -1,3 +1,5 @@
+// Sends each peer only its unacked elements.
+
 // Delta replication: sends each peer only the elements it hasn't acked, and retries until it does. Traffic
 // stops once the replicas converge.
 

@@ -1,3 +1,5 @@
+// Exchanges the full state with one random peer.
+
 /**
  * Push-pull anti-entropy: each round exchanges the full state with one random peer. Rounds run one at a time,
  * so the timeout is short to keep an unreachable peer from stalling gossip.

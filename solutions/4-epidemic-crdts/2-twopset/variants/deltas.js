@@ -1,3 +1,5 @@
+// Resends adds and tombstones until they're acked.
+
 // Delta replication: adds and tombstones are resent to each peer until it acks them. A remove also deletes
 // the element, so the two sets are disjoint.
 

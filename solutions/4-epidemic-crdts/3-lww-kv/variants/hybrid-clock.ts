@@ -1,3 +1,5 @@
+// Takes timestamps from a hybrid logical clock.
+
 /**
  * Timestamps come from a hybrid logical clock (Kulkarni et al., 2014), which never falls behind a timestamp
  * the node has seen for any key. The store is an append-only log, and reads pick the winner.

@@ -1,3 +1,5 @@
+// Retries each new version until every peer acks it.
+
 /**
  * Keeps an outbox per peer. Each new version goes to every peer immediately and is retried until it's acked.
  * Traffic stops once the replicas converge.

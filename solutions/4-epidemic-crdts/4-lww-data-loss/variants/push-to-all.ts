@@ -1,3 +1,5 @@
+// Pushes the full state to every peer on a timer.
+
 /** Periodically pushes the full state to every peer, so it needs no acks or retries. */
 import type { Node } from 'gossip-workbench'
 

@@ -1,3 +1,5 @@
+// Exchanges the whole store with one random peer.
+
 /**
  * Full-state push-pull: every 200 ms, a node exchanges its whole store with one random peer. Later rounds
  * repair any message loss.

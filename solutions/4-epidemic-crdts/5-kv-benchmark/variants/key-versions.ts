@@ -1,3 +1,5 @@
+// Orders writes by a counter per key, not a clock.
+
 import type { Node } from 'gossip-workbench'
 
 /**

@@ -1,3 +1,5 @@
+// Probes peers in shuffled order, as in the paper.
+
 import type { Node, Timer } from 'gossip-workbench'
 
 type Update = [id: string, state: string, incarnation: number]

@@ -1,3 +1,5 @@
+// Computes the mean interval from recent arrival times.
+
 /** Keeps the last 21 arrival times, so the mean interval is their span divided by the number of intervals. */
 export default function (node) {
   const table = { [node.id]: [Math.floor(Date.now() / 1000), 0] }

@@ -1,3 +1,5 @@
+// Keeps intervals in a ring buffer with a running sum.
+
 import type { Node } from 'gossip-workbench'
 
 /** The heartbeat intervals (in ms) for one generation of a peer, in a ring buffer with a running sum. */

@@ -1,3 +1,5 @@
+// Gossips seat transfers as a bounded counter CRDT.
+
 import type { Message, Node } from 'gossip-workbench'
 
 /** Grow-only counters. The key "n1>n2" counts seats transferred from n1 to n2, and "n1" counts n1's sales. */

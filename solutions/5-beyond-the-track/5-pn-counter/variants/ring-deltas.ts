@@ -1,3 +1,5 @@
+// Sends changed entries to the next node in a ring.
+
 /** Delta-state: sends only the entries that changed, and only to the next node in a ring, until it acks them. */
 import type { Node } from 'gossip-workbench'
 

@@ -1,3 +1,5 @@
+// Publishes one signed total with a version number.
+
 /** Each node publishes only its own signed total. A version number, instead of a maximum, identifies the newer copy. */
 export default function (node) {
   const own = { version: 0, total: 0 }

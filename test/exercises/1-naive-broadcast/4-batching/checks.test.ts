@@ -12,7 +12,7 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import resetsTimer from '../../../../solutions/1-naive-broadcast/4-batching/mistakes/timer-reset-starvation.ts'
-import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
+import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/fixed-interval.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader.ts'
-import ticker from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
+import ticker from '../../../../solutions/1-naive-broadcast/4-batching/variants/fixed-interval.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { noBatching } from './unbatched.ts'
 

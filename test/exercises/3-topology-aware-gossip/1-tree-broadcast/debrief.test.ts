@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/solution.ts'
-import wideTree from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/variants/plain.js'
+import wideTree from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/variants/wide-tree.js'
 import { measureDebrief } from '../../../support/debrief.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 

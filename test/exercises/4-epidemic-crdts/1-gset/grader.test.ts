@@ -6,7 +6,7 @@ import { convergeWithinMs, replicaLossRate } from '../../../../lib/rules/scenari
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { solveInfectForever } from '../../../../lib/theory/exact/infect-forever.ts'
-import eagerPush from '../../../../solutions/4-epidemic-crdts/1-gset/variants/news-and-digests.ts'
+import eagerPush from '../../../../solutions/4-epidemic-crdts/1-gset/variants/push-and-digests.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
 import dropsEarlyTombstones from '../../../../solutions/4-epidemic-crdts/2-twopset/mistakes/drops-early-tombstones.ts'
-import log from '../../../../solutions/4-epidemic-crdts/2-twopset/variants/log-of-updates.ts'
+import log from '../../../../solutions/4-epidemic-crdts/2-twopset/variants/operation-log.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'

@@ -210,7 +210,7 @@ it("plays a solution on request, which doesn't count until the learner repeats i
 
 it("says that it can't break a program, and offers our solution", async () => {
   const { getPlay, press, perform } = await openChallenge('3.1 one-message', {
-    program: 'variants/async-rpc.ts',
+    program: 'variants/subtree-acks.ts',
   })
   expect(await press()).toContain('We found no way')
   await perform('enter n7 send:0 m enter g')

@@ -44,8 +44,24 @@ it("keeps each missed star's explanation with 13 lines of findings, two missed s
   const findings = { kind: 'unmeasured', reason: `${'x'.repeat(39)} ${'y'.repeat(40)} `.repeat(13) } as const
   const stars = ['a', 'b'].map((letter) => createMissedStar(letter.repeat(72)))
   const { text, press } = await renderPass({ findings, question: 'Why? '.repeat(25) }, {}, stars)
-  expect(text()).toMatch(/✓ passed.*press h for a hint.*☆ a{72}\s+It took.*☆ b{72}\s+It took/s)
-  expect(await press('end')).toMatch(/Next +1\.3/)
+  expect(text()).toMatch(/✓ passed.*press h for a hint.*☆ a{72}\s+It took/s)
+  expect(await press('end')).toMatch(/☆ a{72}\s+It took.*☆ b{72}\s+It took.*Next +1\.3/s)
+})
+
+it('keeps the verdict and the way forward in view while a long debrief scrolls', async () => {
+  const reason = Array.from({ length: 40 }, (_, row) => `row${row}`.padEnd(70, '.')).join(' ')
+  const { press } = await renderPass({ findings: { kind: 'unmeasured', reason } })
+  expect(await press()).toMatch(/Passed.*row0.*o +Solutions.*Next +1\.3/s)
+  expect(await press('page-down')).toMatch(/Passed.*row20.*o +Solutions.*Next +1\.3/s)
+  expect(await press('end')).toMatch(/Passed.*row39.*Why flood\?.*o +Solutions.*Next +1\.3/s)
+})
+
+it('opens our solution, and each of the other designs', async () => {
+  const { press } = await renderPass()
+  expect(await press('o')).toMatch(/▸solution +Floods.*tree +Uses a tree.*ours = 2/s)
+  expect(await press('tab')).toMatch(/▸tree.*tree\.js.*other = 3/s)
+  expect(await press('tab')).toContain('ours = 2')
+  expect(await press('esc')).toContain('[Debrief]')
 })
 
 it('offers a key for its demo, which returns to the debrief', async () => {
