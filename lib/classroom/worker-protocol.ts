@@ -3,6 +3,7 @@ import { uniqueById } from '../grading/evaluate/evaluate.ts'
 import type { Report } from '../report/report.ts'
 import { reportSchema } from '../report/report-schema.ts'
 import type { Grader } from '../rules/grader/grader.ts'
+import { listNamedMistakes } from '../rules/mistakes/data-mistakes.ts'
 import { submissionLimits } from '../runtime/isolation/files.ts'
 import { shippedMatchSchema } from './copies/shipped-match.ts'
 
@@ -66,7 +67,9 @@ function isReportOf(report: Report, job: WorkerJob, { checks, mistakes }: Grader
     ) &&
     report.mistakes.length <= 1 &&
     report.mistakes.every(({ slug, title, fix }) =>
-      mistakes.some((known) => known.slug === slug && known.title === title && known.fix === fix),
+      listNamedMistakes({ mistakes }).some(
+        (known) => known.slug === slug && known.title === title && known.fix === fix,
+      ),
     )
   )
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { comparison, standsFor } from './rule-schemas.ts'
 import { count, flag, string, strings, time, value } from './schema-fields.ts'
+import { unusualDataSchema } from './unusual-data.ts'
 
 /**
  * One failure, ready to draw. Everything in it comes from one run. The terminal, print and HTML renderers lay it out,
@@ -155,6 +156,8 @@ export const explanationSchema = z.object({
   events: z.array(explainedEvent).min(1),
   /** The index of the event whose code is the most likely to hold the bug. */
   opensOn: count,
-  cause: z.object({ title: string, fix: string, observed: string }).optional(),
+  cause: z
+    .object({ title: string, fix: string, observed: string, unusualData: unusualDataSchema.optional() })
+    .optional(),
   slip: slipSchema.optional(),
 })

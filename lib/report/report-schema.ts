@@ -9,6 +9,7 @@ import type { RunSize } from '../simulator/trace/plan.ts'
 import { explanationSchema, slipSchema } from './explanation.ts'
 import { debrief, differences, step } from './rule-schemas.ts'
 import { count, duration, string, strings, taskNumberSchema, time, value } from './schema-fields.ts'
+import { unusualDataSchema } from './unusual-data.ts'
 
 const run = { scenario: string, seed: count }
 const runSize = schemaFor<RunSize>()(
@@ -63,6 +64,8 @@ const diagnosis = z.object({
   eventIds: z.array(count).optional(),
   cause: string,
   fix: string,
+  /** Set if reruns traced the failure to one key or value. `evidence` says the same in words. */
+  unusualData: unusualDataSchema.optional(),
   /** The ID of the failed check that it explains. Absent if it explains a fatal error. */
   check: string.optional(),
   /** The run of that failure. */

@@ -1,4 +1,5 @@
 import type { z } from 'zod'
+import { unusualDataTag, unusualDataTopic } from '../course/track/data-hint.ts'
 import type { UnsupportedFault } from '../runtime/process/unsupported-faults.ts'
 import type { reportSchema } from './report-schema.ts'
 
@@ -36,6 +37,15 @@ export function findLeadingCheck(report: Report): CheckResult | undefined {
 export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
   const failed = checks.filter(({ required, status }) => required && status === 'failed')
   return [...failed.filter(({ traffic }) => !traffic), ...failed.filter(({ traffic }) => traffic)]
+}
+
+/** Presents a diagnosis of unusual data as a failed check, so that hints can follow it. */
+export function listDataFailures({ mistakes }: Pick<Report, 'mistakes'>): CheckResult[] {
+  return mistakes.flatMap(({ unusualData, evidence: message }): CheckResult[] =>
+    unusualData
+      ? [{ id: unusualDataTag, name: unusualDataTopic, required: true, status: 'failed', message }]
+      : [],
+  )
 }
 
 /** The failed checks in order of importance, then the missed stars. */

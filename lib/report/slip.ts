@@ -1,5 +1,5 @@
 import type { Explanation } from './explanation.ts'
-import type { Report } from './report.ts'
+import type { Diagnosis, Report } from './report.ts'
 
 /** A wrong name: in the code, as a message's destination, or as its type. Every view states it first. */
 export type Slip = NonNullable<Explanation['slip']>
@@ -30,8 +30,15 @@ export function selectNameSlip(report: Report, findings: CompilerFindings | unde
   return remark && !report.slip ? { ...remark, isCause: false } : undefined
 }
 
+/** A slip replaces a detector's guess, but not what reruns showed. */
+export function displacesCause(slip: Slip, { unusualData }: Pick<Diagnosis, 'unusualData'>): boolean {
+  return slip.isCause && unusualData === undefined
+}
+
 export function addSlipToExplanation(explanation: Explanation, slip: Slip | undefined): Explanation {
-  return slip ? { ...explanation, slip, cause: slip.isCause ? undefined : explanation.cause } : explanation
+  if (slip === undefined) return explanation
+  const { cause } = explanation
+  return { ...explanation, slip, cause: cause && displacesCause(slip, cause) ? undefined : cause }
 }
 
 export function addSlipToReport(report: Report, slip: Slip | undefined): Report {
@@ -40,7 +47,7 @@ export function addSlipToReport(report: Report, slip: Slip | undefined): Report 
   return {
     ...report,
     slip,
-    mistakes: slip.isCause ? [] : mistakes,
+    mistakes: mistakes.filter((mistake) => !displacesCause(slip, mistake)),
     ...(explanation && { explanation: addSlipToExplanation(explanation, slip) }),
   }
 }

@@ -18,7 +18,6 @@ const mutations: Mutation[] = [
   ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-way-block'],
   ['3.4', 'blocks-outgoing-only', 'solution.ts', 'blocked = new Set(body.blocked)', '', 'replaced-list'],
   ['3.4', 'blocklist-not-replaced', 'solution.ts', '!blocked.has(src))', "src.startsWith('c'))", 'replaced-list'],
-  ['4.1', 'type-coercion', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'fault-free'],
   ['4.1', 'merge-not-gossiped', 'solution.ts', 'node.every(', 'node.after(', 'fault-free write-burst lossy partition generated'],
   ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'script'],
   ['5.1', 'drop-not-refuted', 'variants/one-number.js', 'version <= table[id]', 'version <= table[id] && (version % 3 < 2 || id === node.id)', 'crash'],

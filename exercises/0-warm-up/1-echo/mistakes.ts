@@ -1,6 +1,5 @@
 import { cite, format, type Mistake } from '#checks'
 import { missingReply } from '#mistakes'
-import { isJsonEqual } from './checks.ts'
 
 export const mistakes: Mistake[] = [
   {
@@ -20,24 +19,6 @@ export const mistakes: Mistake[] = [
         const detail = 'in_reply_to' in sent.body ? 'with the wrong' : 'without'
         const text = `${node} sent ${client} ${format.type(sent.body.type)} ${detail} "in_reply_to" at ${format.time(sent.at)}, so request ${request.msg_id}, sent at ${format.time(invokedAt)}, got no reply.`
         yield cite([operation, sent], text)
-      }
-    },
-  },
-  {
-    slug: 'drops-falsy-values',
-    title: 'Falsy values are lost',
-    cause: 'A truthiness test, such as "if (echo)" or "echo || …", rejects 0, "", false and null.',
-    fix: 'Remove the truthiness test. A request without a value is rejected before it reaches your handler.',
-    *evidence(run) {
-      const failed = run
-        .requests('echo')
-        .filter(({ request, reply }) => !isJsonEqual(request.echo, reply?.body.echo))
-      const lost = new Set(failed.map(({ request }) => format.value(request.echo)))
-      if (lost.size < 2 || failed.some(({ request }) => request.echo)) return
-      for (const operation of failed) {
-        const { client, node, invokedAt, request, reply } = operation
-        const text = `${client} sent ${format.value(request.echo)} to ${node} at ${format.time(invokedAt)} and got back ${format.value(reply?.body.echo)}. Only falsy values were lost: ${format.list([...lost])}.`
-        yield cite([operation], text)
       }
     },
   },

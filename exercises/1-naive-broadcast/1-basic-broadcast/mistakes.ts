@@ -1,6 +1,5 @@
 import { cite, format, groupBy, type Mistake } from '#checks'
-import { missingReply, neverForwards, noDedup, typeCoercion } from '#mistakes'
-import { broadcastWorkload as workload } from '#sets'
+import { missingReply, neverForwards, noDedup } from '#mistakes'
 import type { Value } from '#trace'
 
 export const mistakes: Mistake[] = [
@@ -73,6 +72,5 @@ export const mistakes: Mistake[] = [
       }
     },
   },
-  typeCoercion(workload),
   { ...missingReply, reasons: ['no-reply'] },
 ]

@@ -15,6 +15,7 @@ export const mistakes: Mistake[] = [
       'The digest depends on insertion order. Nodes receive values in different orders, so their digests may never match.',
     fix: 'Check that the values are sorted before hashing, and that no two can tie. A plain sort() ties 1 and "1", and localeCompare ties some strings.',
     reasons: ['unstable-digest'],
+    explainsUnusualData: true,
     /** Digests match whenever the order does, even on different nodes, which rules out a dependence on the node. */
     *evidence(run) {
       const order = ({ values }: DigestSample) => JSON.stringify(values)
@@ -50,6 +51,7 @@ export const mistakes: Mistake[] = [
       'Values are hashed as plain strings, so 1 and "1" look the same, and two concatenated values can look like one.',
     fix: 'Hash an unambiguous encoding. JSON.stringify each value to keep its quotes, then sort the strings and join them with commas.',
     reasons: ['digest-collision'],
+    explainsUnusualData: true,
     *evidence(run) {
       if (hashesPlainStrings(run)) yield* findCollisions(run).map(citeConflict)
     },

@@ -1,5 +1,5 @@
 import { cite, format, groupBy, type Mistake, type Run } from '#checks'
-import { fireAndForget, neverForwards, noDedup, noTimer, stalledSender, typeCoercion } from '#mistakes'
+import { fireAndForget, neverForwards, noDedup, noTimer, stalledSender } from '#mistakes'
 import { findWrites } from '#sets'
 import { type SentMessage, type Value, withoutIds } from '#trace'
 import { workload } from './checks.ts'
@@ -22,7 +22,6 @@ export const mistakes: Mistake[] = [
       }
     },
   },
-  typeCoercion(workload),
   // Only for a run that a message storm stopped, because a full state may repeat known elements.
   { ...noDedup, reasons: ['capped'] },
   {

@@ -1,14 +1,8 @@
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { fireAndForget, neverForwards } from '#mistakes'
 import { compareEntries, formatKeyValue } from '#stores'
-import { createClockReader, modifiedPrototypeMessage } from '#trace'
-import {
-  findInvisibleUpdates,
-  findReplacements,
-  findWrongEntry,
-  findWrongKeyStatus,
-  getLosingWrites,
-} from './checks.ts'
+import { createClockReader } from '#trace'
+import { findInvisibleUpdates, findReplacements, findWrongEntry, getLosingWrites } from './checks.ts'
 import {
   findRestampedUpdate,
   formatEntry,
@@ -29,28 +23,6 @@ const minIncrementSeconds = 5e-7
 const rulesWithoutTieBreaker: MergeRule[] = [(a, b) => a.ts > b.ts, (a, b) => a.ts >= b.ts]
 
 export const mistakes: Mistake[] = [
-  {
-    slug: 'object-as-map',
-    title: 'Plain object used as a map',
-    cause:
-      'Entries are stored or sent in a plain object. Every object inherits "constructor" and "toString", and assigning to "__proto__" changes the prototype instead of adding a key.',
-    fix: 'Keep entries in a Map, and send it as [...store] or Object.fromEntries(store). Object.entries(…) is safe too; entries[key] = … is not.',
-    explainsCrashes: true,
-    *evidence(run) {
-      const { end } = run.trace
-      const write = getUpdates(run).find(({ key }) => key === '__proto__')
-      if (write && end.kind === 'threw' && end.error.includes(modifiedPrototypeMessage)) {
-        const text = `After a client wrote the key "__proto__", ${end.node} failed to send a message at ${format.time(end.at)}: ${end.error}`
-        yield cite([write.operation], text)
-      }
-      const wrongReads = runReferenceModel(run).filter(findWrongKeyStatus)
-      if (wrongReads.some(({ operation }) => !(String(operation.request.key) in Object.prototype))) return
-      for (const { operation, expected } of wrongReads) {
-        const text = `At ${format.time(operation.sent.reply?.event.at ?? operation.invokedAt)}, ${operation.node} didn't return error 20 for the key ${format.value(operation.request.key)}, which was never written. Ordinary keys were not affected.`
-        if (expected === undefined) yield cite([operation], text)
-      }
-    },
-  },
   {
     slug: 'lost-epsilon',
     title: 'Timestamp increment is missing or lost to rounding',

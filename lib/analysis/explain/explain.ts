@@ -54,7 +54,12 @@ export function explainFailure(
     picture: buildPicture(check, subject, events, run),
     events,
     opensOn: opening ? joined.findIndex(({ parts }) => parts.includes(opening)) : events.length - 1,
-    cause: diagnosis && { title: diagnosis.title, fix: diagnosis.fix, observed: diagnosis.evidence },
+    cause: diagnosis && {
+      title: diagnosis.title,
+      fix: diagnosis.fix,
+      observed: diagnosis.evidence,
+      ...(diagnosis.unusualData && { unusualData: diagnosis.unusualData }),
+    },
   }
   return addSlipToExplanation(
     explanation,

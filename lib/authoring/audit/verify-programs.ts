@@ -9,6 +9,7 @@ import type { Step } from '../../rules/checks/steps.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { planRuns } from '../../rules/grader/planned-runs.ts'
+import { listNamedMistakes } from '../../rules/mistakes/data-mistakes.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { buildConfusionMatrix, type ConfusionMatrix } from './confusion-matrix.ts'
@@ -120,10 +121,8 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     return { task: task.number, file, passed: true, seeds, stars, diagnoses: [], message: '' }
   }
 
-  // Skips shrinking, which is slow and affects neither the verdict nor the diagnosis.
   const verifyBuggy = async (file: string): Promise<BuggyProgramResult> => {
     const slug = path.parse(file).name
-    const runs = planRuns(grader, 1)
     const stepDefects = new Set<string>()
     const listener = observe({ kind: 'mistake', task, grader, file })
     const onEvent = (event: GradeEvent) => {
@@ -134,7 +133,12 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
         if (defect !== undefined) stepDefects.add(`Invalid steps in ${id} (${reason}): ${defect}.`)
       }
     }
-    const { report } = await gradeRuns({ ...getGradeOptions(file, 1), onEvent }, runs)
+    const gradeOptions = { ...getGradeOptions(file, 1), onEvent }
+    // A detector needs neither shrinking nor reruns, which are slow.
+    const hasDetector = grader.mistakes.some((mistake) => mistake.slug === slug)
+    const { report } = await (hasDetector
+      ? gradeRuns(gradeOptions, planRuns(grader, 1))
+      : grade(gradeOptions))
     const [failed, diagnoses] = [report.verdict !== 'passed', getMistakeSlugs(report)]
     onProgram(`${task.number} ${slug}`)
     const stepsValid = stepDefects.size === 0
@@ -159,7 +163,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
 
   // Every mistake needs an example program, unless another task has it, and every such program needs a mistake.
   const files = new Map(listPrograms(task, 'mistakes').map((file) => [path.parse(file).name, file]))
-  const declared = grader.mistakes.flatMap(({ slug, exampleTask = task.number }) =>
+  const declared = listNamedMistakes(grader).flatMap(({ slug, exampleTask = task.number }) =>
     exampleTask === task.number ? slug : [],
   )
   const mistakes: BuggyProgramResult[] = []

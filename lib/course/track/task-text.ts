@@ -1,12 +1,13 @@
 import { join } from 'node:path'
 import { readCourseFile } from '../installation/build-guard.ts'
 import { ContentError } from './content-error.ts'
+import { unusualDataTag, writeDataHint } from './data-hint.ts'
 import { parseFrontMatter } from './front-matter.ts'
 import { limitsTag, writeLimitHint } from './limit-hint.ts'
 import { taskFields } from './load.ts'
 import type { Task } from './task.ts'
 
-/** `level` starts at 1, `checks` are the IDs of the checks the hint helps with (or `limitsTag`), and `text` is Markdown. */
+/** `level` starts at 1, `checks` are the IDs of the checks the hint helps with (or a generated hint's tag), and `text` is Markdown. */
 export type Hint = { level: number; checks: string[]; text: string }
 
 export function readTaskText(task: Task): string {
@@ -14,12 +15,14 @@ export function readTaskText(task: Task): string {
   return parseFrontMatter(readCourseFile(file), file, taskFields).body
 }
 
-/** The hints in hints.md, then the one that the task's limits generate. */
+/** The hints in hints.md, then the generated ones about limits and unusual data. */
 export function readTaskHints(task: Task): Hint[] {
   const file = join(task.folder, 'hints.md')
   const hints = parseHints(readCourseFile(file), file)
-  const text = writeLimitHint(task.limits)
-  return text === undefined ? hints : [...hints, { level: hints.length + 1, checks: [limitsTag], text }]
+  const generated = { [limitsTag]: writeLimitHint(task.limits), [unusualDataTag]: writeDataHint(task.limits) }
+  for (const [tag, text] of Object.entries(generated))
+    if (text !== undefined) hints.push({ level: hints.length + 1, checks: [tag], text })
+  return hints
 }
 
 /** Splits at headings such as `## Hint 1` and `## Hint 2: silence, forwards`. `file` is only used in errors. */

@@ -1,6 +1,6 @@
 import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
 import type { EarlyVerdict } from '../../report/grade-event.ts'
-import type { CheckResult, SearchCoverage } from '../../report/report.ts'
+import type { CheckResult, Diagnosis, SearchCoverage } from '../../report/report.ts'
 import { listCheckResults } from '../evaluate/check-results.ts'
 import type { RunEvaluation } from '../evaluate/evaluate.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
@@ -13,7 +13,13 @@ import { runScenarios, summarizeRun } from './run-scenarios.ts'
 
 /** The verdict, and the runs that it rests on. */
 export type Judgment = Selection &
-  Readonly<{ verdict: EarlyVerdict; fatalError: FatalError | undefined; search?: SearchCoverage }>
+  Readonly<{
+    verdict: EarlyVerdict
+    fatalError: FatalError | undefined
+    search?: SearchCoverage
+    /** From reruns with plain data. It replaces a detector's diagnosis. */
+    dataDiagnosis?: Diagnosis | undefined
+  }>
 
 /** Runs the job's plans, selects the failure to show, and announces the verdict. */
 export async function judgeRuns(job: GradingJob): Promise<Judgment> {

@@ -1,4 +1,4 @@
-// The stages that replace a judgment's counterexample with one that's easier to read.
+// The stages that replace a judgment's counterexample with one that's easier to read, or rerun it to find its cause.
 
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import { buildFailedResult, type FailingRun } from '../evaluate/evaluate.ts'
@@ -7,6 +7,7 @@ import { diagnoseSelection, type FeaturedFailure } from '../evaluate/select-fail
 import { addScheduleSteps } from '../explore/describe-schedule.ts'
 import { addCounterfactual } from '../shrink/counterfactuals.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
+import { diagnoseData } from '../unusual-data/diagnose-data.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
 
@@ -30,13 +31,21 @@ export function shrinkCounterexample(job: GradingJob, judgment: Judgment): Promi
   })
 }
 
+/** Tests whether one unusual key or value decides the failure or the crash. */
+export async function addDataDiagnosis(job: GradingJob, judgment: Judgment): Promise<Judgment> {
+  const { task, grader, sandbox, bundled, shrinkSignal: signal } = job
+  if (bundled.kind !== 'built') return judgment
+  const options = { task, grader, sandbox, program: bundled.bundle, signal }
+  return { ...judgment, dataDiagnosis: await diagnoseData(options, judgment) }
+}
+
 /** Adds the model checker's choices. If no known mistake explains the failure, marks the one message or fault that decides it. */
 export function explainCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
   const { grader, sandbox, shrinkSignal: signal } = job
   return replaceCounterexample(job, judgment, async (failure, program) => {
     const isFromSearch = failure.failingRun.run.plan.scenario === grader.schedules?.scenario
     const failingRun = isFromSearch ? addScheduleSteps(failure.failingRun) : failure.failingRun
-    return diagnoseSelection(judgment)
+    return (judgment.dataDiagnosis ?? diagnoseSelection(judgment))
       ? failingRun
       : addCounterfactual({ ...failure, failingRun, grader, sandbox, program, signal })
   })

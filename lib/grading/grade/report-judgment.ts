@@ -2,7 +2,7 @@ import { addDifferences, addExplanation } from './amend-result.ts'
 import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
-import { explainCounterexample, shrinkCounterexample } from './refine-counterexample.ts'
+import { addDataDiagnosis, explainCounterexample, shrinkCounterexample } from './refine-counterexample.ts'
 import { buildGradeResult, type GradeResult } from './result.ts'
 
 type ReportOptions = {
@@ -25,6 +25,7 @@ export async function reportJudgment(
   // In real time, a rerun is slow and may not repeat the failure.
   if (job.execution.kind !== 'real-time') {
     if (shrinks) judgment = await shrinkCounterexample(job, judgment)
+    judgment = await addDataDiagnosis(job, judgment)
     judgment = await explainCounterexample(job, judgment)
   }
   return addExplanation(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))

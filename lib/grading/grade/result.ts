@@ -28,7 +28,7 @@ export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResu
   const { tally, failure, verdict, fatalError, search } = judgment
   const { featured } = tally
   const checks = listCheckResults(judgment, task.number)
-  const diagnosis = diagnoseSelection(judgment)
+  const diagnosis = judgment.dataDiagnosis ?? diagnoseSelection(judgment)
   const notes = listNotes(job, judgment)
   const report: Report = {
     task: task.number,

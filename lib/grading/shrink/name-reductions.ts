@@ -149,7 +149,8 @@ function listNames(plan: Plan): { ids: string[]; keys: string[]; values: Json[] 
 
 type NameMappers = { id(id: string): string; key(key: string): string; value(value: Json): Json }
 
-function mapNames(plan: Plan, mappers: Partial<NameMappers>): Plan {
+/** Replaces IDs, keys and values everywhere in a plan. */
+export function mapNames(plan: Plan, mappers: Partial<NameMappers>): Plan {
   const names: NameMappers = { id: (id) => id, key: (key) => key, value: (value) => value, ...mappers }
   const { id, key } = names
   const mapIds = (text: string) => text.replace(/\b[nc]\d+\b/g, (match) => id(match))

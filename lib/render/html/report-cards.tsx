@@ -52,6 +52,7 @@ export function VerdictCard({
         {`${glyph} ${describeVerdict({ ...report, durationMs: 0 })} `}
         {stars > 0 && <span className="badge warn">{'★'.repeat(stars)}</span>}
       </h2>
+      {cause?.unusualData && <UnusualDataCause cause={cause} slug={mistake?.slug} />}
       {slip && <Remark label={slip.label} text={slip.text} />}
       {check && <h3>{explanation?.title ?? check.name}</h3>}
       {headline && (
@@ -61,7 +62,7 @@ export function VerdictCard({
       )}
       {explanation && <ExplanationView explanation={explanation} group={`event-${report.task}`} />}
       <div className="columns">
-        {cause && <LikelyCause cause={cause} slug={mistake?.slug} />}
+        {cause && !cause.unusualData && <LikelyCause cause={cause} slug={mistake?.slug} />}
         <div>
           {frame && <pre className="frame">{frame}</pre>}
           {check && <CheckContext check={check} />}
@@ -120,13 +121,21 @@ function Remark({ label, text }: { label: string; text: string }) {
   )
 }
 
-function LikelyCause({
-  cause: { title, fix, observed },
-  slug,
-}: {
-  cause: NonNullable<Explanation['cause']>
-  slug: string | undefined
-}) {
+type CauseProps = { cause: NonNullable<Explanation['cause']>; slug: string | undefined }
+
+function UnusualDataCause({ cause: { fix, observed }, slug }: CauseProps) {
+  return (
+    <div className="cause">
+      <h3>
+        <Text>{observed}</Text>
+      </h3>
+      <Remark label="Usual fix" text={fix} />
+      {slug && <Command label="More" command={formatMistakeCommand(slug)} />}
+    </div>
+  )
+}
+
+function LikelyCause({ cause: { title, fix, observed }, slug }: CauseProps) {
   return (
     <div className="cause">
       <h3>{`Likely cause: ${title}`}</h3>

@@ -4,7 +4,7 @@ import { failedChecks } from '../../report/report.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderSuggestedCommand } from '../format/suggested-command.ts'
 import { pluralize, sanitize, wrap, wrapIndented } from '../format/text.ts'
-import { renderCause, renderExplanation } from '../pictures/explanation/explanation.ts'
+import { renderCause, renderExplanation, renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
 import { getCheckBadge } from '../wording/check-wording.ts'
 import { formatReplayCommand } from '../wording/commands.ts'
@@ -54,6 +54,7 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
   const others = report.checks.filter((check) => check.status === 'failed' && check !== first)
   const renderOther = report.overBudget ? renderFinding : renderTitle
   return [
+    report.explanation ? [] : renderUnusualData(report.mistakes[0], style),
     report.explanation
       ? renderExplanation(report.explanation, style)
       : [

@@ -14,7 +14,7 @@ import {
   wrap,
   wrapIndented,
 } from '../format/text.ts'
-import { renderCause, renderExplanation } from '../pictures/explanation/explanation.ts'
+import { renderCause, renderExplanation, renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
 import { formatExerciseCommand, formatMistakeCommand, formatReplayCommand } from '../wording/commands.ts'
 import { listMetrics } from '../wording/metrics.ts'
@@ -69,6 +69,7 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
   const explained = report.explanation && findLeadingCheck(report)
   const failed = failedChecks(report)
   const sections = [
+    explanation ? [] : renderUnusualData(report.mistakes[0], style),
     explanation ? [] : renderSlip(report.slip, style),
     renderFatalError(report, style),
     [...(explanation ? renderExplanation(explanation, style) : []), ...renderDiagnoses(report, style)],
@@ -135,8 +136,8 @@ function renderDiagnoses({ mistakes, explanation }: Report, style: RenderOptions
     wrapIndented(`  ${paint('strong', padEnd(name, 10))}`, sanitize(text), width)
   return mistakes.flatMap((mistake) => [
     ...(explanation?.cause ? [] : renderCause(mistake, style)),
-    ...renderField('Observed', mistake.evidence),
-    ...renderField('Why', mistake.cause),
+    ...(mistake.unusualData ? [] : renderField('Observed', mistake.evidence)),
+    ...renderField(mistake.unusualData ? 'Usually' : 'Why', mistake.cause),
     ...renderSuggestedCommand(
       `  ${paint('strong', padEnd('More', 9))}`,
       formatMistakeCommand(mistake.slug),

@@ -5,6 +5,7 @@ import { paintPlain } from '../format/paint.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
 import { sanitize } from '../format/text.ts'
 import { renderExplanation } from '../pictures/explanation/explanation.ts'
+import { renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
 import { renderCheck, renderCheckRule, renderReproduction } from '../print/check-text.ts'
 import { renderFatalError } from '../print/report-text.ts'
@@ -62,7 +63,7 @@ export function buildTestCases({ report, path, fileArg }: ReporterInput): Report
     name: 'The program builds and runs without errors',
     outcome: fatalError === '' ? 'passed' : report.verdict === 'inconclusive' ? 'error' : 'failed',
     message: sanitize(fatalError),
-    text: [...(fatalError ? renderSlip(report.slip, style) : []), ...renderFatalError(report, style)].join(
+    text: [...(fatalError ? [...renderUnusualData(report.mistakes[0], style), ...renderSlip(report.slip, style)] : []), ...renderFatalError(report, style)].join(
       '\n',
     ),
     path,

@@ -1,11 +1,12 @@
 import { type KeyMistake, mistakeFile } from '../../course/study/key-mistakes.ts'
 import type { Task } from '../../course/track/task.ts'
+import { listNamedMistakes } from '../mistakes/data-mistakes.ts'
 import { loadGrader } from './load-grader.ts'
 
 export type KnownMistake = {
   /** The task that has the example program. */
   task: Task
-  /** The numbers of all tasks whose graders recognize it. */
+  /** The numbers of all tasks whose graders detect it. A mistake about unusual data is listed only under `task`. */
   tasks: string[]
   slug: string
   title: string
@@ -33,12 +34,13 @@ export async function loadKnownMistakes(
       grader.mistakes.some((other) => other.slug === slug) ? task.number : [],
     )
   return graders.flatMap(({ task, grader }) =>
-    grader.mistakes.flatMap(({ slug, title, cause, fix, exampleTask = task.number }) => {
+    listNamedMistakes(grader).flatMap(({ slug, title, cause, fix, exampleTask = task.number }) => {
       if (exampleTask !== task.number) return []
       const keyMistake = keyMistakes.find((entry) => entry.slug === slug)
+      const detecting = findTasks(slug)
       const mistake = {
         task,
-        tasks: findTasks(slug),
+        tasks: detecting.length > 0 ? detecting : [task.number],
         slug,
         title,
         cause,

@@ -27,6 +27,8 @@ export type Mistake = {
   isRefutedBy?(run: Run, hasFailed: boolean): boolean
   /** Also calls `evidence` on runs in which the program threw or hung. */
   explainsCrashes?: boolean
+  /** Keeps this mistake's more specific fix if reruns trace the failure to an unusual key or value. */
+  explainsUnusualData?: boolean
   /** Disables this diagnosis in real time. */
   needsExactTiming?: boolean
 }

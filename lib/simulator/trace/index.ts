@@ -2,7 +2,6 @@
 
 export { canonicalJson } from '../protocol/canonical-json.ts'
 export type { Contract } from '../protocol/contract.ts'
-export { modifiedPrototypeMessage } from '../protocol/json-copy.ts'
 export {
   type Body,
   isClient,

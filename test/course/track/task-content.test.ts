@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
+import { unusualDataTag } from '../../../lib/course/track/data-hint.ts'
 import { limitsTag } from '../../../lib/course/track/limit-hint.ts'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { pickNextHint } from '../../../lib/course/track/next-hint.ts'
@@ -39,6 +40,7 @@ describe.each(tasks)('task $number', (task) => {
     const checkIds = (await loadGrader(task)).checks.map(({ id }) => id)
     const hintedIds = new Set(readTaskHints(task).flatMap(({ checks }) => checks))
     hintedIds.delete(limitsTag)
+    hintedIds.delete(unusualDataTag)
     expect(hintedIds).toEqual(new Set(checkIds))
   })
 

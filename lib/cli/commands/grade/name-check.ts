@@ -1,7 +1,13 @@
 import type { TaskSubmission } from '../../../course/workspace/submission.ts'
 import { startWatching } from '../../../course/workspace/watch.ts'
 import type { Report } from '../../../report/report.ts'
-import { addSlipToReport, type CompilerFindings, mayHaveSlip, selectNameSlip } from '../../../report/slip.ts'
+import {
+  addSlipToReport,
+  type CompilerFindings,
+  displacesCause,
+  mayHaveSlip,
+  selectNameSlip,
+} from '../../../report/slip.ts'
 import type { CliContext } from '../../process/context.ts'
 
 /**
@@ -32,7 +38,7 @@ export function startNameCheck({ task, file }: TaskSubmission, context: CliConte
       const slip = isPrinted || controller.signal.aborted ? undefined : selectNameSlip(report, findings)
       if (slip === undefined) return
       context.print('', ...renderSlip(slip, context.style))
-      if (slip.isCause && report.mistakes.length > 0)
+      if (report.mistakes.some((mistake) => displacesCause(slip, mistake)))
         context.print('Fix this first. The likely cause above may be only a symptom.')
     },
     stop: () => controller.abort(),

@@ -8,7 +8,7 @@ import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { recordHint } from '../../../course/workspace/record.ts'
 import { renderMarkdown } from '../../../render/format/markdown.ts'
 import { wrap, wrapIndented } from '../../../render/format/text.ts'
-import { type CheckResult, listFailuresAndMissedStars } from '../../../report/report.ts'
+import { type CheckResult, listDataFailures, listFailuresAndMissedStars } from '../../../report/report.ts'
 import { loadLastResult } from '../../../submission/load-runs.ts'
 import type { CliContext } from '../../process/context.ts'
 import type { HintInvocation } from './command.ts'
@@ -45,7 +45,7 @@ export async function run({ args: [name = ''], options, context }: HintInvocatio
 
 function loadFailedChecks(task: Task, learner: Learner | undefined): CheckResult[] {
   const last = learner && loadLastResult(task, learner.workspace)
-  return last ? listFailuresAndMissedStars(last.report) : []
+  return last ? [...listDataFailures(last.report), ...listFailuresAndMissedStars(last.report)] : []
 }
 
 function printHint(

@@ -1,5 +1,7 @@
 import { sum } from '../../../common/collections.ts'
 import type { Explanation, NodeChange } from '../../../report/explanation.ts'
+import type { Diagnosis } from '../../../report/report.ts'
+import { describeUnusualData } from '../../../report/unusual-data.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { sanitize, truncateStart, wrap, wrapIndented } from '../../format/text.ts'
@@ -51,6 +53,7 @@ export function renderExplanation(
     }
   })
   const head = [
+    ...renderUnusualData(explanation.cause, style),
     ...renderSlip(explanation.slip, style),
     ...(hasHeadline ? renderHeadline(explanation, explanation.isStar || height >= minTitledRows, style) : []),
     ...renderLifelineHeader(lifelines, style),
@@ -112,11 +115,20 @@ function renderHeadline(
   ]
 }
 
-export function renderCause(
-  cause: { title: string; fix: string } | undefined,
-  { paint, width }: RenderOptions,
-): string[] {
-  if (cause === undefined) return []
+type Cause = Pick<Diagnosis, 'title' | 'fix' | 'unusualData'>
+
+/** Goes above the failure. It's empty for any other cause. */
+export function renderUnusualData(cause: Cause | undefined, { paint, width }: RenderOptions): string[] {
+  if (cause?.unusualData === undefined) return []
+  return [
+    ...wrap(paint('strong', sanitize(describeUnusualData(cause.unusualData))), width),
+    ...wrap(`${paint('warn', 'Usual fix:')} ${paintCodeSpans(sanitize(cause.fix), paint)}`, width),
+  ]
+}
+
+/** Goes below the failure. It's empty for a cause that `renderUnusualData` shows. */
+export function renderCause(cause: Cause | undefined, { paint, width }: RenderOptions): string[] {
+  if (cause === undefined || cause.unusualData) return []
   return wrap(
     `${paint('warn', 'Likely cause:')} ${paint('strong', `${sanitize(cause.title)}.`)} ${paintCodeSpans(sanitize(cause.fix), paint)}`,
     width,

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatList, formatValue } from '../../../common/format.ts'
-import type { Contract } from '../../../simulator/protocol/contract.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
 import { type Body, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
-import { listValueFields, toIntegerRequest, toIntegerValue } from '../../../simulator/trace/integer-values.ts'
+import { listValueFields, mapRequestValues } from '../../../simulator/trace/integer-values.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { formatExcerpt } from '../excerpt.ts'
 import { type Finding, fail, holds } from '../finding.ts'
@@ -20,7 +20,7 @@ const contextSize = 3
 
 /** Compares a client's replies with the script, ignoring the order of array elements. */
 export function checkScript({ index, trace }: Run, steps: ScriptStep[], client = 'c1'): Finding {
-  const script = trace.plan.integersOnly ? toIntegerScript(steps, trace.plan.contract) : steps
+  const script = adoptPlanValues(steps, trace.plan, client)
   const operations = index.operations.filter((operation) => operation.client === client)
   for (const [i, { request, expect }] of script.entries()) {
     const operation = operations[i]
@@ -118,15 +118,18 @@ function toSortedJson(value: Json): string {
   return `{${entries.join(',')}}`
 }
 
-/** Applies the substitutions of `toIntegerPlan` to a script's requests and to the replies that it expects. */
-function toIntegerScript(script: ScriptStep[], contract: Contract): ScriptStep[] {
-  const values = script.flatMap(({ request }) =>
-    listValueFields(contract, request).flatMap((field) => request[field] as Json),
-  )
-  const substitutes = new Map(values.map((value) => [value, toIntegerValue(value)]))
-  const originals = new Map(values.map((value) => [toIntegerValue(value), value]))
+/** A plan may replace the script's values: with integers for a stdin/stdout node, or with plain values in a rerun. */
+function adoptPlanValues(script: ScriptStep[], { contract, operations }: Plan, client: string): ScriptStep[] {
+  const planned = operations.filter((operation) => operation.client === client)
+  const listValues = (request: Body) => listValueFields(contract, request).flatMap((field) => request[field] as Json)
+  const pairs = script.flatMap(({ request }, position) => {
+    const sent = listValues(planned[position]?.body ?? request)
+    return listValues(request).map((value, index): [Json, Json] => [value, sent[index] ?? value])
+  })
+  const substitutes = new Map(pairs)
+  const originals = new Map(pairs.map(([value, substitute]) => [substitute, value]))
   return script.map(({ request, expect }) => ({
-    request: toIntegerRequest(contract, request),
+    request: mapRequestValues(contract, request, (value) => substitutes.get(value) ?? value),
     expect:
       typeof expect === 'function'
         ? (reply) => expect(replaceValues(reply, originals))

@@ -1,4 +1,5 @@
 import { Box, Text } from 'ink'
+import { unusualDataTag, unusualDataTopic } from '../../../course/track/data-hint.ts'
 import { limitsTag } from '../../../course/track/limit-hint.ts'
 import { isHintFor, isSpoiler } from '../../../course/track/next-hint.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
@@ -28,6 +29,11 @@ export const hintsScreen = defineScreen(hintsSlot, {
   opensOn: { hint: showHint },
 })
 
+const generatedTopics: Record<string, string> = {
+  [limitsTag]: "The task's limits",
+  [unusualDataTag]: unusualDataTopic,
+}
+
 function HintsScreen({ screen, state }: ScreenProps<HintsState>) {
   const { paint } = useTheme()
   const { size } = state
@@ -41,9 +47,9 @@ function HintsScreen({ screen, state }: ScreenProps<HintsState>) {
   const check = failed.find((other) => isHintFor(hint, other)) ?? failed[0]
   const isLarge = size.columns >= 120 && size.rows >= 34
   const items = hints.map((other, index) => {
-    const topic = other.checks.includes(limitsTag)
-      ? "The task's limits"
-      : getReport(run)?.checks.find(({ id }) => id === other.checks[0])?.name
+    const topic =
+      generatedTopics[other.checks[0] ?? ''] ??
+      getReport(run)?.checks.find(({ id }) => id === other.checks[0])?.name
     const title = isSpoiler(other) ? 'Solution code' : topic
     return task.progress.hints.includes(other.level)
       ? ` ${index + 1} ${title ?? other.text.replace(/[`*]/g, '').replaceAll('\n', ' ')}`

@@ -4,6 +4,7 @@ import {
   type CheckResult,
   type Diagnosis,
   failedChecks,
+  listDataFailures,
   listFailuresAndMissedStars,
 } from '../../../report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -39,12 +40,13 @@ export function listRunsToExplain(run: RunState): Failure[] {
   })
 }
 
-/** Includes missed stars. The check on display comes first. */
+/** Includes missed stars. The check on display comes first, after the unusual data that explains it. */
 export function listFailedChecks(run: RunState | undefined): CheckResult[] {
   const shown = run?.viewer?.focus?.check
   const report = getReport(run)
   const failed = report ? listFailuresAndMissedStars(report) : []
-  return shown ? [shown, ...failed] : failed
+  const data = run && report && (!shown || getDiagnosis(run)) ? listDataFailures(report) : []
+  return [...data, ...(shown ? [shown] : []), ...failed]
 }
 
 export function findRequired(checks: CheckResult[]): CheckResult | undefined {

@@ -3,7 +3,7 @@ import { paintCodeSpans } from '../../../render/format/paint.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { noVerdictGlyph } from '../../../render/format/symbols.ts'
 import { sanitize, wrap } from '../../../render/format/text.ts'
-import { renderCause } from '../../../render/pictures/explanation/explanation.ts'
+import { renderCause, renderUnusualData } from '../../../render/pictures/explanation/explanation.ts'
 import { renderSlip } from '../../../render/pictures/explanation/slip.ts'
 import { renderDifference } from '../../../render/print/report-text.ts'
 import { describeVerdict } from '../../../render/wording/verdict-wording.ts'
@@ -83,6 +83,7 @@ function Summary({ run, baseFolder }: WhyPaneProps) {
     ]
     return (
       <>
+        {mistakes[0]?.unusualData && <Lines lines={[...renderUnusualData(mistakes[0], style), '']} />}
         {slip && <Lines lines={renderSlip(slip, style)} />}
         <Failure
           title={describeVerdict(report)}

@@ -3,7 +3,7 @@ import grader from '../../../../exercises/0-warm-up/1-echo/grader.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createEvidenceFinder } from '../../../support/task-grading.ts'
-import { echoRequest, omitsInReplyTo, replyWith, simulate } from './echoer.ts'
+import { echoRequest, omitsInReplyTo, simulate } from './echoer.ts'
 
 const evidence = createEvidenceFinder(grader)
 
@@ -12,9 +12,6 @@ const sequential = values.map((value) => echoRequest(value))
 const concurrent = values.map((value, index) => echoRequest(value, `c${index + 1}`))
 
 const neverReplies: ProgramMain = (node) => node.on('echo', () => {})
-const ignoresFalsy: ProgramMain = (node) => {
-  node.on('echo', ({ echo }) => (echo ? { type: 'echo_ok', echo } : undefined))
-}
 const hardcodesInReplyTo: ProgramMain = (node) =>
   node.on('echo', ({ echo }, { src }) => node.send(src, { type: 'echo_ok', echo, in_reply_to: 1 }))
 const repliesLate: ProgramMain = (node) =>
@@ -31,8 +28,6 @@ const sendsExtra: ProgramMain = (node) =>
 type Case = [slug: string, situation: string, main: ProgramMain, operations?: typeof sequential]
 
 it.each<Case>([
-  ['drops-falsy-values', 'replaced falsy values', replyWith((echo) => echo || 'default')],
-  ['drops-falsy-values', 'unanswered falsy values', ignoresFalsy, concurrent],
   ['missing-reply', 'a handler that never replies', neverReplies, concurrent],
   ['missing-in-reply-to', 'node.send in place of a reply', omitsInReplyTo],
   ['missing-in-reply-to', 'a constant in_reply_to', hardcodesInReplyTo],
@@ -41,8 +36,6 @@ it.each<Case>([
 })
 
 it.each<Case>([
-  ['drops-falsy-values', 'only null is lost', replyWith((echo) => echo ?? 'default')],
-  ['drops-falsy-values', 'truthy values are lost too', replyWith(() => 'default')],
   ['missing-in-reply-to', 'the reply is missing', neverReplies],
   ['missing-in-reply-to', 'the reply is late', repliesLate],
   ['missing-in-reply-to', 'an extra message accompanies the reply', sendsExtra],

@@ -47,14 +47,6 @@ const onBroadcast = (handle: (node: Node, message: Value, src: string) => void) 
   })
 }
 
-it('detects type-coercion if a number is read back as a string', () => {
-  const main = (node: Node) => {
-    const seen = installBroadcastHandlers(node)
-    node.on('read', () => ({ type: 'read_ok', messages: [...seen].map(String) }))
-  }
-  expect(detect('type-coercion', main, onePlan)).toBeDefined()
-})
-
 describe('diagnosis does not report', () => {
   it.each<[string, string, Partial<Plan>]>([
     ['never-forwards', 'there is a single node', singleNodePlan],
@@ -122,10 +114,6 @@ describe('diagnosis does not report', () => {
     const run = simulateProgram(main, buildScenarioPlan(grader, 'late-duplicates'))
     expect(findFailedChecks(grader, run)).toEqual(['forwards'])
     expect(evidence('evicts-seen-values', run)).toBeUndefined()
-  })
-
-  it('type-coercion for a lost value', () => {
-    expect(detect('type-coercion', buggyProgram('never-forwards'), ringPlan)).toBeUndefined()
   })
 
   it.each<[string, Partial<Plan>]>([

@@ -141,15 +141,11 @@ describe('reply mistakes', () => {
   const hide = (value: Json): LwwStoreOverrides => ({
     readEntry: (entry) => (entry?.value === value ? undefined : entry),
   })
-  const readsInherited: LwwStoreOverrides = {
-    readEntry: (entry, key) => (key in Object.prototype ? { value: 'function', ts: 0 } : entry),
-  }
 
   it.each<[string, LwwStoreOverrides, string[]]>([
     ['finds none in a correct store', {}, []],
     ['finds none when null is missing', hide(null), []],
     ['finds none when a truthy value is missing', hide('seven'), []],
-    ['detects a read that returns an inherited property', readsInherited, ['object-as-map']],
   ])('%s', (_, overrides, expected) => {
     expect(diagnoseIsolated(overrides, merges())).toEqual(expected)
   })

@@ -1,0 +1,16 @@
+import type { Amount } from './limits.ts'
+
+/** Tags the hint for a failure that reruns traced to one key or value, in place of a check's ID. */
+export const unusualDataTag = 'unusual-data'
+export const unusualDataTopic = 'Unusual keys and values'
+
+const text = `If a run fails only with one unusual key or value, look at the code that stores, compares and encodes it, rather than at your protocol. These are common causes:
+
+- **A plain object as a map:** its keys become strings, and it inherits \`constructor\` and \`__proto__\`. Use a \`Map\` or a \`Set\`.
+- **A truthiness test:** \`0\` and \`""\` are valid, but falsy.
+- **A homemade ID or encoding:** joining, truncating or rounding loses information. Use \`JSON.stringify\`.`
+
+/** The hint's Markdown. A task stores its clients' values if it limits their size. */
+export function writeDataHint(limits: Amount[]): string | undefined {
+  return limits.some(({ quantity }) => quantity === 'value-size') ? text : undefined
+}

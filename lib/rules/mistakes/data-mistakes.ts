@@ -1,0 +1,79 @@
+import type { Mistake } from './mistake.ts'
+
+/** It has no detector. Reruns find the key or value, on any task, and its kind selects one of these. */
+export type DataMistake = Required<Pick<Mistake, 'slug' | 'title' | 'cause' | 'fix' | 'exampleTask'>>
+
+export type UnusualKind = keyof typeof dataMistakes
+
+export const dataMistakes = {
+  inherited: {
+    slug: 'object-as-map',
+    title: 'Plain object used as a map',
+    cause:
+      'Every plain object inherits "constructor" and "toString", and assigning to "__proto__" changes its prototype instead of adding a key.',
+    fix: 'Use a Map or a Set, because {} already has this property. To send a Map, use [...map] or Object.fromEntries(map).',
+    exampleTask: '4.3',
+  },
+  falsy: {
+    slug: 'drops-falsy-values',
+    title: 'Falsy values are lost',
+    cause: 'A truthiness test, such as "if (value)" or "value || …", rejects 0, "", false and null.',
+    fix: 'This value is falsy, so replace tests such as `if (value)`, `||` and `??` with `has()` or `=== undefined`.',
+    exampleTask: '0.1',
+  },
+  coerced: {
+    slug: 'type-coercion',
+    title: 'Numbers and strings are mixed up',
+    cause: 'Values are used as object keys or converted to strings, so 1 and "1" collide.',
+    fix: 'Object keys, String() and == mix up numbers and strings. Use a Map or a Set, JSON.stringify and ===.',
+    exampleTask: '1.1',
+  },
+  'near-duplicate': {
+    slug: 'lossy-value-id',
+    title: 'Similar values are treated as one',
+    cause:
+      'An ID, a hash or a comparison ignores part of a value, such as its case, its end or its fraction.',
+    fix: "Compare and hash the whole value. Don't trim, truncate, round or normalize it.",
+    exampleTask: '4.1',
+  },
+  punctuated: {
+    slug: 'unescaped-separator',
+    title: 'A separator or escape breaks an encoding',
+    cause: 'Keys or values are joined into a string and split again, but they can contain any character.',
+    fix: 'Send arrays and objects, or use JSON.stringify, instead of joining and splitting strings.',
+    exampleTask: '4.1',
+  },
+  structured: {
+    slug: 'inspects-stored-values',
+    title: 'Arrays and objects are changed',
+    cause: 'The program merges, flattens or looks inside a value that it should only store.',
+    fix: "Store and replace the value as a whole. Don't merge or flatten it, or compare it with ===.",
+    exampleTask: '4.3',
+  },
+  numeric: {
+    slug: 'integers-only',
+    title: 'Only small positive integers work',
+    cause: 'A value can be negative, fractional or larger than 32 bits.',
+    fix: "Keep the number as it is. Don't use it as an array index, or apply parseInt, rounding or bitwise operators.",
+    exampleTask: '4.1',
+  },
+  reserved: {
+    slug: 'value-as-marker',
+    title: 'A value is taken for an ID or a marker',
+    cause: 'Values share a collection or a field with node IDs, or with markers such as "null".',
+    fix: 'Keep keys and values apart from node IDs and markers, in their own collections and fields.',
+    exampleTask: '4.1',
+  },
+  other: {
+    slug: 'unusual-value',
+    title: 'One key or value is mishandled',
+    cause: 'The program assumes something about keys or values, such as their length or their alphabet.',
+    fix: 'Follow it through your code, and store, compare and send it unchanged.',
+    exampleTask: '4.1',
+  },
+} satisfies Record<string, DataMistake>
+
+/** Everything that a report can name: the grader's detectors, and the mistakes that reruns find on every task. */
+export function listNamedMistakes({ mistakes }: { mistakes: Mistake[] }): (Mistake | DataMistake)[] {
+  return [...mistakes, ...Object.values(dataMistakes)]
+}
