@@ -8,13 +8,7 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
-import {
-  evaluateCheck,
-  evaluateRun,
-  type FailedCheck,
-  getRunSize,
-  hasFailed,
-} from '../evaluate/evaluate.ts'
+import { evaluateCheck, evaluateRun, type FailedCheck, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
 import { evaluatePlan } from '../evaluate/evaluate-plans.ts'
 import { getPlanCaps } from '../evaluate/heavy-runs.ts'
 import { diagnoseSelection, type Selection } from '../evaluate/select-failure.ts'

@@ -3,7 +3,15 @@ import type { Run } from '../../rules/checks/run.ts'
 import type { UnusualKind } from '../../rules/mistakes/data-mistakes.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { assignPlainValues, classifySuspect, type DataSuspect, listLookalikes, type PlainSet, plainSets, replaceData } from './suspects.ts'
+import {
+  assignPlainValues,
+  classifySuspect,
+  type DataSuspect,
+  listLookalikes,
+  type PlainSet,
+  plainSets,
+  replaceData,
+} from './suspects.ts'
 
 /** `fails` is the same failure as in the original run. `unknown` is any other, or a run that the budget didn't cover. */
 export type RerunOutcome = 'passes' | 'fails' | 'unknown'
@@ -64,7 +72,10 @@ async function confirmSuspect(
       // A lookalike that is plain itself is still in the run, so it has to be replaced to see whether it matters.
       const lookalike = lookalikes.find((other) => !findOther(other))
       if (lookalike === undefined) return { kept: [] }
-      const outcome = await reruns.tryPlain([...all, { role, value: lookalike, isConverted: false }], [suspect])
+      const outcome = await reruns.tryPlain(
+        [...all, { role, value: lookalike, isConverted: false }],
+        [suspect],
+      )
       return outcome === 'passes' ? { kept: [], lookalike } : { kept: [] }
     }
     for (const other of lookalikes.flatMap((lookalike) => findOther(lookalike) ?? []))
@@ -97,7 +108,11 @@ class Reruns {
   }
 
   /** Makes `suspects` plain, except those that are `kept`. A suspect's replacement doesn't depend on `kept`. */
-  async tryPlain(suspects: DataSuspect[], kept: DataSuspect[], plain: PlainSet = plainSets[0]): Promise<RerunOutcome> {
+  async tryPlain(
+    suspects: DataSuspect[],
+    kept: DataSuspect[],
+    plain: PlainSet = plainSets[0],
+  ): Promise<RerunOutcome> {
     const { run, rerun } = this.#experiment
     const replacements = assignPlainValues(run.plan, suspects, plain)
     for (const suspect of kept) replacements.delete(suspect)

@@ -42,7 +42,11 @@ export const plainSets = [
 export type PlainSet = (typeof plainSets)[number]
 
 /** Gives each suspect a plain value that the plan doesn't have. The first suspect gets the shortest. */
-export function assignPlainValues(plan: Plan, suspects: DataSuspect[], plain: PlainSet): Map<DataSuspect, Json> {
+export function assignPlainValues(
+  plan: Plan,
+  suspects: DataSuspect[],
+  plain: PlainSet,
+): Map<DataSuspect, Json> {
   const taken = new Set(listData(plan).map(({ value }) => value))
   const counts = new Map<Json, number>()
   const take = (first: string | number): Json => {

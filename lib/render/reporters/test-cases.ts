@@ -4,8 +4,7 @@ import { type CheckResult, findLeadingCheck, type Report } from '../../report/re
 import { paintPlain } from '../format/paint.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
 import { sanitize } from '../format/text.ts'
-import { renderExplanation } from '../pictures/explanation/explanation.ts'
-import { renderUnusualData } from '../pictures/explanation/explanation.ts'
+import { renderExplanation, renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
 import { renderCheck, renderCheckRule, renderReproduction } from '../print/check-text.ts'
 import { renderFatalError } from '../print/report-text.ts'
@@ -63,9 +62,12 @@ export function buildTestCases({ report, path, fileArg }: ReporterInput): Report
     name: 'The program builds and runs without errors',
     outcome: fatalError === '' ? 'passed' : report.verdict === 'inconclusive' ? 'error' : 'failed',
     message: sanitize(fatalError),
-    text: [...(fatalError ? [...renderUnusualData(report.mistakes[0], style), ...renderSlip(report.slip, style)] : []), ...renderFatalError(report, style)].join(
-      '\n',
-    ),
+    text: [
+      ...(fatalError
+        ? [...renderUnusualData(report.mistakes[0], style), ...renderSlip(report.slip, style)]
+        : []),
+      ...renderFatalError(report, style),
+    ].join('\n'),
     path,
     line,
   }

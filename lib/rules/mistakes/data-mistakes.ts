@@ -29,7 +29,7 @@ export const dataMistakes = {
     exampleTask: '1.1',
   },
   'near-duplicate': {
-    slug: 'lossy-value-id',
+    slug: 'similar-values-collide',
     title: 'Similar values are treated as one',
     cause:
       'An ID, a hash or a comparison ignores part of a value, such as its case, its end or its fraction.',
@@ -51,7 +51,7 @@ export const dataMistakes = {
     exampleTask: '4.3',
   },
   numeric: {
-    slug: 'integers-only',
+    slug: 'narrowed-numbers',
     title: 'Only small positive integers work',
     cause: 'A value can be negative, fractional or larger than 32 bits.',
     fix: "Keep the number as it is. Don't use it as an array index, or apply parseInt, rounding or bitwise operators.",

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatList, formatValue } from '../../../common/format.ts'
-import type { Plan } from '../../../simulator/trace/plan.ts'
 import { type Body, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
 import { listValueFields, mapRequestValues } from '../../../simulator/trace/integer-values.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { formatExcerpt } from '../excerpt.ts'
 import { type Finding, fail, holds } from '../finding.ts'
@@ -121,7 +121,8 @@ function toSortedJson(value: Json): string {
 /** A plan may replace the script's values: with integers for a stdin/stdout node, or with plain values in a rerun. */
 function adoptPlanValues(script: ScriptStep[], { contract, operations }: Plan, client: string): ScriptStep[] {
   const planned = operations.filter((operation) => operation.client === client)
-  const listValues = (request: Body) => listValueFields(contract, request).flatMap((field) => request[field] as Json)
+  const listValues = (request: Body) =>
+    listValueFields(contract, request).flatMap((field) => request[field] as Json)
   const pairs = script.flatMap(({ request }, position) => {
     const sent = listValues(planned[position]?.body ?? request)
     return listValues(request).map((value, index): [Json, Json] => [value, sent[index] ?? value])

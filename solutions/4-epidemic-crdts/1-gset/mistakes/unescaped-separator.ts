@@ -27,7 +27,8 @@ export default function (node: Node) {
   node.every(200, () => {
     const numbers = [...elements].filter((element) => typeof element === 'number')
     const strings = [...elements].filter((element) => typeof element === 'string')
-    for (const peer of node.peers) node.send(peer, { type: 'gossip', numbers, strings: strings.map((text) => `${text},`).join('') })
+    for (const peer of node.peers)
+      node.send(peer, { type: 'gossip', numbers, strings: strings.map((text) => `${text},`).join('') })
   })
 
   node.on('read', () => ({ type: 'read_ok', elements: [...elements] }))
