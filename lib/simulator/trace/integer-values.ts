@@ -19,7 +19,7 @@ export function hasValueFields(contract: Contract): boolean {
  * Replaces each value that isn't a non-negative 32-bit integer with one that is, also inside an array. The substitute
  * depends only on the value, so repeated values stay repeated, and 1 and "1" stay distinct.
  */
-export function toIntegerValue(value: Json): Json {
+function toIntegerValue(value: Json): Json {
   if (Array.isArray(value)) return value.map(toIntegerValue)
   if (
     value === null ||
