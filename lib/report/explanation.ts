@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import type { Json } from '../simulator/protocol/message.ts'
 import { comparison, standsFor } from './rule-schemas.ts'
 import { count, flag, string, strings, time, value } from './schema-fields.ts'
 
@@ -146,6 +147,19 @@ export const slipSchema = z.discriminatedUnion('kind', [
   messageSlip.extend({ kind: z.enum(['no-handler', 'not-supported']) }),
 ])
 
+const json: z.ZodType<Json> = z.json()
+
+export const unusualDataSchema = z.object({
+  role: z.enum(['key', 'value']),
+  /** The run fails with `value`, and passes with `passesWith` in its place. */
+  value: json,
+  passesWith: json,
+  /** A similar key or value of the run, which the failure also needs. */
+  lookalike: json.optional(),
+  /** If the run has several troublesome keys or values, how many other unusual ones were made plain for both reruns. */
+  othersMadePlain: count,
+})
+
 export const explanationSchema = z.object({
   /** The failed check's name, and what went wrong. */
   title: string,
@@ -157,6 +171,8 @@ export const explanationSchema = z.object({
   events: z.array(explainedEvent).min(1),
   /** The index of the event whose code is the most likely to hold the bug. */
   opensOn: count,
-  cause: z.object({ title: string, fix: string, observed: string }).optional(),
+  cause: z
+    .object({ title: string, fix: string, observed: string, unusualData: unusualDataSchema.optional() })
+    .optional(),
   slip: slipSchema.optional(),
 })

@@ -6,7 +6,7 @@ import { maxStars } from '../course/workspace/journal.ts'
 import { pictureKinds } from '../rules/checks/finding.ts'
 import type { UnsupportedFault } from '../runtime/process/unsupported-faults.ts'
 import type { RunSize } from '../simulator/trace/plan.ts'
-import { explanationSchema, slipSchema, tallySchema } from './explanation.ts'
+import { explanationSchema, slipSchema, tallySchema, unusualDataSchema } from './explanation.ts'
 import { debrief, differences, step } from './rule-schemas.ts'
 import { count, duration, string, strings, taskNumberSchema, time, value } from './schema-fields.ts'
 
@@ -67,6 +67,8 @@ const diagnosis = z.object({
   eventIds: z.array(count).optional(),
   cause: string,
   fix: string,
+  /** Set if reruns traced the failure to one key or value. `evidence` says the same in words. */
+  unusualData: unusualDataSchema.optional(),
   /** The ID of the failed check that it explains. Absent if it explains a fatal error. */
   check: string.optional(),
   /** The run of that failure. */

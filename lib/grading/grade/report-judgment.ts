@@ -3,7 +3,7 @@ import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
 import { findEarlierFailure } from './earliest-violation.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
-import { explainCounterexample, shrinkCounterexample } from './refine-counterexample.ts'
+import { addDataDiagnosis, explainCounterexample, shrinkCounterexample } from './refine-counterexample.ts'
 import { buildGradeResult, type GradeResult } from './result.ts'
 
 type ReportOptions = {
@@ -29,6 +29,6 @@ export async function reportJudgment(
   judgment = await shrink(judgment)
   const earlier = await findEarlierFailure(job, judgment, singleRun)
   if (earlier) judgment = await shrink({ ...judgment, failure: earlier })
-  if (canRerun) judgment = await explainCounterexample(job, judgment)
+  if (canRerun) judgment = await explainCounterexample(job, await addDataDiagnosis(job, judgment))
   return addExplanation(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))
 }
