@@ -10,7 +10,7 @@ import type { TaskSubmission } from '../course/workspace/submission.ts'
 import { cachePath, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { runBundle } from '../rules/grader/run-plans.ts'
-import { bundleProgram } from '../runtime/build/bundle.ts'
+import { bundleProgram, hashBundle } from '../runtime/build/bundle.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
@@ -49,6 +49,14 @@ export async function reproduceRun(
   if (bundle === undefined || hashBuild(bundle) !== run.buildHash) return undefined
   const [featuredRun] = (await runBundle(sandbox, bundle, [run.plan])) as [Trace]
   return hashTrace(featuredRun) === run.traceHash ? { featuredRun, bundle } : undefined
+}
+
+/** Whether the program is unchanged since it was graded. With a run, even a comment counts, because it moves the lines. */
+export async function isCurrentResult({ report, run }: SavedResult): Promise<boolean> {
+  const bundled = await bundleProgram(report.file)
+  return run && bundled.kind === 'built'
+    ? hashBuild(bundled.bundle) === run.buildHash
+    : hashBundle(bundled) === report.programHash
 }
 
 async function tryBundle(file: string): Promise<Bundle | undefined> {

@@ -3,12 +3,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
-import { readAttempts } from '../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { readProcessUsage, readTreeUsage } from '../../lib/runtime/isolation/process-tree.ts'
 import type { Terminal } from '../tui/harness/terminal.ts'
 import { formatMs, formatTarget, print, quantile } from './measure.ts'
-import { startUi } from './ui.ts'
+import { saveAndWait, startUi } from './ui.ts'
 
 // For a quick run, set BENCH_KEYS=10.
 const keyCount = Number(process.env.BENCH_KEYS ?? 100)
@@ -51,17 +50,13 @@ export async function benchScreens(root: string): Promise<void> {
   )
 }
 
-/** Measures growth from the first grading to the last, in watch mode, cycling through the programs of task 1.1. */
+/** Measures growth from the first grading to the last, cycling through the programs of task 1.1. */
 export async function benchMemory(root: string): Promise<void> {
   const { terminal, task, workspace, save, close } = await openTask(root, '1.1')
   const programs = [...listPrograms(task, 'mistakes'), solutionFile(task)]
-  terminal.press(':watch\r')
-  await terminal.waitForText('Watch mode is on')
   const samples = { UI: [] as number[], 'UI and runners': [] as number[] }
   for (let index = 0; index < gradingCount; index++) {
-    const attempts = readAttempts(workspace, task.number).length
-    save(programs[index % programs.length] as string)
-    while (readAttempts(workspace, task.number).length === attempts) await sleep(100)
+    await saveAndWait(workspace, task, () => save(programs[index % programs.length] as string))
     samples.UI.push(toMb(readProcessUsage(terminal.pid)))
     samples['UI and runners'].push(toMb(readTreeUsage(terminal.pid)))
   }

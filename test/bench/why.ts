@@ -4,18 +4,17 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { listPrograms } from '../../lib/course/track/solutions.ts'
 import type { Task } from '../../lib/course/track/task.ts'
-import { readAttempts } from '../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
+import { typingPauseMs } from '../../lib/tui/kit/store/watch-saves.ts'
 import { keys } from '../tui/harness/keys.ts'
 import { formatMs, print, quantile } from './measure.ts'
-import { type BenchUi, startUi } from './ui.ts'
+import { type BenchUi, saveAndWait, startUi } from './ui.ts'
 
 // For a quick run, set BENCH_TASKS=1.5,2.5.
 const selectedTasks = process.env.BENCH_TASKS?.split(',')
 
 /** Code may be added to an explanation later, so a screen counts as finished once it stays the same for this long. */
 const stillMs = 300
-const maxGradingMs = 30_000
 const finishedWhy = /^(?!.*(grading|shrinking)).*\n.*\[Why\]/
 const codeLine = /^[│ >]*\d+(▌| \|)/m
 
@@ -71,12 +70,15 @@ async function timeTask(ui: BenchUi, task: Task, source: string): Promise<TaskTi
   const { terminal } = ui
   const edit = (count: number) => `${source}\nexport const save = ${count}\n`
   await ui.openTask(task)
-  await terminal.pressAndWait(`:watch${keys.enter}`, 'Watch mode is on')
+  // An older baseline grades a save only in its watch mode.
+  if (!terminal.screen().join('\n').includes('save to grade'))
+    await terminal.pressAndWait(`:watch${keys.enter}`, 'Watch mode is on')
   await saveAndGrade(ui, task, edit(0))
   const same = await timeSave(ui, task, edit(1))
   // A build error is the quickest way to leave no failing run on display.
-  await saveAndGrade(ui, task, '(')
+  writeFileSync(taskFilePath(ui.workspace, task), '(')
   await terminal.waitForText('Unexpected end of file')
+  await terminal.pressAndWait('g', /^(?!.*(\[Why\]|grading)).*Unexpected end of file/s)
   const fresh = await timeSave(ui, task, edit(2))
   await terminal.pressAndWait(keys.esc, /^(?!.*\[Why\])/s)
   await terminal.pressAndWait(keys.esc, 'task found')
@@ -84,23 +86,13 @@ async function timeTask(ui: BenchUi, task: Task, source: string): Promise<TaskTi
   return { 'new failure': fresh, 'same failure': same }
 }
 
-/** The journal says when this save has been graded. The screen might still be about the one before. */
-async function saveAndGrade({ workspace, terminal }: BenchUi, task: Task, source: string): Promise<void> {
-  const countAttempts = () => readAttempts(workspace, task.number).length
-  const before = countAttempts()
-  writeFileSync(taskFilePath(workspace, task), source)
-  const deadline = performance.now() + maxGradingMs
-  while (countAttempts() === before) {
-    if (performance.now() > deadline)
-      throw new Error(`${task.number} wasn't graded:\n${terminal.screen().join('\n')}`)
-    await sleep(100)
-  }
-}
+const saveAndGrade = ({ workspace }: BenchUi, task: Task, source: string) =>
+  saveAndWait(workspace, task, () => writeFileSync(taskFilePath(workspace, task), source))
 
 async function timeSave(ui: BenchUi, task: Task, source: string): Promise<Timing> {
   const { terminal } = ui
-  // Lets the last grading wind down, and keeps saves from synchronizing with the watcher's polls.
-  await sleep(150 + Math.random() * 100)
+  // Quicker saves count as typing. The random part keeps saves from synchronizing with the watcher's polls.
+  await sleep(typingPauseMs + Math.random() * 100)
   const savedAt = performance.now()
   let drawnAt = savedAt
   const unsubscribe = terminal.onFrame(() => {

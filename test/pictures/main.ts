@@ -61,7 +61,6 @@ async function recordLargeCluster({ setCaption, play }: Recorder): Promise<void>
 }
 
 async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise<void> {
-  saveProgram('mistakes/fire-and-forget.ts')
   setCaption('Pick a task')
   terminal.press('/1.5')
   await terminal.waitForText('1 task found')
@@ -72,9 +71,9 @@ async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise
   setCaption('See an earlier design fall short')
   await hold(3000, 'Press space')
   terminal.press(keys.tab)
-  setCaption('Write your program, then press g to grade it')
+  setCaption('Write your program, and save it')
   await hold(2000, '[Goal]')
-  terminal.press('g')
+  saveProgram('mistakes/fire-and-forget.ts')
   await play(1750, 'Likely cause')
   setCaption('Here, the report shows a likely cause')
   await hold(4500, 'Likely cause')
@@ -87,9 +86,8 @@ async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise
   await play(4500, 'space play')
   await hold(750, 'space play')
 
-  terminal.press(':watch\r')
-  setCaption('Add anti-entropy and save. Watch mode grades again')
-  await hold(1500, 'Watch mode is on')
+  setCaption('Add anti-entropy, and save again')
+  await hold(1500, 'space play')
   saveProgram('solution.ts')
   await play(2000, 'Still breaks')
   setCaption('A pass shows what your program did, in its own numbers')
@@ -109,7 +107,7 @@ async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise
 
 /** Pauses the passing run during the partition. */
 async function captureTable(): Promise<void> {
-  terminal.press(':watch\r:start\r', keys.right.repeat(20))
+  terminal.press(':start\r', keys.right.repeat(20))
   await saveScreenshot('table', 'partitioned')
   terminal.press(keys.esc)
   await terminal.waitForText('enter result')

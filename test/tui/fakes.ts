@@ -46,6 +46,7 @@ export function fakeServices(
     recordRating: ({ id, isKnown }) => ratings.set(id, { isKnown, at: '2026-01-01T00:00:00.000Z' }),
     race: async (config) => runRaceInProcess(config),
     getFile: () => passedReport.file,
+    isStarted: () => false,
     findStartingPoint: () => undefined,
     startFrom() {},
     base: '/home/ada',

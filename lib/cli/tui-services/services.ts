@@ -12,6 +12,7 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import { readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
 import { findEditor, noEditorMessage, openInEditor } from '../../course/workspace/editor.ts'
+import { isTaskStarted } from '../../course/workspace/is-task-started.ts'
 import { journalPath } from '../../course/workspace/journal.ts'
 import { summarizeProgress } from '../../course/workspace/learner.ts'
 import { getTaskProgress, readPracticeHistory, readProgress } from '../../course/workspace/progress.ts'
@@ -25,8 +26,9 @@ import { calculateInWorker } from '../../demos/fanout/calculate-in-worker.ts'
 import { runRace } from '../../demos/lww/demo.ts'
 import { getReferenceStore } from '../../demos/lww/stores.ts'
 import type { ProgramRunner, Sandbox } from '../../runtime/sandbox/sandbox.ts'
-import { gradeSubmission, recordGrading, tryToRecord } from '../../submission/grade-submission.ts'
-import { loadLastResult, reproduceRun } from '../../submission/load-runs.ts'
+import { recordUiGrading } from '../../submission/automatic-grading.ts'
+import { gradeSubmission, tryToRecord } from '../../submission/grade-submission.ts'
+import { isCurrentResult, loadLastResult, reproduceRun } from '../../submission/load-runs.ts'
 import type { TuiServices } from '../../tui/kit/store/services.ts'
 import type { CliContext } from '../process/context.ts'
 import { openSandbox } from '../programs/open-sandbox.ts'
@@ -78,11 +80,12 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       return runRace(config, { lww: reference, vv: reference }, getSandbox())
     },
     getFile: (task) => taskFilePath(workspace, task),
+    isStarted: (task) => isTaskStarted(workspace, task),
     calculateFanout: calculateInWorker,
     findStartingPoint: (task) => findStartingPoint(workspace, task, allTasks(track)),
     startFrom: (task, from) => void resetTask(workspace, task, from),
     base: cwd,
-    grade: (task, onEvent, signal, shrinkSignal, rerunPlan) =>
+    grade: (task, onEvent, signal, shrinkSignal, rerunPlan, trigger = 'request') =>
       runCancelable(signal, async (runner) => {
         const submission = getWorkspaceSubmission(task, workspace)
         const result = await gradeSubmission(runner, submission, context, {
@@ -94,7 +97,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
           ...(rerunPlan && { rerunPlan }),
         })
         signal.throwIfAborted()
-        recordGrading(submission, result, defaultSeed, context)
+        recordUiGrading(submission, result, trigger, context)
         return result.report
       }),
     gradeExample: ({ task, program }, onEvent, signal, shrinkSignal) =>
@@ -131,10 +134,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       (await import('../../submission/compiler/check-names.ts')).checkNames(program, signal),
     lastResult: ({ number }) => loadLastResult(requireTask(track, number, cwd), workspace),
     reproduceRun: async (result) => (await reproduceRun(getSandbox(), result))?.featuredRun,
-    async isCurrent({ file, programHash }) {
-      const { bundleProgram, hashBundle } = await import('../../runtime/build/bundle.ts')
-      return hashBundle(await bundleProgram(file)) === programHash
-    },
+    isCurrent: isCurrentResult,
     watchRecord: (onChange) => startWatching(journalPath(workspace), onChange),
     revealSolution(task) {
       const solution = {

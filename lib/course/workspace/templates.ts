@@ -5,7 +5,8 @@ export const defaultInspectorPort = 9229
 const readme = `# Gossip Workbench
 
 Each source file is your program for one task. The workbench restores missing
-files and never overwrites your work.
+files and never overwrites your work. While a task is open in the workbench,
+saving its file grades it.
 
 ## Install the workbench
 

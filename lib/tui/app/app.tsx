@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import { Footer } from '../kit/components/footer.tsx'
+import { SaveStatusContext } from '../kit/components/screen.tsx'
 import { useKeys } from '../kit/hooks/use-keys.ts'
 import { SessionContext, useSessionState } from '../kit/hooks/use-session.ts'
 import { type Theme, ThemeContext } from '../kit/hooks/use-theme.ts'
@@ -8,6 +9,7 @@ import { listOffered } from '../kit/keys/keymap.ts'
 import type { AppState } from '../kit/store/state.ts'
 import { isShrinking } from '../screens/run/reduce.ts'
 import { getRun } from '../screens/run/slot.ts'
+import { describeSaveStatus } from './save-status.ts'
 import { getKeymap, showScreen } from './screens.ts'
 import type { TuiSession } from './session.ts'
 
@@ -36,7 +38,9 @@ export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
             </Text>
           ) : (
             <>
-              {showScreen(state).view}
+              <SaveStatusContext value={describeSaveStatus(state, theme)}>
+                {showScreen(state).view}
+              </SaveStatusContext>
               {state.notice !== '' && (
                 <Box flexShrink={0} paddingX={1}>
                   <Text>{theme.paint('warn', state.notice)}</Text>

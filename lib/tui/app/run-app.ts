@@ -111,7 +111,8 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
 
 async function edit(session: TuiSession, services: TuiServices, file: string, line?: number) {
   try {
-    session.finishEditing(await services.openEditor(file, line))
+    // A change needs nothing more, because the file is being watched.
+    if (!(await services.openEditor(file, line))) session.notify('The file is unchanged.')
   } catch (error) {
     session.notify(formatError(error))
   }
@@ -128,7 +129,7 @@ async function printLastReport(
     const paint = shouldUseColor(env) ? paintAnsi : paintPlain
     const style = { width, paint, symbols: detectSymbols(env) }
     const renderResult = lastReport.debrief ? renderBriefReport : renderReport
-    const lines = (await isCurrent(lastReport))
+    const lines = (await isCurrent({ report: lastReport }))
       ? renderResult(lastReport, { ...style, base })
       : renderOutdatedVerdict(lastReport, style)
     await new Promise<void>((resolve) => stdout.write(`${lines.join('\n')}\n`, () => resolve()))

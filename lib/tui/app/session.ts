@@ -8,21 +8,15 @@ import type { PlaygroundSetup } from '../kit/store/playground-services.ts'
 import { type AppAction, reduce } from '../kit/store/reduce.ts'
 import type { TuiServices } from '../kit/store/services.ts'
 import { type AppState, getScreen, type TerminalSize } from '../kit/store/state.ts'
-import {
-  type AppStore,
-  createEffect,
-  formatError,
-  type StoreEffect,
-  stopOnAbort,
-} from '../kit/store/store.ts'
+import { type AppStore, formatError, type StoreEffect } from '../kit/store/store.ts'
 import { playSlot, showPlayground } from '../screens/playground/reduce.ts'
 import { createGrading } from '../screens/result/effects.ts'
-import { showsRun } from '../screens/result/state.ts'
+import { createSaveEffects } from '../screens/result/grade-on-save.ts'
+import { resultSlot, showsRun } from '../screens/result/state.ts'
 import { showsGrading } from '../screens/run/preview.ts'
 import { isShrinking, restoreRun } from '../screens/run/reduce.ts'
 import { getRun, runSlot, sendToRun } from '../screens/run/slot.ts'
 import type { LastGradingResult } from '../screens/run/state.ts'
-import { describeWatching } from '../screens/task/bindings.ts'
 import { loadEntries, refreshProgress } from '../screens/task/effects.ts'
 import { loadSavedResult } from '../screens/task/saved-result.ts'
 import { taskSlot } from '../screens/task/state.ts'
@@ -77,7 +71,7 @@ export function createSession(
   const opener = createOpener(store)
   const effects: StoreEffect[] = [
     opener,
-    createEffect(() => taskSlot.find(state)?.watching && taskSlot.find(state)?.file, watch),
+    ...createSaveEffects(store, grading),
     ...screens.flatMap((screen) => screen.effects ?? []).flatMap((create) => create(store)),
   ]
   const unwatchRecord = services.watchRecord(() => {
@@ -102,31 +96,13 @@ export function createSession(
     }
   }
 
-  function watch(file: string, signal: AbortSignal): void {
-    const stop = attempt(() => services.watch(file, gradeSavedFile))
-    if (stop) stopOnAbort(signal, stop)
-    else dispatch(taskSlot.set({ watching: false }))
-  }
-
-  function isAwayFromTask(): boolean {
-    return screens.some(
-      ({ kind, suspendsGrading }) => suspendsGrading && state.stack.some((open) => open.kind === kind),
-    )
-  }
-
-  function gradeSavedFile(): void {
-    const task = taskSlot.find(state)?.task
-    if (task && !isAwayFromTask()) handleIntent({ kind: 'grade', task })
-  }
-
   function back() {
     const screen = getScreen(state)
     if (state.stack.length === 1) return onLeave({ kind: 'quit', exitCode: 0 })
     const isDebriefing = getRun(state)?.stage === 'debriefing'
     const hasStopped = showsRun(state) && grading.stop()
     if (hasStopped) notify(isDebriefing ? 'Passed. The debrief was skipped.' : 'Grading stopped.')
-    if (taskSlot.is(screen) && screen.watching) notify(describeWatching(false))
-    dispatch({ kind: 'pop' })
+    dispatch({ kind: 'pop' }, ...(resultSlot.is(screen) ? [taskSlot.set({ staysOnPage: true })] : []))
     // A task may have been graded in another terminal.
     if (hasStopped || taskSlot.is(screen)) refreshProgress(store)
   }
@@ -142,8 +118,10 @@ export function createSession(
       case 'quit':
         return onLeave({ kind: 'quit', exitCode: 0 })
       case 'run-action':
-        dispatch({ kind: 'pop' })
-        return trigger(intent.binding, 'enter')
+        // The action is about the result that the list covered, so no effect may replace that result first.
+        state = reduce(state, { kind: 'pop' })
+        trigger(intent.binding, 'enter')
+        return dispatch()
       case 'edit-task':
         handleIntent({ kind: 'open-task', task: intent.task })
         return press('e')
@@ -154,7 +132,7 @@ export function createSession(
         savedScroll.clear()
         return grading.start(intent.task)
       case 'example':
-        return grading.start(intent.mistake.task, intent.mistake)
+        return grading.startExample(intent.mistake)
       case 'resize':
       case 'notice':
       case 'pop':
@@ -197,13 +175,6 @@ export function createSession(
       return report && (attempt(() => services.lastResult({ number: report.task }))?.report ?? report)
     },
     previewTask: (task: Task) => attempt(() => services.readTask(task)),
-    /** Call it when the editor exits. */
-    finishEditing(isChanged: boolean) {
-      if (isAwayFromTask()) return
-      if (!isChanged) notify('The file is unchanged. Press g to grade it.')
-      // In watch mode, saving the file has already started grading.
-      else if (!taskSlot.find(state)?.watching) gradeSavedFile()
-    },
     press,
     /** Types into the focused text field. Pasted text never triggers key bindings. */
     paste(text: string) {

@@ -18,8 +18,6 @@ type ScreenParts<State, Handlers> = {
   /** Each is created once per session. */
   effects?: ((store: AppStore) => StoreEffect | StoreEffect[])[]
   opensOn?: Handlers & RequestHandlers
-  /** While this screen is open, saving the task's file doesn't grade it, because grading would close the screen. */
-  suspendsGrading?: boolean
 }
 
 /** Joins a screen's parts, so that the app can use them without knowing the type of its state. */

@@ -32,7 +32,7 @@ it.each(['esc', 'q'])('closes the help on %s', async (key) => {
 
 it('filters the action list, and explains an unavailable action', async () => {
   const { press } = await renderApp()
-  expect(await press('enter', ':')).toMatch(/watch mode.*g +Grade your program/s)
+  expect(await press('enter', ':')).toMatch(/g +Grade your program/s)
   const filtered = await press(...'last res')
   expect(filtered).toContain('Show the last result (unavailable)')
   expect(filtered).not.toContain('Grade your program')

@@ -187,11 +187,8 @@ it('selects an action when you type its name, whether or not it has a key', () =
       expect(listActions(keymap, label ?? '')[0]?.label).toBe(label)
 })
 
-it.each([':grade', ':grad', ':grade your'])(
-  'grades on %s, although watch mode mentions grading',
-  (action) => {
-    const { session, press } = startSession()
-    press('enter', action)
-    expect(inspect(session)).toMatchObject({ screen: 'result', task: { watching: false } })
-  },
-)
+it.each([':grade', ':grad', ':grade your'])('grades on %s, although editing mentions grading', (action) => {
+  const { session, press } = startSession()
+  press('enter', action)
+  expect(inspect(session).screen).toBe('result')
+})

@@ -150,37 +150,6 @@ describe("a saved result's run", () => {
   })
 })
 
-describe('watching', () => {
-  it('grades after each change, until it is turned off', async () => {
-    const stop = vi.fn()
-    let change = () => {}
-    const { gradings, grade } = deferGrading()
-    const { session, press } = startSession({
-      grade,
-      watch(_file, onChange) {
-        change = onChange
-        return stop
-      },
-    })
-    press('enter', ':watch')
-    expect(inspect(session).task?.watching).toBe(true)
-    change()
-    change()
-    expect(gradings.map(({ signal }) => signal.aborted)).toEqual([true, false])
-    press(':watch')
-    expect(stop).toHaveBeenCalledOnce()
-    expect(inspect(session).task?.watching).toBe(false)
-  })
-
-  it('ends when the task is left', () => {
-    const stop = vi.fn()
-    const { session, press } = startSession({ watch: () => stop })
-    press('enter', ':watch', 'esc')
-    expect(stop).toHaveBeenCalledOnce()
-    expect(inspect(session)).toMatchObject({ screen: 'track', notice: 'Watch mode is off.' })
-  })
-})
-
 describe('leaving', () => {
   it('exits with 0 on q and 130 on Ctrl-C', () => {
     for (const keys of [[], ['/'], ['enter'], ['enter', 'g'], ['?']]) {

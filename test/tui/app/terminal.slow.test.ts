@@ -86,8 +86,7 @@ describe('on exit', () => {
 
   it('an uncaught error is printed on the normal screen', async () => {
     const terminal = await start('throw-later')
-    await openTask(terminal)
-    terminal.press(':watch\r')
+    terminal.press(down)
     await expectCleanExit(terminal, 3)
     expect(terminal.screen().join('\n')).toContain('FAILED: Error: thrown by a watcher')
   })
@@ -191,12 +190,11 @@ describe.skipIf(isWindows)('the editor', () => {
   })
 })
 
-it('watch mode grades when the file changes', async () => {
+it('grades when the file changes', async () => {
   const file = path.join(folder, 'watched.ts')
   writeFileSync(file, '')
   const terminal = await start('passed', { env: { HARNESS_FILE: file } })
   await openTask(terminal)
-  await terminal.pressAndWait(':watch\r', 'Watch mode is on')
   writeFileSync(file, 'changed')
   await terminal.waitForText(/✓ passed ★/)
 })

@@ -22,6 +22,8 @@ const grade: TuiServices['grade'] = async (_task, onEvent, signal) => {
   return report
 }
 
+let watcherCount = 0
+
 const services = fakeServices({
   grade,
   clock: {
@@ -37,7 +39,8 @@ const services = fakeServices({
       editor.on('error', reject).on('exit', () => resolve(false))
     }),
   watch(file, onChange) {
-    if (mode === 'throw-later')
+    // The first watcher starts before the UI is on screen.
+    if (mode === 'throw-later' && watcherCount++ > 0)
       setImmediate(() => {
         throw new Error('thrown by a watcher')
       })

@@ -2,9 +2,10 @@ import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { afterAll, assert, beforeAll, expect, it } from 'vitest'
 import { keyTable } from '../../../lib/tui/kit/keys/key-table.ts'
+import { typingPauseMs } from '../../../lib/tui/kit/store/watch-saves.ts'
 import { toKeys } from '../start-session.ts'
 import { observe, observePractice } from './observe.ts'
-import { createWorlds, type World } from './world.ts'
+import { createWorlds, type SavedProgram, type World } from './world.ts'
 
 /** What the learner has achieved, which the UI must never lose, and what's on screen now. */
 type Model = {
@@ -84,6 +85,13 @@ function command(name: string, isPossible: (view: Model['view']) => unknown, ste
       if (view.hint) model.hints.add(`${view.task?.number} ${view.hint}`)
       if (view.challenge?.isWon) model.wins.add(`${view.challenge.task.number} ${view.challenge.slug}`)
       expect(view.notice).not.toMatch(/Internal error/)
+      if (
+        view.task &&
+        view.result &&
+        view.showsResult &&
+        view.result.programHash !== world.getProgramHash(view.task)
+      )
+        expect(view.isMarked, 'an older result is marked').toBe(true)
       expect(new Set(view.passed)).toEqual(model.passed)
       const saved = world.tasks.flatMap((task) => {
         const { status, hints, challenges = [] } = world.getProgress(task)
@@ -111,7 +119,7 @@ async function expectEffect(world: World, keys: string[]): Promise<string> {
 }
 
 async function finishGrading(model: Model, world: World): Promise<void> {
-  const task = world.getGrading()?.task
+  const task = world.getGradedTask()
   await world.finishGrading()
   if (task && world.getProgress(task).status === 'passed') model.passed.add(task.number)
 }
@@ -133,10 +141,45 @@ async function escapeToTrack(world: World): Promise<void> {
   expect(observe(world.session).screen, 'esc leads to the track').toBe('track')
   expect(
     [world.getGrading(), world.countWatchers(), world.clock.timerCount],
-    'work ends with its screen',
-  ).toEqual([undefined, 0, 0])
+    'work ends with its screen, and only the selected task is watched',
+  ).toEqual([undefined, observe(world.session).watched ? 1 : 0, 0])
 }
 
+/** Only the track and a task's own pages may give way to the result. */
+async function save({ view }: Model, world: World, program: SavedProgram): Promise<void> {
+  const count = world.countGradings()
+  assert(view.watched)
+  await world.save(view.watched, program)
+  expect([world.countGradings(), world.getGradedTask()], 'a save grades').toEqual([count + 1, view.watched])
+  expectToStay(view, world)
+}
+
+function expectToStay(before: Model['view'], world: World): void {
+  if (['track', 'task', 'result'].includes(before.screen)) return
+  const { screen, result, hint } = observe(world.session)
+  expect([screen, hint], 'a save leaves the screen open').toEqual([before.screen, before.hint])
+  expect(result).toBe(before.result)
+}
+
+async function finishAndReturn(model: Model, world: World): Promise<void> {
+  await finishGrading(model, world)
+  world.clock.advance(typingPauseMs)
+  await world.settle()
+  expectToStay(model.view, world)
+  for (let count = 0; count < 20; count++) {
+    const { screen, isLeaving } = observe(world.session)
+    if (screen === 'task' || screen === 'result') break
+    await press(world, isLeaving ? 'enter' : 'esc')
+  }
+  const { task, result, isMarked } = observe(world.session)
+  assert(task)
+  expect([result?.programHash, isMarked], 'the new result is on display').toEqual([
+    world.getProgramHash(task),
+    false,
+  ])
+}
+
+const canSave = ({ watched }: Model['view']) => watched
 const canGrade = ({ isAboutTask }: Model['view']) => isAboutTask
 const isInChallenge = ({ screen, challenge, hasPicker }: Model['view']) =>
   screen === 'play' && challenge && !hasPicker
@@ -155,6 +198,7 @@ async function playOut(world: World): Promise<void> {
 }
 
 const index = fc.nat(40)
+const finishedProgram = fc.constantFrom<SavedProgram>('correct', 'buggy')
 const everyKey = Object.values(keyTable).flatMap(({ keys }) => keys)
 const practiceKeys = ['1 2 3', '1', '4', 'enter', 'enter', 'o', 'left', 'right enter', 'esc']
 const pressFooterKey = index.map((choice) =>
@@ -273,18 +317,32 @@ const commands: fc.Arbitrary<Command>[] = [
       },
     ),
   ),
-  fc.boolean().map((isCorrect) =>
-    command(
-      `save a ${isCorrect ? 'correct' : 'buggy'} program`,
-      ({ task }) => task,
-      async ({ view }, world) => {
-        const count = world.countGradings()
-        assert(view.task)
-        await world.save(view.task, isCorrect)
-        if (view.isWatching && canGrade(view))
-          expect(world.countGradings(), 'watch mode grades').toBe(count + 1)
-      },
-    ),
+  finishedProgram.map((program) =>
+    command(`save a ${program} program`, canSave, (model, world) => save(model, world, program)),
+  ),
+  finishedProgram.map((program) =>
+    command(`save a ${program} program, and return to its result`, canSave, async (model, world) => {
+      await save(model, world, program)
+      await finishAndReturn(model, world)
+    }),
+  ),
+  finishedProgram.map((program) =>
+    command(`type a ${program} program, saving every keystroke`, canSave, async (model, world) => {
+      const { watched } = model.view
+      assert(watched)
+      const { attempts } = world.getProgress(watched)
+      await save(model, world, 'half-typed')
+      await save(model, world, 'half-typed')
+      const { screen, result } = observe(world.session)
+      for (const typed of ['half-typed', program, 'half-typed', program] as const) {
+        await save(model, world, typed)
+        await finishGrading(model, world)
+        expect(observe(world.session).screen).toBe(screen)
+        expect(observe(world.session).result, 'typing causes no flicker').toBe(result)
+      }
+      expect(world.getProgress(watched).attempts, 'typing is one attempt').toBeLessThanOrEqual(attempts + 1)
+      await finishAndReturn(model, world)
+    }),
   ),
   fc.constant(
     command(

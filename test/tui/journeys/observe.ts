@@ -1,11 +1,18 @@
 import { getQuestion } from '../../../lib/course/study/sitting.ts'
+import { paintPlain } from '../../../lib/render/format/paint.ts'
+import { screenReaderSymbols } from '../../../lib/render/format/symbols.ts'
+import { describeSaveStatus } from '../../../lib/tui/app/save-status.ts'
 import { getKeymap } from '../../../lib/tui/app/screens.ts'
 import type { TuiSession } from '../../../lib/tui/app/session.ts'
 import { getKeys, listOffered } from '../../../lib/tui/kit/keys/keymap.ts'
 import { listActions } from '../../../lib/tui/screens/actions/keys.ts'
 import { getVerdict } from '../../../lib/tui/screens/playground/state.ts'
 import { getReport } from '../../../lib/tui/screens/run/state.ts'
+import { getSelectedEntry } from '../../../lib/tui/screens/track/state.ts'
 import { inspect } from '../start-session.ts'
+
+const plainTheme = { paint: paintPlain, symbols: screenReaderSymbols }
+const resultScreens = ['track', 'task', 'result', 'stepper', 'hints']
 
 /** What a learner can tell from the screen. This is all that the model knows about the UI's state. */
 export function observe(session: TuiSession) {
@@ -15,7 +22,13 @@ export function observe(session: TuiSession) {
     screen: screen as string,
     notice,
     task: task?.task,
-    isWatching: task?.watching === true,
+    /** The task that a save would grade. */
+    watched:
+      task?.task ??
+      (track && screen === 'track' && !track.searching ? getSelectedEntry(track)?.task : undefined),
+    result: getReport(task?.run),
+    isMarked: task?.isOutdated === true && Boolean(describeSaveStatus(session.state, plainTheme).mark),
+    showsResult: task !== undefined && session.state.stack.every(({ kind }) => resultScreens.includes(kind)),
     isTyping: keymap.typed !== undefined,
     /** Whether the screen is the task's own, or shows more about it. */
     isAboutTask:

@@ -50,16 +50,13 @@ describe.concurrent('in a real terminal', () => {
     )
   })
 
-  it('fails, takes a hint, passes in watch mode, and returns to the track', async () => {
+  it('fails, takes a hint, passes on a save, and returns to the track', async () => {
     const { pressAndWait, waitForText, save } = await start({ '1.1': 'mistakes/never-forwards.ts' })
     await pressAndWait(`:grade${keys.enter}`, /failed.*h hint/s)
     await pressAndWait('h', 'Hint 1 of')
-    await pressAndWait(`:watch${keys.enter}`, 'No action is selected')
-    await pressAndWait(keys.esc, 'Hint 1 of')
-    await pressAndWait(keys.esc, '[Why]')
-    await pressAndWait(`:watch${keys.enter}`, 'Watch mode is on')
     save('1.1', 'solution.ts')
-    await waitForText('n next task')
+    await waitForText(/outdated result.*new result.*Hint 1 of/s)
+    await pressAndWait(keys.esc, 'n next task')
     await pressAndWait(keys.esc, 'enter result')
     await pressAndWait(keys.esc, '1 of 19 passed')
   })

@@ -1,7 +1,6 @@
-import { copyFileSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createServices } from '../../../lib/cli/tui-services/services.ts'
-import { defaultSeed } from '../../../lib/course/track/default-seed.ts'
 import { allTasks, type Track } from '../../../lib/course/track/load.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
@@ -9,7 +8,7 @@ import { journalPath } from '../../../lib/course/workspace/journal.ts'
 import { getWorkspaceSubmission } from '../../../lib/course/workspace/submission.ts'
 import { taskFilePath } from '../../../lib/course/workspace/workspace.ts'
 import type { GradeEvent } from '../../../lib/report/grade-event.ts'
-import { recordGrading } from '../../../lib/submission/grade-submission.ts'
+import { recordUiGrading } from '../../../lib/submission/automatic-grading.ts'
 import { createSession, type LeaveRequest } from '../../../lib/tui/app/session.ts'
 import type { TuiServices } from '../../../lib/tui/kit/store/services.ts'
 import { createCapturingContext } from '../../cli/harness/context.ts'
@@ -28,6 +27,8 @@ const track: Track = {
   tasks: fullTrack.tasks.filter(({ number }) => number in buggyPrograms),
   optional: [],
 }
+
+export type SavedProgram = 'correct' | 'buggy' | 'half-typed'
 
 export type World = Awaited<ReturnType<Awaited<ReturnType<typeof createWorlds>>['open']>>
 
@@ -62,11 +63,17 @@ export async function createWorlds() {
     } while (pending.size > 0)
   }
   const readProgram = (task: Task) => readFileSync(taskFilePath(workspace, task), 'utf8')
-  const writeProgram = (task: Task, isCorrect: boolean) =>
-    copyFileSync(
-      isCorrect ? solutionFile(task) : programPath(task.number, buggyPrograms[task.number] ?? ''),
-      taskFilePath(workspace, task),
-    )
+  function writeProgram(task: Task, program: SavedProgram): void {
+    const file = taskFilePath(workspace, task)
+    if (program === 'half-typed') writeFileSync(file, `// ${task.number}\nexport default function (`)
+    else
+      copyFileSync(
+        program === 'correct'
+          ? solutionFile(task)
+          : programPath(task.number, buggyPrograms[task.number] ?? ''),
+        file,
+      )
+  }
   const recordEvents = (key: unknown[], grade: (onEvent: (event: GradeEvent) => void) => Promise<unknown>) =>
     once(key, async () => {
       const events: GradeEvent[] = []
@@ -78,21 +85,25 @@ export async function createWorlds() {
     close,
   })
 
+  const programHashes = new Map<string, string>()
   // Real gradings record their attempts, so they run before any session can see the journal.
   for (const task of allTasks(track))
-    for (const isCorrect of [false, true]) {
-      writeProgram(task, isCorrect)
-      await recordEvents([readProgram(task)], (onEvent) => real.grade(task, onEvent, never))
+    for (const program of ['half-typed', 'buggy', 'correct'] as const) {
+      writeProgram(task, program)
+      await recordEvents([readProgram(task)], async (onEvent) =>
+        programHashes.set(readProgram(task), (await real.grade(task, onEvent, never)).programHash),
+      )
     }
 
   async function open() {
     rmSync(journalPath(workspace), { force: true })
     rmSync(path.join(workspace.folder, '.workbench', 'runs'), { force: true, recursive: true })
-    for (const task of allTasks(track)) writeProgram(task, true)
+    for (const task of allTasks(track)) writeProgram(task, 'correct')
     const clock = manualClock()
     const watchers = new Map<() => void, string>()
     const leaveRequests: LeaveRequest[] = []
-    let grading: { task: Task | undefined; signal: AbortSignal; finish(): void } | undefined
+    /** An example has no task. */
+    let gradings: { task: Task | undefined; signal: AbortSignal; finish(): void }[] = []
     let gradingCount = 0
 
     async function replay(
@@ -103,11 +114,11 @@ export async function createWorlds() {
     ) {
       gradingCount++
       const released = new Promise<void>((finish) => {
-        grading = { task, signal, finish }
+        gradings.push({ task, signal, finish })
         signal.addEventListener('abort', () => finish())
       })
       const all = await events
-      const early = all.slice(0, 3)
+      const early = all.slice(0, -1).slice(0, 3)
       for (const event of early) onEvent(event)
       await released
       signal.throwIfAborted()
@@ -123,10 +134,10 @@ export async function createWorlds() {
       ...real,
       track,
       clock,
-      async grade(task, onEvent, signal) {
+      async grade(task, onEvent, signal, _shrinkSignal, _rerunPlan, trigger = 'request') {
         const events = recordEvents([readProgram(task)], (emit) => real.grade(task, emit, never))
         const { report } = await replay(events, task, onEvent, signal)
-        recordGrading(getWorkspaceSubmission(task, workspace), { report, failures: [] }, defaultSeed, context)
+        recordUiGrading(getWorkspaceSubmission(task, workspace), { report, failures: [] }, trigger, context)
         return report
       },
       async gradeExample(mistake, onEvent, signal) {
@@ -141,6 +152,10 @@ export async function createWorlds() {
       recordCode: (file, trace, maxEvents) =>
         once([readFileSync(file, 'utf8'), trace.plan, maxEvents], () =>
           real.recordCode(file, trace, maxEvents),
+        ),
+      isCurrent: (result) =>
+        once(['current', readFileSync(result.report.file, 'utf8'), result.report.programHash], () =>
+          real.isCurrent(result),
         ),
       reproduceRun: (result) => watchWork(real.reproduceRun(result)),
       // These take many seconds, so a learner in a hurry leaves before they finish.
@@ -180,7 +195,7 @@ export async function createWorlds() {
       isScreenReader: false,
       onLeave: (request) => leaveRequests.push(request),
     })
-    const getGrading = () => (grading?.signal.aborted ? undefined : grading)
+    const getGrading = () => gradings.findLast(({ signal }) => !signal.aborted)
     return {
       session,
       clock,
@@ -192,15 +207,18 @@ export async function createWorlds() {
       practice: { ticks: new Map<string, Set<string>>(), ratings: new Map<string, boolean>() },
       tasks: allTasks(track),
       getGrading,
+      /** The task whose own program is being graded. */
+      getGradedTask: () => gradings.findLast(({ task, signal }) => task && !signal.aborted)?.task,
+      getProgramHash: (task: Task) => programHashes.get(readProgram(task)),
       countGradings: () => gradingCount,
       async finishGrading() {
-        grading?.finish()
-        grading = undefined
+        for (const { finish } of gradings) finish()
+        gradings = []
         await settle()
       },
       /** Saves a program from an editor in another window. */
-      async save(task: Task, isCorrect: boolean) {
-        writeProgram(task, isCorrect)
+      async save(task: Task, program: SavedProgram) {
+        writeProgram(task, program)
         for (const [onChange, file] of [...watchers]) if (file === taskFilePath(workspace, task)) onChange()
         await settle()
       },

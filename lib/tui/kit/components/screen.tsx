@@ -1,15 +1,33 @@
 import { Box, Text } from 'ink'
-import type { ReactNode } from 'react'
+import { createContext, type ReactNode, useContext } from 'react'
+import { measureWidth } from '../../../render/format/text.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
 
+/** `mark` goes before a screen's status. Without one, `tip` does, if there's room. `error` goes below the screen. */
+export type SaveStatus = { mark?: string; tip?: string | undefined; error?: string | undefined }
+
+export const SaveStatusContext = createContext<SaveStatus>({})
+
+/** The title row's padding and gap. */
+const titleRowSpacing = 4
+
 /** Everything above the footer: a title row, then the children in a column. */
 export function Screen({ title, status, children }: { title: string; status?: string; children: ReactNode }) {
-  const { paint } = useTheme()
+  const { paint, symbols } = useTheme()
+  const { columns } = useWindowSize()
+  const { mark, tip, error } = useContext(SaveStatusContext)
+  const prefix = (text: string | undefined) => [text, status].filter(Boolean).join(symbols.separator)
+  const hasRoom = measureWidth(title + prefix(tip)) + titleRowSpacing <= columns
   return (
     <Box flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
-      <StatusLine left={paint('title', title)} right={status} />
+      <StatusLine left={paint('title', title)} right={prefix(mark || (hasRoom ? tip : ''))} />
       {children}
+      {error && (
+        <Box flexShrink={0} paddingX={1}>
+          <Text>{error}</Text>
+        </Box>
+      )}
     </Box>
   )
 }

@@ -25,6 +25,7 @@ import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { GradingTrigger } from '../../../submission/automatic-grading.ts'
 import type { SavedResult } from '../../../submission/load-runs.ts'
 import type { PlaygroundServices } from './playground-services.ts'
 
@@ -45,6 +46,8 @@ export type TuiServices = {
   race(config: RaceConfig): Promise<LwwDemo>
   /** The learner's file, as an absolute path. */
   getFile(task: Task): string
+  /** Whether the learner has edited the task's stub. */
+  isStarted(task: Task): boolean
   /** While the task's file is untouched, an earlier task whose code the learner could start from. */
   findStartingPoint(task: Task): Task | undefined
   /** Replaces the task's file with a copy of the learner's code for `from`. */
@@ -58,6 +61,7 @@ export type TuiServices = {
     signal: AbortSignal,
     shrinkSignal?: AbortSignal,
     rerunPlan?: Plan,
+    trigger?: GradingTrigger,
   ): Promise<Report>
   /** Like `grade`, for a mistake's example program. It saves nothing. */
   gradeExample(
@@ -88,7 +92,7 @@ export type TuiServices = {
   /** Resolves to undefined unless the run is the one that the saved report describes. */
   reproduceRun(result: SavedResult): Promise<Trace | undefined>
   /** Whether the program is unchanged since it was graded. */
-  isCurrent(report: Report): Promise<boolean>
+  isCurrent(result: SavedResult): Promise<boolean>
   /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */
   watchRecord(onChange: () => void): () => void
   recordHint(task: Task, level: number): void | Promise<void>

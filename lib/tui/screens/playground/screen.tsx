@@ -31,7 +31,6 @@ export const playScreen = defineScreen(playSlot, {
   getKeymap: getPlayKeymap,
   effects: [createPlayDriver, createWinRecorders, createAttackCodeLoader],
   opensOn: { playground: loadPlayground, challenge: loadChallenge },
-  suspendsGrading: true,
 })
 
 const minRowsForHistory = 22

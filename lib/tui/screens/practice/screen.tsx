@@ -24,7 +24,6 @@ export const practiceScreen = defineScreen(practiceSlot, {
   View: PracticeScreen,
   getKeymap: getPracticeKeymap,
   opensOn: { practice: openPractice },
-  suspendsGrading: true,
 })
 
 function PracticeScreen({ screen: practice }: ScreenProps<PracticeState>) {

@@ -1,7 +1,7 @@
 import type { Task } from '../../../course/track/task.ts'
-import { type AppStore, createEffect, formatError, stopOnAbort } from '../../kit/store/store.ts'
+import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import { watchSaves } from '../../kit/store/watch-saves.ts'
 import { playSlot } from '../playground/reduce.ts'
-import { hasUnsavedActions } from '../playground/state.ts'
 import { refreshProgress } from '../task/effects.ts'
 import { type RepairState, recheck, repairSlot } from './state.ts'
 
@@ -17,24 +17,21 @@ export function loadRepair({ task, slug }: { task: Task; slug: string }, store: 
 /** Checks the open repair, and again whenever its file is saved. */
 export function createRepairEffects(store: AppStore) {
   const { services, dispatch, getState } = store
-  const markStale = () => dispatch(repairSlot.set({ isStale: true }))
-  store.events.on('win', markStale)
+  store.events.on('win', () => dispatch(repairSlot.set({ isStale: true })))
   const getRepair = () => repairSlot.find(getState())
-  /** An attack or a failure that is open on top is about the old code, so it closes, unless that would lose moves. */
-  function onSave(): void {
-    const play = playSlot.find(getState())
-    if (play && hasUnsavedActions(play)) {
-      markStale()
+  function onSave(isTyping: boolean): void {
+    dispatch(repairSlot.set({ isStale: true, isTyping }))
+    if (playSlot.isOnTop(getState()))
       store.notify("Your copy changed, but this run doesn't use the new code. Go back to check it.")
-    } else dispatch({ kind: 'notice', text: '' }, repairSlot.reveal(), recheck)
   }
+  const onPause = () => dispatch(repairSlot.set({ isTyping: false }))
   const refresher = createEffect(
-    () => repairSlot.isOnTop(getState()) && getRepair()?.isStale,
+    () => repairSlot.isOnTop(getState()) && getRepair()?.isStale && !getRepair()?.isTyping,
     () => dispatch(recheck),
   )
   const watcher = createEffect(
     () => getRepair()?.repair.file,
-    (file, signal) => stopOnAbort(signal, services.watch(file, onSave)),
+    (file, signal) => watchSaves(store, file, signal, { onSave, onPause }),
   )
   const checker = createEffect(
     () => {

@@ -15,7 +15,6 @@ export const repairScreen = defineScreen(repairSlot, {
   getKeymap: getRepairKeymap,
   effects: [createRepairEffects],
   opensOn: { repair: loadRepair },
-  suspendsGrading: true,
 })
 
 function RepairScreen({ screen, state }: ScreenProps<RepairState>) {

@@ -8,6 +8,8 @@ export type RepairState = {
   revision: number
   /** The file or the learner's attacks have changed. The check waits until this screen is on display. */
   isStale?: boolean
+  /** The editor is saving every keystroke, so the check also waits for a pause. */
+  isTyping?: boolean
   showsFix?: boolean
   result?: RepairResult | undefined
   /** Why the check couldn't finish. */

@@ -4,87 +4,152 @@ import type { Task } from '../../../course/track/task.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { Report } from '../../../report/report.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
-import type { AppAction } from '../../kit/store/reduce.ts'
+import type { GradingTrigger } from '../../../submission/automatic-grading.ts'
 import { type AppStore, formatError } from '../../kit/store/store.ts'
-import { startRun } from '../run/reduce.ts'
+import { type RunAction, reduceRun, startRun } from '../run/reduce.ts'
 import { getRun, runSlot, sendToRun } from '../run/slot.ts'
+import type { RunState } from '../run/state.ts'
 import { refreshProgress } from '../task/effects.ts'
-import { taskSlot } from '../task/state.ts'
+import { taskSlot, upToDate } from '../task/state.ts'
 import { resultSlot } from './state.ts'
 
 const closeTimeoutMs = 1000
 
+type GradingJob = { grading: AbortController; shrinking: AbortController; settled: Promise<void> }
+
+export type TuiGrading = ReturnType<typeof createGrading>
+
+/** Grades the learner's program and the mistakes' examples. A new grading cancels the last one of its kind. */
 export function createGrading(store: AppStore) {
   const { services, dispatch, getState } = store
-  let current: { grading: AbortController; shrinking: AbortController; settled: Promise<void> } | undefined
+  let own: GradingJob | undefined
+  let example: GradingJob | undefined
+  /** It's outside the store, so that its progress doesn't draw frames, which would delay its result. */
+  let background: { run: RunState; onChange(): void } | undefined
   let lastReport: Report | undefined
 
-  async function grade(
-    task: Task,
-    example: KnownMistake | undefined,
-    signal: AbortSignal,
-    shrinkSignal: AbortSignal,
-  ): Promise<void> {
-    const run = getRun(getState())
-    const show = (action: AppAction) => {
-      if (!signal.aborted) dispatch(action)
-    }
-    const onEvent = (event: GradeEvent) => {
-      if (event.kind === 'done' && !signal.aborted && !example) lastReport = event.report
-      show(sendToRun({ kind: 'event', event, autoplay: !getState().isScreenReader }))
+  function startJob(
+    send: (action: RunAction) => void,
+    grade: (
+      onEvent: (event: GradeEvent) => void,
+      signal: AbortSignal,
+      shrinkSignal: AbortSignal,
+    ) => Promise<Report>,
+  ): GradingJob {
+    const grading = new AbortController()
+    const shrinking = new AbortController()
+    const { signal } = grading
+    let hasReport = false
+    function onEvent(event: GradeEvent): void {
+      if (signal.aborted) return
+      send({ kind: 'event', event, autoplay: !getState().isScreenReader })
+      hasReport ||= event.kind === 'done'
       if (event.kind === 'done') store.events.emit('input')
     }
-    try {
-      const rerunPlan = run?.previous?.network.trace.plan
-      const report = example
-        ? await services.gradeExample(example, onEvent, signal, shrinkSignal)
-        : await services.grade(task, onEvent, signal, shrinkSignal, rerunPlan)
-      show(sendToRun({ kind: 'ended', outcome: { kind: 'graded', report } }))
-    } catch (error) {
-      const message = formatError(error)
-      const isInternal = !(error instanceof UserError || detectUpdate())
-      // Keep the report if only a later step failed, such as saving it.
-      if (getRun(getState())?.outcome.kind === 'graded') show({ kind: 'notice', text: message })
-      else show(sendToRun({ kind: 'ended', outcome: { kind: 'error', message, isInternal } }))
+    async function finish(): Promise<void> {
+      try {
+        const report = await grade(onEvent, signal, shrinking.signal)
+        if (!signal.aborted) send({ kind: 'ended', outcome: { kind: 'graded', report } })
+      } catch (error) {
+        if (signal.aborted) return
+        const message = formatError(error)
+        const isInternal = !(error instanceof UserError || detectUpdate())
+        // Keep the report if only a later step failed, such as saving it.
+        if (hasReport) store.notify(message)
+        else send({ kind: 'ended', outcome: { kind: 'error', message, isInternal } })
+      }
+      if (!signal.aborted) refreshProgress(store)
     }
-    if (!signal.aborted) refreshProgress(store)
+    return { grading, shrinking, settled: finish() }
+  }
+
+  function sendToOwn(action: RunAction): void {
+    if (action.kind === 'event' && action.event.kind === 'done') lastReport = action.event.report
+    if (background) {
+      background.run = reduceRun(background.run, action)
+      background.onChange()
+    } else dispatch(taskSlot.update(({ run }) => ({ run: run && reduceRun(run, action) })))
+  }
+
+  const createRun = (task: Task) =>
+    startRun(task.number, services.clock.now(), taskSlot.find(getState())?.run?.viewer)
+
+  function gradeOwn(task: Task, { previous }: RunState, trigger: GradingTrigger): void {
+    const rerunPlan = previous?.network.trace.plan
+    own = startJob(sendToOwn, (...args) => services.grade(task, ...args, rerunPlan, trigger))
+  }
+
+  function cancelOwn(): void {
+    background = undefined
+    own?.grading.abort()
+  }
+
+  function cancel(): void {
+    cancelOwn()
+    example?.grading.abort()
   }
 
   return {
     get lastReport() {
       return lastReport
     },
-    /** Grades the learner's program, or else the example program of `mistake`. */
-    start(task: Task, mistake?: KnownMistake) {
-      current?.grading.abort()
-      const grading = new AbortController()
-      const shrinking = new AbortController()
-      const at = services.clock.now()
-      if (mistake) {
-        const title = `${task.number} Example: ${mistake.title}`
-        dispatch(runSlot.push({ run: startRun(task.number, at), title, example: mistake }))
-      } else {
-        const restart = taskSlot.update(({ run }) => ({ run: startRun(task.number, at, run?.viewer) }))
-        dispatch(taskSlot.reveal(), restart, resultSlot.push({}))
-      }
-      current = { grading, shrinking, settled: grade(task, mistake, grading.signal, shrinking.signal) }
+    get backgroundRun() {
+      return background?.run
     },
-    /** Returns whether grading was in progress. */
+    /** Grades the learner's program on the result screen. */
+    start(task: Task) {
+      cancel()
+      const run = createRun(task)
+      dispatch(taskSlot.reveal(), taskSlot.set({ ...upToDate, run }), resultSlot.push({}))
+      gradeOwn(task, run, 'request')
+    },
+    startInBackground(task: Task, trigger: GradingTrigger, onChange: () => void) {
+      cancelOwn()
+      const run = createRun(task)
+      background = { run, onChange }
+      dispatch(taskSlot.set({ isOutdated: true, regrading: 'running' }))
+      // Canceling a debrief records its pass, which mustn't look like another terminal's.
+      refreshProgress(store)
+      gradeOwn(task, run, trigger)
+    },
+    /** From now on, the background grading reports to the task's own run. */
+    leaveBackground() {
+      background = undefined
+    },
+    startExample(mistake: KnownMistake) {
+      example?.grading.abort()
+      const { number } = mistake.task
+      const title = `${number} Example: ${mistake.title}`
+      dispatch(runSlot.push({ run: startRun(number, services.clock.now()), title, example: mistake }))
+      example = startJob(
+        (action) => dispatch(runSlot.update(({ run }) => ({ run: reduceRun(run, action) }))),
+        (...args) => services.gradeExample(mistake, ...args),
+      )
+    },
+    /** Stops the grading on display, and returns whether it was in progress. */
     stop() {
-      if (current === undefined || getRun(getState())?.outcome.kind !== 'running') return false
-      current.grading.abort()
+      if (getRun(getState())?.outcome.kind !== 'running') return false
+      if (runSlot.find(getState())) example?.grading.abort()
+      else {
+        cancelOwn()
+        dispatch(taskSlot.set({ regrading: undefined }))
+      }
       dispatch(sendToRun({ kind: 'ended', outcome: { kind: 'stopped' } }))
       return true
     },
-    stopShrinking: () => current?.shrinking.abort(),
+    stopShrinking() {
+      if (runSlot.find(getState())) example?.shrinking.abort()
+      else if (background === undefined) own?.shrinking.abort()
+    },
+    cancel,
     /** Cancels grading and waits briefly for it to clean up. */
     async close() {
-      current?.grading.abort()
+      cancel()
       let cancelTimeout = () => {}
       const timeout = new Promise<void>((resolve) => {
         cancelTimeout = services.clock.every(closeTimeoutMs, resolve)
       })
-      await Promise.race([current?.settled, timeout])
+      await Promise.race([Promise.all([own?.settled, example?.settled]), timeout])
       cancelTimeout()
     },
   }

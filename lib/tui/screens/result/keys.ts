@@ -8,7 +8,7 @@ import { describeMissingViewer, getRunKeymap, hasPassed, type RunKeys } from '..
 import { sendToRun } from '../run/slot.ts'
 import { getActiveTab, getDebrief, getNameSlip, getReport, type RunState } from '../run/state.ts'
 import { revealSolution } from '../solution/state.ts'
-import { bindEdit, bindGrade, bindHint, bindNextTask, bindWatch } from '../task/bindings.ts'
+import { bindEdit, bindGrade, bindHint, bindNextTask } from '../task/bindings.ts'
 import { getOpenTask, type TaskState } from '../task/state.ts'
 import { listTrackEntries } from '../track/state.ts'
 import { getGrading } from './state.ts'
@@ -83,7 +83,6 @@ function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: R
     bindGrade(task),
     keyIf(!(hasDemo || debrief?.challenge) || tab !== 'Debrief', bindPlayFromHere(task, run)),
     unless(unlessRunning, bindAction({ kind: 'study', tab: 'concepts' }, "Look up this task's concepts")),
-    bindWatch(task),
     ...seeking,
   ]
 }

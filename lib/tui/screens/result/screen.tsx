@@ -18,5 +18,5 @@ export const resultScreen = defineScreen(resultSlot, {
 function ResultScreen({ state }: { state: AppState }) {
   const open = getOpenTask(state)
   const title = `${open.task.number} ${open.task.title}`
-  return <RunScreen screen={{ run: getGrading(open), title, isWatching: open.watching }} state={state} />
+  return <RunScreen screen={{ run: getGrading(open), title, isOutdated: open.isOutdated }} state={state} />
 }

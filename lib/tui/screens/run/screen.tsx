@@ -27,12 +27,13 @@ export const runScreen = defineScreen(runSlot, {
 
 const minTimelineRows = 18
 
-export function RunScreen({ screen: { run, title, isWatching }, state }: ScreenProps<RunScreenState>) {
+export function RunScreen({ screen: { run, title, isOutdated }, state }: ScreenProps<RunScreenState>) {
   const { baseFolder } = state
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
   const { overlay, viewer } = run
-  const status = (isWatching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
+  // The mark of an outdated result takes the place of its verdict.
+  const status = isOutdated ? '' : formatStatus(run, theme, columns)
   const tab = getActiveTab(run)
   const tabs = listTabs(run)
   const tabBar = (

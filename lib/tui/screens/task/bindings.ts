@@ -2,13 +2,13 @@
 import { isSpoiler } from '../../../course/track/next-hint.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import type { CodeLine } from '../../../runtime/program/code-recording.ts'
-import { bind, bindAction, type Intent, type KeyBinding, unavailable, unless } from '../../kit/keys/keymap.ts'
+import { bind, type Intent, type KeyBinding, unavailable, unless } from '../../kit/keys/keymap.ts'
 import { editDescription } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { getDebrief, getReport } from '../run/state.ts'
 import { listTrackEntries } from '../track/state.ts'
 import { getOpeningHint } from './hints.ts'
-import { type TaskState, taskSlot } from './state.ts'
+import type { TaskState } from './state.ts'
 
 export const bindGrade = ({ task }: TaskState) =>
   bind('grade', { kind: 'grade', task }, 'Grade your program', 'grade')
@@ -32,8 +32,12 @@ export function bindHint(task: TaskState): KeyBinding {
 }
 
 /** The editor opens at the error's line, or else at `shown`. */
-export function bindEdit({ file, run }: TaskState, state: AppState, shown?: CodeLine): KeyBinding {
-  const line = getReport(run)?.line
+export function bindEdit(
+  { file, run, buildError }: TaskState,
+  state: AppState,
+  shown?: CodeLine,
+): KeyBinding {
+  const line = (buildError ?? getReport(run))?.line
   const label = line === undefined ? 'edit' : `edit line ${line}`
   return unless(
     state.editorError,
@@ -48,17 +52,6 @@ export function bindEdit({ file, run }: TaskState, state: AppState, shown?: Code
       editDescription,
       label,
     ),
-  )
-}
-
-export const describeWatching = (isOn: boolean) =>
-  isOn ? 'Watch mode is on. Every save grades your program.' : 'Watch mode is off.'
-
-export function bindWatch({ watching }: TaskState): KeyBinding {
-  const { apply } = taskSlot.set({ watching: !watching })
-  return bindAction(
-    { kind: 'watch', apply: (state) => ({ ...apply(state), notice: describeWatching(!watching) }) },
-    `Turn watch mode ${watching ? 'off' : 'on'}: grade on every save`,
   )
 }
 

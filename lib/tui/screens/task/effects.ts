@@ -4,13 +4,16 @@ import type { TrackEntry } from '../../../render/print/track-text.ts'
 import { createViewer } from '../../../render/viewer/viewer-state.ts'
 import type { TuiServices } from '../../kit/store/services.ts'
 import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import { getReport } from '../run/state.ts'
 import { trackSlot } from '../track/state.ts'
 import { loadSavedResult } from './saved-result.ts'
-import { type ProblemState, taskSlot } from './state.ts'
+import { getOpenTask, type ProblemState, taskSlot } from './state.ts'
 
 export function openTask({ task }: { task: Task }, store: AppStore): void {
   const progress = store.services.getProgress(task)
   const last = taskSlot.find(store.getState()) ?? taskSlot.findClosed(store.getState())
+  // A saved result has only one of its runs, so reopening the same task keeps the grading itself.
+  const kept = last?.task.number === task.number && getReport(last.run) ? last : undefined
   store.dispatch(
     trackSlot.reveal(),
     trackSlot.send({ kind: 'track-task-opened', number: task.number }),
@@ -21,13 +24,16 @@ export function openTask({ task }: { task: Task }, store: AppStore): void {
       hints: store.services.readHints(task),
       progress,
       page: progress.attempts === 0 ? 'Problem' : 'Goal',
-      watching: false,
-      // A saved result has only one of its runs, so reopening the same task keeps the grading itself.
-      run: last?.task.number === task.number ? last.run : undefined,
+      watchId: Symbol(),
+      run: kept?.run,
+      isOutdated: kept?.isOutdated ?? false,
     }),
   )
   refreshProgress(store)
   loadSavedResult(store)
+  const { run, regrading } = getOpenTask(store.getState())
+  if (!run && !regrading && store.services.isStarted(task))
+    store.dispatch(taskSlot.set({ regrading: 'due' }))
 }
 
 export function loadEntries(services: TuiServices): TrackEntry[] {
@@ -61,7 +67,11 @@ export function createProblemLoader({ services, dispatch, getState }: AppStore) 
 export function acceptStartingPoint(task: Task, { services, dispatch, notify }: AppStore): void {
   // The learner may have edited the file in another window since the offer appeared.
   const from = services.findStartingPoint(task)
-  if (from) services.startFrom(task, from)
+  if (from) {
+    services.startFrom(task, from)
+    // The copy isn't a save of the learner's, so it's graded as if the task had just been opened.
+    dispatch(taskSlot.set({ watchId: Symbol(), regrading: 'due' }))
+  }
   dispatch(taskSlot.set({ startingPoint: services.findStartingPoint(task) }))
   notify(
     from

@@ -3,7 +3,7 @@ import { appKeys, back, bindChallenge, bindPlayground, scrolling } from '../../k
 import type { AppState } from '../../kit/store/state.ts'
 import { startProblemRun } from '../run/reduce.ts'
 import { runSlot } from '../run/slot.ts'
-import { bindEdit, bindGrade, bindHint, bindWatch } from './bindings.ts'
+import { bindEdit, bindGrade, bindHint } from './bindings.ts'
 import { acceptStartingPoint } from './effects.ts'
 import { getAdjacentPage, isWide, type TaskState, taskSlot } from './state.ts'
 
@@ -18,7 +18,6 @@ export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
           runSlot.push({
             run: startProblemRun(task.task.number, problem, !state.isScreenReader),
             title: `${task.task.number} The problem`,
-            isWatching: task.watching,
           })
       : // The Problem page already says that it's running, and a notice would outlast the wait.
         unavailable(problem?.message ?? ''),
@@ -33,7 +32,7 @@ export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
     startingPoint && `start from ${startingPoint.number}`,
   )
   const result = unless(
-    task.run === undefined && 'No result yet. Press g to grade your program.',
+    task.run === undefined && 'No result yet. Save, or press g, to grade your program.',
     bind('open', { kind: 'last-result' }, 'Show the last result', 'result'),
   )
   return {
@@ -48,7 +47,6 @@ export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
       back,
       bindPlayground(task.task),
       hide(bindChallenge(task.task)),
-      bindWatch(task),
       ...scrolling,
       ...appKeys,
     ],

@@ -53,7 +53,6 @@ function TaskScreen({ screen: task, state }: ScreenProps<TaskState>) {
   const tags = [
     columns >= 100 && task.task.level,
     columns >= 120 && attempts > 0 && pluralize(attempts, 'attempt'),
-    task.watching && paint('accent', 'watching'),
     // The Goal page has no row to spare for a tab bar.
     !isWide(state) &&
       `${paint('title', `[${task.page}]`)} ${taskPages.indexOf(task.page) + 1} of ${taskPages.length}`,

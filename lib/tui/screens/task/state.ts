@@ -21,9 +21,18 @@ export type TaskState = {
   problem?: ProblemState
   hints: Hint[]
   progress: TaskProgressSummary
-  watching: boolean
   /** The current or most recent grading. */
   run: RunState | undefined
+  /** The program has changed since `run` started. */
+  isOutdated: boolean
+  /** How far the automatic grading of the changed program has got. It's `unseen` until the result screen shows it. */
+  regrading?: 'due' | 'running' | 'unseen' | undefined
+  /** Why the last save couldn't be graded, if `run` was kept in its place. */
+  buildError?: { message: string; line?: number | undefined } | undefined
+  /** The learner came back from the result to read the task, so only a save that passes opens the result again. */
+  staysOnPage?: boolean
+  /** A new value cancels any grading, and makes the watcher forget the changes so far. */
+  watchId: symbol
   /** An earlier task whose code can replace this task's untouched stub. */
   startingPoint?: Task | undefined
 }
@@ -33,6 +42,9 @@ export type ProblemState =
   | { kind: 'error'; message: string }
 
 export const taskSlot = createSlot<TaskState>('task')
+
+/** Goes with a `run` of the program as it is now. */
+export const upToDate = { isOutdated: false, regrading: undefined, buildError: undefined }
 
 /** For the screens that only a task can open, such as its result and its hints. */
 export function getOpenTask(state: AppState): TaskState {

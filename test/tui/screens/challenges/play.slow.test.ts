@@ -12,6 +12,7 @@ import { ensureRepairFile } from '../../../../lib/course/workspace/repair-file.t
 import { taskFilePath } from '../../../../lib/course/workspace/workspace.ts'
 import { getKeymap } from '../../../../lib/tui/app/screens.ts'
 import { getKeys } from '../../../../lib/tui/kit/keys/keymap.ts'
+import { typingPauseMs } from '../../../../lib/tui/kit/store/watch-saves.ts'
 import { listMessages } from '../../../../lib/tui/screens/playground/clock.ts'
 import {
   getActionsKey,
@@ -122,7 +123,7 @@ async function openChallenge(name: string, { isScreenReader = false, program = '
   await waitUntil(getPlay)
   await settle()
   const listSolved = () => getTaskProgress(readProgress(workspace), task).challenges
-  return { ...app, cwd, workspace, task, getPlay, perform, listSolved, waitUntil }
+  return { ...app, cwd, workspace, task, getPlay, perform, listSolved, waitUntil, clock }
 }
 
 describe.each(shippedChallenges)('$name', ({ name, challenge }) => {
@@ -272,13 +273,15 @@ it('saves a win that is still being judged when the learner leaves', async () =>
 })
 
 it('repairs an outage: checks each save, shows the new attack, and records the repair', async () => {
-  const { perform, press, session, workspace, task, getPlay, waitUntil } = await openChallenge('4.2 zombie')
+  const { perform, press, session, workspace, task, getPlay, waitUntil, clock } =
+    await openChallenge('4.2 zombie')
   const ownProgram = readFileSync(taskFilePath(workspace, task), 'utf8')
   await perform(`${solutions['4.2 zombie']} g`)
   await press('e')
   const getRepair = () => inspect(session).repair
   const check = async (source?: string) => {
     const { revision = 0, repair } = getRepair() ?? {}
+    clock.advance(typingPauseMs)
     if (source && repair) writeFileSync(repair.file, source)
     await waitUntil(() => {
       const open = getRepair()
@@ -296,8 +299,13 @@ it('repairs an outage: checks each save, shows the new attack, and records the r
   )
   expect(await perform('w')).toContain('The attack wins in 2 moves')
   expect(getPlay().challenge?.program.kind).toBe('repair')
-  // Saving closes the attack, which ran the old code.
-  expect(await check(readShipped('zombie.ts'))).toMatch(/isn't a proof.*Repaired/)
+  // A save leaves the attack open, and is checked on return.
+  clock.advance(typingPauseMs)
+  writeFileSync(getRepair()?.repair.file ?? '', readShipped('zombie.ts'))
+  await waitUntil(() => getRepair()?.isStale)
+  expect(inspect(session).screen).toBe('play')
+  await press('esc')
+  expect(await check()).toMatch(/isn't a proof.*Repaired/)
   expect(await press()).not.toContain('The fix')
   expect(await press('h')).toContain('The fix')
   expect(await press('esc')).toMatch(/The deleted element returns +repaired/)

@@ -1,0 +1,39 @@
+import type { SaveStatus } from '../kit/components/screen.tsx'
+import type { Theme } from '../kit/hooks/use-theme.ts'
+import type { AppState } from '../kit/store/state.ts'
+import { hintsSlot } from '../screens/hints/state.ts'
+import { repairSlot } from '../screens/repair/state.ts'
+import { resultSlot } from '../screens/result/state.ts'
+import { runSlot } from '../screens/run/slot.ts'
+import { getReport } from '../screens/run/state.ts'
+import { stepperSlot } from '../screens/stepper/state.ts'
+import { taskSlot } from '../screens/task/state.ts'
+
+const outdated = 'outdated result'
+
+/** Relates the result on display to the learner's file. It's decided here so that no screen can leave it out. */
+export function describeSaveStatus(state: AppState, { paint, symbols }: Theme): SaveStatus {
+  // The stepper and the hints are about the result of the screen below them.
+  const owner = state.stack.findLast((screen) => !stepperSlot.is(screen) && !hintsSlot.is(screen))
+  const task = taskSlot.find(state)
+  const repair = repairSlot.find(state)
+  if (owner === undefined) return {}
+  if (repair && (owner === repair || runSlot.is(owner)))
+    return repair.isStale ? { mark: paint('warn', outdated) } : {}
+  const isOnPage = taskSlot.isOnTop(state) || resultSlot.isOnTop(state)
+  // The hints can also cover another program's run.
+  if (task === undefined || !(owner === task || resultSlot.is(owner) || hintsSlot.isOnTop(state))) return {}
+  const { run, isOutdated, regrading, buildError } = task
+  const news = taskSlot.isOnTop(state) ? 'enter shows the new result' : 'go back for the new result'
+  const parts = [
+    isOutdated && run && paint('warn', outdated),
+    regrading === 'running' && paint('accent', `grading${symbols.ellipsis}`),
+    regrading === 'unseen' && (isOutdated || isOnPage) && paint('accent', news),
+  ].filter(Boolean)
+  const needsWork = taskSlot.isOnTop(state) || (getReport(run)?.verdict ?? 'passed') !== 'passed'
+  return {
+    mark: parts.join(symbols.separator),
+    tip: isOnPage && needsWork ? paint('quiet', 'save to grade') : undefined,
+    error: isOnPage && buildError ? paint('bad', `${symbols.failed} ${buildError.message}`) : undefined,
+  }
+}

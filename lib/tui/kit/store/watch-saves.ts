@@ -1,0 +1,39 @@
+import { type AppStore, stopOnAbort } from './store.ts'
+
+/** Longer than the gaps between keystrokes. */
+export const typingPauseMs = 1000
+
+type SaveListener = {
+  /** `isTyping` is set if there was no pause since the last save, as when an editor saves on every keystroke. */
+  onSave(isTyping: boolean): void
+  onPause(): void
+}
+
+/**
+ * Reports each save of a program or its imports, and the pause after the last one, until `signal` aborts. Returns a
+ * function that reports a save that was seen elsewhere.
+ */
+export function watchSaves(
+  { services, attempt }: AppStore,
+  file: string,
+  signal: AbortSignal,
+  { onSave, onPause }: SaveListener,
+): () => void {
+  let cancelPause: (() => void) | undefined
+  function handleSave(): void {
+    const isTyping = cancelPause !== undefined
+    cancelPause?.()
+    cancelPause = services.clock.every(typingPauseMs, () => {
+      cancelPause?.()
+      cancelPause = undefined
+      onPause()
+    })
+    onSave(isTyping)
+  }
+  const stopWatching = attempt(() => services.watch(file, handleSave))
+  stopOnAbort(signal, () => {
+    stopWatching?.()
+    cancelPause?.()
+  })
+  return handleSave
+}
