@@ -57,7 +57,8 @@ setInterval(() => clock.advance(100 * playbackSpeed), 100)
 context.releaseSignalHandlers()
 process.exit(
   await runApp(
-    { ...services, grade, clock },
+    // Otherwise, opening the task would use up the first grading.
+    { ...services, grade, clock, isStarted: () => false },
     { stdin, stdout, stderr, env, signals: process, inline: false },
   ),
 )

@@ -43,12 +43,12 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
     // A quick result takes one frame. A slow one shows its progress, unless that would only hide the last result.
     if (next.outcome.kind === 'running' && !(showsResult && activity === 'paused' && hasNews(next, task)))
       return
+    const buildError = findBuildError(next)
     if (!isOnResult && !isOnTask) {
-      if (task.regrading !== 'unseen') dispatch(taskSlot.set({ regrading: 'unseen' }))
+      if (task.regrading !== 'unseen') dispatch(taskSlot.set({ regrading: 'unseen', buildError }))
       return
     }
     grading.leaveBackground()
-    const buildError = findBuildError(next)
     if (buildError && isWorthKeeping(task.run)) dispatch(taskSlot.set({ regrading: undefined, buildError }))
     else
       dispatch(

@@ -32,8 +32,7 @@ export function openTask({ task }: { task: Task }, store: AppStore): void {
   refreshProgress(store)
   loadSavedResult(store)
   const { run, regrading } = getOpenTask(store.getState())
-  if (!run && !regrading && store.services.isStarted(task))
-    store.dispatch(taskSlot.set({ regrading: 'due' }))
+  if (!run && !regrading && store.services.isStarted(task)) store.dispatch(taskSlot.set({ regrading: 'due' }))
 }
 
 export function loadEntries(services: TuiServices): TrackEntry[] {
