@@ -100,8 +100,12 @@ export const mistakes: Mistake[] = [
         ({ sent: { event }, values }) => values.length === getLimitsAt(run, event.src, event).maxBatch,
       )
       if (!flushesWhenFull) return
-      for (const { node, value, learned, flush } of findOverdueValues(run)) {
-        if (!flush && run.messages({ from: node, carrying: value }).length > 0) continue
+      const overdue = findOverdueValues(run).filter(
+        ({ node, value, flush }) => flush || run.messages({ from: node, carrying: value }).length === 0,
+      )
+      // A timer that is only postponed flushes in the end.
+      if (overdue.every(({ flush }) => flush)) return
+      for (const { node, value, learned, flush } of overdue) {
         const outcome = flush
           ? `sent it only at ${format.time(flush.event.at)}`
           : `hadn't sent it by ${format.time(run.trace.end.at)}`

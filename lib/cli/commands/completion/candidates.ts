@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { loadConcepts } from '../../../course/study/concepts.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
+import { readDesigns } from '../../../course/track/solutions.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { cachePath } from '../../../course/workspace/workspace.ts'
 import { loadComparisons } from '../../../demos/compare/load.ts'
@@ -53,6 +54,9 @@ async function findCompletions(
   const values = option?.choices ?? option?.suggestions
   if (values) return offerWords(values)
   if (args.at(-1) === '--challenge') return offerWords(await listTaskChallenges(args))
+  const task = command.arguments?.includes('[design]') ? findNamedTask(args) : undefined
+  if (task)
+    return offerOnly(readDesigns(task).map(({ name, summary }) => ({ value: name, description: summary })))
   // Without a letter, the shell should list folders, and it can't mix those with our candidates.
   if (command.subcommands && args.length === 0 && current !== '') {
     const candidates = Object.entries(command.subcommands).map(([value, description]) => ({
@@ -140,8 +144,11 @@ function listTasks(current: string): Candidate[] {
   }))
 }
 
+const findNamedTask = (args: string[]) =>
+  allTasks(loadTrack()).find(({ number, slug }) => args.includes(number) || args.includes(slug))
+
 async function listTaskChallenges(args: string[]): Promise<string[]> {
-  const task = allTasks(loadTrack()).find(({ number, slug }) => args.includes(number) || args.includes(slug))
+  const task = findNamedTask(args)
   const grader = task && (await loadGrader(findPackageRoot(), task))
   return grader?.challenges?.map(({ slug }) => slug) ?? []
 }

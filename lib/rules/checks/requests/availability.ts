@@ -37,6 +37,7 @@ export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: num
     return fail({
       reason,
       message: `A node should reply to "${request.type}" within ${formatTime(withinMs)}, even during a partition. ${node} ${outcome}`,
+      // As in the protocol check, which would otherwise seem to fail first.
       at: invokedAt,
       steps: [
         start?.kind === 'partition' && step.fault(start),

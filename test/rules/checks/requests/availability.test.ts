@@ -31,7 +31,7 @@ describe('checkAvailability fails', () => {
   it('when a node waits for the other side, and blames the dropped message', () => {
     expect(check(blockingProgram)).toMatchObject({
       reason: 'late-reply',
-      at: 3000,
+      at: 2000,
       steps: [
         { kind: 'partition', at: 1000 },
         { kind: 'send', at: 2000 },
