@@ -169,6 +169,7 @@ export const scenarios: Scenario[] = [
     name: 'steady-writes',
     title:
       '25 nodes with no faults, and 250 broadcasts in about 4 s, so values are in flight during every gossip round.',
+    isHeavy: true,
     plan: planSteadyWrites,
   },
   {
