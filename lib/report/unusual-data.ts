@@ -13,7 +13,8 @@ const maxValueWidth = 32
 export function describeUnusualData(data: UnusualData): string {
   const { role, value, passesWith, lookalike, othersMadePlain } = data
   const quote = (datum: Json) => abbreviateValue(formatJson(datum), maxValueWidth)
-  const subject = othersMadePlain === 0 ? 'This run' : 'With its other unusual data made plain, this run'
-  const beside = lookalike === undefined ? '' : ` beside ${quote(lookalike)}`
-  return `${subject} passes with the ${role} ${quote(passesWith)}. It fails with ${quote(value)}${beside}.`
+  const culprit = quote(value) + (lookalike === undefined ? '' : ` beside ${quote(lookalike)}`)
+  return othersMadePlain === 0
+    ? `This run passes with the ${role} ${quote(passesWith)}. It fails with ${culprit}.`
+    : `This run has several unusual keys or values. With the others made plain, it fails with the ${role} ${culprit}, and passes with ${quote(passesWith)} instead.`
 }

@@ -1,8 +1,8 @@
 import { groupBy } from '../../common/collections.ts'
 import type { LocalValue } from '../../runtime/program/code-recording.ts'
 
-/** `pass` counts from 1, and is set if the local had other values in the loop's other passes. */
-export type SelectedLocal = LocalValue & { pass?: number }
+/** `varies` is set if the local had other values in the loop's other passes. */
+export type SelectedLocal = LocalValue & { varies?: boolean }
 
 /**
  * One value for each of a call's locals. A loop's values all come from one pass: the first with a value that matches a test,
@@ -27,6 +27,6 @@ export function selectLocals(locals: LocalValue[], tests: ((value: string) => bo
     const values = isOutside ? site : site.filter(({ index }) => from <= index && index < to)
     const [first] = values
     if (first === undefined || varies(values)) return []
-    return varies(site) && pass > 0 ? { ...first, pass } : first
+    return { ...first, varies: varies(site) }
   })
 }

@@ -8,6 +8,7 @@ import { startupLabel, timerLabel } from '../../simulator/trace/event.ts'
 import { observesReplicas } from '../../simulator/trace/plan.ts'
 import type { CallIndex } from './calls.ts'
 import { isStop, wasStopped } from './key-line.ts'
+import type { IndexedLine } from './source-index.ts'
 import { editsOtherLink, editsPeer, removesSubject, type Subject } from './subject.ts'
 
 /** `failing` is the call behind the step that the check blames. `cited` are the calls in which its steps happened. */
@@ -164,9 +165,13 @@ function withholdsSubject(handler: CodeStep, evidence: Evidence): boolean {
   const lacking = subject.cause?.link?.to ?? subject.cause?.node
   if (!arrival || handler.node === lacking || !calls.senderOf(handler)) return false
   const listEdited = (call: CodeStep) => calls.editsOf(call).map(({ path }) => path[0] ?? '')
+  // A merge also stops at entries that it has, but it wasn't going to send anything.
+  const stopsSend = (line: IndexedLine) =>
+    isStop(line, handler, calls) &&
+    calls.source.findFunction(line).lines.some(({ code }) => /\b(send|rpc|reply)\(/.test(code))
   const deciding = calls.source
     .listInOrder(handler.lines)
-    .filter((line) => handler.sends.length > 0 || isStop(line, handler, calls))
+    .filter((line) => handler.sends.length > 0 || stopsSend(line))
   const [read, stores] = [calls.source.listNames(deciding), listEdited(arrival)]
   return stores.some((name) => read.has(name)) && !listEdited(handler).some((name) => stores.includes(name))
 }

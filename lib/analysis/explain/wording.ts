@@ -106,7 +106,7 @@ export function listUnanswered(sender: CodeStep, until: CodeStep, { run }: CallI
 /** `isEffect` is false for a value that the line only read or computed. */
 export type LineNote = { line: CodeLine; text: string; isEffect: boolean }
 
-type ValueNote = { line: CodeLine; text: string; pass?: number | undefined }
+type ValueNote = { line: CodeLine; text: string; varies?: boolean | undefined }
 
 /** What each line of a call did: its edits, sends, caught errors and timers, and then the values that it used. */
 export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject): LineNote[] {
@@ -147,8 +147,8 @@ export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject
   // A value is stated once, except that each condition has its own operands.
   const stated = new Set<string>()
   const values: ValueNote[] = [
-    ...[...operands, ...bindings].flatMap(({ name, value, line, pass }) =>
-      value === undefined ? [] : { line, pass, text: `${escapeText(name)} = ${formatRecorded(value)}` },
+    ...[...operands, ...bindings].flatMap(({ name, value, line, varies }) =>
+      value === undefined ? [] : { line, varies, text: `${escapeText(name)} = ${formatRecorded(value)}` },
     ),
     // A part of a variable that a condition tested says more than the whole.
     ...listReads(call, calls).filter(
@@ -160,15 +160,13 @@ export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject
   ].filter(({ text }, index) => (!stated.has(text) && stated.add(text)) || index < operands.length)
   const shown = values.filter(({ text }) => text.length <= maxNoteLength)
   // Effects add up over a loop's passes, so a value from one pass would seem to contradict them.
-  const namePass = (note: ValueNote) =>
-    note.pass !== undefined &&
-    effects.length > 0 &&
-    shown.find(({ line, pass }) => pass && calls.source.get(line) === calls.source.get(note.line)) === note
-      ? `pass ${note.pass}: `
-      : ''
+  const isFirstToVary = (note: ValueNote) =>
+    shown.find(({ line, varies }) => varies && calls.source.get(line) === calls.source.get(note.line)) ===
+    note
+  const qualify = (note: ValueNote) => (effects.length > 0 && isFirstToVary(note) ? 'in one pass, ' : '')
   return [
     ...effects.flatMap(({ line, text }) => (line ? { line, text, isEffect: true } : [])),
-    ...shown.map((note) => ({ line: note.line, text: namePass(note) + note.text, isEffect: false })),
+    ...shown.map((note) => ({ line: note.line, text: qualify(note) + note.text, isEffect: false })),
   ]
 }
 

@@ -18,7 +18,7 @@ export const dataMistakes = {
     slug: 'drops-falsy-values',
     title: 'Falsy values are lost',
     cause: 'A truthiness test, such as "if (value)" or "value || …", rejects 0, "", false and null.',
-    fix: 'This value is falsy, so replace tests such as `if (value)`, `||` and `??` with `has()` or `=== undefined`.',
+    fix: 'This value is falsy, so `if (value)` and `||` take it for missing. Test with `has()` or `=== undefined`.',
     exampleTask: '0.1',
   },
   coerced: {

@@ -2,6 +2,7 @@ import type { SaveStatus } from '../kit/components/screen.tsx'
 import type { Theme } from '../kit/hooks/use-theme.ts'
 import type { AppState } from '../kit/store/state.ts'
 import { hintsSlot } from '../screens/hints/state.ts'
+import { playSlot } from '../screens/playground/reduce.ts'
 import { repairSlot } from '../screens/repair/state.ts'
 import { resultSlot } from '../screens/result/state.ts'
 import { runSlot } from '../screens/run/slot.ts'
@@ -18,6 +19,8 @@ export function describeSaveStatus(state: AppState, { paint, symbols }: Theme): 
   const task = taskSlot.find(state)
   const repair = repairSlot.find(state)
   if (owner === undefined) return {}
+  if (playSlot.is(owner))
+    return playSlot.find(state)?.isOutdated ? { mark: paint('warn', 'outdated program') } : {}
   if (repair && (owner === repair || runSlot.is(owner)))
     return repair.isStale ? { mark: paint('warn', outdated) } : {}
   const isOnPage = taskSlot.isOnTop(state) || resultSlot.isOnTop(state)

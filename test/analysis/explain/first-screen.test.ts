@@ -107,3 +107,18 @@ it('shows the whole reply that left a value out, rather than the timer that only
   })
   expect(draw()).toMatch(/─ n1 handles pull from n2.*▌ +next: arrivals\.length/s)
 })
+
+it("shows the round that left a key out, rather than the sender's merge of what it already had", async () => {
+  const draw = await explain('4.3-gossips-two-keys', {
+    scenario: 'in-flight',
+    until: 7000,
+    observe: {
+      ...buildScenarioPlan((await loadTask('4.3')).grader, 'in-flight', 1001).observe,
+      keys: ['x', 'y', 'z'],
+    } as Plan['observe'] & {},
+    operations: ['x', 'y', 'z'].map((key, index) =>
+      send(100 + index, 'n1', { type: 'write', key, value: 1111 * (index + 1) }),
+    ),
+  })
+  expect(draw()).toMatch(/─ n1's timer fires.*slice\(0, 2\)/s)
+})

@@ -17,6 +17,10 @@ it('leaves out the values that varied if no pass matches', () => {
   expect(select('9')).toEqual(['src=n1', 'stored=1'])
 })
 
-it('numbers the pass of the values that varied', () => {
-  expect(selectLocals(locals, [(value) => value === '3']).map(({ pass }) => pass)).toEqual([undefined, 3, 3])
+it('marks the values that varied', () => {
+  expect(selectLocals(locals, [(value) => value === '3']).map(({ varies }) => varies)).toEqual([
+    false,
+    true,
+    true,
+  ])
 })

@@ -43,9 +43,11 @@ export function createPlayDriver(store: AppStore) {
   }
 
   function watch({ ownFile, challenge }: PlayState): () => void {
-    if (ownFile === undefined || challenge) return () => {}
+    if (ownFile === undefined) return () => {}
     return store.services.watch(ownFile, () => {
-      if (getPlay()?.isReference)
+      // A challenge keeps its program, because its par and the learner's moves depend on it.
+      if (challenge) store.dispatch(playSlot.set({ isOutdated: true }))
+      else if (getPlay()?.isReference)
         store.notify('Your file changed, but the reference solution is running. Type :switch to run yours.')
       else store.dispatch(send({ kind: 'play-reload' }))
     })

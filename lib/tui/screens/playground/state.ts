@@ -30,6 +30,8 @@ export type PlayState = PlaygroundSetup & {
   reached: number
   /** Changes whenever the program must be rebuilt. */
   revision: number
+  /** The learner's file has changed since this challenge built it. */
+  isOutdated?: boolean
   /** The inputs of the trace on display. The clock waits until they're the current ones. */
   shown?: { plan: Plan; revision: number } | undefined
   viewer?: RunViewerState | undefined

@@ -54,7 +54,8 @@ function select(track: TrackState, by: number): TrackState {
 export function listVisibleEntries({ entries, query }: TrackState): TrackEntry[] {
   const words = query.toLowerCase().split(/\s+/)
   return entries.filter(({ task }) => {
-    const text = `${task.number} ${task.slug} ${task.title} ${task.level}`.toLowerCase()
+    const text =
+      `${task.number} ${task.slug} ${task.title} ${task.level} ${task.subtrack.title}`.toLowerCase()
     return words.every((word) => text.includes(word))
   })
 }

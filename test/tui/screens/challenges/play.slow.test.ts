@@ -239,6 +239,17 @@ it('saves an attack that `replay` judges, and shows the win in the task list', a
   expect((await runWorkbench(['list'], { cwd })).stdout).toMatch(/1\.5 .*\n?.*passed ⚑/)
 })
 
+it("stays open when the learner saves the program under attack, and says that it's outdated", async () => {
+  const { press, workspace, task, session, getPlay, waitUntil } = await openChallenge('1.1 one-left-out')
+  expect(await press()).not.toContain('outdated')
+  writeFileSync(taskFilePath(workspace, task), 'export default () => {}')
+  await waitUntil(() => getPlay().isOutdated)
+  expect([inspect(session).screen, await press()]).toEqual([
+    'play',
+    expect.stringContaining('outdated program'),
+  ])
+})
+
 it('announces and saves a win before the learner asks, so that `a` discards nothing', async () => {
   const { perform, press, getPlay, listSolved, waitUntil } = await openChallenge('4.2 zombie')
   await perform(solutions['4.2 zombie'] ?? '')
