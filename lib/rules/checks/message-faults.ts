@@ -96,7 +96,11 @@ function listReordering(run: Run, { ids, messages, value, until }: CitedEvents):
       if (!messages.includes(message) && carriers.has(run.messageOf(arrival))) continue
       const isNewer = other.sentId > own.sentId
       if (other === own || isNewer !== arrival.id < ownArrival.id) continue
-      const text = `${arrival.dest} received ${arrival.src}'s "${message.event.body.type}" ${isNewer ? 'before an older' : 'after a newer'} one.`
+      // The older content may have arrived only in a later message, and then the network reordered nothing.
+      const isRepeat = isNewer !== run.messageOf(arrival).event.id > message.event.id
+      const received = `${arrival.src}'s "${message.event.body.type}"`
+      const repeat = isRepeat ? 'a repeat of ' : ''
+      const text = `${arrival.dest} received ${isNewer ? `${received} before ${repeat}an older` : `${repeat}${received} after a newer`} one.`
       return [toFault(step.event(arrival, text))]
     }
   }

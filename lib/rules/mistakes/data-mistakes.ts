@@ -11,7 +11,7 @@ export const dataMistakes = {
     title: 'Plain object used as a map',
     cause:
       'Every plain object inherits "constructor" and "toString", and assigning to "__proto__" changes its prototype instead of adding a key.',
-    fix: 'Use a Map or a Set, because {} already has this property. To send a Map, use [...map] or Object.fromEntries(map).',
+    fix: 'Use a Map or a Set, because {} already has this property. Send a Map as [...map], and read it with new Map(pairs).',
     exampleTask: '4.3',
   },
   falsy: {
@@ -25,7 +25,7 @@ export const dataMistakes = {
     slug: 'type-coercion',
     title: 'Numbers and strings are mixed up',
     cause: 'Values are used as object keys or converted to strings, so 1 and "1" collide.',
-    fix: 'Object keys, String() and == mix up numbers and strings. Use a Map or a Set, JSON.stringify and ===.',
+    fix: 'Object keys, String(), Number(), join() and == mix up numbers and strings. Use a Map or a Set, JSON.stringify and ===.',
     exampleTask: '1.1',
   },
   'near-duplicate': {

@@ -46,7 +46,7 @@ function start(changes: Partial<TuiServices> = {}) {
   const { session, press } = startSession({ ...editor.services, ...changes })
   function look() {
     const { screen, task } = inspect({ state: session.state })
-    return { screen, ...task, report: getReport(task?.run) }
+    return { screen, ...task, notice: session.state.notice, report: getReport(task?.run) }
   }
   return { ...editor, press, look }
 }
@@ -59,6 +59,14 @@ async function startOnFailure() {
 }
 
 describe('a save', () => {
+  it('clears the notice that there is no result', () => {
+    const ui = start()
+    ui.press('enter', 'enter')
+    expect(ui.look().notice).not.toBe('')
+    ui.save()
+    expect(ui.look().notice).toBe('')
+  })
+
   it.each([[[]], [['enter']]])('opens its result after the keys %j', async (keys) => {
     const { press, save, finish, look, gradings } = start()
     press(...keys)
