@@ -202,18 +202,27 @@ it.each([
   ['2.4-answers-each-digest-once', 'value-missing', 1],
   ['4.1-accepts-delta-after-gap', 'value-missing', 1],
   ['4.1-evicts-all-but-two-peers', 'value-missing', 2],
-  ['4.1-digest-by-join', 'value-missing', 1],
-  ['4.4-ambiguous-counter-ids', 'wrong-vector', 1],
-  ['4.4-compares-only-its-own-keys', 'missing-sibling', 1],
+  ['4.4-compares-only-its-own-keys', 'write-not-visible', 1],
   ['5.1-dropped-beats-any-incarnation', 'restarted-member-missing', 1],
   ['5.1-late-probe-revives-dropped-node', 'crashed-member-reappeared', 1],
   ['5.3-delta-jumps-the-clock', 'value-disappeared', 1],
-  ['5.3-keys-become-strings', 'coerced-value', 1],
   ['5.4-transfer-ids-collide', 'rejected-with-seats-left', 1],
   ['5.4-writes-back-stale-stock', 'oversold', 1],
 ])('%s fails with %s, and matches no known mistake', async (name, reason, seed) => {
   const { report, failure } = await gradeProgram(name, seed)
   expect({ reason: failure?.reason, mistakes: report.mistakes }).toEqual({ reason, mistakes: [] })
+})
+
+it.each([
+  ['4.1-digest-by-join', 'value-missing', { value: '1', lookalike: 1 }],
+  ['4.4-ambiguous-counter-ids', 'wrong-vector', { role: 'key', value: '1x' }],
+  ['5.3-keys-become-strings', 'coerced-value', { value: 1111 }],
+])('%s fails with %s, because of %j', async (name, reason, unusualData) => {
+  const { report, failure } = await gradeProgram(name)
+  expect({ reason: failure?.reason, mistakes: report.mistakes }).toMatchObject({
+    reason,
+    mistakes: [{ unusualData }],
+  })
 })
 
 it('recognizes a second value that overwrites the pending one', async () => {

@@ -58,7 +58,8 @@ it.each(mistakes)(
       expect(shown, text()).toContain(compact(why?.explanation.headline ?? report.fatalError))
       const [cause] = report.mistakes
       assert(cause)
-      expect(shown, text()).toContain(compact(`${cause.title}. ${cause.fix}`))
+      const lead = cause.unusualData ? `${cause.evidence} Usual fix:` : `${cause.title}.`
+      expect(shown, text()).toContain(compact(`${lead} ${cause.fix}`))
       if (why) expect(shown, text()).toContain('▸')
       for (const tab of listTabs(inspect(session).run as RunState)) {
         const frame = text()
