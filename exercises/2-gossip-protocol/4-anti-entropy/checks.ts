@@ -176,7 +176,7 @@ function findExchangeStart(run: Run, effect: TraceEvent): EventOf<'timer' | 'sta
   return undefined
 }
 
-export const getIdleIntervals = memoizePerRun((run) =>
+const getIdleIntervals = memoizePerRun((run) =>
   findIdleIntervals(run, idle.afterMs).filter(({ from, to }) => to - from >= idle.forMs),
 )
 

@@ -1,8 +1,8 @@
 import { cite, format, groupBy, type Mistake, type Run } from '#checks'
-import { findGossipRounds } from '#gossip'
+import { findGossipRounds, findIdleIntervals } from '#gossip'
 import type { Body, SentMessage } from '#trace'
 import { containsValue, getContentKey } from '#trace'
-import { type DigestSample, findConflicts, getDigestSamples, getIdleIntervals } from './checks.ts'
+import { type DigestSample, findConflicts, getDigestSamples, idle } from './checks.ts'
 
 /** Fewer exchanges don't show what a node does every time. */
 const minExchanges = 10
@@ -108,7 +108,9 @@ export const mistakes: Mistake[] = [
     /** Only timers count, because values sent in a response could be due to a wrong digest. */
     *evidence(run) {
       const total = run.replicas.stored.size
-      const intervals = getIdleIntervals(run)
+      // Nodes that start early are also idle before the first write, when they have nothing to send.
+      const firstWriteAt = run.events('learn')[0]?.at ?? 0
+      const intervals = findIdleIntervals(run, idle.afterMs).filter(({ from }) => from > firstWriteAt)
       const transfers = findGossipRounds(run)
         .filter(
           ({ at, triggeredBy }) => !triggeredBy && intervals.some(({ from, to }) => at >= from && at < to),

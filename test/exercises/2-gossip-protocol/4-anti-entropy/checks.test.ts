@@ -177,6 +177,12 @@ describe('traffic after convergence', () => {
     expect(detectMistakes(grader, run)).toContain('always-full-state')
   })
 
+  it('is diagnosed although the nodes were idle before the first write', () => {
+    const operations = values.map((value, index) => broadcast(2000, 'n1', value, `c${index + 1}`))
+    const run = runIdle({ sendsFullState: true }, { operations, until: 8000 })
+    expect(detectMistakes(grader, run)).toContain('always-full-state')
+  })
+
   it('is not diagnosed when digests are unstable', () => {
     let calls = 0
     const run = runIdle({ digest: () => calls++ })
