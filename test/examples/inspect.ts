@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
 import type { ExampleProgram } from '../../lib/authoring/audit/verify-programs.ts'
+import { sum } from '../../lib/common/collections.ts'
+import { formatBytes, formatNumber } from '../../lib/common/format.ts'
 import { createCrashCheck } from '../../lib/render/wording/crash-check.ts'
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import { failedChecks } from '../../lib/report/report.ts'
@@ -15,7 +17,7 @@ const inspectsAll = process.env.ALL_PROGRAMS === '1'
 
 /** The claims about a program that `dev check` doesn't verify itself. */
 export function listInspections(program: ExampleProgram): Inspection[] {
-  if (program.kind === 'mistake') return [inspectFailureTable(program)]
+  if (program.kind === 'mistake') return [inspectFailureTable(program), inspectTallies()]
   return [
     ...(program.grader.searchesWhileGrading ? [inspectSearch()] : []),
     ...(program.kind === 'solution' || inspectsAll ? [inspectTables(program), inspectPrefixes(program)] : []),
@@ -32,6 +34,23 @@ function inspectFailureTable({ task }: ExampleProgram): Inspection {
       const check = createCrashCheck(report, featuredRun) ?? failedChecks(report)[0]
       assert(check, 'No check failed.')
       expectMarked(task, featuredRun, check)
+    },
+  }
+}
+
+function inspectTallies(): Inspection {
+  return {
+    claim: 'a chart adds up to a number in its sentence',
+    onEvent(event) {
+      for (const { tally, message } of event.kind === 'run' ? event.failed : []) {
+        if (tally === undefined) continue
+        const total = sum(tally.rows.map(({ count }) => count))
+        const stated = message.match(/\d[\d,.]*( kB)?/g)?.map((number) => number.replace(/[,.]$/, ''))
+        assert(
+          stated?.includes(formatNumber(total)) || stated?.includes(formatBytes(total)),
+          `${total}: ${message}`,
+        )
+      }
     },
   }
 }

@@ -202,7 +202,7 @@ export function* limitsIdleTraffic(run: Run) {
       at: from,
       expected: bytesPerSecond * seconds,
       actual: bytes,
-      counted: { noun: 'message', messages: sent },
+      counted: { noun: 'message', messages: sent, sizeOf },
       steps: [step.note(from, 'All nodes had the same values.'), describeLargest(sent)],
     })
   }
@@ -223,7 +223,7 @@ export function* limitsRepairCost(run: Run) {
     at: from,
     expected: maxBytes,
     actual: bytes,
-    counted: { noun: 'message', messages: sent },
+    counted: { noun: 'message', messages: sent, sizeOf },
     steps: [
       step.note(from, `The partition healed. Traffic counts until ${format.time(to)}.`),
       describeLargest(sent),

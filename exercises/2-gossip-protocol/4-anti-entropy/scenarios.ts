@@ -320,7 +320,7 @@ export const problem: Problem = {
     yield fail({
       reason: 'redundant-state-transfer',
       message: `After all 3 nodes had all ${run.replicas.stored.size} values, they sent each other ${format.number(sum(later.map(countValues)))} more copies (${format.bytes(sum(later.map(sizeOf)))}) in under 3 s. None was new.`,
-      counted: { noun: 'message', messages: later },
+      counted: { noun: 'message', messages: later, sizeOf },
       steps: [
         step.event(last, `${last.node} stored its last value. The nodes were in sync.`),
         step.event(final, `${final.src} was still sending values that ${final.dest} had.`),

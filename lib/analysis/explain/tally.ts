@@ -26,13 +26,13 @@ export function describePicture(
 
 /** A small cluster gets a row for each sender and message type. In a large one, the senders of each type share a row. */
 function buildTally(
-  { noun, messages }: NonNullable<Violation['counted']>,
+  { noun, messages, sizeOf = ({ event }) => getBodyBytes(event.body) }: NonNullable<Violation['counted']>,
   unit: 'bytes' | 'messages',
 ): Extract<Picture, { kind: 'tally' }> {
   const bySender = groupBy(messages, ({ event }) => `${event.src} ${event.body.type}`)
   const groups =
     bySender.size <= maxPictureRows ? bySender : groupBy(messages, ({ event }) => event.body.type)
-  const countBytes = (group: SentMessage[]) => sum(group.map(({ event }) => getBodyBytes(event.body)))
+  const countBytes = (group: SentMessage[]) => sum(group.map(sizeOf))
   const measure = (group: SentMessage[]) => (unit === 'bytes' ? countBytes(group) : group.length)
   const describeNodes = (nodes: string[]) =>
     nodes.length > 2 ? pluralize(nodes.length, 'node') : nodes.join(', ')

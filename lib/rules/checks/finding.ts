@@ -34,8 +34,11 @@ export type Violation = {
   actual?: Json | Body | undefined
   /** What led to the failure, in time order. */
   steps: Step[]
-  /** The very messages that `message` counts, and its word for one of them. A tally is drawn from these, and needs them. */
-  counted?: { noun: string; messages: SentMessage[] } | undefined
+  /**
+   * The very messages that `message` counts, and its word for one of them. A tally is drawn from these, and needs them.
+   * `sizeOf` is in bytes, and defaults to the size of the body.
+   */
+  counted?: { noun: string; messages: SentMessage[]; sizeOf?: (message: SentMessage) => number } | undefined
   /** Set if the run's later checks would mislead, as after a malformed reply. It says why, as for `skip`. */
   skipsLaterChecks?: string | undefined
   /** Set if they would mislead only from `at` on, so that an earlier violation still counts. */
