@@ -45,6 +45,14 @@ describe.concurrent('show', () => {
 })
 
 describe.concurrent('hint', () => {
+  it('follows the failure of a program outside the workspace, with the command that its report prints', async () => {
+    const cwd = await createDirWithWorkspace()
+    const file = join(solutionPath('1.1'), '../mistakes/type-coercion.ts')
+    const { stdout } = await runWorkbench(['grade', '1.1', '--file', file], { cwd })
+    const hint = await runJson(/workbench (hint .*)/.exec(stdout)?.[1] ?? '', { cwd })
+    expect(hintSchema.parse(hint).text).toContain('unusual key or value')
+  })
+
   it('advances on each call, and prefers hints about failed checks', async () => {
     const cwd = await createDirWithWorkspace()
     const nextHintLevel = async () => hintSchema.parse(await runJson('hint 1.1', { cwd })).level

@@ -1,4 +1,7 @@
-import type { Report } from '../../report/report.ts'
+import { pickNextHint } from '../../course/track/next-hint.ts'
+import { resolveTask } from '../../course/track/resolve-task.ts'
+import { readTaskHints } from '../../course/track/task-text.ts'
+import { failedChecks, listDataFailures, type Report } from '../../report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { CliContext } from '../process/context.ts'
 
@@ -14,7 +17,15 @@ export async function printReport(
   if (logs && trace)
     print(...(await import('../../render/print/logs-text.ts')).renderLogs(report.task, trace, style), '')
   const render = verbose ? renderReport : renderBriefReport
-  print(...render(report, { ...style, base: cwd, fileArg }))
+  const hintLevel = fileArg === undefined ? undefined : findHintLevel(report, cwd)
+  print(...render(report, { ...style, base: cwd, fileArg, hintLevel }))
   if (!verbose) return
-  print('', ...renderNextStep(report, style))
+  print('', ...renderNextStep(report, { ...style, hintLevel }))
+}
+
+/** By itself, `hint` follows the last result of the workspace's own file, which may have another failure. */
+function findHintLevel(report: Report, cwd: string): number | undefined {
+  const failed = [...listDataFailures(report), ...failedChecks(report)]
+  if (failed.length === 0) return undefined
+  return pickNextHint(readTaskHints(resolveTask(report.task, { cwd })), [], failed)?.level
 }

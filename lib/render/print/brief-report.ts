@@ -38,14 +38,15 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
 
 export function renderNextStep(
   { task, verdict, isStub, passedWith }: Report,
-  style: RenderOptions,
+  style: ReportRenderOptions,
 ): string[] {
+  const level = style.hintLevel === undefined ? '' : ` --level ${style.hintLevel}`
   if (passedWith)
     return wrapIndented('', 'To regrade that program, use grade with --file or --bin.', style.width)
   if (isStub) return renderSuggestedCommand('Read the task:', `npx workbench show ${task}`, style)
   return verdict === 'passed'
     ? renderSuggestedCommand('See our solution and other designs:', `npx workbench solution ${task}`, style)
-    : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}`, style)
+    : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}${level}`, style)
 }
 
 function renderFailure(report: Report, style: ReportRenderOptions): string[][] {

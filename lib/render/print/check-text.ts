@@ -10,8 +10,11 @@ import { renderComparison } from '../pictures/explanation/comparison.ts'
 import { describeRun, getCheckBadge } from '../wording/check-wording.ts'
 import { formatReplayCommand } from '../wording/commands.ts'
 
-/** `fileArg` is the user's --file argument, which replay commands must repeat. */
-export type ReportRenderOptions = RenderOptions & { fileArg?: string | undefined }
+/** `fileArg` is the user's --file argument, which replay commands must repeat. `hintLevel` selects a hint for that program. */
+export type ReportRenderOptions = RenderOptions & {
+  fileArg?: string | undefined
+  hintLevel?: number | undefined
+}
 
 export function renderCheck(check: CheckResult, style: ReportRenderOptions): string[] {
   const { paint, width } = style
