@@ -10,12 +10,16 @@ import { judgeProgram, judgeRuns } from './judge.ts'
 import { reportJudgment } from './report-judgment.ts'
 import { buildGradeResult, finishGrading, type GradeResult } from './result.ts'
 
+/** Planning takes up to 150 ms, and every save of a program needs the same plans. */
+let lastRuns: PlannedRun[] = []
+
 /** Grades a program on all of a task's scenarios. Throws HarnessFailure on an internal error. */
 export async function grade(
   options: GradeOptions,
   beforeDebrief?: (result: GradeResult) => void,
 ): Promise<GradeResult> {
-  const job = await buildJob(options, planRuns(options.grader, options.seed))
+  lastRuns = planRuns(options.grader, options.seed, lastRuns)
+  const job = await buildJob(options, lastRuns)
   const judgment = await judgeProgram(job)
   let result = await reportJudgment(job, judgment)
   result = await testOriginalExercise(job, judgment, result)

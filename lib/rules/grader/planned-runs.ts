@@ -10,14 +10,19 @@ export function buildSeededPlan({ name, plan }: Pick<Scenario, 'name' | 'plan'>,
   return toSeededPlan(name, seed, plan(createRng(seed, name), seed))
 }
 
-/** Interleaves the scenarios: all of them with their first seed, then with their second, and so on. */
-export function planRuns(grader: Grader, seed: number): PlannedRun[] {
+/**
+ * Interleaves the scenarios: all of them with their first seed, then with their second, and so on. A plan is taken from
+ * `earlier` if that has the same scenario and seed.
+ */
+export function planRuns(grader: Grader, seed: number, earlier: PlannedRun[] = []): PlannedRun[] {
   const rounds = Math.max(...grader.scenarios.map(({ seeds = 1 }) => seeds))
   const runs: PlannedRun[] = []
   for (let round = 0; round < rounds; round++) {
     for (const scenario of grader.scenarios) {
       if (round >= (scenario.seeds ?? 1)) continue
-      runs.push({ scenario, plan: buildSeededPlan(scenario, toRunSeed(seed, round)) })
+      const runSeed = toRunSeed(seed, round)
+      const known = earlier.find((run) => run.scenario === scenario && run.plan.seed === runSeed)
+      runs.push(known ?? { scenario, plan: buildSeededPlan(scenario, runSeed) })
     }
   }
   // Slow runs must not delay a failure that a light run finds.

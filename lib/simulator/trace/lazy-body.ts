@@ -88,9 +88,19 @@ export function getContentKey(body: Body): string {
 /** The UTF-8 length of a body as JSON. */
 export function getBodyBytes(body: Body): number {
   const content = getContent(body)
-  if (content === undefined) return Buffer.byteLength(JSON.stringify(body))
+  if (content === undefined) return getPlainBodyBytes(body)
   const getExtraBytes = (id: unknown) => (id === undefined ? 0 : Buffer.byteLength(JSON.stringify(id)) - 1)
   return content.bytes + getExtraBytes(body.msg_id) + getExtraBytes(body.in_reply_to)
+}
+
+/** Checks and pictures ask for the same sizes many times. Only a large body costs more to serialize than to cache. */
+const largeBodyBytes = new WeakMap<Body, number>()
+const minCachedBytes = 500
+
+function getPlainBodyBytes(body: Body): number {
+  const bytes = largeBodyBytes.get(body) ?? Buffer.byteLength(JSON.stringify(body))
+  if (bytes >= minCachedBytes) largeBodyBytes.set(body, bytes)
+  return bytes
 }
 
 /** A plain object with the body's payload, which is faster to scan. Its IDs may differ from the body's. */
