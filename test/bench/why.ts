@@ -39,8 +39,9 @@ export async function benchWhy(root: string, baselineRoot: string | undefined): 
     const [mistake] = listPrograms(task, 'mistakes') as [string]
     const source = readFileSync(mistake, 'utf8')
     let saves = 0
-    // Each save changes the code, so that nothing about the last program can be reused.
-    const edit = () => `${source}\nexport const save = ${saves++}\n`
+    // Each save changes the code, so that nothing about the last program can be reused. It also moves
+    // the lines, because a screen that stays the same isn't drawn again.
+    const edit = () => `${'\n'.repeat(saves)}${source}\nexport const save = ${saves++}\n`
     for (const ui of uis) await showFailure(ui, task, edit())
     for (const name of cases) {
       const sides = await timeCase(uis, task, name, edit)
