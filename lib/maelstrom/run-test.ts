@@ -25,7 +25,7 @@ import {
 import { findStormCutoff } from './message-storm.ts'
 import { findSendLoopCutoff } from './send-loop.ts'
 
-type TestContext = {
+export type TestContext = {
   cwd: string
   env: NodeJS.ProcessEnv
   forceRealTime: boolean
@@ -112,17 +112,15 @@ async function prepareProcesses(program: TestProgram, context: TestContext): Pro
 }
 
 /** Returns the command that runs a source file as a process. Go and TypeScript are built first. */
-async function buildCommand(file: string, { onExit }: TestContext): Promise<string[]> {
+async function buildCommand(file: string, context: TestContext): Promise<string[]> {
   if (file.endsWith('js')) return [process.execPath, file]
-  const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-'))
-  onExit(() => rmSync(folder, { recursive: true, force: true }))
   if (file.endsWith('.go')) {
-    const program = join(folder, process.platform === 'win32' ? 'node.exe' : 'node')
-    const buildError = await buildNative(file, program)
+    const program = createExecutablePath(context)
+    const buildError = await buildNative(file, program, { detectsRaces: false, onExit: context.onExit })
     if (buildError !== undefined) throw toUserError(buildError)
     return [program]
   }
-  const outfile = join(folder, 'node.mjs')
+  const outfile = join(createBuildFolder(context), 'node.mjs')
   const { build } = await import('esbuild')
   await build({
     entryPoints: [file],
@@ -138,7 +136,18 @@ async function buildCommand(file: string, { onExit }: TestContext): Promise<stri
   return [process.execPath, outfile]
 }
 
-const toUserError = ({ message, location, isUnsupported }: BuildError) =>
+function createBuildFolder({ onExit }: Pick<TestContext, 'onExit'>): string {
+  const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-'))
+  onExit(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }))
+  return folder
+}
+
+/** A path in a folder of its own, which is deleted when the command ends. */
+export function createExecutablePath(context: Pick<TestContext, 'onExit'>): string {
+  return join(createBuildFolder(context), process.platform === 'win32' ? 'node.exe' : 'node')
+}
+
+export const toUserError = ({ message, location, isUnsupported }: BuildError) =>
   isUnsupported
     ? new UserError('unsupported', message)
     : new UserError('build-error', location ? `The program doesn't build. ${message}` : message)

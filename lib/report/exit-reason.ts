@@ -12,10 +12,13 @@ import {
   timerLabel,
   unhandledRejectionLabel,
 } from '../simulator/trace/event.ts'
-import type { Verdict } from './report.ts'
+import { explainDataRace } from './data-race.ts'
+import type { Report } from './report.ts'
 
 /** Why a run ended early, or undefined if it finished normally. */
-export type ExitReason = { verdict: Verdict; fatalError: string; isUnsupported?: true } | undefined
+export type ExitReason =
+  | Pick<Report, 'verdict' | 'fatalError' | 'isUnsupported' | 'dataRace' | 'frame'>
+  | undefined
 
 /** `file` is the learner's program. The message falls back to its name if there is no source location. */
 export function getExitReason(
@@ -24,6 +27,7 @@ export function getExitReason(
   { isRealTime = false, isStorm = false, hasLargeMessages = false } = {},
 ): ExitReason {
   if (end.kind === 'finished') return undefined
+  if (end.kind === 'data-race') return explainDataRace(end.race, file)
   const name = path.basename(file)
   if (end.kind === 'no-program') return { verdict: 'build-error', fatalError: `${name} ${end.detail}.` }
   const location = end.location ? formatLocation(end.location) : name

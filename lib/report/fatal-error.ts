@@ -16,7 +16,7 @@ import { explainInconclusiveRun } from './stopped-run.ts'
 /** A build error or an abnormal exit, as the fields of a report. */
 export type FatalError = Pick<
   Report,
-  'verdict' | 'fatalError' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported'
+  'verdict' | 'fatalError' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported' | 'dataRace'
 >
 
 export function explainBuildError(error: BuildError, file: string): FatalError {

@@ -5,6 +5,7 @@ import { schemaFor } from '../common/schema-for.ts'
 import { maxStars } from '../course/workspace/journal.ts'
 import { pictureKinds } from '../rules/checks/finding.ts'
 import type { UnsupportedFault } from '../runtime/process/unsupported-faults.ts'
+import type { DataRace } from '../simulator/trace/event.ts'
 import type { RunSize } from '../simulator/trace/plan.ts'
 import { explanationSchema, slipSchema, tallySchema, unusualDataSchema } from './explanation.ts'
 import { debrief, differences, step } from './rule-schemas.ts'
@@ -96,6 +97,21 @@ const uninjectedFaults = schemaFor<UnsupportedFault[]>()(
   z.array(z.enum(['pause', 'clock-skew', 'crash-after-sending'])),
 )
 
+const dataRace = schemaFor<DataRace>()(
+  z.object({
+    node: string,
+    accesses: z.array(
+      z.object({
+        kind: z.enum(['read', 'write']),
+        file: string,
+        line: count,
+        code: string.optional(),
+        callee: string.optional(),
+      }),
+    ),
+  }),
+)
+
 /** Every renderer can handle a report that this accepts. It doesn't limit the length of strings or arrays. */
 export const reportSchema = z.object({
   /** Task number, such as "1.1". */
@@ -124,6 +140,8 @@ export const reportSchema = z.object({
   frame: string.optional(),
   /** The run with the fatal error. `circumstances` comes from `describeExitContext`. */
   endedIn: z.object({ ...run, replay: string.optional(), circumstances: strings }).optional(),
+  /** Set if the fatal error is a data race. */
+  dataRace: dataRace.optional(),
   /** Set if the fatal error is a limit of the sandbox, so that the program may be correct. */
   isUnsupported: z.literal(true).optional(),
   stars: count.max(maxStars),
@@ -164,6 +182,8 @@ export const reportSchema = z.object({
           'unfair-runs',
           'fewer-runs',
           'unreached-limits',
+          'no-race',
+          'races-unchecked',
         ]),
         message: string,
       }),

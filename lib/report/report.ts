@@ -1,6 +1,7 @@
 import type { z } from 'zod'
 import { unusualDataTag, unusualDataTopic } from '../course/track/data-hint.ts'
 import type { UnsupportedFault } from '../runtime/process/unsupported-faults.ts'
+import type { DataRace } from '../simulator/trace/event.ts'
 import type { reportSchema } from './report-schema.ts'
 
 /** The result of grading one program. The terminal, `--json`, JUnit and HTML output all derive from it. */
@@ -16,6 +17,12 @@ export type SearchCoverage = NonNullable<Report['search']>
 
 /** Faults that a task or `--nemesis` calls for, but that can't be injected into real processes on this platform. */
 export type UninjectedFaults = UnsupportedFault[]
+
+/** The outcome of a run with Go's race detector. `requests` counts the requests that were answered. */
+export type RaceCheck =
+  | { kind: 'race'; race: DataRace }
+  | { kind: 'no-race'; nodes: number; requests: number; durationMs: number }
+  | { kind: 'unfinished'; error: string }
 
 /** What one run says about a program. */
 export type RunOutcome =

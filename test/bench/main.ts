@@ -5,6 +5,7 @@ import { benchGrade } from './grade.ts'
 import { benchHeavy, benchMessages } from './heavy.ts'
 import { benchMerge } from './merge.ts'
 import { benchNodes } from './nodes.ts'
+import { benchRace } from './race.ts'
 import { benchMemory, benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
 import { benchWhy } from './why.ts'
@@ -18,12 +19,13 @@ else if (name === 'fanout') await benchFanout(root)
 else if (name === 'nodes') await benchNodes(root)
 else if (name === 'messages') await benchMessages(root)
 else if (name === 'heavy') await benchHeavy(root)
+else if (name === 'race') await benchRace(root)
 else if (name === 'memory') await benchMemory(root)
 else if (name === 'screens') await benchScreens(root)
 else if (name === 'merge') await benchMerge(root, Number(argument ?? 10_000))
 else {
   console.error(
-    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | fanout | heavy | nodes | messages | memory | screens | merge [learners]',
+    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | fanout | heavy | race | nodes | messages | memory | screens | merge [learners]',
   )
   process.exitCode = 2
 }

@@ -27,6 +27,10 @@ export const nodes = {
   help: 'number of nodes, including the source and crashed nodes',
   integer: { min: 1, max: maxNodes },
 } as const
+export const race = {
+  flags: '--race',
+  help: "also run Go source as real processes with Go's race detector, without the sandbox",
+} as const
 export const seconds = {
   flags: '--seconds <n>',
   help: 'search time limit',

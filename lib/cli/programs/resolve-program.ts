@@ -67,7 +67,7 @@ export function resolveExecutable([word = '', ...args]: string[], shell: Shell):
 /** `sourceFlag` is the option that takes a source file. */
 export function describeProgramWarning(warning: ProgramWarning, sourceFlag: '--bin' | '--file'): string {
   return warning === 'go-binary'
-    ? `This is a compiled Go program, so it runs in real time. For a fast, repeatable run in the simulator, pass its source instead, as in ${sourceFlag} main.go.`
+    ? `This is a compiled Go program, so it runs in real time. For a fast, repeatable run in the simulator, pass its source instead, as in ${sourceFlag} main.go. The simulator hides data races, so add --race to check for them.`
     : "The script's shebang line ends in CRLF. The workbench runs it anyway, but Maelstrom can't. Convert the file to LF line endings."
 }
 
@@ -145,7 +145,8 @@ function rejectForeignBinary(file: string, format: FileFormat): void {
 
 function checkBinary(command: SpawnCommand, format: FileFormat): ResolvedCommand {
   const isGoNode = format.kind === 'binary' && format.isGo && basename(command.program, '.exe') !== 'go'
-  return { kind: 'command', command, ...(isGoNode && { warning: 'go-binary' }) }
+  // Someone who built with the race detector wants real processes.
+  return { kind: 'command', command, ...(isGoNode && !format.detectsRaces && { warning: 'go-binary' }) }
 }
 
 function findOnPath(name: string, shell: Shell): SpawnCommand | undefined {

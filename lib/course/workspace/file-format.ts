@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
 
 export type FileFormat =
-  | { kind: 'binary'; system: 'Linux' | 'macOS' | 'Windows'; isGo: boolean }
+  | { kind: 'binary'; system: 'Linux' | 'macOS' | 'Windows'; isGo: boolean; detectsRaces: boolean }
   /** `interpreter` is the shebang's command, without a leading `env` if that only searches the PATH. */
   | { kind: 'script'; interpreter: [string, ...string[]]; hasCrlf: boolean }
   | { kind: 'other' }
@@ -18,6 +18,9 @@ const magicNumbers = [
 /** Go's linker writes this into every executable, even a stripped one. */
 const goBuildInfoMarker = Buffer.from('\xff Go buildinf:', 'latin1')
 
+/** The line of that build information that `go build -race` adds. */
+const goRaceSetting = '\nbuild\t-race=true\n'
+
 /** Identifies a program by its content. A missing or unreadable file is `other`. */
 export function readFileFormat(file: string): FileFormat {
   const content = readRegularFile(file)
@@ -25,7 +28,12 @@ export function readFileFormat(file: string): FileFormat {
   // A Java class file starts like a universal Mach-O file.
   const [, system] = magicNumbers.find(([magic]) => head.startsWith(magic) && !file.endsWith('.class')) ?? []
   if (system !== undefined && content.includes(0))
-    return { kind: 'binary', system, isGo: content.includes(goBuildInfoMarker) }
+    return {
+      kind: 'binary',
+      system,
+      isGo: content.includes(goBuildInfoMarker),
+      detectsRaces: content.includes(goRaceSetting),
+    }
   // Rust's inner attributes also start with "#!".
   const [, line = '', carriageReturn] =
     /^\uFEFF?#!(?!\[)(.*)(\r)?/.exec(content.toString('utf8', 0, 1024)) ?? []

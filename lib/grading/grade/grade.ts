@@ -5,6 +5,7 @@
 
 import { type PlannedRun, planRuns } from '../../rules/grader/planned-runs.ts'
 import { addDebrief, addDifferences, testOriginalExercise } from './amend-result.ts'
+import { addRaceCheck, checkRaces, reportRace } from './data-races.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeProgram, judgeRuns } from './judge.ts'
 import { reportJudgment } from './report-judgment.ts'
@@ -20,8 +21,10 @@ export async function grade(
 ): Promise<GradeResult> {
   lastRuns = planRuns(options.grader, options.seed, lastRuns)
   const job = await buildJob(options, lastRuns)
+  const races = await checkRaces(job)
+  if (races?.kind === 'race') return finishGrading(job, await reportRace(job, races.race))
   const judgment = await judgeProgram(job)
-  let result = await reportJudgment(job, judgment)
+  let result = addRaceCheck(await reportJudgment(job, judgment), races)
   result = await testOriginalExercise(job, judgment, result)
   // A debrief can take seconds, so a caller may want to keep the pass if it's interrupted.
   if (job.passed && result.report.verdict === 'passed') beforeDebrief?.(result)

@@ -1,5 +1,6 @@
 import type { Amount } from '../../course/track/limits.ts'
 import type { Task } from '../../course/track/task.ts'
+import type { RaceChecker } from '../../maelstrom/race-check.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import { type Execution, selectExecution } from '../../rules/grader/execution.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
@@ -29,6 +30,8 @@ export type GradeOptions = {
   commandLine?: string[]
   /** Runs those processes. Unlike `sandbox`, it reports how late each run was. */
   runInRealTime?: (plans: Plan[]) => Promise<TimedTrace[]>
+  /** Set for `--race`. It runs native code, so only the `grade` command provides it. */
+  raceChecker?: RaceChecker | undefined
   /** The same seed gives the same report, apart from its duration. */
   seed: number
   sandbox: ProgramRunner

@@ -1,9 +1,11 @@
 import { formatJson, formatPercent } from '../../common/format.ts'
+import { combineWithRaceCheck, type TestRaceCheck } from '../../maelstrom/race-check.ts'
 import { describeSchemaViolation } from '../../maelstrom/reply-schema.ts'
 import type { StricterCheck, TestResults } from '../../maelstrom/results.ts'
 import type { TestSettings } from '../../maelstrom/settings.ts'
 import type { TestWarning } from '../../maelstrom/warnings.ts'
 import type { TestFailureReason } from '../../maelstrom/workload-result.ts'
+import { describeRaceCheck, explainDataRace, uncheckedRacesNote } from '../../report/data-race.ts'
 import type { Explanation } from '../../report/explanation.ts'
 import type { UninjectedFaults } from '../../report/report.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
@@ -20,7 +22,8 @@ import {
   wrapIndented,
 } from '../format/text.ts'
 import { renderExplanation } from '../pictures/explanation/explanation.ts'
-import { renderUninjectedFaults } from './report-text.ts'
+import { dataRaceVerdict } from '../wording/verdict-wording.ts'
+import { renderFatalError, renderUninjectedFaults } from './report-text.ts'
 
 type TestRunDetails = {
   settings: TestSettings
@@ -30,17 +33,22 @@ type TestRunDetails = {
   explanation: Explanation | undefined
   lateMs: TimedTrace['lateMs'] | undefined
   uninjectedFaults: UninjectedFaults
+  raceCheck?: TestRaceCheck | undefined
+  /** False if more runs follow. */
+  isFinal?: boolean
 }
 
 /** Renders test results using Maelstrom's field names. */
 export function renderTestResults(
   results: TestResults,
-  { settings, fatalError, elapsedMs, reason, explanation, lateMs, uninjectedFaults }: TestRunDetails,
+  details: TestRunDetails,
   style: RenderOptions,
 ): string[] {
+  const { settings, fatalError, elapsedMs, reason, explanation, lateMs, uninjectedFaults, raceCheck } =
+    details
   const { width, paint, symbols } = style
   const { valid, workload, net, ops } = results
-  const isValid = valid === true
+  const isValid = combineWithRaceCheck(valid, raceCheck) === true
   const isTruncated = valid === 'unknown' && fatalError !== undefined && !results.overload
   const heading = paint(
     isValid ? 'good' : 'bad',
@@ -62,11 +70,16 @@ export function renderTestResults(
     ...columns.map((part) => formatMetric(net[part][name])),
   ])
   const counts = ['', ops.invoked, ops.ok, ops.failed, ops.indeterminate].map(String)
+  const race = raceCheck?.kind === 'race' ? explainDataRace(raceCheck.race, '') : undefined
   const summary = [
-    `${heading} ${paint('strong', results.overload ? overloadVerdict : isTruncated ? truncatedVerdict : verdicts[`${valid}`])}`,
+    `${heading} ${paint('strong', describeTestVerdict(results, raceCheck, isTruncated))}`,
     ...wrap(paint('quiet', configuration), width),
     ...renderUninjectedFaults(uninjectedFaults, style),
-    ...(fatalError === undefined ? [] : ['', ...wrap(sanitize(fatalError), width)]),
+    ...(race ? ['', ...renderFatalError(race, style)] : []),
+    ...(fatalError === undefined || fatalError === race?.fatalError
+      ? []
+      : ['', ...wrap(sanitize(fatalError), width)]),
+    ...describeRaceOutcome(valid, details).flatMap((note) => ['', ...wrap(sanitize(note), width)]),
     ...(reason === undefined ? [] : ['', ...wrap(sanitize(reason.message), width)]),
     ...(explanation ? renderExplanation(explanation, style, { hasHeadline: false }) : []),
     ...renderTestNotes(results, reason, style),
@@ -101,6 +114,37 @@ export function renderTestResults(
   ]
 }
 
+function describeTestVerdict(
+  { valid, overload }: TestResults,
+  raceCheck: TestRaceCheck | undefined,
+  isTruncated: boolean,
+): string {
+  if (raceCheck?.kind === 'race') return dataRaceVerdict
+  if (raceCheck?.kind === 'unfinished' && valid === true) return uncheckedVerdict
+  return overload ? overloadVerdict : isTruncated ? truncatedVerdict : verdicts[`${valid}`]
+}
+
+function describeRaceOutcome(
+  valid: TestResults['valid'],
+  { raceCheck, fatalError, isFinal }: TestRunDetails,
+): string[] {
+  if (raceCheck === undefined || fatalError !== undefined || isFinal === false) return []
+  switch (raceCheck.kind) {
+    case 'unchecked':
+      return valid === true ? [uncheckedRacesNote] : []
+    case 'race':
+      return [
+        `The race came from a separate run, with requests in bursts. The test below ${runOutcomes[`${valid}`]}.`,
+      ]
+    case 'no-race':
+    case 'unfinished':
+      return [describeRaceCheck(raceCheck)]
+  }
+}
+
+const runOutcomes = { true: 'is valid', false: 'is invalid too', unknown: 'has no verdict' }
+
+const uncheckedVerdict = "No verdict: the test is valid, but races weren't checked."
 const overloadVerdict = 'No verdict: this machine was overloaded.'
 const truncatedVerdict = 'No verdict: the run was stopped early.'
 const slowDownHint =

@@ -44,6 +44,7 @@ export function describeEarlyVerdict({ verdict, isStub, passedWith, overBudget }
 }
 
 export const stageLabels: Record<GradingStage, string> = {
+  'checking-races': 'checking for data races',
   searching: 'searching schedules',
   'testing-original': 'testing the original',
   debriefing: 'preparing the debrief',
@@ -77,6 +78,8 @@ export function formatStubLabel(passedWith: Report['passedWith']): string {
   return passedWith ? 'passed earlier, not regraded' : 'not started'
 }
 
+export const dataRaceVerdict = 'The program has a data race.'
+
 /** A report's headline. */
 export function describeVerdict({
   verdict,
@@ -87,6 +90,7 @@ export function describeVerdict({
   isStub,
   passedWith,
   isUnsupported,
+  dataRace,
   overBudget,
   differences,
   notes,
@@ -94,6 +98,7 @@ export function describeVerdict({
   if (passedWith) return `The file is still the stub. Your pass with ${sanitize(passedWith)} still counts.`
   if (isStub) return 'Not started: the file is still the stub.'
   if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
+  if (dataRace) return dataRaceVerdict
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required && !check.notApplicable)
   if (differences?.isCorrect)

@@ -9,6 +9,7 @@ import { text } from 'node:stream/consumers'
 import spawn from 'cross-spawn'
 import { UserError } from '../../common/user-error.ts'
 import { findExecutable } from '../process/find-executable.ts'
+import { getGroupId, killGroupsSync, spawnGroup } from '../process/process-group.ts'
 import { encodeGoProgram } from '../program/go-code.ts'
 import {
   type BuildError,
@@ -81,14 +82,45 @@ export function toBundleResult(file: string, code: string, sourceRoot: string): 
   return { kind: 'built', bundle: { file, code, sourceMap: { ...emptySourceMap, sourceRoot } } }
 }
 
-/** Builds a native executable at the path `program`. */
-export async function buildNative(file: string, program: string): Promise<BuildError | undefined> {
+type NativeBuildOptions = { detectsRaces: boolean; onExit(cleanUp: () => void): void }
+
+/**
+ * Builds a native executable at the path `program`, and keeps Go's temporary files beside it. Throws a UserError as `buildGo`
+ * does, or if the program builds only without the race detector.
+ */
+export async function buildNative(
+  file: string,
+  program: string,
+  { detectsRaces, onExit }: NativeBuildOptions,
+): Promise<BuildError | undefined> {
+  // A race is reported with the paths of its source files. The detector needs cgo, except on macOS.
+  const flags = detectsRaces ? ['-race', '-trimpath=false'] : []
+  const needsCgo = detectsRaces && process.platform !== 'darwin'
+  const env = { GOTMPDIR: path.dirname(program), ...(needsCgo && { CGO_ENABLED: '1' }) }
   try {
-    await go(['build', '-o', program, await findBuildTarget(file)], path.dirname(file), {})
+    const args = ['build', ...flags, '-o', program, await findBuildTarget(file)]
+    await go(args, path.dirname(file), env, { onExit })
     return undefined
   } catch (error) {
-    return toBuildError(error, file)
+    const buildError = await toBuildError(error, file)
+    if (!detectsRaces) return buildError
+    const plainError = await buildNative(file, program, { detectsRaces: false, onExit })
+    if (plainError !== undefined) return plainError
+    throw new UserError('no-race-detector', describeMissingDetector((error as { stderr: string }).stderr), 3)
   }
+}
+
+function describeMissingDetector(stderr: string): string {
+  const [reason = ''] = stderr.split('\n').filter((line) => !line.startsWith('#'))
+  const advice = /not supported|only supported/.test(reason)
+    ? 'Use a 64-bit Go on Linux, macOS or Windows'
+    : (compilerAdvice[process.platform] ?? 'Install a C compiler, as with `apt install build-essential`')
+  return `No verdict: Go couldn't build its race detector.\n  ${reason.trim()}\n${advice}, or leave out --race.`
+}
+
+const compilerAdvice: Partial<Record<NodeJS.Platform, string>> = {
+  darwin: 'Run `xcode-select --install`',
+  win32: "Install mingw-w64's gcc and put it on your PATH",
 }
 
 async function toBuildError(error: unknown, file: string): Promise<BuildError> {
@@ -118,23 +150,28 @@ const downloadFailure =
 
 export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
 
-/** Resolves to the command's stdout. A failure has `stderr`, or the code ENOENT if Go isn't installed. */
+/**
+ * Resolves to the command's stdout. A failure has `stderr`, or the code ENOENT if Go isn't installed. With `onExit`, Go
+ * and its compilers are killed when the workbench exits.
+ */
 export async function go(
   args: string[],
   cwd: string,
   overrides: object,
-  timeoutMs?: number,
+  { timeoutMs, onExit }: { timeoutMs?: number; onExit?: NativeBuildOptions['onExit'] } = {},
 ): Promise<string> {
   const env = { ...process.env, ...overrides }
   // Windows would otherwise prefer a go.exe in `cwd`, which may be a submission's folder.
   const program = findExecutable('go', env)
   if (program === undefined) throw Object.assign(new Error("go isn't on the PATH."), { code: 'ENOENT' })
-  const child = spawn(program, args, {
+  const child = (onExit ? spawnGroup : spawn)(program, args, {
     cwd,
     env,
     windowsHide: true,
     timeout: timeoutMs,
   }) as ChildProcessWithoutNullStreams
+  // A group's ID may be reused after it has exited.
+  onExit?.(() => child.exitCode === null && killGroupsSync([getGroupId(child)]))
   const [stdout, stderr, [code]] = await Promise.all([
     text(child.stdout),
     text(child.stderr),

@@ -64,7 +64,7 @@ export async function downloadMaelstromLibrary(
     const [, name, version] =
       /(github\.com\/jepsen-io\/maelstrom\/demo\/go)[ \t]+(v[\w.-]+)/.exec(manifest) ?? []
     if (name !== undefined)
-      await go(['mod', 'download', `${name}@${version}`], tempFolder, {}, downloadTimeoutMs)
+      await go(['mod', 'download', `${name}@${version}`], tempFolder, {}, { timeoutMs: downloadTimeoutMs })
   } catch {
     // The build explains what's wrong.
   }

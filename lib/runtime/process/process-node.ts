@@ -3,7 +3,9 @@ import { StdioNode } from '../../simulator/node/stdio-node.ts'
 import { copyBody } from '../../simulator/protocol/json-copy.ts'
 import { type Body, isClient, isService, type Message } from '../../simulator/protocol/message.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
+import type { DataRace, RacingAccess } from '../../simulator/trace/event.ts'
 import { defaultCaps } from '../../simulator/trace/plan.ts'
+import { addSourceLine, RaceReportParser } from './race-reports.ts'
 import { type SpawnCommand, Subprocess } from './subprocess.ts'
 
 /** How long to hold messages while a client awaits a reply. Short, because the reply may depend on them. */
@@ -17,6 +19,8 @@ const idlePollMs = 250
 
 /** Undefined if the node started successfully. */
 export type InitError = { error: string; while: string } | undefined
+
+type ProcessNodeHost = { interrupt(action: () => void): void; onRace(race: DataRace): void }
 
 /**
  * One incarnation of a node that runs as an OS process. Its output arrives asynchronously, so it's queued in `#tasks`
@@ -42,16 +46,24 @@ export class ProcessNode implements ProgramInstance {
   #resolveReady: (error: InitError) => void = () => {}
   #ready: Promise<InitError> | undefined
 
-  constructor(id: string, nodeIds: string[], command: SpawnCommand, interrupt: (action: () => void) => void) {
+  constructor(id: string, nodeIds: string[], command: SpawnCommand, { interrupt, onRace }: ProcessNodeHost) {
     this.id = id
     this.#interrupt = interrupt
+    const races = new RaceReportParser()
+    const reportRace = (accesses: RacingAccess[] | undefined) =>
+      accesses &&
+      onRace({ node: id, accesses: accesses.map((access) => addSourceLine(access, command.program)) })
     this.#child = new Subprocess(command, {
       onStdoutLine: (text) => this.#enqueue(() => this.#handleLine(text)),
       onStderrLine: (line) => {
+        reportRace(races.add(line))
         // Maelstrom's libraries log every message, and a trace keeps only the first lines.
         if (this.#logLineCount++ < defaultCaps.logLines) this.#enqueue(() => this.#host?.log(line))
       },
-      onExit: (description) => this.#enqueue(() => this.#fail(`${id} ${description}`)),
+      onExit: (description) => {
+        reportRace(races.finish())
+        this.#enqueue(() => this.#fail(`${id} ${description}`))
+      },
     })
     this.#stdio = new StdioNode(
       {

@@ -109,7 +109,7 @@ export class RealTimeRun {
       this.#startupTimedOut = true
     })
     this.#starvation = stopMonitor()
-    if (failure !== undefined) this.#end = { kind: 'threw', at: 0, node: '', ...failure, stack: '' }
+    if (failure !== undefined) this.#end ??= { kind: 'threw', at: 0, node: '', ...failure, stack: '' }
   }
 
   async execute(): Promise<void> {
@@ -243,11 +243,17 @@ export class RealTimeRun {
   }
 
   #spawn(id: string): ProcessNode {
-    const node = new ProcessNode(id, this.#plan.nodes, this.#command, (action) => {
-      if (this.#end !== undefined) return
-      this.#advance()
-      action()
-      this.#tick()
+    const node = new ProcessNode(id, this.#plan.nodes, this.#command, {
+      interrupt: (action) => {
+        if (this.#end !== undefined) return
+        this.#advance()
+        action()
+        this.#tick()
+      },
+      onRace: (race) => {
+        // The elapsed time is NaN during startup.
+        this.#end ??= { kind: 'data-race', at: Math.ceil(this.#elapsed()) || 0, race }
+      },
     })
     this.#host.onSpawn(node.processGroup)
     this.#processes.push(node)

@@ -4,7 +4,8 @@ import { defaultCaps } from '../../simulator/trace/plan.ts'
 import { getGroupId, killGroup, signalGroup, spawnGroup } from './process-group.ts'
 import { StderrExcerpt } from './stderr-excerpt.ts'
 
-export type SpawnCommand = { program: string; args: string[]; cwd: string }
+/** `env` overrides variables of our own environment. */
+export type SpawnCommand = { program: string; args: string[]; cwd: string; env?: NodeJS.ProcessEnv }
 
 export type SubprocessListener = {
   /** `text` is undefined if the line isn't valid UTF-8. */
@@ -34,9 +35,9 @@ export class Subprocess {
   #killed: Promise<unknown> | undefined
   readonly #exited: Promise<void>
 
-  constructor({ program, args, cwd }: SpawnCommand, listener: SubprocessListener) {
+  constructor({ program, args, cwd, env }: SpawnCommand, listener: SubprocessListener) {
     this.#listener = listener
-    this.#child = spawnGroup(program, args, { cwd, stdio: 'pipe' })
+    this.#child = spawnGroup(program, args, { cwd, env: { ...process.env, ...env }, stdio: 'pipe' })
     this.#child.stdin?.on('error', () => {})
     this.#child.stdout?.on('data', (chunk: Buffer) => this.#read(chunk))
     let partialLine = ''

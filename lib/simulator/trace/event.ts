@@ -81,6 +81,20 @@ export type RunEnd =
   | ({ kind: 'threw'; error: string } & AbnormalExit)
   | ({ kind: 'stuck' } & AbnormalExit)
   | ({ kind: 'out-of-memory'; limitMb: number } & AbnormalExit)
+  /** Only in real time. */
+  | { kind: 'data-race'; at: number; race: DataRace }
+
+/** A race that a Go process reported, with the later access first. A crash on a map shows only one of the two. */
+export type DataRace = { node: string; accesses: RacingAccess[] }
+
+/** `code` is the source line. `callee` is the library function that made the access for that line. */
+export type RacingAccess = {
+  kind: 'read' | 'write'
+  file: string
+  line: number
+  code?: string | undefined
+  callee?: string | undefined
+}
 
 /** `node` is empty if no single node is responsible. `while` says what it was running; see the labels below. */
 export type AbnormalExit = { at: number; node: string; while: string } & ExitSite

@@ -6,6 +6,7 @@ import { defaultSeed } from '../../../course/track/default-seed.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { gradeInRealTime } from '../../../grading/real-time/grade-in-real-time.ts'
+import { createRaceNeedsGoError } from '../../../maelstrom/race-check.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import { loadGrader } from '../../../rules/grader/load-grader.ts'
 import type { SpawnCommand } from '../../../runtime/process/subprocess.ts'
@@ -28,6 +29,7 @@ export async function gradeExecutable(invocation: GradeInvocation, commandLine: 
   const [name, ...programArgs] = args
   if (name === undefined)
     throw new UserError('no-task', 'Specify the task first: npx workbench grade 1.1 --bin ./node')
+  if (options.race) throw createRaceNeedsGoError()
   const task = resolveTask(name, context)
   const { command, warning } = resolveExecutable([...commandLine, ...programArgs], context)
   if (warning) context.notify(describeProgramWarning(warning, '--file'))

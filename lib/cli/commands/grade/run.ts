@@ -25,6 +25,7 @@ import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { GradeInvocation } from './command.ts'
 import { reportOnInterrupt } from './interruption.ts'
 import { startNameCheck } from './name-check.ts'
+import { noteUncheckedRaces, openRaceCheck } from './races.ts'
 import { createReporter } from './reporter.ts'
 import { noteUnrecordedPass } from './unrecorded-pass.ts'
 
@@ -57,11 +58,12 @@ export async function run(invocation: GradeInvocation): Promise<number> {
     const result = await gradeSubmission(sandbox.reserve(), submission, context, {
       seed,
       onEvent,
+      raceChecker: await openRaceCheck(submission, invocation),
       skipDebrief: options.all === true || options.reporter !== undefined,
       keepPass: createPassKeeper(submission, seed, context),
     })
     context.signal.throwIfAborted()
-    return { submission, result, nameCheck }
+    return { submission, result: noteUncheckedRaces(result, invocation), nameCheck }
   }
   const results = pMapIterable(submissions, gradeTask, { concurrency: concurrentTasks })
   for await (const { submission, result, nameCheck } of results) {
@@ -177,13 +179,14 @@ async function watchAndGrade(
     const result = await gradeSubmission(sandbox, submission, context, {
       seed,
       onEvent,
+      raceChecker: await openRaceCheck(submission, invocation),
       keepPass: createPassKeeper(submission, seed, context, AbortSignal.any([context.signal, quit])),
       ...(failingPlan && { rerunPlan: failingPlan }),
     }).finally(() => unreported.forget(submission.task.number))
     context.signal.throwIfAborted()
     quit.throwIfAborted()
     const { recordError, completesTrack } = recordResult(submission, result, seed, context)
-    const { report, featuredRun } = result
+    const { report, featuredRun } = noteUncheckedRaces(result, invocation)
     await printReport(nameCheck.amend(report), featuredRun, invocation.options, context)
     if (completesTrack) await announceEnding(submission, sandbox, context)
     // A long report scrolls its first line off the screen.

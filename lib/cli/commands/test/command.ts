@@ -5,7 +5,7 @@ import {
   workloadNames,
 } from '../../../maelstrom/settings.ts'
 import type { CliCommand, InvocationOf } from '../../options/definition.ts'
-import { bin, json, loss, seed } from '../../options/shared-options.ts'
+import { bin, json, loss, race, seed } from '../../options/shared-options.ts'
 import { maelstromOptions } from './maelstrom-options.ts'
 
 export const maxTestNodes = 200
@@ -19,7 +19,7 @@ export const testCommand = {
     'test -w echo --bin node.js --json': 'as JSON',
   },
   description:
-    "Sends client requests to a cluster, injects faults and checks the replies, using Maelstrom's flags and names. Go, JavaScript and TypeScript programs run in simulated time, where the same seed gives the same run. Other programs run as one process per node. Those processes are not sandboxed, and neither are programs run with --real. Exits with code 0 if the result is valid.",
+    "Sends client requests to a cluster, injects faults and checks the replies, using Maelstrom's flags and names. Go, JavaScript and TypeScript programs run in simulated time, where the same seed gives the same run. Other programs run as one process per node. Those processes are not sandboxed, and neither are programs run with --real or --race. Exits with code 0 if the result is valid.",
   options: {
     workload: {
       flags: '-w, --workload <name>',
@@ -70,6 +70,7 @@ export const testCommand = {
     availability: { flags: '--availability <p>', help: 'fraction of requests that must succeed, or "total"' },
     seed,
     real: { flags: '--real', help: 'run a Go or JavaScript program in real time, without the sandbox' },
+    race,
     logStderr: { flags: '--log-stderr', help: 'print the first lines that nodes wrote to stderr' },
     ...maelstromOptions,
     open: { flags: '--open', help: 'open the run in the terminal UI', conflicts: ['json'] },

@@ -7,8 +7,9 @@ import { UserError } from '../../../common/user-error.ts'
 import { explainTestRun } from '../../../maelstrom/explain.ts'
 import { fitToMemory } from '../../../maelstrom/memory-budget.ts'
 import { buildTestPlan } from '../../../maelstrom/plan.ts'
+import { combineWithRaceCheck, listRacePlans, type TestRaceCheck } from '../../../maelstrom/race-check.ts'
 import { computeTestResults } from '../../../maelstrom/results.ts'
-import { prepareTest, type TestRunner } from '../../../maelstrom/run-test.ts'
+import { prepareTest, type TestProgram, type TestRunner } from '../../../maelstrom/run-test.ts'
 import type { TestSettings } from '../../../maelstrom/settings.ts'
 import { renderTestResults } from '../../../render/print/workload-text.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
@@ -20,6 +21,7 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { runInterruptible } from '../../process/interruption.ts'
 import { openProcesses } from '../../programs/open-processes.ts'
+import { openRaceChecker } from '../../programs/open-race-checker.ts'
 import { openTestSandbox } from '../../programs/open-sandbox.ts'
 import { describeProgramWarning, resolveProgram } from '../../programs/resolve-program.ts'
 import type { TestInvocation } from './command.ts'
@@ -39,6 +41,7 @@ export async function run(invocation: TestInvocation): Promise<number> {
   const program = resolveProgram([...bin, ...args], context)
   if (program.warning) context.notify(describeProgramWarning(program.warning, '--bin'))
   notifyIgnoredOptions(invocation)
+  const races = await checkRaces(program, settings, invocation)
   const runTest = await prepareTest(program, {
     ...context,
     forceRealTime: real,
@@ -52,7 +55,7 @@ export async function run(invocation: TestInvocation): Promise<number> {
     const { report, exitCode } = await runOnce(
       runTest,
       { ...settings, seed },
-      { availability, isLast },
+      { availability, isLast, races },
       invocation,
     )
     runs.push({ seed, valid: report.valid })
@@ -70,11 +73,27 @@ export async function run(invocation: TestInvocation): Promise<number> {
   }
 }
 
+type RunOptions = { availability: number | undefined; isLast: boolean; races: TestRaceCheck | undefined }
+
+/** Returns undefined for a program in another language, or a compiled one. */
+async function checkRaces(
+  program: TestProgram,
+  settings: TestSettings,
+  { options, context }: TestInvocation,
+): Promise<TestRaceCheck | undefined> {
+  if (!options.race)
+    return program.kind === 'source' && program.file.endsWith('.go') ? { kind: 'unchecked' } : undefined
+  const check = await openRaceChecker(program, context)
+  const showStatus = createStatusLine(context)
+  showStatus('Checking for data races')
+  return check(listRacePlans(settings)).finally(() => showStatus(''))
+}
+
 /** Runs one seed and prints its results, unless they're wanted as JSON. --open shows the last or the failing run. */
 async function runOnce(
   runTest: TestRunner,
   settings: TestSettings,
-  { availability, isLast }: { availability: number | undefined; isLast: boolean },
+  { availability, isLast, races }: RunOptions,
   { options, context }: TestInvocation,
 ) {
   const startedAt = context.now()
@@ -86,7 +105,9 @@ async function runOnce(
   )
   const elapsedMs = context.now() - startedAt
   const exitReason = getExitReason(trace.end, file, { isRealTime: lateMs !== undefined })
-  const isFinal = isLast || results.valid !== true
+  const raceCheck = exitReason?.dataRace ? { kind: 'race' as const, race: exitReason.dataRace } : races
+  const valid = combineWithRaceCheck(results.valid, raceCheck)
+  const isFinal = isLast || valid !== true
   const open = options.open && isFinal
   const analysis: ReturnType<typeof explainTestRun> =
     open || results.valid !== true
@@ -102,17 +123,24 @@ async function runOnce(
   const uninjectedFaults = unsupportedFaults.filter((fault) =>
     settings.nemesis.some((name) => name === fault),
   )
-  const details = { fatalError: exitReason?.fatalError, reason: analysis.reason, lateMs, uninjectedFaults }
+  const details = {
+    fatalError: exitReason?.fatalError,
+    reason: analysis.reason,
+    lateMs,
+    uninjectedFaults,
+    raceCheck,
+  }
   if (!options.json) {
     const explanation = explainReason(analysis)
     context.print(
-      ...renderTestResults(results, { ...details, explanation, settings, elapsedMs }, context.style),
+      ...renderTestResults(results, { ...details, explanation, settings, elapsedMs, isFinal }, context.style),
       ...(isFinal ? [] : ['']),
     )
   }
   // Like `grade`, blame the machine rather than the program if it was too busy for a verdict.
-  const exitCode = results.valid === true ? 0 : results.overload ? 3 : 1
-  return { report: { ...results, ...details }, exitCode: uiExitCode || exitCode }
+  const hasNoVerdict = valid === 'unknown' && (results.overload || results.valid === true)
+  const exitCode = valid === true ? 0 : hasNoVerdict ? 3 : 1
+  return { report: { ...results, ...details, valid }, exitCode: uiExitCode || exitCode }
 }
 
 function explainReason({ trace, reason }: ReturnType<typeof explainTestRun>): Explanation | undefined {

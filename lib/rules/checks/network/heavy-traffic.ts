@@ -18,6 +18,7 @@ export const isHeavyTraffic = memoizePerRun((run): boolean => {
   switch (end.kind) {
     case 'finished':
     case 'no-program':
+    case 'data-race':
     case 'threw':
     case 'stuck':
       return false

@@ -1,0 +1,52 @@
+import path from 'node:path'
+import { formatDuration, pluralize } from '../common/format.ts'
+import type { DataRace, RacingAccess } from '../simulator/trace/event.ts'
+import type { RaceCheck } from './report.ts'
+
+/** For a Go program that passed without `--race`. */
+export const uncheckedRacesNote = "Data races weren't checked. To check for them, add --race."
+
+export function describeRaceCheck(check: Exclude<RaceCheck, { kind: 'race' }>): string {
+  switch (check.kind) {
+    case 'no-race':
+      return `Go's race detector found no race in ${pluralize(check.requests, 'request')} to ${pluralize(check.nodes, 'real node')}, in ${formatDuration(check.durationMs)}.`
+    case 'unfinished':
+      return `Data races weren't checked, because the run with the race detector failed. ${check.error}`
+  }
+}
+
+/** A race as the fields of a report on `file`. `frame` is absent if the source wasn't available. */
+export function explainDataRace(dataRace: DataRace, file: string) {
+  const { node, accesses } = dataRace
+  const [first, second] = accesses.map(describeAccess)
+  const conflict =
+    second === undefined
+      ? `${first} ran while another goroutine was writing the same map`
+      : `${first} and ${second} used the same memory from two goroutines, without synchronization`
+  const fatalError = `Go reported a data race on ${node}: ${conflict}. ${getAdvice(accesses)}`
+  const quoted = accesses.filter(({ code }) => code !== undefined)
+  const width = Math.max(...quoted.map((access) => formatAccessLocation(access).length))
+  const lines = quoted.map(
+    (access) => `  ${access.kind.padEnd(5)}  ${formatAccessLocation(access).padEnd(width)} | ${access.code}`,
+  )
+  const line = accesses.find((access) => access.file === file)?.line
+  return {
+    verdict: 'threw' as const,
+    fatalError,
+    dataRace,
+    ...(lines.length > 0 && { frame: lines.join('\n') }),
+    ...(line !== undefined && { line }),
+  }
+}
+
+const formatAccessLocation = ({ file, line }: RacingAccess) => `${path.basename(file)}:${line}`
+
+function describeAccess(access: RacingAccess): string {
+  return `the ${access.kind} at ${formatAccessLocation(access)}${access.callee ? ` (inside ${access.callee})` : ''}`
+}
+
+function getAdvice(accesses: RacingAccess[]): string {
+  return accesses.length === 1
+    ? 'Hold one mutex for every use of that map.'
+    : 'Hold the same mutex for both, or give each goroutine its own copy.'
+}
