@@ -92,7 +92,7 @@ export function createRaceNeedsGoError(): UserError {
 }
 
 /** Only a race counts as a failure. Bursts can overload a correct node, which may then give up on a timeout. */
-export function judgeRaceRun(trace: Trace, file: string): RaceCheck {
+function judgeRaceRun(trace: Trace, file: string): RaceCheck {
   const { plan, end } = trace
   if (end.kind === 'data-race') return { kind: 'race', race: end.race }
   const reason = getExitReason(end, file, { isRealTime: true })
@@ -101,5 +101,10 @@ export function judgeRaceRun(trace: Trace, file: string): RaceCheck {
     ({ request, reply }) => reply !== undefined && request.type !== 'topology',
   )
   if (answered.length === 0) return { kind: 'unfinished', error: 'The nodes answered no request.' }
-  return { kind: 'no-race', nodes: plan.nodes.length, requests: answered.length, durationMs: plan.until }
+  return {
+    kind: 'no-race',
+    nodes: plan.nodes.length,
+    requests: answered.length,
+    durationMs: Math.round(end.at / 100) * 100,
+  }
 }

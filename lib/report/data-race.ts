@@ -18,12 +18,7 @@ export function describeRaceCheck(check: Exclude<RaceCheck, { kind: 'race' }>): 
 /** A race as the fields of a report on `file`. `frame` is absent if the source wasn't available. */
 export function explainDataRace(dataRace: DataRace, file: string) {
   const { node, accesses } = dataRace
-  const [first, second] = accesses.map(describeAccess)
-  const conflict =
-    second === undefined
-      ? `${first} ran while another goroutine was writing the same map`
-      : `${first} and ${second} used the same memory from two goroutines, without synchronization`
-  const fatalError = `Go reported a data race on ${node}: ${conflict}. ${getAdvice(accesses)}`
+  const fatalError = `Go reported a data race on ${node}: ${describeConflict(accesses)}. ${getAdvice(accesses)}`
   const quoted = accesses.filter(({ code }) => code !== undefined)
   const width = Math.max(...quoted.map((access) => formatAccessLocation(access).length))
   const lines = quoted.map(
@@ -34,12 +29,19 @@ export function explainDataRace(dataRace: DataRace, file: string) {
     verdict: 'threw' as const,
     fatalError,
     dataRace,
-    ...(lines.length > 0 && { frame: lines.join('\n') }),
+    ...(lines.length > 0 && { frame: [...new Set(lines)].join('\n') }),
     ...(line !== undefined && { line }),
   }
 }
 
 const formatAccessLocation = ({ file, line }: RacingAccess) => `${path.basename(file)}:${line}`
+
+function describeConflict(accesses: RacingAccess[]): string {
+  const [first, second] = accesses.map(describeAccess)
+  if (second === undefined) return `${first} ran while another goroutine was writing the same map`
+  if (first === second) return `two goroutines ran ${first} on the same memory, without synchronization`
+  return `${first} and ${second} used the same memory from two goroutines, without synchronization`
+}
 
 function describeAccess(access: RacingAccess): string {
   return `the ${access.kind} at ${formatAccessLocation(access)}${access.callee ? ` (inside ${access.callee})` : ''}`
@@ -48,5 +50,5 @@ function describeAccess(access: RacingAccess): string {
 function getAdvice(accesses: RacingAccess[]): string {
   return accesses.length === 1
     ? 'Hold one mutex for every use of that map.'
-    : 'Hold the same mutex for both, or give each goroutine its own copy.'
+    : 'Hold the same mutex for both (a write needs Lock, not RLock), or give each goroutine its own copy.'
 }

@@ -15,7 +15,7 @@ const accessesEnd = /^Goroutine \d+ \(|^={18}$/
 const mapCrash = /fatal error: concurrent map (writes|read|iteration)/
 
 /** A frame has two lines: the function, and then its location. A report indents them with spaces, and a crash with a tab. */
-const reportFrame = { name: /^ {2}(\S+)\(\)$/, location: /^ {6}(.+):(\d+)(?: \+0x[\da-f]+)?$/ }
+const reportFrame = { name: /^ {2}(\S.*)\(\)$/, location: /^ {6}(.+):(\d+)(?: \+0x[\da-f]+)?$/ }
 const crashFrame = { name: /^(\S+)\(.*\)$/, location: /^\t(.+):(\d+)(?: |$)/ }
 
 const maxFrames = 100
@@ -62,7 +62,8 @@ function createFrameReader(format: typeof reportFrame) {
   return (text: string, stack: Stack | undefined): void => {
     const [, file, line] = format.location.exec(text) ?? []
     if (name !== undefined && file !== undefined && stack && stack.frames.length < maxFrames)
-      stack.frames.push({ name, file, line: Number(line) })
+      // Type arguments may contain spaces, dots and slashes.
+      stack.frames.push({ name: name.replace(/\[.*\]/, ''), file, line: Number(line) })
     name = file === undefined ? (format.name.exec(text)?.[1] ?? name) : undefined
   }
 }
@@ -92,11 +93,7 @@ function isAuthored({ name, file }: Frame): boolean {
 
 /** "github.com/jepsen-io/maelstrom/demo/go.(*Node).Reply" becomes "Node.Reply". */
 function getShortName({ name }: Frame): string {
-  const parts = name
-    .replace(/\[.*\]/, '')
-    .replace(/^.*\//, '')
-    .replace(/[()*]/g, '')
-    .split('.')
+  const parts = name.replace(/^.*\//, '').replace(/[()*]/g, '').split('.')
   return parts.slice(-2).join('.')
 }
 

@@ -2,6 +2,7 @@ import type { TaskSubmission } from '../../../course/workspace/submission.ts'
 import type { GradeResult } from '../../../grading/grade/result.ts'
 import type { RaceChecker } from '../../../maelstrom/race-check.ts'
 import { uncheckedRacesNote } from '../../../report/data-race.ts'
+import { createStatusLine } from '../../printing/status-line.ts'
 import type { GradeInvocation } from './command.ts'
 
 /** Returns undefined without --race. */
@@ -11,7 +12,7 @@ export async function openRaceCheck(
 ): Promise<RaceChecker | undefined> {
   if (!options.race) return undefined
   const { openRaceChecker } = await import('../../programs/open-race-checker.ts')
-  return openRaceChecker({ kind: 'source', file, args: [] }, context)
+  return openRaceChecker({ kind: 'source', file, args: [] }, context, createStatusLine(context))
 }
 
 /** Qualifies any good news about a Go program. The note names an option of this command, so grading doesn't add it. */

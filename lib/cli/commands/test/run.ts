@@ -83,8 +83,8 @@ async function checkRaces(
 ): Promise<TestRaceCheck | undefined> {
   if (!options.race)
     return program.kind === 'source' && program.file.endsWith('.go') ? { kind: 'unchecked' } : undefined
-  const check = await openRaceChecker(program, context)
   const showStatus = createStatusLine(context)
+  const check = await openRaceChecker(program, context, showStatus)
   showStatus('Checking for data races')
   return check(listRacePlans(settings)).finally(() => showStatus(''))
 }
