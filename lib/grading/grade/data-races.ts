@@ -5,10 +5,9 @@ import { toTestSettings } from '../../maelstrom/settings.ts'
 import { describeRaceCheck, explainDataRace } from '../../report/data-race.ts'
 import type { RaceCheck } from '../../report/report.ts'
 import type { DataRace } from '../../simulator/trace/event.ts'
+import { createTally } from '../evaluate/tally.ts'
 import type { GradingJob } from './job.ts'
-import { judgeTally } from './judge.ts'
 import { amendReport, buildGradeResult, type GradeResult } from './result.ts'
-import { runScenarios } from './run-scenarios.ts'
 
 /** A node that exits on a request that the task adds gets the original exercise's requests instead. */
 export async function checkRaces(job: GradingJob): Promise<RaceCheck | undefined> {
@@ -21,14 +20,13 @@ export async function checkRaces(job: GradingJob): Promise<RaceCheck | undefined
   return raceChecker([plans, ...(original ? listRacePlans(original) : [])])
 }
 
-/** A race leads the report, as a crash does. The checks still get their results from the simulation. */
-export async function reportRace(job: GradingJob, race: DataRace): Promise<GradeResult> {
-  job.onEvent({ kind: 'verdict', verdict: 'threw' })
-  const tally = await runScenarios(job)
-  const judgment = await judgeTally({ ...job, onEvent: () => {} }, tally)
+/** A race ends a grading, as a crash does. Simulating a Go node can take a minute, and couldn't change the verdict. */
+export function reportRace(job: GradingJob, race: DataRace): GradeResult {
   const fatalError = explainDataRace(race, job.file)
-  const result = buildGradeResult(job, { ...judgment, verdict: { verdict: 'threw' }, fatalError })
-  return amendReport(result, { mistakes: [] })
+  const verdict = { verdict: fatalError.verdict }
+  job.onEvent({ kind: 'verdict', ...verdict })
+  const tally = createTally(job.grader, job.runs)
+  return buildGradeResult(job, { tally, failure: undefined, verdict, fatalError })
 }
 
 /** Throws a UserError instead of a pass if the check didn't finish, because the user asked for both. */

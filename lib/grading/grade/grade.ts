@@ -22,7 +22,7 @@ export async function grade(
   lastRuns = planRuns(options.grader, options.seed, lastRuns)
   const job = await buildJob(options, lastRuns)
   const races = await checkRaces(job)
-  if (races?.kind === 'race') return finishGrading(job, await reportRace(job, races.race))
+  if (races?.kind === 'race') return finishGrading(job, reportRace(job, races.race))
   const judgment = await judgeProgram(job)
   let result = addRaceCheck(await reportJudgment(job, judgment), races)
   result = await testOriginalExercise(job, judgment, result)

@@ -37,9 +37,11 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
 }
 
 export function renderNextStep(
-  { task, verdict, isStub, passedWith }: Report,
+  { task, verdict, isStub, passedWith, dataRace }: Report,
   style: ReportRenderOptions,
 ): string[] {
+  // No hint is about locks.
+  if (dataRace) return []
   const level = style.hintLevel === undefined ? '' : ` --level ${style.hintLevel}`
   if (passedWith)
     return wrapIndented('', 'To regrade that program, use grade with --file or --bin.', style.width)

@@ -2,7 +2,7 @@ import { groupBy, maxBy } from '../../common/collections.ts'
 import type { Fault, Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import { isolateNode } from './partitions.ts'
 
-/** Long enough for a timer that fires every two or three seconds. */
+/** Long enough for several rounds of most gossip timers. */
 const durationMs = 3200
 /** The gaps let timers run between bursts, and don't line up with any round interval. */
 const burstTimesMs = [150, 370, 630, 940, 1310, 1720, 2170, 2660]
