@@ -26,7 +26,8 @@ export function reportRace(job: GradingJob, race: DataRace): GradeResult {
   const verdict = { verdict: fatalError.verdict }
   job.onEvent({ kind: 'verdict', ...verdict })
   const tally = createTally(job.grader, job.runs)
-  return buildGradeResult(job, { tally, failure: undefined, verdict, fatalError })
+  const unsimulated = { ...job, omittedRuns: 0, unreachedLimits: [] }
+  return buildGradeResult(unsimulated, { tally, failure: undefined, verdict, fatalError })
 }
 
 /** Throws a UserError instead of a pass if the check didn't finish, because the user asked for both. */
