@@ -1,6 +1,6 @@
 import type { Json } from '../simulator/protocol/message.ts'
 import type { Operation } from '../simulator/trace/trace-index.ts'
-import { classifyOperation } from './outcome.ts'
+import { classifyOperation, findFinalReads } from './outcome.ts'
 import type { WorkloadResult } from './workload-result.ts'
 
 /**
@@ -15,14 +15,9 @@ export function checkCounterWorkload(operations: Operation[], finalReadsAt: numb
     const applied = [...sums].map((sum) => sum + delta)
     sums = new Set(classifyOperation(operation) === 'ok' ? applied : [...sums, ...applied])
   }
-  const finalReads: Json[] = operations
-    .filter(
-      (operation) =>
-        operation.invokedAt >= finalReadsAt &&
-        operation.request.type === 'read' &&
-        classifyOperation(operation) === 'ok',
-    )
-    .map(({ reply }) => reply?.body.value ?? null)
+  const finalReads: Json[] = findFinalReads(operations, finalReadsAt).map(
+    ({ reply }) => reply?.body.value ?? null,
+  )
   const errors = finalReads.filter((value) => !sums.has(value as number))
   return {
     valid: errors.length > 0 ? false : finalReads.length > 0 || 'unknown',

@@ -4,7 +4,6 @@ import { explainUnmatchedReply } from '../rules/checks/requests/replies.ts'
 import { step } from '../rules/checks/steps.ts'
 import { type Value, valueKey } from '../simulator/protocol/message.ts'
 import type { Operation } from '../simulator/trace/trace-index.ts'
-import { getSumRange } from './counter-checker.ts'
 import type { ClientHistory, MalformedReply } from './history.ts'
 import { classifyOperation } from './outcome.ts'
 import { describeSchemaViolation } from './reply-schema.ts'
@@ -53,19 +52,6 @@ export function explainImpossibleRead(
       ? `${read.node} returned ${formatValue(value)}, but no client wrote that value. Check how the collection is initialized, and which messages add to it.`
       : `${read.node} returned ${formatValue(value)} more than once in one read. Store the values in a set.`,
     steps: [step.requested(read), step.replied(read, value)],
-  })
-}
-
-/** Explains a final counter read that neither a stale read nor a lost add could produce. */
-export function explainOvercount(operations: Operation[], { errors }: WorkloadResult): Violation | undefined {
-  const { min, max } = getSumRange(operations)
-  const value = (errors as number[]).find((sum) => sum < min || sum > max)
-  const read = operations.findLast(({ reply }) => reply?.body.value === value)
-  if (value === undefined || read === undefined) return undefined
-  return fail({
-    reason: 'overcount',
-    message: `${read.node} returned ${value}, but the sum of the adds must be between ${min} and ${max}. Check whether a retry or a second node applies the same add again.`,
-    steps: [step.requested(read), step.replied(read)],
   })
 }
 

@@ -8,25 +8,26 @@ import { explainMissingValue } from '../rules/checks/values/missing-values.ts'
 import { type Value, valueKey } from '../simulator/protocol/message.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import { indexTrace } from '../simulator/trace/trace-index.ts'
+import { explainWrongCount } from './explain-counter.ts'
 import {
   explainDuplicateId,
   explainFailedSetup,
   explainImpossibleRead,
   explainMalformedReply,
-  explainOvercount,
 } from './explain-replies.ts'
 import { explainFailedRequests } from './failed-requests.ts'
 import { buildHistory } from './history.ts'
 import { inferPropagation } from './infer-propagation.ts'
-import { explainLostUpdate } from './lost-update.ts'
 import { hasRoomForReplicaState } from './memory-budget.ts'
 import { explainMessageStorm } from './message-storm.ts'
+import { findFinalReads } from './outcome.ts'
 import { finalReadsAt } from './plan.ts'
 import { isTruncated, type TestResults } from './results.ts'
 import { explainSendLoop } from './send-loop.ts'
 import { setRequests } from './set-checker.ts'
 import { explainSlowPropagation } from './slow-propagation.ts'
-import { explainStaleRead } from './stale-read.ts'
+import { explainStaleSet } from './stale-read.ts'
+import { listStoreAccesses } from './store-accesses.ts'
 import type { TestFailureReason } from './workload-result.ts'
 
 /** Adds inferred replica state to a test's trace for the run viewer, and explains the failure if possible. */
@@ -48,13 +49,16 @@ export function explainTestRun(
   const lost = (results.workload.lost ?? []) as Value[]
   const history = buildHistory(trace.plan, index)
   const [malformed] = history.malformed
+  const finalReads = findFinalReads(history.operations, finalReadsAt(trace.plan))
   const explainWorkload = () =>
     (requests && explainImpossibleRead(history.operations, results.workload, requests)) ??
     (scenario === 'unique-ids' ? explainDuplicateId(history.operations) : undefined) ??
     (scenario.endsWith('-counter')
-      ? (explainOvercount(history.operations, results.workload) ?? explainLostUpdate(index, results.workload))
+      ? explainWrongCount(history.operations, finalReads, listStoreAccesses(trace, index), results.workload)
       : undefined) ??
-    explainStaleRead(index, finalReadsAt(trace.plan)) ??
+    (isSet
+      ? explainStaleSet(listStoreAccesses(trace, index), finalReads, lost, setRequests[scenario].list)
+      : undefined) ??
     explainSlowPropagation(index, lost, finalReadsAt(trace.plan)) ??
     (requests && explainLostValue(new Run(trace, index), lost[0], requests.field))
   const explainRequests = () =>

@@ -1,66 +1,59 @@
 import { formatValue } from '../common/format.ts'
 import { fail, type Violation } from '../rules/checks/finding.ts'
 import { step } from '../rules/checks/steps.ts'
-import { canonicalJson } from '../simulator/protocol/canonical-json.ts'
-import { isService, type Json } from '../simulator/protocol/message.ts'
-import type { SentMessage, TraceIndex } from '../simulator/trace/trace-index.ts'
-import type { WorkloadResult } from './workload-result.ts'
+import type { StoreAccess } from './store-accesses.ts'
+import type { StoredCount } from './stored-count.ts'
 
-/** A request to a key-value service, with the value that it read or wrote. */
-type Access = { request: SentMessage['event']; reply: SentMessage['event']; value: Json | undefined }
+/** `write` was based on `read`, and missed `update`. Because of that, the counter fell behind by `amount`. */
+type LostUpdate = { read: StoreAccess; update: StoreAccess; write: StoreAccess; amount: number }
 
-/** Explains the first read-modify-write that overwrote another node's update to a counter in a key-value service. */
-export function explainLostUpdate({ sent }: TraceIndex, workload: WorkloadResult): Violation | undefined {
-  const acceptable = workload.acceptable as [number, number][]
-  for (const accesses of groupAccessesByKey(sent)) {
-    const stored = accesses.findLast(isUpdate)?.value
-    // If the store ended up with the right sum, any overwritten update was repaired.
-    if (typeof stored !== 'number' || acceptable.some(([min, max]) => min <= stored && stored <= max))
-      continue
-    const lastAccess = new Map<string, Access>()
-    let update: Access | undefined
-    for (const access of accesses) {
-      const { src, body } = access.request
-      const read = lastAccess.get(src)
-      const isReadModifyWrite = body.type === 'write' && read?.request.body.type === 'read'
-      if (isReadModifyWrite && update && update.request.src !== src)
-        if (update.value !== read.value && update.value !== access.value)
-          return describeLostUpdate(read, update, access)
-      lastAccess.set(src, access)
-      if (isUpdate(access)) update = access
+/** Blames lost updates only if the stored count is wrong, and would be right with the amounts that they erased. */
+export function explainLostUpdate(
+  stored: StoredCount,
+  isAcceptable: (total: number) => boolean,
+): Violation | undefined {
+  const { sum, total } = stored
+  const lost = findLostUpdates(stored)
+  const erased = lost.reduce((subtotal, { amount }) => subtotal + amount, 0)
+  const example = lost.find(({ write }) => sum([write], 'after') !== sum([write], 'before')) ?? lost[0]
+  if (example === undefined || isAcceptable(total) || !isAcceptable(total + erased)) return undefined
+  return describeLostUpdate(example, erased)
+}
+
+function findLostUpdates({ history, sum }: StoredCount): LostUpdate[] {
+  const byDelivery = new Map(history.map((access) => [access.deliveryId, access]))
+  const lastByNode = new Map<string, StoreAccess>()
+  const lastUpdates = new Map<string, StoreAccess>()
+  const lost: LostUpdate[] = []
+  for (const access of history) {
+    const { slot, request } = access
+    // A node's handlers may overlap, so prefer the read whose reply triggered the write.
+    const trigger = byDelivery.get(request.cause ?? -1)
+    const read = trigger?.slot === slot ? trigger : lastByNode.get(request.src + slot)
+    const update = lastUpdates.get(slot)
+    const change = sum([access], 'after') - sum([access], 'before')
+    if (request.body.type === 'write' && read?.request.body.type === 'read' && update) {
+      const intended = sum([access], 'seen') - sum([read], 'seen')
+      if (intended !== change) lost.push({ read, update, write: access, amount: intended - change })
     }
+    lastByNode.set(request.src + slot, access)
+    if (change !== 0) lastUpdates.set(slot, access)
   }
-  return undefined
+  return lost
 }
 
-const isUpdate = ({ reply }: Access) => reply.body.type === 'write_ok' || reply.body.type === 'cas_ok'
-
-/** Each group is in the order in which the service handled the requests. */
-function groupAccessesByKey(sent: readonly SentMessage[]): Access[][] {
-  const groups = new Map<string, Access[]>()
-  for (const { event: request, reply } of sent) {
-    if (!isService(request.dest) || reply === undefined) continue
-    const key = canonicalJson([request.dest, request.body.key ?? null])
-    const group = groups.get(key) ?? []
-    const value = reply.event.body.value ?? request.body.to ?? request.body.value
-    group.push({ request, reply: reply.event, value })
-    groups.set(key, group)
-  }
-  return [...groups.values()].map((group) => group.sort((a, b) => a.reply.id - b.reply.id))
-}
-
-function describeLostUpdate(read: Access, update: Access, write: Access): Violation {
+function describeLostUpdate({ read, update, write }: LostUpdate, erased: number): Violation {
   const { src, dest, body } = write.request
   const key = formatValue(body.key)
-  const result = read.value === undefined ? 'found no value' : `got ${formatValue(read.value)}`
-  const steps: [Access, string][] = [
+  const result = read.seen === undefined ? 'found no value' : `got ${formatValue(read.seen)}`
+  const steps: [StoreAccess, string][] = [
     [read, `${src} read ${key} from ${dest} and ${result}.`],
-    [update, `${update.request.src} set ${key} to ${formatValue(update.value)}.`],
-    [write, `${src} overwrote ${key} with ${formatValue(write.value)}.`],
+    [update, `${update.request.src} set ${key} to ${formatValue(update.seen)}.`],
+    [write, `${src} overwrote ${key} with ${formatValue(write.seen)}.`],
   ]
   return fail({
     reason: 'lost-update',
-    message: `Lost update: ${src} overwrote a value that it never read. A read followed by a write isn't atomic. Use cas and retry if it fails, or give each node its own key.`,
+    message: `Lost updates erased adds that total ${erased}, which accounts for the error in ${dest}. A read followed by a write isn't atomic. Use cas and retry if it fails, or give each node its own key.`,
     // A stale read can come after the update that it missed.
     steps: steps
       .sort(([a], [b]) => a.reply.id - b.reply.id)

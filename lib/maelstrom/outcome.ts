@@ -12,3 +12,13 @@ export function classifyOperation({ reply, request }: Operation): OperationOutco
   if (request.type === 'read') return 'failed'
   return definiteErrorCodes.includes(reply.body.code) ? 'failed' : 'indeterminate'
 }
+
+/** The final reads that succeeded. */
+export function findFinalReads(operations: Operation[], finalReadsAt: number): Operation[] {
+  return operations.filter(
+    (operation) =>
+      operation.invokedAt >= finalReadsAt &&
+      operation.request.type === 'read' &&
+      classifyOperation(operation) === 'ok',
+  )
+}

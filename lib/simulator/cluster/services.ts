@@ -32,6 +32,11 @@ export class MaelstromServices {
     return this.#isEnabled && isService(id)
   }
 
+  /** The latest value of a key, which a node's `read` may not return. */
+  peek(service: string, key: Json): Json | undefined {
+    return this.#stores.get(service)?.get(canonicalJson(key))
+  }
+
   handleRequest({ src, dest, body }: Message): Body {
     const reply = dest === 'seq-kv' ? this.#handleSequential(src, body) : this.#handleLinearizable(dest, body)
     return { ...reply, in_reply_to: body.msg_id ?? 0 }
