@@ -82,7 +82,7 @@ export const differences = schemaFor<ExerciseDifferences>()(
   z.object({
     exercise: string,
     rules: z.array(z.object({ id: string, message: string })),
-    isCorrect: z.boolean(),
+    testResult: z.object({ outcome: z.enum(['passed', 'failed', 'inconclusive']), runs: count }).optional(),
     budgets: z.array(exerciseCost.extend({ name: string })).optional(),
     cost: exerciseCost.optional(),
     failedNemesis: string.optional(),
@@ -94,6 +94,7 @@ export const differences = schemaFor<ExerciseDifferences>()(
       rate: count,
       latency: count.optional(),
       nemesis: string.optional(),
+      seed: count.optional(),
     }),
     commandLine: strings.optional(),
   }),

@@ -68,12 +68,11 @@ export function addDifferences(job: GradingJob, judgment: Judgment, result: Grad
       rules: found.rules,
       ...(budgets && { budgets }),
       ...(commandLine && { commandLine }),
-      isCorrect: false,
     },
   })
 }
 
-/** The task's extra rules may hide a real bug, so a node is called correct only if it passes the exercise's own test. */
+/** The task's extra rules may hide a real bug, so the node also gets the exercise's own test. */
 export async function testOriginalExercise(
   job: GradingJob,
   judgment: Judgment,
@@ -90,7 +89,7 @@ export async function testOriginalExercise(
     exercise.extraScenarios !== undefined &&
     !breaks(noServices) &&
     [extraRequests, renamedReadField].some(breaks)
-  // After a crash, too little of the task has run to call the node correct. Without its service, a node can't run any of it.
+  // After a crash, too little of the task has run to blame the task's rules. Without its service, a node can't run any of it.
   const canJudge = verdict === 'violated' || breaks(noServices)
   if (!shouldRegrade && !(canJudge && findJobDifferences(job, judgment)?.explainsAll)) return result
   job.onEvent({ kind: 'stage', stage: 'testing-original' })

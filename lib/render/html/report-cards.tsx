@@ -18,7 +18,7 @@ import { listMetrics } from '../wording/metrics.ts'
 import { describeSearch } from '../wording/search-wording.ts'
 import { describeSlip } from '../wording/slip-wording.ts'
 import {
-  describeExerciseCost,
+  describeExerciseResults,
   describeVerdict,
   getVerdictBadge,
   otherFailureLabel,
@@ -45,6 +45,7 @@ export function VerdictCard({
   const [mistake] = mistakes
   const slip = report.slip && describeSlip(report.slip)
   const cause = explanation ? explanation.cause : mistake && { ...mistake, observed: mistake.evidence }
+  const exerciseResults = differences && describeExerciseResults(differences).join(' ')
   const replay = check?.replay ?? endedIn?.replay
   return (
     <div className={`card verdict ${hasPassed ? 'passed' : tone === 'bad' ? 'failed' : ''}`}>
@@ -83,9 +84,7 @@ export function VerdictCard({
               {differences.otherFailure && (
                 <Remark label={otherFailureLabel} text={differences.otherFailure} />
               )}
-              {differences.budgets && (
-                <Remark label="Cost" text={describeExerciseCost(differences).join(' ')} />
-              )}
+              {exerciseResults && <Remark label="Test results" text={exerciseResults} />}
               <Command
                 label="Test the original"
                 command={formatExerciseCommand(differences, fileArg ?? report.file)}

@@ -1,6 +1,7 @@
 import { localizeCommands } from '../../course/launcher.ts'
 import type { CheckResult, Report, UninjectedFaults } from '../../report/report.ts'
 import { failedChecks, findLeadingCheck } from '../../report/report.ts'
+import { breaksOnlyAddedRules } from '../../rules/original-exercise/exercise.ts'
 import type { Tone } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderSuggestedCommand } from '../format/suggested-command.ts'
@@ -20,7 +21,7 @@ import { formatExerciseCommand, formatMistakeCommand, formatReplayCommand } from
 import { listMetrics } from '../wording/metrics.ts'
 import { describeSearch } from '../wording/search-wording.ts'
 import {
-  describeExerciseCost,
+  describeExerciseResults,
   describeVerdict,
   getVerdictBadge,
   otherFailureLabel,
@@ -100,7 +101,10 @@ function dedupeSkipMessages(checks: CheckResult[]): CheckResult[] {
 export function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
   if (report.isStub) return wrapIndented(`${report.task} `, paint('strong', describeVerdict(report)), width)
   const badge = getVerdictBadge(report.verdict, symbols)
-  const tone: Tone = report.overBudget || report.differences?.isCorrect ? 'warn' : badge.tone
+  const tone: Tone =
+    report.overBudget || (report.differences && breaksOnlyAddedRules(report.differences))
+      ? 'warn'
+      : badge.tone
   const prefix = `${badge.glyph} ${report.task} `
   const stars = report.stars > 0 ? ` ${paint('star', symbols.star.repeat(report.stars))}` : ''
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
@@ -181,7 +185,7 @@ export function renderDifference(
     ...(differences.otherFailure
       ? wrap(`${otherFailureLabel}: ${sanitize(differences.otherFailure)}`, style.width)
       : []),
-    ...describeExerciseCost(differences).flatMap((sentence) => wrap(sanitize(sentence), style.width)),
+    ...describeExerciseResults(differences).flatMap((sentence) => wrap(sanitize(sentence), style.width)),
     ...renderSuggestedCommand('Test the original:', formatExerciseCommand(differences, program), style),
   ]
 }

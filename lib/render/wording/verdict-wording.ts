@@ -2,7 +2,11 @@ import { formatDuration, formatList, formatMetric, pluralize } from '../../commo
 import { sanitize } from '../../common/sanitize.ts'
 import type { EarlyVerdict, GradingStage } from '../../report/grade-event.ts'
 import type { Report, Verdict } from '../../report/report.ts'
-import { type ExerciseDifferences, meetsBudget } from '../../rules/original-exercise/exercise.ts'
+import {
+  breaksOnlyAddedRules,
+  type ExerciseDifferences,
+  meetsBudget,
+} from '../../rules/original-exercise/exercise.ts'
 import type { Tone } from '../format/paint.ts'
 import { noVerdictGlyph, type Symbols, unicodeSymbols } from '../format/symbols.ts'
 import { formatFailureCount } from './check-wording.ts'
@@ -56,8 +60,40 @@ export function formatVerdictLabel(verdict: string): string {
 
 export const otherFailureLabel = 'Graded again without those requests'
 
+/** If grading found something else wrong with the node, the headline reports that instead. */
+export const headlinesExerciseTest = (differences: ExerciseDifferences) =>
+  breaksOnlyAddedRules(differences) ||
+  (differences.testResult?.outcome === 'failed' && !differences.otherFailure)
+
+function describeExerciseTest({
+  exercise,
+  testResult,
+  test,
+  failedNemesis,
+}: ExerciseDifferences): string | undefined {
+  if (testResult === undefined) return undefined
+  const { outcome, runs } = testResult
+  const subject = `The test for ${exercise}`
+  const fault = failedNemesis ? ` and --nemesis ${failedNemesis}` : ''
+  const lastRun = `with seed ${test.seed}${fault}${runs > 1 ? `, after passing ${pluralize(runs - 1, 'run')}` : ''}`
+  switch (outcome) {
+    case 'passed':
+      return `${subject} passed ${runs === 1 ? 'on the one run that was tried' : `on ${runs} of ${runs} runs`}.`
+    case 'failed':
+      return `${subject} failed ${lastRun}.`
+    case 'inconclusive':
+      return `${subject} reached no verdict ${lastRun}.`
+  }
+}
+
+/** What the exercise's test showed, apart from what the headline says. */
+export function describeExerciseResults(differences: ExerciseDifferences): string[] {
+  const result = headlinesExerciseTest(differences) ? undefined : describeExerciseTest(differences)
+  return [...(result ? [result] : []), ...describeExerciseCost(differences)]
+}
+
 /** Compares a node's cost on the original exercise's test with each budget, if the exercise has any. */
-export function describeExerciseCost({ budgets = [], cost, failedNemesis }: ExerciseDifferences): string[] {
+function describeExerciseCost({ budgets = [], cost }: ExerciseDifferences): string[] {
   if (budgets.length === 0) return []
   if (cost === undefined)
     return [
@@ -69,7 +105,6 @@ export function describeExerciseCost({ budgets = [], cost, failedNemesis }: Exer
       (budget) =>
         `That ${meetsBudget(cost, budget) ? 'meets' : 'misses'} the limits of ${budget.name}: under ${budget.msgsPerOp} messages, ${formatDuration(budget.medianMs)} and ${formatDuration(budget.maxMs)}.`,
     ),
-    ...(failedNemesis ? [`The node didn't pass the same test with --nemesis ${failedNemesis}.`] : []),
   ]
 }
 
@@ -96,8 +131,8 @@ export function describeVerdict({
   if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required && !check.notApplicable)
-  if (differences?.isCorrect)
-    return `Correct for ${differences.exercise}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
+  if (differences && headlinesExerciseTest(differences))
+    return `Breaks ${pluralize(differences.rules.length, 'rule')} that this task adds. ${describeExerciseTest(differences)}${duration}`
   switch (verdict) {
     case 'passed': {
       const passedCount = required.filter(({ status }) => status === 'passed').length

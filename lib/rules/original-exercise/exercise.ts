@@ -49,12 +49,15 @@ export type Difference = {
   explain(run: Run, finding: Violation | undefined, exercise: OriginalExercise): string | undefined
 }
 
+/** `inconclusive` means that `workbench test` would give no verdict on a run. */
+export type ExerciseTestResult = { outcome: 'passed' | 'failed' | 'inconclusive'; runs: number }
+
 /** The differences that caused a report's failures, and how to test the node on the original exercise. */
 export type ExerciseDifferences = {
   exercise: string
   rules: { id: string; message: string }[]
-  /** Whether these rules explain every failure, and the node passed the exercise's test within its budget. */
-  isCorrect: boolean
+  /** Absent if the exercise's test wasn't run. Any outcome but a pass is that of the last run, which `test` repeats. */
+  testResult?: ExerciseTestResult
   budgets?: ExerciseBudget[]
   /** Absent unless the node passed the test, on a machine that kept up with it. */
   cost?: ExerciseCost
@@ -62,10 +65,23 @@ export type ExerciseDifferences = {
   failedNemesis?: string
   /** What still failed when the node was graded without the task's extra requests. */
   otherFailure?: string
-  test: OriginalExercise['test']
+  test: OriginalExercise['test'] & { seed?: number }
   /** The program and its arguments, if it was graded with `--bin`. */
   commandLine?: string[]
 }
+
+/** Whether nothing but the task's own rules was found wrong with the node. That doesn't prove it correct. */
+export function breaksOnlyAddedRules({
+  testResult,
+  budgets,
+  cost,
+  otherFailure,
+}: ExerciseDifferences): boolean {
+  return testResult?.outcome === 'passed' && isWithinBudget(cost, budgets) && !otherFailure
+}
+
+export const isWithinBudget = (cost: ExerciseCost | undefined, [budget]: ExerciseBudget[] = []) =>
+  budget === undefined || (cost !== undefined && meetsBudget(cost, budget))
 
 /** Returns undefined if no difference explains the first failure, because a real bug shouldn't look like one. */
 export function findDifferences(

@@ -4,6 +4,7 @@ import { buildJob } from '../../../lib/grading/grade/job.ts'
 import { judgeRuns } from '../../../lib/grading/grade/judge.ts'
 import { buildGradeResult } from '../../../lib/grading/grade/result.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
+import { breaksOnlyAddedRules, type OriginalExercise } from '../../../lib/rules/original-exercise/exercise.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()
@@ -32,11 +33,18 @@ async function gradeOn(number: string, scenarios: string[], handlers: string) {
     ({ plan }) => plan.seed === 1001 && scenarios.includes(plan.scenario),
   )
   expect(runs).toHaveLength(scenarios.length)
-  const job = await buildJob(options, runs)
+  // The exercise's test runs on ten seeds, so a lower rate saves most of this file's time.
+  const original = options.grader.original as OriginalExercise
+  const grader = { ...options.grader, original: { ...original, test: { ...original.test, rate: 5 } } }
+  const job = await buildJob({ ...options, grader }, runs)
   const judgment = await judgeRuns(job)
   const result = addDifferences(job, judgment, buildGradeResult(job, judgment))
   const { differences, mistakes } = (await testOriginalExercise(job, judgment, result)).report
-  return { isCorrect: differences?.isCorrect, rules: differences?.rules.map(({ id }) => id).sort(), mistakes }
+  return {
+    passes: differences && breaksOnlyAddedRules(differences),
+    rules: differences?.rules.map(({ id }) => id).sort(),
+    mistakes,
+  }
 }
 
 describe("a node for Maelstrom's g-set workload", () => {
@@ -56,24 +64,24 @@ describe("a node for Maelstrom's g-set workload", () => {
       'acks its own "merge"',
       `${gossip('merge')} on.merge = (body, reply) => { on.state(body); if (body.msg_id) reply() }`,
     ],
-  ])('is correct, with both differences, if it %s', async (_, changes) => {
-    expect(await grade(changes)).toMatchObject({ isCorrect: true, rules: ['extra-requests', 'read-field'] })
+  ])('passes its test, with both differences, if it %s', async (_, changes) => {
+    expect(await grade(changes)).toMatchObject({ passes: true, rules: ['extra-requests', 'read-field'] })
   })
 
   it('is told only about the read field if it handles "merge"', async () => {
     const merges = 'on.merge = ({ elements }, reply) => { on.state({ state: elements }); reply() }'
-    expect(await grade(gossip('state') + merges)).toMatchObject({ isCorrect: true, rules: ['read-field'] })
+    expect(await grade(gossip('state') + merges)).toMatchObject({ passes: true, rules: ['read-field'] })
   })
 
   it('is told about the deadline if it gossips rarely', async () => {
     expect(await grade(gossip('state', 8000))).toMatchObject({
-      isCorrect: true,
+      passes: true,
       rules: ['convergence-deadline', 'extra-requests', 'read-field'],
     })
   })
 
-  it("isn't correct if it never gossips", async () => {
-    expect(await grade('')).toMatchObject({ isCorrect: false, rules: ['extra-requests', 'read-field'] })
+  it('fails its test if it never gossips', async () => {
+    expect(await grade('')).toMatchObject({ passes: false, rules: ['extra-requests', 'read-field'] })
   })
 })
 
@@ -104,9 +112,9 @@ describe("a node for Fly.io's exercise 4", () => {
       'loses its count in seq-kv',
       'const { add } = on; on.add = (body, reply) => { mine = 0; add(body, reply) }',
     ],
-  ])('is correct (%s), and gets no diagnosis, if it %s', async (isCorrect, _, changes) => {
+  ])('passes its test (%s), and gets no diagnosis, if it %s', async (passes, _, changes) => {
     expect(await gradeOn('5.5', ['increments', 'partition'], onService + changes)).toEqual({
-      isCorrect,
+      passes,
       rules: ['no-services'],
       mistakes: [],
     })
@@ -115,9 +123,9 @@ describe("a node for Fly.io's exercise 4", () => {
   it.each([
     ['negative-deltas', 'up-and-down', 500],
     ['convergence-deadline', 'increments', 8000],
-  ])('is correct as a G-Counter, apart from %s', async (rule, scenario, ms) => {
+  ])('passes its test as a G-Counter, apart from %s', async (rule, scenario, ms) => {
     expect(await gradeOn('5.5', [scenario], growOnly + gossip(ms))).toMatchObject({
-      isCorrect: true,
+      passes: true,
       rules: [rule],
     })
   })

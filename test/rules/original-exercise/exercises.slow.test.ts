@@ -11,9 +11,10 @@ import { judgeRuns } from '../../../lib/grading/grade/judge.ts'
 import { buildGradeResult } from '../../../lib/grading/grade/result.ts'
 import { gradeInRealTime, planRealTimeRuns } from '../../../lib/grading/real-time/grade-in-real-time.ts'
 import { formatExerciseCommand } from '../../../lib/render/wording/commands.ts'
-import { describeExerciseCost, describeVerdict } from '../../../lib/render/wording/verdict-wording.ts'
+import { describeExerciseResults, describeVerdict } from '../../../lib/render/wording/verdict-wording.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
+import { breaksOnlyAddedRules } from '../../../lib/rules/original-exercise/exercise.ts'
 import { bundleProgram } from '../../../lib/runtime/build/bundle.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
@@ -226,17 +227,20 @@ describe('the difference from the original exercise', () => {
     // Only the exercise's test has a node n0, and only the task has a node n5, so each shows one of these bugs.
     [false, "getTargets = () => ids.filter((peer) => peer !== 'n0')"],
     [false, "getTargets = () => ids.filter((peer) => peer !== 'n5')"],
-  ])('calls a node correct (%s) that appends repeats and has %s', async (isCorrect, targets) => {
-    const appends = `on.broadcast = ({ message, msg_id }, reply) => {
+  ])(
+    'blames only the added rules (%s) for a node that appends repeats and has %s',
+    async (passes, targets) => {
+      const appends = `on.broadcast = ({ message, msg_id }, reply) => {
       seen.push(message)
       if (msg_id === undefined) return
       for (const peer of getTargets()) send(peer, { type: 'broadcast', message })
       reply()
     }`
-    const report = await gradeOn('1.1', ['late-duplicates'], `${targets}; ${appends}`, true)
-    expect(report.differences).toMatchObject({ isCorrect })
-    expect(describeVerdict(report).startsWith("Correct for Fly.io's exercise 3b")).toBe(isCorrect)
-  })
+      const report = await gradeOn('1.1', ['late-duplicates'], `${targets}; ${appends}`, true)
+      expect(report.differences && breaksOnlyAddedRules(report.differences)).toBe(passes)
+      expect(describeVerdict(report).includes('exercise 3b passed')).toBe(passes)
+    },
+  )
 
   const sendsDirectly = `on.broadcast = ({ message }, reply) => {
     store(message)
@@ -248,13 +252,13 @@ describe('the difference from the original exercise', () => {
   it.each([
     ['crashes on', ''],
     ['ignores', ignoresExtras],
-  ])("calls a node correct for 3d that %s the task's extra requests", async (_, extras) => {
+  ])("passes 3d's test for a node that %s the task's extra requests", async (_, extras) => {
     // Under this load, full-state gossip between all pairs takes most of a minute to simulate.
     const repairsThroughHub = "gossipEvery(1000, () => (id === 'n1' ? ids : ['n1']))"
     const changes = `${sendsDirectly}; ${repairsThroughHub}; ${extras}`
     const report = await gradeOn('2.5', ['mesh-5', 'configured', 'partition'], changes, true)
     expect(report.verdict).not.toBe('passed')
-    expect(describeVerdict(report)).toMatch(/^Correct for Fly.io's exercise 3d/)
+    expect(describeVerdict(report)).toMatch(/exercise 3d passed on 2 of 2 runs/)
   })
 
   it.each([
@@ -262,7 +266,8 @@ describe('the difference from the original exercise', () => {
     ['is too slow for 3d', 'load', ''],
   ])('reports that a node without the extra requests also %s', async (_, scenario, changes) => {
     const { differences } = await gradeOn('2.5', ['mesh-5', scenario], changes, true)
-    expect(differences).toMatchObject({ isCorrect: false, otherFailure: expect.any(String) })
+    expect(differences).toMatchObject({ otherFailure: expect.any(String) })
+    expect(differences && breaksOnlyAddedRules(differences)).toBe(false)
   })
 
   /** Grades like `--bin`, which skips the task's load, but on simulated runs that claim to be `lateMs` late. */
@@ -279,7 +284,7 @@ describe('the difference from the original exercise', () => {
     const { report } = await gradeInRealTime({ ...options, commandLine: ['node'], date: () => 0 }, run, runs)
     return [
       describeVerdict(report),
-      ...(report.differences ? describeExerciseCost(report.differences) : []),
+      ...(report.differences ? describeExerciseResults(report.differences) : []),
     ].join(' ')
   }
 
@@ -304,11 +309,11 @@ describe('the difference from the original exercise', () => {
       'loses values in a partition',
       sendsDirectly,
       0,
-      /meets the limits of 3d.*didn't pass .* --nemesis partition/,
+      /failed with seed 1 and --nemesis partition.*meets the limits of 3d/,
     ],
-  ])("doesn't call a real process correct for 3d if it %s", async (_, changes, lateMs, expected) => {
+  ])("doesn't headline a pass of 3d for a real process that %s", async (_, changes, lateMs, expected) => {
     const text = await gradeAsProcesses(changes, lateMs)
-    expect(text).not.toContain('Correct')
+    expect(text).not.toMatch(/this task adds\. The test .* passed/)
     expect(text).toMatch(expected)
   })
 
@@ -328,7 +333,6 @@ describe('the difference from the original exercise', () => {
     const difference = {
       exercise: '',
       rules: [],
-      isCorrect: true,
       test: { workload: 'broadcast', timeLimit: 20, rate: 10 },
       ...(commandLine && { commandLine }),
     }

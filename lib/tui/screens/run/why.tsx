@@ -6,7 +6,7 @@ import { sanitize, wrap } from '../../../render/format/text.ts'
 import { renderCause, renderUnusualData } from '../../../render/pictures/explanation/explanation.ts'
 import { renderSlip } from '../../../render/pictures/explanation/slip.ts'
 import { renderDifference } from '../../../render/print/report-text.ts'
-import { describeVerdict } from '../../../render/wording/verdict-wording.ts'
+import { describeVerdict, headlinesExerciseTest } from '../../../render/wording/verdict-wording.ts'
 import { findLeadingCheck, type Report } from '../../../report/report.ts'
 import { addSlipToExplanation, addSlipToReport } from '../../../report/slip.ts'
 import { Pane } from '../../kit/components/pane.tsx'
@@ -43,9 +43,10 @@ export function WhyPane({ run, baseFolder }: WhyPaneProps) {
 
 /** For a Maelstrom node that broke rules that the original doesn't have. */
 function renderDifferences(report: Report, base: string, style: RenderOptions): string[] {
-  const verdict = report.differences?.isCorrect
-    ? wrap(style.paint('warn', describeVerdict({ ...report, durationMs: 0 })), style.width)
-    : []
+  const verdict =
+    report.differences && headlinesExerciseTest(report.differences)
+      ? wrap(style.paint('warn', describeVerdict({ ...report, durationMs: 0 })), style.width)
+      : []
   return [...verdict, ...renderDifference(report, { ...style, base })]
 }
 

@@ -32,7 +32,6 @@ describe('a failure', () => {
           { id: 'n0', message: 'No n0.' },
           { id: 'rate', message: 'No rate.' },
         ],
-        isCorrect: false,
         test: { workload: 'broadcast', timeLimit: 20, rate: 10 },
       }
       const { text } = await renderGraded([gradeEvents({ ...failed, differences })], {
