@@ -29,7 +29,7 @@ export const mistakes: Mistake[] = [
       for (const { node, at, peers, sends } of missing.length > 0 ? findGossipRounds(run) : []) {
         // A node that no longer has the value can't resend it.
         if (missing.includes(node) || !run.replicas.valuesIn(sends[0].event.body).has(value)) continue
-        const text = `${node} sent ${format.value(value)} to ${format.list(peers)} at ${format.time(at)}, and no node ever resent a value. ${format.list(missing)} still didn't have it at the end.`
+        const text = `${node} sent ${format.value(value)} to ${format.list(peers)} at ${format.time(at)}, and no node resent a value before the run ended at ${format.time(run.endsAt)}. ${format.list(missing)} still didn't have it.`
         yield cite([sends[0]], text)
       }
     },

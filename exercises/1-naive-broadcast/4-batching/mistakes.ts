@@ -47,8 +47,8 @@ export const mistakes: Mistake[] = [
       const stuck = findOverdueValues(run).filter(({ lastTimerFlush }) => lastTimerFlush)
       if (stuck.every(({ flush }) => flush)) return
       for (const { node, value, learned, flush, lastTimerFlush } of stuck) {
-        const outcome = flush ? `waited until ${format.time(flush.event.at)}` : 'was never sent'
-        const text = `${node}'s timer flushed at ${format.time(lastTimerFlush?.at ?? 0)} and never again. ${format.value(value)} arrived at ${format.time(learned.at)} and ${outcome}.`
+        const outcome = flush ? `waited until ${format.time(flush.event.at)}` : 'was still waiting'
+        const text = `${node}'s timer flushed at ${format.time(lastTimerFlush?.at ?? 0)} and not again before the run ended at ${format.time(run.endsAt)}. ${format.value(value)} arrived at ${format.time(learned.at)} and ${outcome}.`
         yield cite([learned, flush], text)
       }
     },

@@ -87,7 +87,10 @@ export const mistakes: Mistake[] = [
         const next = sends.find(({ deliveries }) => deliveries.length > 0)?.event
         const summary = `${last.src} sent ${format.value(value)} to ${last.dest} ${format.times(attempts.length)} by ${format.time(last.at)}, and every attempt was dropped. The partition healed at ${format.time(healedAt)},`
         if (!next && (hasStopped || isBackingOff))
-          yield cite([first, last], `${summary} but ${last.src} never sent it again.`)
+          yield cite(
+            [first, last],
+            `${summary} but ${last.src} hadn't sent it again when the run ended at ${format.time(run.endsAt)}.`,
+          )
         if (next && next.at - healedAt > maxRetryDelayMs && isBackingOff)
           yield cite(
             [first, last],

@@ -223,7 +223,7 @@ function explainTreePath(run: Run, value: Value, missing: string[], write: Opera
         value,
       ),
     )
-  const text = `${sender} never sent ${format.value(value)} directly to ${target}.`
+  const text = `${sender} didn't send ${format.value(value)} directly to ${target} by ${format.time(run.endsAt)}.`
   const subject = { node: sender, link: { from: sender, to: target }, value }
   return targets.includes(target) ? steps : [...steps, step.missing(first?.at ?? at, text, subject)]
 }

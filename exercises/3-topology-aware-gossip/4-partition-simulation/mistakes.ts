@@ -84,7 +84,7 @@ export const mistakes: Mistake[] = [
       const group = findGroups(run).find(({ from, to }) => from < finding.at && finding.at < to)
       // A value that was written while the nodes were connected was lost for some other reason.
       if (!learn || !group || learn.at >= group.from) return
-      const text = `${learn.node} stored ${format.value(learn.value)} at ${format.time(learn.at)}, before the blocklists changed at ${format.time(group.from)}. Nodes only forwarded new values, and never resent an old one or requested state.`
+      const text = `${learn.node} stored ${format.value(learn.value)} at ${format.time(learn.at)}, before the blocklists changed at ${format.time(group.from)}. Until the run ended at ${format.time(run.endsAt)}, nodes only forwarded new values, and didn't resend an old one or request state.`
       yield cite([learn], text)
     },
     /** A request that carries an old value is a retry, and one that carries no value could be a digest. */

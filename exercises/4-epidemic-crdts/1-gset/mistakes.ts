@@ -91,7 +91,7 @@ function* findStaleAcks(run: Run) {
     for (const ack of run.messages({ from: dest, to: src })) {
       const arrival = ack.deliveries.find((delivery) => delivery.id > id)
       if (!arrival || ack.event.id > id || !isBareAck(run, ack)) continue
-      const text = `${src} sent ${format.value(value)} to ${dest} at ${format.time(at)}, and it was lost. At ${format.time(arrival.at)}, ${src} received ${format.value(ack.event.body)}, which ${dest} had sent at ${format.time(ack.event.at)} for an earlier message. ${src} never retried.`
+      const text = `${src} sent ${format.value(value)} to ${dest} at ${format.time(at)}, and it was lost. At ${format.time(arrival.at)}, ${src} received ${format.value(ack.event.body)}, which ${dest} had sent at ${format.time(ack.event.at)} for an earlier message. ${src} hadn't retried when the run ended at ${format.time(run.endsAt)}.`
       yield cite([lost, ack], text)
     }
   }

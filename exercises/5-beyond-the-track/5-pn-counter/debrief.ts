@@ -14,7 +14,7 @@ export const debrief: DebriefSpec = {
     const earlier = findAddsUntil(run, run.partitions[0]?.from ?? 0)
     const during = adds.filter((add) => !earlier.includes(add))
     return {
-      summary: `In one run, the total was ${sumDeltas(earlier)} when a partition separated n1 and n2 from the rest for 10 s. When it healed, n1 read ${left} and n5 read ${right}. Merging those totals gives ${left + right} by sum, or ${Math.max(left, right)} by maximum. Your nodes converged on ${sumDeltas(adds)}. A total alone doesn't say which adds it includes.`,
+      summary: `In one run, the total was ${sumDeltas(earlier)} when a partition separated n1 and n2 from the rest for 10 s. When it healed, n1 read ${left} and n5 read ${right}. ${describeMerges(left, right, sumDeltas(adds))} A total alone doesn't say which adds it includes.`,
       table: {
         columns: ['node', 'added before', 'added during', 'value at the heal', 'final value'].map(
           (heading) => ({
@@ -31,4 +31,20 @@ export const debrief: DebriefSpec = {
       limitation: 'if a client retries an add after a timeout, the counter counts it twice.',
     }
   },
+}
+
+/** Shows only merges that go wrong. The sum is right by luck if the sides shared no adds, as when gossip is slow. */
+function describeMerges(left: number, right: number, total: number): string {
+  const wrong = Object.entries({ sum: left + right, maximum: Math.max(left, right) })
+    .filter(([, merged]) => merged !== total)
+    .map(([name, merged]) => `${merged} by ${name}`)
+  return [
+    wrong.length > 0 && `Merging those totals gives ${wrong.join(', or ')}.`,
+    `Your nodes converged on ${total}.`,
+    left + right === total &&
+      total !== 0 &&
+      `If two of them then merged by sum, they would get ${2 * total}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

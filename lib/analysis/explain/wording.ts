@@ -173,7 +173,7 @@ export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject
 function describeTimer({ delayMs, firings, canceled }: CodeTimer, isWholeRun: boolean): string {
   if (firings.length > 1) return `fires every ${formatTime(delayMs)}`
   if (!isWholeRun) return `timer of ${formatTime(delayMs)}`
-  const fate = firings.length === 1 ? 'fired once' : canceled ? 'canceled' : 'never fired'
+  const fate = firings.length === 1 ? 'fired once' : canceled ? 'canceled' : 'not fired yet'
   return `timer of ${formatTime(delayMs)}, ${fate}`
 }
 

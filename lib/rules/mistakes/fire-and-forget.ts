@@ -36,7 +36,7 @@ export const fireAndForget: Mistake = {
       const outcome = drop.reason === 'loss' ? 'the network lost it' : `the partition "${drop.by}" dropped it`
       yield cite(
         [learned.get(src), sent],
-        `${src} sent ${formatObserved({ value, record })} to ${dest} at ${formatTime(at)}, and ${outcome}. No node ever resent a value.`,
+        `${src} sent ${formatObserved({ value, record })} to ${dest} at ${formatTime(at)}, and ${outcome}. No node resent a value between then and the end of the run, at ${formatTime(run.endsAt)}.`,
       )
     }
   },

@@ -89,7 +89,7 @@ function findUnretriedSend(run: Run, node: string): Stall | undefined {
     const { at, dest } = sent.event
     // The node could have mistaken any message for an ack.
     if (hearsFromPeer(run, node, at)) continue
-    const text = `${node}'s timers sent nothing after ${formatTime(last.event.at)}, although it kept handling messages. It sent ${formatValue(ignored.value)} to ${dest} at ${formatTime(at)}, and never retried after that message was dropped.`
+    const text = `${node}'s timers sent nothing after ${formatTime(last.event.at)}, although it kept handling messages. It sent ${formatValue(ignored.value)} to ${dest} at ${formatTime(at)}, and that message was dropped. It hadn't retried when the run ended at ${formatTime(run.endsAt)}.`
     return { last, ignored, text }
   }
   return undefined

@@ -44,7 +44,7 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
   const nodes = isMissing ? missing : late.map(({ node }) => node)
   const alike = isMissing ? overdue.filter((other) => other.missing.length > 0) : overdue
   const detail = isMissing
-    ? `${formatList(missing)} never got value ${formatValue(value)}.`
+    ? `${formatList(missing)} ended the run without value ${formatValue(value)}.`
     : `${formatList(late.map(({ node }) => node))} got value ${formatValue(value)} too late.`
   const basis = describeDeadline(deadline, withinMs, write.reply?.at ?? 0, healedAt)
   return fail({

@@ -60,12 +60,8 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const at = Math.max(reachableAt, (recovery ?? drop ?? attempt?.deliveries[0] ?? since).at)
   if (attempt && !attempt.isReply && !link.isEncoded && lost.length + exchange.length === 0) {
     const prefix = recovery ? `${describeRecovery(run, recovery).text} ` : ''
-    const hasRetried =
-      run
-        .messages({ from, carrying: value })
-        .filter(({ event }) => event.dest === to || event.at > attempt.event.at).length > 1
-    const text = hasRetried ? `didn't send ${label} to ${to} again${limit}` : 'never retried'
-    return [...steps, step.missing(at, `${prefix}${from} ${text}.`, subject)]
+    const text = `${prefix}${from} didn't resend ${label} to ${to} between ${formatTime(attempt.event.at)} and ${formatTime(until)}.`
+    return [...steps, step.missing(at, text + describeLaterSend(run, link), subject)]
   }
 
   if (recovery) steps.push(describeRecovery(run, recovery))
@@ -96,14 +92,20 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
     const text = `No ${sends.length > 0 ? 'later ' : ''}message to ${to} carried ${label}${limit}.`
     return [...steps, step.missing(endAt, text + describeBatches(run, link, lastId), { node: to, value })]
   }
-  const when = `${attempt ? ' again' : since.kind === 'crash' ? ' after the crash' : ''}${limit}`
-  const text = `${from} ${when ? "didn't send" : 'never sent'} ${label} to ${to}${when}.`
+  const when = attempt ? ' again' : since.kind === 'crash' ? ' after the crash' : ''
+  const text = `${from} didn't send ${label} to ${to}${when} by ${formatTime(until)}.${describeLaterSend(run, link)}`
   const isUnused = !attempt && !silence && !pending && exchange.length === 0
   return [
     ...steps,
     step.missing(endAt, `${text}${describeBatches(run, link, lastId)}`, subject),
     ...(isUnused ? summarizeSends(run, value, from, endAt, until) : []),
   ]
+}
+
+/** A node that misses a deadline may only be slow. */
+function describeLaterSend(run: Run, { from, to, value, until }: StalledLink): string {
+  const later = run.messages({ from, to, carrying: value }).find(({ event }) => event.at > until)
+  return later ? ` It did at ${formatTime(later.event.at)}.` : ''
 }
 
 /** Lists where a node did send the value, for contrast with where it didn't. */

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/5-beyond-the-track/5-pn-counter/grader.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import solution from '../../../../solutions/5-beyond-the-track/5-pn-counter/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { setUpMutants } from '../../../support/mutants.ts'
@@ -28,4 +29,25 @@ it("shows in the debrief that every node ends with the sum of all nodes' adds", 
   const { rows } = (await measureDebrief(grader, solution)).table
   const total = rows.reduce((sum, [, before, during]) => sum + Number(before) + Number(during), 0)
   expect(rows.map((row) => row.at(-1))).toEqual(Array(5).fill(total))
+})
+
+it("doesn't offer a sum that is right as a counterexample in the debrief", async () => {
+  // No add spreads before the partition, so the two sides' totals don't overlap.
+  const gossipsLate = (node: Node) => {
+    const totals: Record<string, number> = { [node.id]: 0 }
+    node.on('add', ({ delta }) => {
+      totals[node.id] += delta
+      return { type: 'add_ok' }
+    })
+    node.every(4000, () => {
+      for (const peer of node.peers) node.send(peer, { type: 'total', total: totals[node.id] })
+    })
+    node.on('total', ({ total }, { src }) => void Object.assign(totals, { [src]: total }))
+    node.on('read', () => ({ type: 'read_ok', value: Object.values(totals).reduce((a, b) => a + b) }))
+  }
+  const { summary, table } = await measureDebrief(grader, gossipsLate)
+  const [left, right, total] = [table.rows[0]?.[3], table.rows[4]?.[3], table.rows[0]?.[4]].map(Number)
+  expect(Number(left) + Number(right)).toBe(total)
+  expect(summary).not.toContain(`${total} by sum`)
+  expect(summary).toContain(`${2 * Number(total)}`)
 })

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { checkAckedValuesAfterHeal } from '../../../../lib/rules/checks/values/convergence-after-heal.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { blockingProgram, createRetryingProgram, runPartitioned } from '../../../support/partitioned.ts'
 import { sendOnceProgram, storeOnlyProgram } from '../../../support/programs.ts'
@@ -40,6 +41,11 @@ describe('checkAckedValuesAfterHeal fails', () => {
       value: 4711,
       steps: [{ node: 'n1' }, { kind: 'send', at: 2000, link }, { kind: 'missing', at: 6000, link }],
     })
+  })
+
+  it('with only the interval that it saw, when a slow retry is still due', () => {
+    const { steps } = expectFailure(check(createRetryingProgram(60_000)))
+    expect(steps.at(-1)?.text).toMatch(/n1 didn't resend 4711 to n2 between 2 s and [\d.]+ s\.$/)
   })
 
   it('when the retry comes too late', () => {
