@@ -21,6 +21,9 @@ import { findEncodingError } from './encoding-error.ts'
 
 const minGoMinorVersion = 21
 
+/** Not ENOENT, which any missing file has. */
+const notOnPath = 'GO_NOT_ON_PATH'
+
 /**
  * Compiles the file's package to WebAssembly with the local Go toolchain, which caches its builds. Throws a UserError if
  * Go is missing or too old, or if a download fails, because that says nothing about the program.
@@ -28,10 +31,10 @@ const minGoMinorVersion = 21
 export async function buildGo(file: string): Promise<BundleResult> {
   const folder = path.dirname(file)
   try {
-    const settings = await readGoSettings(folder, wasmTarget)
+    const { settings, env } = await selectWasmToolchain(folder)
     const name = `${createHash('sha256').update(file).digest('hex').slice(0, 16)}.wasm`
     const output = path.join(settings.GOCACHE, 'gossip-workbench', name)
-    const code = await compileWasm(await findBuildTarget(file), folder, output, settings, wasmTarget)
+    const code = await compileWasm(await findBuildTarget(file), folder, output, settings, env)
     return toBundleResult(file, code, findModuleRoot(folder))
   } catch (error) {
     return { kind: 'build-error', error: await toBuildError(error, file) }
@@ -53,6 +56,21 @@ export async function readGoSettings(cwd: string, env: object): Promise<GoSettin
   )
 }
 
+/** Go 1.21 to 1.23 lack wasm_exec.js if GOTOOLCHAIN downloaded them. A newer installed Go can build the same module. */
+export async function selectWasmToolchain(cwd: string): Promise<{ settings: GoSettings; env: object }> {
+  const selected = { settings: await readGoSettings(cwd, wasmTarget), env: wasmTarget }
+  if (findWasmScript(selected.settings) !== undefined) return selected
+  const env = { ...wasmTarget, GOTOOLCHAIN: 'local' }
+  const settings = await readGoSettings(cwd, env)
+  const isNewer = settings.GOVERSION.localeCompare(selected.settings.GOVERSION, 'en', { numeric: true }) > 0
+  return isNewer && findWasmScript(settings) !== undefined ? { settings, env } : selected
+}
+
+/** Go's own interface between WebAssembly and JavaScript, which must come from the version that built the program. */
+function findWasmScript({ GOROOT }: GoSettings): string | undefined {
+  return ['lib', 'misc'].map((top) => path.join(GOROOT, top, 'wasm/wasm_exec.js')).find(existsSync)
+}
+
 /** Builds `target`, a package or file, into the file `output` and returns the code for a bundle. */
 export async function compileWasm(
   target: string,
@@ -61,19 +79,26 @@ export async function compileWasm(
   settings: GoSettings,
   env: object,
 ): Promise<string> {
+  const minorVersion = Number(/^go1\.(\d+)/.exec(settings.GOVERSION)?.[1])
   // Older versions have a different interface to JavaScript.
-  if (Number(/^go1\.(\d+)/.exec(settings.GOVERSION)?.[1]) < minGoMinorVersion)
+  if (minorVersion < minGoMinorVersion)
     throw new UserError(
       'old-go',
       `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. Install a newer version from https://go.dev/dl, or build the program and pass the executable to \`grade --bin\` or \`test --bin\`.`,
       3,
     )
+  const script = findWasmScript(settings)
+  if (script === undefined) {
+    const download =
+      minorVersion < 24 ? 'Set GOTOOLCHAIN=go1.24.0 to download a Go that has it, or install' : 'Install'
+    throw new UserError(
+      'no-wasm-exec',
+      `The simulator needs Go's wasm_exec.js, which this copy of ${settings.GOVERSION} lacks:\n  ${settings.GOROOT}\n${download} Go from https://go.dev/dl.`,
+      3,
+    )
+  }
   await go(['build', '-o', output, target], cwd, env)
-  const script = await readFile(
-    ['lib', 'misc'].map((top) => path.join(settings.GOROOT, top, 'wasm/wasm_exec.js')).find(existsSync) ?? '',
-    'utf8',
-  )
-  return encodeGoProgram(await readFile(output), script)
+  return encodeGoProgram(await readFile(output), await readFile(script, 'utf8'))
 }
 
 /** Stack frames below `sourceRoot` count as the learner's code. */
@@ -92,11 +117,17 @@ export async function buildNative(file: string, program: string): Promise<BuildE
 }
 
 async function toBuildError(error: unknown, file: string): Promise<BuildError> {
-  const { code, stderr } = error as { code?: unknown; stderr?: string }
-  if (code === 'ENOENT')
+  const { code, stderr, syscall } = error as { code?: unknown; stderr?: string; syscall?: string }
+  if (code === notOnPath)
     throw new UserError(
       'no-go',
       `Can't build ${path.basename(file)}: \`go\` isn't on your PATH. Install it from https://go.dev/dl.`,
+      3,
+    )
+  if (syscall?.startsWith('spawn') && error instanceof Error)
+    throw new UserError(
+      'broken-go',
+      `Can't start Go (${error.message}). Reinstall it from https://go.dev/dl.`,
       3,
     )
   if (stderr === undefined) throw error
@@ -118,7 +149,7 @@ const downloadFailure =
 
 export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
 
-/** Resolves to the command's stdout. A failure has `stderr`, or the code ENOENT if Go isn't installed. */
+/** Resolves to the command's stdout. A failure has `stderr`, or the code `notOnPath` if Go isn't installed. */
 export async function go(
   args: string[],
   cwd: string,
@@ -128,7 +159,7 @@ export async function go(
   const env = { ...process.env, ...overrides }
   // Windows would otherwise prefer a go.exe in `cwd`, which may be a submission's folder.
   const program = findExecutable('go', env)
-  if (program === undefined) throw Object.assign(new Error("go isn't on the PATH."), { code: 'ENOENT' })
+  if (program === undefined) throw Object.assign(new Error("go isn't on the PATH."), { code: notOnPath })
   const child = spawn(program, args, {
     cwd,
     env,

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { compileWasm, findModuleRoot, go, readGoSettings, wasmTarget } from '../build/go-build.ts'
+import { compileWasm, findModuleRoot, go, selectWasmToolchain, wasmTarget } from '../build/go-build.ts'
 import type { Mounts } from './bubblewrap.ts'
 import { isWithin, readBounded } from './files.ts'
 
@@ -18,7 +18,7 @@ const commonPackages = 'bufio context encoding/json fmt log math/rand os sort st
  */
 export async function prepareGoToolchain(tempFolder: string): Promise<GoToolchain> {
   const folder = mkdtempSync(path.join(tempFolder, 'go-'))
-  const settings = await readGoSettings(folder, {})
+  const { settings } = await selectWasmToolchain(folder)
   const { GOROOT, GOMODCACHE } = settings
   const GOCACHE = path.join(settings.GOCACHE, 'gossip-workbench-class')
   const env = {
