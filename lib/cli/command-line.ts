@@ -1,7 +1,9 @@
 import { Command, CommanderError, InvalidArgumentError, Option, type OptionValues } from 'commander'
+import { BinOptionError } from '../common/bin-option.ts'
 import { UserError } from '../common/user-error.ts'
 import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
 import { commands, devCommands, helpGroups } from './commands.ts'
+import { attachBinArguments, formatCorrectedCommand } from './options/bin-arguments.ts'
 import type { CliCommand, OptionSpec, RunnableCommand } from './options/definition.ts'
 import type { CliContext } from './process/context.ts'
 
@@ -16,6 +18,7 @@ export async function runCommandLine(argv: string[], version: string, context: C
   // A pasted command may still start with the path to Maelstrom.
   if (/(^|[\\/])maelstrom$/.test(argv[0] ?? '') && argv[1] === 'test')
     return runCommandLine(argv.slice(1), version, context)
+  const words = attachBinArguments(argv)
   let exitCode = 0
   const program = new Command('workbench')
     .description('Learn gossip, broadcast and CRDTs by writing them.')
@@ -45,13 +48,19 @@ export async function runCommandLine(argv: string[], version: string, context: C
       .description(localizeCommands(definition.description))
     if (definition.arguments) command.arguments(definition.arguments)
     const readOptions = addOptions(command, definition.options)
-    configureHelp(command, definition.examples, context)
+    const correctCommand = (binWords?: string[]) =>
+      definition.options.bin &&
+      formatCorrectedCommand(words, [...command.options, ...program.options], binWords)
+    configureHelp(command, definition.examples, context, correctCommand)
     command.action(async () => {
       const options = readOptions()
       rejectEmptyArguments(command.args, options, definition)
       if (definition.runsPrograms) (await import('./programs/open-sandbox.ts')).prewarmSandbox(context)
       const { run } = await definition.load()
-      exitCode = await run({ args: command.args, options, context })
+      exitCode = await run({ args: command.args, options, context }).catch((error) => {
+        const corrected = error instanceof BinOptionError && correctCommand(error.correctedWords)
+        throw corrected ? new UserError(error.code, `${error.message}\n  ${corrected}`) : error
+      })
     })
   }
 
@@ -69,7 +78,7 @@ export async function runCommandLine(argv: string[], version: string, context: C
     for (const definition of devCommands) register(dev, definition)
   }
   try {
-    await program.parseAsync(argv, { from: 'user' })
+    await program.parseAsync(words, { from: 'user' })
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error
     // Commander has already printed the usage error, help or version.
@@ -90,11 +99,16 @@ function rejectEmptyArguments(args: string[], options: OptionValues, definition:
   throw new UserError('empty-argument', `${subject} is an empty string. Check for an unset shell variable.`)
 }
 
-function configureHelp(command: Command, examples: CliCommand['examples'], { notify }: CliContext): void {
+function configureHelp(
+  command: Command,
+  examples: CliCommand['examples'],
+  { notify }: CliContext,
+  correctCommand?: () => string | undefined,
+): void {
   command
     .helpOption('-h, --help', 'show this help')
     .addHelpText('before', formatExamples(examples))
-    .configureOutput({ outputError: (text) => notify(formatUsageError(text, command)) })
+    .configureOutput({ outputError: (text) => notify(formatUsageError(text, command, correctCommand?.())) })
 }
 
 /**
@@ -165,12 +179,13 @@ function formatExamples(examples: CliCommand['examples']): string {
 }
 
 /** Puts Commander's error on one line, followed by its suggestion or a pointer to the help. */
-function formatUsageError(text: string, command: Command): string {
+function formatUsageError(text: string, command: Command, correctedCommand: string | undefined): string {
   const [, message = text, suggestion] = /^error: (.*?)\.?(?:\n\((.*)\))?$/s.exec(text.trim()) ?? []
-  const mayBeProgramFlag = command.opts().bin && message.startsWith('unknown option')
-  const tip = mayBeProgramFlag ? 'To pass this option to your program, put -- before it. ' : ''
-  const advice = suggestion ?? `${tip}See ${getFullName(command)} --help.`
-  return `${message.charAt(0).toUpperCase()}${message.slice(1)}. ${advice}`
+  const advice = suggestion ?? `See ${getFullName(command)} --help.`
+  const mayBeForProgram =
+    correctedCommand !== undefined && /^(unknown option|too many arguments)/.test(message)
+  const tip = mayBeForProgram ? `\nIf that was meant for your program, run:\n  ${correctedCommand}` : ''
+  return `${message.charAt(0).toUpperCase()}${message.slice(1)}. ${advice}${tip}`
 }
 
 function getFullName(command: Command): string {

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
+import { BinOptionError } from '../common/bin-option.ts'
 import { UserError } from '../common/user-error.ts'
 import { getExitReason } from '../report/exit-reason.ts'
 import { bundleProgram } from '../runtime/build/bundle.ts'
@@ -8,6 +9,7 @@ import { buildNative } from '../runtime/build/go-build.ts'
 import type { RealTimeRunner } from '../runtime/process/real-time-runner.ts'
 import { resolveCommand } from '../runtime/process/resolve-command.ts'
 import type { SpawnCommand } from '../runtime/process/subprocess.ts'
+import { getRuntimeCommand, type OtherRuntime } from '../runtime/program/other-runtimes.ts'
 import type { BuildError } from '../runtime/program/source-location.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { RunEnd, TraceEvent } from '../simulator/trace/event.ts'
@@ -72,7 +74,15 @@ export async function prepareTest(program: TestProgram, context: TestContext): P
 async function prepareSimulation(file: string, context: TestContext): Promise<PlanRunner> {
   const sandbox = context.openSandbox()
   const bundled = await bundleProgram(file)
-  if (bundled.kind === 'build-error') throw toUserError(bundled.error)
+  const toRuntimeError = (message: string, runtime: OtherRuntime | undefined) =>
+    runtime &&
+    new BinOptionError(
+      'unsupported',
+      `${message}\nTest it in real time, without the sandbox:`,
+      getRuntimeCommand(runtime, relative(context.cwd, file)),
+    )
+  if (bundled.kind === 'build-error')
+    throw toRuntimeError(bundled.error.message, bundled.error.needsRuntime) ?? toUserError(bundled.error)
   return async (plan, onProgress) => {
     if (file.endsWith('.go') && plan.nodes.length > maxSimulatedGoNodes)
       throw new UserError(
@@ -90,7 +100,11 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
     const trace = traces[0] as Trace
     const reason = getExitReason(trace.end, file)
     // The program may be correct, so this run has no verdict.
-    if (reason?.isUnsupported) throw new UserError('unsupported', reason.fatalError)
+    if (reason?.isUnsupported)
+      throw (
+        toRuntimeError(reason.fatalError, reason.needsRuntime) ??
+        new UserError('unsupported', reason.fatalError)
+      )
     return { trace, file }
   }
 }

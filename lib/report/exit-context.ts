@@ -1,10 +1,13 @@
+import { abbreviateLine } from '../common/abbreviate.ts'
 import { formatTime, formatValue } from '../common/format.ts'
+import { sanitizeLog } from '../common/sanitize.ts'
 import { failedInit, isProtocolViolation } from '../simulator/protocol/parse-line.ts'
 import { getHandlerLabel } from '../simulator/trace/event.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 
-/** Context that a stack trace doesn't show: the message being handled, a lack of peers, or an earlier restart. */
-export function describeExitContext({ plan, events, end }: Trace): string[] {
+/** Context that a stack trace doesn't show: the message being handled, a lack of peers, a restart, or a loop's log. */
+export function describeExitContext(trace: Trace): string[] {
+  const { plan, events, end } = trace
   if (!('node' in end) || end.node === '') return []
   const { node } = end
   const start = events.findLast((event) => event.kind === 'start' && event.node === node)
@@ -27,5 +30,20 @@ export function describeExitContext({ plan, events, end }: Trace): string[] {
   else if (plan.topology?.[node]?.length === 0) notes.push(`${node} has no neighbors in this topology.`)
   if (start?.kind === 'start' && start.isRestart)
     notes.push(`${node} restarted at ${formatTime(start.at)} with empty state.`)
-  return notes
+  return [...notes, ...describeLoopLog(trace)]
+}
+
+/** What a node logged as it got stuck. A retry loop often logs the very error that keeps it going. */
+export function describeLoopLog({ events, end }: Trace): string[] {
+  const isLoop =
+    end.kind === 'stuck' || end.kind === 'out-of-memory' || (end.kind === 'capped' && end.cap === 'log-loop')
+  if (!isLoop) return []
+  const log = events.findLast(
+    // The rest of a stack trace or an object is indented, or is only a bracket.
+    (event) =>
+      event.kind === 'log' && event.node === end.node && event.at === end.at && /^[^\s}\]]/.test(event.text),
+  )
+  if (log?.kind !== 'log') return []
+  const [line = ''] = sanitizeLog(log.text).split('\n', 1)
+  return [`${end.node} logged: ${abbreviateLine(line, 200)}`]
 }

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { formatTimeClause } from '../common/format.ts'
 import { sanitizeLog } from '../common/sanitize.ts'
+import type { OtherRuntime } from '../runtime/program/other-runtimes.ts'
 import { formatLocation } from '../runtime/program/source-location.ts'
 import { explainUnsupportedEnd } from '../runtime/program/unsupported.ts'
 import { isProtocolViolation } from '../simulator/protocol/parse-line.ts'
@@ -15,7 +16,9 @@ import {
 import type { Verdict } from './report.ts'
 
 /** Why a run ended early, or undefined if it finished normally. */
-export type ExitReason = { verdict: Verdict; fatalError: string; isUnsupported?: true } | undefined
+export type ExitReason =
+  | { verdict: Verdict; fatalError: string; isUnsupported?: true; needsRuntime?: OtherRuntime }
+  | undefined
 
 /** `file` is the learner's program. The message falls back to its name if there is no source location. */
 export function getExitReason(
@@ -29,14 +32,20 @@ export function getExitReason(
   const location = end.location ? formatLocation(end.location) : name
   const unsupported = isRealTime ? undefined : explainUnsupportedEnd(end)
   if (unsupported !== undefined)
-    return { verdict: 'threw', fatalError: `${location}: ${unsupported}.`, isUnsupported: true }
+    return {
+      verdict: 'threw',
+      fatalError: `${location}: ${unsupported.message}.`,
+      isUnsupported: true,
+      ...(unsupported.runtime && { needsRuntime: unsupported.runtime }),
+    }
   const activity = describeActivity(end, isRealTime)
   switch (end.kind) {
     case 'threw':
       return {
         verdict: 'threw',
         fatalError:
-          `${location}: ${sanitizeLog(end.error).replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}${getErrorHint(end.error)}`.trimEnd(),
+          `${location}: ${sanitizeLog(end.error).replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}`.trimEnd() +
+          getErrorHint(end.error),
       }
     case 'stuck':
       return {
@@ -57,6 +66,11 @@ export function getExitReason(
 }
 
 function getErrorHint(error: string): string {
+  // The simulator reports these as unsupported, so they come from a real Node.js process.
+  if (/ReferenceError: Bun is not defined|TypeError: console is not async iterable/.test(error))
+    return ' Node.js lacks this part of Bun. Use `--bin bun <file>`.'
+  if (error.includes('ReferenceError: Deno is not defined'))
+    return ' Node.js lacks this part of Deno. Use `--bin deno run <file>`.'
   return /No handler for .*"in_reply_to":0\b/.test(error) ? unexpectedReplyHint : ''
 }
 

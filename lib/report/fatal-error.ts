@@ -16,11 +16,11 @@ import { explainInconclusiveRun } from './stopped-run.ts'
 /** A build error or an abnormal exit, as the fields of a report. */
 export type FatalError = Pick<
   Report,
-  'verdict' | 'fatalError' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported'
+  'verdict' | 'fatalError' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported' | 'needsRuntime'
 >
 
 export function explainBuildError(error: BuildError, file: string): FatalError {
-  const { message, location, frame, isUnsupported } = error
+  const { message, location, frame, isUnsupported, needsRuntime } = error
   return {
     verdict: 'build-error',
     fatalError: message,
@@ -28,6 +28,7 @@ export function explainBuildError(error: BuildError, file: string): FatalError {
     // A package's source doesn't help a learner to do without a feature.
     ...(frame !== undefined && (!isUnsupported || location?.file === file) && { frame }),
     ...(isUnsupported && { isUnsupported }),
+    ...(needsRuntime && { needsRuntime }),
   }
 }
 

@@ -5,6 +5,7 @@ import { schemaFor } from '../common/schema-for.ts'
 import { maxStars } from '../course/workspace/journal.ts'
 import { pictureKinds } from '../rules/checks/finding.ts'
 import type { UnsupportedFault } from '../runtime/process/unsupported-faults.ts'
+import { otherRuntimes } from '../runtime/program/other-runtimes.ts'
 import type { RunSize } from '../simulator/trace/plan.ts'
 import { explanationSchema, slipSchema, tallySchema, unusualDataSchema } from './explanation.ts'
 import { debrief, differences, step } from './rule-schemas.ts'
@@ -126,6 +127,8 @@ export const reportSchema = z.object({
   endedIn: z.object({ ...run, replay: string.optional(), circumstances: strings }).optional(),
   /** Set if the fatal error is a limit of the sandbox, so that the program may be correct. */
   isUnsupported: z.literal(true).optional(),
+  /** The runtime that has the missing feature, unless it's Node.js. */
+  needsRuntime: z.enum(otherRuntimes).optional(),
   stars: count.max(maxStars),
   /** Set if only one run was graded, so that a pass says nothing about the task. */
   isReplay: z.literal(true).optional(),

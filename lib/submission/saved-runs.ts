@@ -72,7 +72,9 @@ export function hashBuild({ code, sourceMap }: Build): string {
  * because hashing them would delay the verdict.
  */
 export function hashTrace({ events, end }: Trace): string {
-  return hash(`${events.map(({ kind, at, cause }) => `${kind} ${at} ${cause}`)} ${end.kind} ${end.at}`)
+  // The number of lines that a stuck handler logged depends on the machine's speed.
+  const repeatable = end.kind === 'stuck' ? events.filter(({ kind }) => kind !== 'log') : events
+  return hash(`${repeatable.map(({ kind, at, cause }) => `${kind} ${at} ${cause}`)} ${end.kind} ${end.at}`)
 }
 
 const hash = (text: string) => createHash('sha256').update(text).digest('hex')

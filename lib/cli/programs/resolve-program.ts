@@ -1,8 +1,14 @@
 import { existsSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, extname, join, resolve } from 'node:path'
+import { BinOptionError } from '../../common/bin-option.ts'
 import { UserError } from '../../common/user-error.ts'
-import { type FileFormat, isDenoOrBunScript, readFileFormat } from '../../course/workspace/file-format.ts'
+import {
+  type FileFormat,
+  isDenoOrBunScript,
+  readFileFormat,
+  splitCommandLine,
+} from '../../course/workspace/file-format.ts'
 import { describeFolder } from '../../course/workspace/folder-advice.ts'
 import { checkProgramFile, resolveGoMainFile } from '../../course/workspace/program-file.ts'
 import type { TestProgram } from '../../maelstrom/run-test.ts'
@@ -110,6 +116,13 @@ function resolveMissingFile(name: string, args: string[], shell: Shell): Resolve
     return checkBinary(command, readFileFormat(command.program))
   } catch (error) {
     if (!(error instanceof UserError)) throw error
+    const [first = '', ...rest] = splitCommandLine(name)
+    if (rest.length > 0 && (findOnPath(first, shell) || isFile(resolve(shell.cwd, first))))
+      throw new BinOptionError(
+        error.code,
+        '--bin takes a program and its arguments as separate words, so drop the quotes:',
+        [first, ...rest, ...args],
+      )
     if (/[\\/]go[\\/]bin[\\/]/.test(name))
       throw new UserError(
         'no-file',
@@ -118,7 +131,7 @@ function resolveMissingFile(name: string, args: string[], shell: Shell): Resolve
     if (!isBareName(name) || name.includes(' ')) throw error
     throw new UserError(
       'no-program',
-      `"${name}" isn't in this folder or on your PATH. Check the name after --bin.`,
+      `"${name}" isn't in this folder or on your PATH. Install it, or check the name after --bin.`,
     )
   }
 }

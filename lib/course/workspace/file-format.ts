@@ -38,10 +38,13 @@ export function isDenoOrBunScript(format: FileFormat): boolean {
   return format.kind === 'script' && format.interpreter.some((word) => /^(deno|bun)$/.test(basename(word)))
 }
 
+/** Splits at spaces outside quotes, and removes the quotes. */
+export function splitCommandLine(line: string): string[] {
+  return (line.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/(["'])(.*?)\1/g, '$2'))
+}
+
 function parseShebang(line: string): string[] {
-  const [program = '', ...args] = (line.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
-    word.replace(/(["'])(.*?)\1/g, '$2'),
-  )
+  const [program = '', ...args] = splitCommandLine(line)
   if (basename(program) !== 'env') return program === '' ? [] : [program, ...args]
   const [first = '', ...rest] = args
   const command = [first.replace(/^(-S|--split-string=?)/, ''), ...rest].filter((word) => word !== '')

@@ -2,7 +2,7 @@ import { accessSync, constants, readFileSync, statSync } from 'node:fs'
 import { extname } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { getErrorCode, toDiskError } from './disk-error.ts'
-import { isDenoOrBunScript, readFileFormat } from './file-format.ts'
+import { readFileFormat } from './file-format.ts'
 import { describeFolder, findGoMainFiles } from './folder-advice.ts'
 
 /** Throws a UserError unless `file` is a readable, nonempty source file. */
@@ -25,14 +25,7 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
         'not-a-program',
         `${file} must end in .ts, .js or .go. To run an executable, use \`grade --bin\`.`,
       )
-    const source = readFileSync(file, 'utf8')
-    if (source.trim() === '') throw new UserError('empty-file', `${file} is empty.`)
-    // A Deno or Bun script that sticks to Node's APIs still runs in the simulator.
-    if (isDenoOrBunScript(format) && /\b(Deno|Bun)\.\w|\bof console\b/.test(source))
-      throw new UserError(
-        'other-runtime',
-        `${file} uses Deno or Bun APIs, which the simulator lacks. Use \`grade --bin\` to run it in real time, without the sandbox.`,
-      )
+    if (readFileSync(file, 'utf8').trim() === '') throw new UserError('empty-file', `${file} is empty.`)
   } catch (error) {
     switch (getErrorCode(error)) {
       case 'ENOENT':

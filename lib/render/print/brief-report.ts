@@ -37,12 +37,14 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
 }
 
 export function renderNextStep(
-  { task, verdict, isStub, passedWith }: Report,
+  { task, verdict, isStub, passedWith, needsRuntime }: Report,
   style: ReportRenderOptions,
 ): string[] {
   const level = style.hintLevel === undefined ? '' : ` --level ${style.hintLevel}`
   if (passedWith)
     return wrapIndented('', 'To regrade that program, use grade with --file or --bin.', style.width)
+  // The fatal error has already given the command to run.
+  if (needsRuntime) return []
   if (isStub) return renderSuggestedCommand('Read the task:', `npx workbench show ${task}`, style)
   return verdict === 'passed'
     ? renderSuggestedCommand('See our solution and other designs:', `npx workbench solution ${task}`, style)

@@ -27,6 +27,7 @@ export function renderLogs(task: string, trace: Trace, style: RenderOptions): st
       .map((line, index) => (index === 0 ? prefix : indent) + line)
   })
   const limit = trace.plan.caps?.logLines ?? defaultCaps.logLines
-  if (logs.length >= limit) lines.push(`A run keeps only its first ${formatNumber(limit)} logs.`)
+  const exception = logs.length > limit ? ', and those of a handler that never returns' : ''
+  if (logs.length >= limit) lines.push(`A run keeps only its first ${formatNumber(limit)} logs${exception}.`)
   return [style.paint('title', `Logs of the run ${id}`), ...lines]
 }

@@ -16,7 +16,12 @@ import {
 } from '../format/text.ts'
 import { renderCause, renderExplanation, renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
-import { formatExerciseCommand, formatMistakeCommand, formatReplayCommand } from '../wording/commands.ts'
+import {
+  formatExerciseCommand,
+  formatMistakeCommand,
+  formatReplayCommand,
+  formatRuntimeCommand,
+} from '../wording/commands.ts'
 import { listMetrics } from '../wording/metrics.ts'
 import { describeSearch } from '../wording/search-wording.ts'
 import {
@@ -106,9 +111,17 @@ export function renderVerdict(report: Report, { width, paint, symbols }: RenderO
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
 }
 
-/** Renders a build error or fatal error, with its code frame and replay command. */
+/** Renders a build error or fatal error, with its code frame and the command to run next. */
 export function renderFatalError(
-  { fatalError, frame = '', endedIn }: Pick<Report, 'fatalError' | 'frame' | 'endedIn'>,
+  {
+    fatalError,
+    frame = '',
+    endedIn,
+    needsRuntime,
+    task,
+    file,
+  }: Pick<Report, 'fatalError' | 'frame' | 'endedIn' | 'needsRuntime'> &
+    Partial<Pick<Report, 'task' | 'file'>>,
   style: ReportRenderOptions,
 ): string[] {
   if (fatalError === '') return []
@@ -119,6 +132,14 @@ export function renderFatalError(
     ...description,
     ...code.map((line) => paint('code', truncate(line, width, symbols.ellipsis))),
   ]
+  if (needsRuntime && task && file) {
+    const command = formatRuntimeCommand(task, needsRuntime, fileArg ?? file)
+    return [
+      ...lines,
+      '',
+      ...renderSuggestedCommand('Grade it in real time, without the sandbox:', command, style),
+    ]
+  }
   if (endedIn?.replay === undefined) return lines
   const { scenario, seed, replay } = endedIn
   const command = renderSuggestedCommand(

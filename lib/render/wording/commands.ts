@@ -1,6 +1,8 @@
+import { formatBinOption } from '../../common/bin-option.ts'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import type { DebriefFindings } from '../../rules/grader/lesson.ts'
 import type { ExerciseDifferences } from '../../rules/original-exercise/exercise.ts'
+import { getRuntimeCommand, type OtherRuntime } from '../../runtime/program/other-runtimes.ts'
 import { sanitize } from '../format/text.ts'
 
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
@@ -16,12 +18,14 @@ export function formatExerciseCommand(
   { test: { workload, ...test }, commandLine }: ExerciseDifferences,
   file: string,
 ): string {
-  const [program = file, ...args] = commandLine ?? []
-  const words = [program, ...(args.some((arg) => arg.startsWith('-')) ? ['--'] : []), ...args]
   const options = Object.entries(test).map(
     ([name, value]) => ` --${name.replace(/[A-Z]/g, '-$&').toLowerCase()} ${value}`,
   )
-  return `npx workbench test -w ${workload}${options.join('')} --bin ${words.map((word) => quoteForShell(sanitize(word))).join(' ')}`
+  return `npx workbench test -w ${workload}${options.join('')} ${formatBinOption((commandLine ?? [file]).map(sanitize))}`
+}
+
+export function formatRuntimeCommand(task: string, runtime: OtherRuntime, file: string): string {
+  return `npx workbench grade ${task} ${formatBinOption(getRuntimeCommand(runtime, sanitize(file)))}`
 }
 
 export function formatMistakeCommand(slug: string): string {

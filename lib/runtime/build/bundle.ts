@@ -5,6 +5,7 @@ import path from 'node:path'
 import { unescape as decodePath } from 'node:querystring'
 import type { Message as BuildMessage, BuildOptions, Plugin } from 'esbuild'
 import { builtInModuleNames, commonModuleNames } from '../program/node-js-names.ts'
+import { findRuntimeOfImport } from '../program/other-runtimes.ts'
 import { compileScript, nodeJsHeader } from '../program/script.ts'
 import { programScriptName } from '../program/script-names.ts'
 import {
@@ -49,8 +50,9 @@ export async function bundleProgram(file: string, confinement?: Confinement): Pr
     bundled = await bundleForNodeApi({ 'process.env': '{}' })
   if (bundled.kind === 'built' && !mayReadStdin(bundled.bundle.code)) return bundled
   const withShim = await bundleWith(file, createNodeJsBuildOptions(file), confinement, nodeJsHeader)
-  // If both builds fail, don't report a missing module that the shim provides.
-  if (withShim.kind === 'build-error') return needsBuiltInModule(bundled) ? withShim : bundled
+  // If both builds fail, don't report a module or a top-level await that the shim would have accepted.
+  if (withShim.kind === 'build-error')
+    return needsBuiltInModule(bundled) || withShim.error.needsRuntime ? withShim : bundled
   return mayReadStdin(withShim.bundle.code) ? withShim : bundled
 }
 
@@ -177,11 +179,17 @@ async function toBuildError({ text, location, detail }: BuildMessage, file: stri
   }
   const unresolvedImport =
     typeof detail === 'string' ? detail : /^Could not resolve "([^"]+)"/.exec(text)?.[1]
-  const feature = findUnsupportedImport(text, unresolvedImport)
+  const needsRuntime = findRuntimeOfImport(unresolvedImport ?? '')
+  const feature = needsRuntime ? `"${unresolvedImport}"` : findUnsupportedImport(text, unresolvedImport)
   if (feature !== undefined) {
-    const reason = describeUnsupported(feature, findPackageName(location?.file ?? ''))
+    const reason = describeUnsupported(feature, findPackageName(location?.file ?? ''), needsRuntime)
     const error = await createBuildError(sourceLocation ?? undefined, reason, file)
-    return { ...error, ...(unresolvedImport !== undefined && { unresolvedImport }), isUnsupported: true }
+    return {
+      ...error,
+      ...(unresolvedImport !== undefined && { unresolvedImport }),
+      isUnsupported: true,
+      ...(needsRuntime && { needsRuntime }),
+    }
   }
   if (unresolvedImport !== undefined) {
     const error = await createBuildError(
@@ -231,9 +239,11 @@ function describeUnresolvedImport(name: string, importerName: string, importer: 
   return `the package "${packageName}"${neededBy} isn't installed. Run \`npm install\`, or \`npm install ${packageName}\` if package.json doesn't list it`
 }
 
-/** A heuristic: looks for `stdin`, readline, or a read of file descriptor 0. */
+/** A heuristic: looks for `stdin`, readline, a read of file descriptor 0, or Bun's loop over `console`. */
 function mayReadStdin(code: string): boolean {
-  return /\bstdin\b|__builtIn\("readline|\bread(File)?Sync\(0\b/.test(code)
+  return /\bstdin\b|__builtIn\("readline|\bread(File)?Sync\(0\b|\bof console\)|\bconsole\[Symbol\.asyncIterator/.test(
+    code,
+  )
 }
 
 /** Build options for the Node.js shim, which supplies built-in modules through `__builtIn`. */

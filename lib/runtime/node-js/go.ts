@@ -6,6 +6,7 @@ import { getHandlerLabel, startupLabel, timerLabel } from '../../simulator/trace
 import type { MessageReceiver, ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { Utf8Decoder } from '../realm/text-encoding.ts'
 import { concatBytes, GoMachine } from './go-machine.ts'
+import { host } from './host.ts'
 import { createNanosecondClock } from './nanosecond-clock.ts'
 import { WritableShim } from './streams.ts'
 
@@ -27,7 +28,9 @@ export function runGo(
   // A write can end in the middle of a character.
   let undecoded: Uint8Array = new Uint8Array()
   const stdout = new WritableShim(1, (line) => node.handleLine(line))
-  const stderr = new WritableShim(2, (line) => logLineCount++ < maxLogLines && port.log(line))
+  const stderr = new WritableShim(2, (line) =>
+    logLineCount++ < maxLogLines ? port.log(line) : host.watchLog(line),
+  )
   const machine = wasm.acquireMachine(() => new GoMachine(program, wasm)) as GoMachine
   const node = new StdioNode(port, {
     writeLine(line, type) {
@@ -49,7 +52,7 @@ export function runGo(
         stdout.write(decoder.decode(output.subarray(0, end)))
         return
       }
-      if (logLineCount < maxLogLines) stderr.write(decoder.decode(bytes))
+      if (logLineCount < maxLogLines || host.watchesLogs()) stderr.write(decoder.decode(bytes))
       const last = bytes.subarray(-stderrTailBytes)
       if (size + last.length > stderrTail.length) {
         stderrTail.copyWithin(0, size - stderrTailBytes, size)

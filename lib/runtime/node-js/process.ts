@@ -1,4 +1,5 @@
 import { unsupportedGlobalNames, virtualEntryPath } from '../program/node-js-names.ts'
+import { consoleInputFeature } from '../program/other-runtimes.ts'
 import type { ProcessInfo } from '../realm/bridge.ts'
 import { createConsole } from '../realm/console.ts'
 import { EventEmitter } from './events.ts'
@@ -33,9 +34,13 @@ export function startProcess(options: ProcessOptions): {
   const stderr = new WritableShim(2, options.log)
   const console = createConsole({
     stdout: (render) => output.write(`${render()}\n`),
-    stderr: (render) => options.shouldLog() && stderr.write(`${render()}\n`),
+    stderr: (render) =>
+      options.shouldLog() ? stderr.write(`${render()}\n`) : host.watchesLogs() && host.watchLog(render()),
     getInspector: host.getInspector,
     uptime: performance.now,
+  })
+  Object.defineProperty(console, Symbol.asyncIterator, {
+    value: () => host.rejectFeature(consoleInputFeature),
   })
   Object.assign(packageProcess, {
     stdin: input.stream,

@@ -1,3 +1,5 @@
+import { otherRuntimes } from './other-runtimes.ts'
+
 /** The Node.js modules that any program can import. */
 export const commonModuleNames = splitWords(`
   assert assert/strict buffer crypto events path perf_hooks stream stream/promises string_decoder timers
@@ -17,9 +19,10 @@ export const hiddenStandardGlobalNames = [
   ...splitWords('AsyncDisposableStack DisposableStack Float16Array SuppressedError'),
 ]
 
-/** The Node.js globals that no program has. */
+/** The globals of Node.js and other runtimes that no program has. */
 export const unsupportedGlobalNames = [
   ...hiddenStandardGlobalNames,
+  ...otherRuntimes,
   ...splitWords(`
     fetch localStorage navigator sessionStorage Blob BroadcastChannel CloseEvent CompressionStream DecompressionStream
     ErrorEvent File FormData Headers MessageChannel MessageEvent MessagePort Navigator PerformanceObserver

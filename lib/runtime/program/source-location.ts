@@ -3,6 +3,7 @@ import { SourceMap } from 'node:module'
 import path from 'node:path'
 import type { ExitSite } from '../../simulator/trace/event.ts'
 import { isGoProgram } from './go-code.ts'
+import type { OtherRuntime } from './other-runtimes.ts'
 import { programScriptName } from './script-names.ts'
 import { findPackageName } from './unsupported.ts'
 
@@ -31,6 +32,8 @@ export type BuildError = {
   unresolvedImport?: string
   /** Set if the program imports something that the sandbox lacks, so that it may be correct. */
   isUnsupported?: true
+  /** The runtime that has that import, unless it's Node.js. */
+  needsRuntime?: OtherRuntime
 }
 
 /** Every log has a frame to locate, and decoding a source map is slow. */

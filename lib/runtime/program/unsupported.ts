@@ -1,5 +1,6 @@
 import { type RunEnd, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
 import { injectedGlobalNames, unsupportedGlobalNames } from './node-js-names.ts'
+import { findRuntimeOfFeature, type OtherRuntime } from './other-runtimes.ts'
 
 export const newerRegExpFeature = 'a regular expression with modifiers or duplicate group names'
 
@@ -14,16 +15,28 @@ export function findPackageName(file: string): string | undefined {
   return /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file.replaceAll('\\', '/'))?.[1]
 }
 
-export function describeUnsupported(feature: string, packageName: string | undefined): string {
+export function describeUnsupported(
+  feature: string,
+  packageName: string | undefined,
+  runtime?: OtherRuntime,
+): string {
   const neededBy = packageName === undefined ? '' : `, and the package "${packageName}" needs it`
-  return `${feature} isn't available in the sandbox${neededBy}. Do without it, or run a stdin/stdout node as a real process, with \`test --real\` or \`grade --bin node <file>\``
+  const how =
+    runtime === undefined
+      ? 'as a real process, with `test --real` or `grade --bin node <file>`'
+      : `under ${runtime}, with --bin`
+  return `${feature} isn't available in the sandbox${neededBy}. Do without it, or run a stdin/stdout node ${how}`
 }
 
 /** Explains the end of a simulated run, if the cause was a limit of the sandbox rather than a bug in the program. */
-export function explainUnsupportedEnd(end: RunEnd): string | undefined {
+export function explainUnsupportedEnd(
+  end: RunEnd,
+): { message: string; runtime: OtherRuntime | undefined } | undefined {
   if (end.kind !== 'threw') return undefined
   const feature = end.while === unsupportedFeatureLabel ? end.error : findMissingFeature(end.error)
-  return feature && describeUnsupported(feature, end.packageName)
+  if (feature === undefined) return undefined
+  const runtime = findRuntimeOfFeature(feature)
+  return { message: describeUnsupported(feature, end.packageName, runtime), runtime }
 }
 
 /** V8 and esbuild throw these errors, so their text is all that we have. */

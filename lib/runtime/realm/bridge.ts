@@ -40,6 +40,9 @@ export type HostBridge = {
   /** `stack` is the stack trace of the call. */
   log(text: string, stack?: string): string | undefined
   keepsLogs(): boolean
+  /** Whether the run is being repeated to diagnose a hang, so that lines beyond a log limit should go to `watchLog`. */
+  watchesLogs(): boolean
+  watchLog(text: string, stack?: string): void
   /** `bytes` has one character per byte. Returns the digest in hex. */
   hash(algorithm: string, bytes: string): string
   loadLibrary: LibraryLoader
@@ -102,6 +105,8 @@ export type NodeJsHost = {
   loadModule(name: string): object
   getInspector(): Inspector
   hash: HostBridge['hash']
+  watchesLogs: HostBridge['watchesLogs']
+  watchLog(text: string): void
   /** Ends the run, because the program needs something that the sandbox lacks. */
   rejectFeature(feature: string): never
 }

@@ -93,7 +93,16 @@ export function boot(bridge: HostBridge): RealmInstance {
   }
   // A program that replaces built-ins can make the arguments any values.
   const hash = (algorithm: string, bytes: string) => callHost(() => bridge.hash(`${algorithm}`, `${bytes}`))
-  const shimHost: NodeJsHost = { loadLibrary, loadModule, getInspector, hash, rejectFeature }
+  const shimHost: NodeJsHost = {
+    loadLibrary,
+    loadModule,
+    getInspector,
+    hash,
+    rejectFeature,
+    watchesLogs: () => callHost(bridge.watchesLogs),
+    watchLog: (text) =>
+      callHost(() => bridge.watchLog(`${text}`, isJavaScript ? captureShortStack() : undefined)),
+  }
   const incarnation = {
     port,
     runtime,

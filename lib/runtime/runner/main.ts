@@ -130,7 +130,7 @@ async function runOnce(program: RealmProgram, command: TrialCommand): Promise<Ru
   const recorder = new StreamingRecorder(command, now)
   rejection = undefined
   const stopWatching = watch === 'steps' ? watchPromiseLoops(() => recorder.lastSentAt, now) : () => {}
-  const end = program.run(plan, recorder)
+  const end = program.run(plan, recorder, watch && recorder)
   stopWatching()
   recorder.heartbeat('', unhandledRejectionLabel, end.at)
   // Node.js reports unhandled rejections only after the stack unwinds.

@@ -25,12 +25,15 @@ import type {
   ProgramFactory as Script,
 } from '../realm/bridge.ts'
 import { selectGoEnvironment } from '../realm/go-environment.ts'
-import type { ProgramSettings, UnhandledRejection } from '../sandbox/ipc.ts'
+import type { ProgramSettings, StepLog, UnhandledRejection } from '../sandbox/ipc.ts'
 import { CodeRecorder } from './code-recorder.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
 import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
 
 type Factories = [program: Script, nodeJs?: (host: NodeJsHost) => NodeJsModule]
+
+/** Gets log lines as they're written, including those that the trace has no room for. */
+type LogWatcher = { readonly watchesLogs: boolean; watchLog(log: StepLog): void }
 
 /** A sentinel that unwinds the program after its run ends. It's a string because host errors can't enter a realm. */
 const runAbortedCode = 'ERR_RUN_ABORTED'
@@ -74,6 +77,7 @@ export class RealmProgram implements NodeProgram {
   /** The current run's recorder, if the program is instrumented. */
   #codeRecorder: CodeRecorder | undefined
   #simulation: Simulation | undefined
+  #logWatcher: LogWatcher | undefined
 
   constructor(
     code: string,
@@ -91,7 +95,8 @@ export class RealmProgram implements NodeProgram {
     this.#pool = pool
   }
 
-  run(plan: Plan, recorder: Recorder): RunEnd {
+  run(plan: Plan, recorder: Recorder, logWatcher?: LogWatcher): RunEnd {
+    this.#logWatcher = logWatcher
     if (this.#isInstrumented) this.#codeRecorder = new CodeRecorder(recorder, this.#scripts.length > 1)
     const simulation = new Simulation(plan, this, this.#codeRecorder ?? recorder)
     this.#simulation = simulation
@@ -153,6 +158,7 @@ export class RealmProgram implements NodeProgram {
   /** Call after each run. Realms aren't `reusable` after an aborted step, which may have left microtasks queued. */
   release({ reusable }: { reusable: boolean }): void {
     this.#simulation = undefined
+    this.#logWatcher = undefined
     const realms = this.#inUse.map(({ realm }) => realm)
     this.#inUse.length = 0
     if (reusable && this.#reusesRealms)
@@ -174,7 +180,7 @@ export class RealmProgram implements NodeProgram {
   create(host: NodeHost): ProgramInstance {
     const realm = this.#acquireRealm(host.id)
     const instance = realm.boot(
-      createBridge(host, realm, this.#env, this.skipStackTraces, this.#codeRecorder),
+      createBridge(host, realm, this.#env, this.skipStackTraces, this.#codeRecorder, this.#logWatcher),
     )
     return {
       start: () => {
@@ -230,7 +236,11 @@ function createBridge(
   env: Environment,
   skipStackTraces: boolean,
   codeRecorder: CodeRecorder | undefined,
+  logWatcher: LogWatcher | undefined,
 ): HostBridge {
+  const findFrame = (stack: string | undefined) => stack && (programFrame.exec(stack)?.[0] ?? '')
+  const watchLog: HostBridge['watchLog'] = (text, stack) =>
+    logWatcher?.watchLog({ text, frame: findFrame(stack) ?? '' })
   return {
     skipStackTraces,
     id: host.id,
@@ -255,8 +265,13 @@ function createBridge(
     uptime: host.uptime,
     random: host.random,
     log: (text, stack) =>
-      catchHostError(() => host.log(text, stack && (programFrame.exec(stack)?.[0] ?? ''))),
-    keepsLogs: host.keepsLogs,
+      catchHostError(() => {
+        watchLog(text, stack)
+        host.log(text, findFrame(stack))
+      }),
+    keepsLogs: logWatcher ? () => host.keepsLogs() || logWatcher.watchesLogs : host.keepsLogs,
+    watchesLogs: () => logWatcher?.watchesLogs === true,
+    watchLog,
     hash: (algorithm, bytes) => hash(algorithm, Buffer.from(bytes, 'latin1')),
     loadLibrary: realm.loadLibrary,
     fail: (during, error, stack) =>

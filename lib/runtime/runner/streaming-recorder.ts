@@ -5,10 +5,18 @@ import { minLazyLength } from '../../simulator/trace/lazy-body.ts'
 import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
 import { BodyBlockWriter } from '../sandbox/body-blocks.ts'
 import { type PackedEvents, packEvent } from '../sandbox/event-packing.ts'
-import { answerFd, type RunnerAnswer, type RunnerCommand, type RunnerMessage } from '../sandbox/ipc.ts'
+import {
+  answerFd,
+  type RunnerAnswer,
+  type RunnerCommand,
+  type RunnerMessage,
+  type StepLog,
+} from '../sandbox/ipc.ts'
+import { maxStepLogs } from '../sandbox/limits.ts'
 import { getMaxLogLineLength, truncateText } from './truncate.ts'
 
 const batchSize = 1500
+const maxStepLogLength = 2000
 const heartbeatIntervalMs = 100
 /** Copying this many bytes of a body takes about as long as handling an event. */
 const bodyBytesPerEvent = 200
@@ -59,6 +67,7 @@ export class StreamingRecorder implements Recorder {
   #batch: PackedEvents = []
   #count = 0
   #loggedLength = 0
+  #stepLogCount = 0
   #lastSentAt: number
 
   /** In watch mode, each step is reported before it runs. */
@@ -127,6 +136,7 @@ export class StreamingRecorder implements Recorder {
   heartbeat(node: string, during: string, at: number): void {
     if (this.#reportsSteps) {
       this.flush()
+      this.#stepLogCount = 0
       this.#send({ kind: 'step', step: { node, during, at } })
       return
     }
@@ -135,8 +145,20 @@ export class StreamingRecorder implements Recorder {
     else this.#send({ kind: 'heartbeat', trial: this.#trial })
   }
 
+  get watchesLogs(): boolean {
+    return this.#reportsSteps && this.#stepLogCount < maxStepLogs
+  }
+
+  /** Bypasses `#send`, because a loop that logs is still stuck. */
+  watchLog(log: StepLog): void {
+    if (!this.watchesLogs) return
+    this.#stepLogCount++
+    this.#write({ kind: 'step-log', ...log, text: truncateText(log.text, maxStepLogLength) })
+  }
+
   flush(): void {
     if (this.#batch.length === 0) return
+    this.#stepLogCount = 0
     const events = this.#batch
     this.#batch = []
     this.#send({

@@ -6,8 +6,8 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import { describeExit } from '../process/subprocess.ts'
 import type { ProbedStep } from '../program/probe-api.ts'
 import { EventUnpacker } from './event-packing.ts'
-import type { RunnerMessage, RunnerStep, UnhandledRejection, WatchMode } from './ipc.ts'
-import { memoryLimitBytes, stuckAfterMs } from './limits.ts'
+import type { RunnerMessage, RunnerStep, StepLog, UnhandledRejection, WatchMode } from './ipc.ts'
+import { maxStepLogs, memoryLimitBytes, stuckAfterMs } from './limits.ts'
 import { type RunnerExit, type RunnerProcess, wasKilled } from './runner-process.ts'
 
 const tickMs = 100
@@ -20,6 +20,9 @@ export const maxResidentBytes = 900 * 2 ** 20
 /** The approximate memory that an event takes in this process, apart from its text. */
 const bytesPerEvent = 100
 
+/** Only a runner that the program has taken over sends a longer `step-log` message. */
+const maxStepLogMessageLength = 20_000
+
 /** Limits a trace whose bodies are compressed, whatever the plan's caps. */
 const maxCompressedTraceBytes = 400 * 2 ** 20
 
@@ -31,6 +34,8 @@ export type AttemptResult = {
   events: TraceEvent[]
   codeSteps: ProbedStep[]
   step?: RunnerStep
+  /** What `step` has logged since the last of `events`. */
+  stepLogs: StepLog[]
   stack?: string
 } & AttemptStatus
 
@@ -106,6 +111,8 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
     let unpacker = new EventUnpacker(plan, live?.resume?.events)
     let codeSteps: ProbedStep[] = []
     let step: RunnerStep | undefined
+    let stepLogs: StepLog[] = []
+    let progressMessages = 0
     let stack: string | undefined
     let end: RunEnd | undefined
     let isSettled = false
@@ -129,6 +136,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
         work,
         events: unpacker.events,
         codeSteps,
+        stepLogs,
         ...(step && { step }),
         ...(stack && { stack }),
         ...finalStatus,
@@ -143,6 +151,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
     }
 
     runner.onMessage = (message: RunnerMessage, length) => {
+      if (message.kind !== 'step-log') progressMessages++
       if (message.kind === 'events' || message.kind === 'code') traceBytes += length
       const maxTraceBytes = getMaxTraceBytes(plan, compressAfterBytes !== undefined)
       if (traceBytes > maxTraceBytes) {
@@ -158,6 +167,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
           const { events } = unpacker
           const from = events.length
           unpacker.add(message.events, message.blocks)
+          stepLogs = []
           work = message.work
           traceBytes += (events.length - from) * bytesPerEvent
           options.onProgress?.(events.at(-1)?.at ?? 0)
@@ -178,7 +188,12 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
           break
         case 'step':
           step = message.step
+          stepLogs = []
           stack = undefined
+          break
+        case 'step-log':
+          if (stepLogs.length < maxStepLogs && length <= maxStepLogMessageLength)
+            stepLogs.push({ text: `${message.text}`, frame: `${message.frame}` })
           break
         case 'code':
           codeSteps.push(...message.steps)
@@ -222,21 +237,22 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       }
     }
 
-    let lastChunkCount = -1
+    const countProgress = () => (watch === undefined ? runner.chunksReceived : progressMessages)
+    let lastProgress = -1
     let ticks = 0
     let lastCpuMs = 0
     let timeoutMs = heartbeatTimeoutMs
-    /** The runner's count of chunks at the first step that we waited for. */
+    /** The runner's progress at the first step that we waited for. */
     let firstSlowStep: number | undefined
     const handleSlowStep = (residentBytes: number) => {
       const { events } = unpacker
       const slowEnd = createCutoffEnd('step-time', timeoutMs, events.at(-1)?.at ?? 0)
       // Unless an earlier slow step has returned, this one may be an infinite loop.
-      const mayBeLoop = timeoutMs >= stuckAfterMs && (firstSlowStep ?? lastChunkCount) === lastChunkCount
+      const mayBeLoop = timeoutMs >= stuckAfterMs && (firstSlowStep ?? lastProgress) === lastProgress
       const choice = options.onSlowStep?.({ version: 1, plan, events, end: slowEnd }) ?? 'diagnose'
       if (choice === 'wait' && timeoutMs < stuckAfterMs) {
         timeoutMs = stuckAfterMs
-        firstSlowStep = lastChunkCount
+        firstSlowStep = lastProgress
       } else if (choice === 'diagnose' || (choice === 'wait' && mayBeLoop))
         settle({ kind: residentBytes > memoryLimitBytes ? 'out-of-memory' : 'unresponsive' })
       else settle({ kind: 'ended', end: slowEnd, isOverBufferLimit: false, isReusable: false })
@@ -255,8 +271,8 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
         settle({ kind: 'out-of-memory' })
         return
       }
-      if (isHeld || (runner.chunksReceived !== lastChunkCount && stack === undefined)) {
-        lastChunkCount = runner.chunksReceived
+      if (isHeld || (countProgress() !== lastProgress && stack === undefined)) {
+        lastProgress = countProgress()
         ticks = 0
         lastCpuMs = usage?.cpuMs ?? 0
         return

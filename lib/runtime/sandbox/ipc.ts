@@ -59,6 +59,8 @@ export type RunnerMessage =
   | { kind: 'checkpoint' }
   /** Watch mode only: sent before each step. */
   | { kind: 'step'; step: RunnerStep }
+  /** Watch mode only: a line that the running step logged, in case it never returns. This doesn't count as progress. */
+  | ({ kind: 'step-log' } & StepLog)
   /** Watch mode only: the location of an excessive allocation or an infinite promise loop. */
   | { kind: 'stack'; stack: string }
   /** Instrumented programs only: what their code did, or that the recording has exceeded its limits. */
@@ -78,5 +80,8 @@ export type RunnerMessage =
 
 /** One call into the program. `during` names the handler or timer, and `at` is in simulated ms. */
 export type RunnerStep = { node: string; during: string; at: number }
+
+/** `frame` is the caller's position in the bundle, or empty. */
+export type StepLog = { text: string; frame: string }
 
 export type UnhandledRejection = { node: string; error: string; stack: string }

@@ -4,3 +4,6 @@ export const memoryLimitBytes = memoryLimitMb * 2 ** 20
 
 /** CPU time in a single step after which the program counts as stuck. */
 export const stuckAfterMs = 2000
+
+/** How many log lines of a step that never returns are kept, even if the run has no room for more logs. */
+export const maxStepLogs = 1000

@@ -84,10 +84,14 @@ async function resolveAttempt(
   const { bundle } = options
   const finish = (
     end: RunEnd,
-    { plan, events, work }: AttemptResult = attempt,
+    { plan, events, work, stepLogs }: AttemptResult = attempt,
     keepRunner = false,
   ): TrialResult => {
     if (!keepRunner) runner.kill()
+    // A step that never returned sent no events, and its logs may say why.
+    if ((end.kind === 'stuck' || end.kind === 'out-of-memory') && end.node !== '')
+      for (const log of stepLogs)
+        events.push({ kind: 'log', node: end.node, ...log, at: end.at, id: events.length })
     // The events that a live run has kept already have source locations.
     const earlier = options.live?.resume?.events ?? []
     locateLogs(earlier.length > 0 && events[0] === earlier[0] ? events.slice(earlier.length) : events, bundle)

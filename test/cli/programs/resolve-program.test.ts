@@ -95,11 +95,4 @@ describe('checkProgramFile', () => {
       expect.objectContaining({ code: 'go-binary' }),
     )
   })
-
-  it("rejects a Deno or Bun script only if it uses that runtime's APIs", () => {
-    expect(() => checkProgramFile(join(cwd, 'deno.ts'))).toThrow(
-      expect.objectContaining({ code: 'other-runtime' }),
-    )
-    expect(() => checkProgramFile(join(cwd, 'bun.ts'))).not.toThrow()
-  })
 })

@@ -24,7 +24,6 @@ import { noteUnrecordedPass } from './unrecorded-pass.ts'
 /** Grades a `--bin` program in real time. */
 export async function gradeExecutable(invocation: GradeInvocation, commandLine: string[]): Promise<number> {
   const { args, options, context } = invocation
-  // Arguments after "--" belong to the program.
   const [name, ...programArgs] = args
   if (name === undefined)
     throw new UserError('no-task', 'Specify the task first: npx workbench grade 1.1 --bin ./node')

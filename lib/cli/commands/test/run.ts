@@ -11,6 +11,7 @@ import { computeTestResults } from '../../../maelstrom/results.ts'
 import { prepareTest, type TestRunner } from '../../../maelstrom/run-test.ts'
 import type { TestSettings } from '../../../maelstrom/settings.ts'
 import { renderTestResults } from '../../../render/print/workload-text.ts'
+import { describeLoopLog } from '../../../report/exit-context.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
 import type { Explanation } from '../../../report/explanation.ts'
 import { Run } from '../../../rules/checks/run.ts'
@@ -27,7 +28,7 @@ import { maelstromOptions } from './maelstrom-options.ts'
 import { parseAvailability, parseSettings } from './settings.ts'
 
 export async function run(invocation: TestInvocation): Promise<number> {
-  const { args, options, context } = invocation
+  const { options, context } = invocation
   const { bin = [], json, real = false, open, testCount = 1 } = options
   if (bin.length === 0)
     throw new UserError('no-program', 'Specify a program: npx workbench test -w broadcast --bin main.go')
@@ -36,7 +37,7 @@ export async function run(invocation: TestInvocation): Promise<number> {
   const settings = parseSettings(options, context.cwd)
   const availability = parseAvailability(options.availability)
   limitTestMemory(settings)
-  const program = resolveProgram([...bin, ...args], context)
+  const program = resolveProgram(bin, context)
   if (program.warning) context.notify(describeProgramWarning(program.warning, '--bin'))
   notifyIgnoredOptions(invocation)
   const runTest = await prepareTest(program, {
@@ -102,7 +103,8 @@ async function runOnce(
   const uninjectedFaults = unsupportedFaults.filter((fault) =>
     settings.nemesis.some((name) => name === fault),
   )
-  const details = { fatalError: exitReason?.fatalError, reason: analysis.reason, lateMs, uninjectedFaults }
+  const fatalError = exitReason && [exitReason.fatalError, ...describeLoopLog(trace)].join(' ')
+  const details = { fatalError, reason: analysis.reason, lateMs, uninjectedFaults }
   if (!options.json) {
     const explanation = explainReason(analysis)
     context.print(

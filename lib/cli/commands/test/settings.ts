@@ -17,7 +17,9 @@ export function parseSettings(options: TestInvocation['options'], cwd: string): 
   if (workload === undefined)
     throw new UserError(
       'no-workload',
-      "Specify a workload, such as -w broadcast. Maelstrom's default, lin-kv, isn't supported.",
+      options.bin?.some((word) => /^(-w|--workload)\b/.test(word))
+        ? "Everything after -- goes to your program. Move -w and the test's other options before --bin."
+        : "Specify a workload, such as -w broadcast. Maelstrom's default, lin-kv, isn't supported.",
     )
   // As in Maelstrom, --node-count overrides the other options.
   const nodeIds = options.nodeCount === undefined ? parseNodeIds(options, cwd) : undefined
