@@ -158,5 +158,10 @@ declare module 'gossip-workbench' {
       add: { request: { delta: number }; reply: { type: 'add_ok' } }
       read: { request: object; reply: { type: 'read_ok'; value: number } }
     }
+    /** Replicate a Store in 1,400-Byte Packets */
+    '5.6': {
+      write: { request: { key: string; value: any }; reply: { type: 'write_ok'; ts: number } }
+      kv_read: { request: { key: string }; reply: { type: 'kv_read_ok'; key: string; value: any; ts: number } }
+    }
   }
 }

@@ -1,3 +1,5 @@
+import { pluralize } from '../../common/format.ts'
+import { envelopeBytes } from '../../simulator/trace/metrics.ts'
 import { formatList, formatObserved } from '../../common/format.ts'
 import type { Arrow, ExplainedEvent, NodeChange } from '../../report/explanation.ts'
 import type { Run } from '../../rules/checks/run.ts'
@@ -25,6 +27,7 @@ const dropLabels: Record<EventOf<'drop'>['reason'], string> = {
   filter: 'filtered out',
   unhandled: 'no handler',
   'no-such-node': 'no such node',
+  'too-large': 'too large',
 }
 
 /** One of a check's steps as an event. `value` is what the failure is about. */
@@ -59,7 +62,10 @@ function describeArrow(
   const drop = drops.find(
     ({ reason }) => deliveries.length === 0 || reason === 'filter' || reason === 'unhandled',
   )
-  if (drop) return { from: src, to: dest, label, outcome: 'dropped', dropReason: dropLabels[drop.reason] }
+  if (drop) {
+    const size = drop.reason === 'too-large' ? `: ${pluralize(envelopeBytes(src, dest, body), 'byte')}` : ''
+    return { from: src, to: dest, label, outcome: 'dropped', dropReason: dropLabels[drop.reason] + size }
+  }
   return { from: src, to: dest, label, outcome: event.kind === 'deliver' ? 'delivered' : 'in-flight' }
 }
 

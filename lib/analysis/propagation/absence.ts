@@ -52,4 +52,5 @@ const dropExplanations: Record<DropReason, string> = {
   filter: "The program's filter dropped it.",
   unhandled: 'The receiver has no handler for it.',
   'no-such-node': "The receiver doesn't exist.",
+  'too-large': 'It exceeded the packet limit.',
 }

@@ -171,6 +171,7 @@ function createPlanSchema(nodes: string[]) {
     duplicate: probability.optional(),
     reorder: probability.optional(),
     reorderMs: time.optional(),
+    maxPacketBytes: count.optional(),
     deliveryDelays: z.record(messageId, z.array(time).max(10)).optional(),
     faultFreeAt: time.optional(),
     startSpreadMs: z.int().min(0).max(maxStartSpreadMs).optional(),

@@ -57,7 +57,7 @@ export function createTaskPlan(
 ): Plan {
   const { playground = {}, contract } = grader
   const featured = buildFeaturedPlan(grader)
-  const { observe, chart, replicas, services, allowsAnyLink, teachesTopology } = featured
+  const { observe, chart, replicas, services, allowsAnyLink, teachesTopology, maxPacketBytes } = featured
   const polls = listDocumentedPolls(featured)
   const { latency = { kind: 'constant', ms: 100 } } = playground
   const hasKeys = 'key' in (contract[grader.writeType ?? ''] ?? {})
@@ -75,6 +75,7 @@ export function createTaskPlan(
     expects: getPlaygroundRules(grader, featured),
     ...(allowsAnyLink && { allowsAnyLink }),
     ...(teachesTopology && { teachesTopology }),
+    ...(maxPacketBytes && { maxPacketBytes }),
     ...(polls && { polls }),
     ...(services && { services }),
     contract,

@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatList, formatObserved, formatSkew, formatTime, formatValue } from '../../common/format.ts'
+import { formatList, formatObserved, formatSkew, formatTime, formatValue, pluralize } from '../../common/format.ts'
 import { type Body, isClient, isHeader, isService, type Value } from '../../simulator/protocol/message.ts'
 import { describeUnmatchedReply, inReplyToAdvice } from '../../simulator/protocol/parse-line.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { envelopeBytes } from '../../simulator/trace/metrics.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
 import { type ExcerptFocus, formatExcerpt } from './excerpt.ts'
 import type { StateComparison } from './state-comparison.ts'
@@ -215,7 +216,7 @@ function formatReply(body: Body, focus?: ExcerptFocus): string {
   return body.code === undefined ? 'with an error' : `with error ${formatValue(body.code)}`
 }
 
-function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): string {
+function describeDrop({ reason, src, dest }: EventOf<'drop'>, body: Body): string {
   switch (reason) {
     case 'loss':
       return 'The network lost the message.'
@@ -230,7 +231,9 @@ function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): s
     case 'filter':
       return `${dest}'s node.filter rejected the message.`
     case 'unhandled':
-      return `${dest} has no handler for "${type}".`
+      return `${dest} has no handler for "${body.type}".`
+    case 'too-large':
+      return `The message had ${pluralize(envelopeBytes(src, dest, body), 'byte')}, so the network dropped it.`
     case 'no-such-node':
       return isService(dest) ? "This task doesn't provide that service." : "That node doesn't exist."
   }

@@ -1,5 +1,7 @@
+import type { Message } from '../protocol/message.ts'
 import { createRng, type Rng } from '../random.ts'
 import type { DropReason, PartitionLinks } from '../trace/event.ts'
+import { envelopeBytes } from '../trace/metrics.ts'
 import type { Latency, Plan } from '../trace/plan.ts'
 import { type Micros, toMicros } from './event-queue.ts'
 
@@ -33,7 +35,7 @@ const noPartitions: readonly string[] = []
 
 const lostOutcome: DeliveryOutcome = { kind: 'dropped', reason: 'loss' }
 
-/** Models latency, loss, duplication, reordering and partitions between nodes. */
+/** Models latency, loss, duplication, reordering, partitions and the packet limit between nodes. */
 export class SimNetwork {
   readonly #plan: Plan
   /** Keyed by sender, then by receiver. */
@@ -49,10 +51,12 @@ export class SimNetwork {
   }
 
   /** Called when a message is sent. `Simulation` checks for a partition again when it arrives. */
-  decideDelivery(src: string, dest: string): DeliveryOutcome {
-    const { deliveryDelays: deliveryOverrides, seed, rngIds, loss = 0, duplicate } = this.#plan
+  decideDelivery({ src, dest, body }: Message): DeliveryOutcome {
+    const { deliveryDelays: deliveryOverrides, seed, rngIds, loss = 0, duplicate, maxPacketBytes } = this.#plan
     const link = this.#getLink(src, dest)
     link.sentCount++
+    if (maxPacketBytes !== undefined && envelopeBytes(src, dest, body) > maxPacketBytes)
+      return { kind: 'dropped', reason: 'too-large' }
     if (link.partitions.length > 0)
       return { kind: 'dropped', reason: 'partition', by: link.partitions[0] as string }
     const planned = deliveryOverrides?.[`${link.name}#${link.sentCount}`]

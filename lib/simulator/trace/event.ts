@@ -57,6 +57,7 @@ export type UnreadableReason =
 /**
  * `loss` is random loss, `partition` is the one named in the event's `by`, `manual` is a `drop-message` fault,
  * `crashed` means that the receiver was down, and `filter` means that `node.filter` rejected the message.
+ * `too-large` exceeds the plan's `maxPacketBytes`.
  */
 export type DropReason =
   | 'loss'
@@ -67,6 +68,7 @@ export type DropReason =
   | 'filter'
   | 'unhandled'
   | 'no-such-node'
+  | 'too-large'
 
 /** The directed links that a partition blocks: from every node in `from` to every node in `to`. */
 export type PartitionLinks = { from: string[]; to: string[] }[]

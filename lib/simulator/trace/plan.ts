@@ -35,6 +35,8 @@ export type Plan = {
   duplicate?: number
   reorder?: number
   reorderMs?: number
+  /** The network drops a node-to-node message that is larger than this, as `envelopeBytes` counts it. */
+  maxPacketBytes?: number
   /**
    * Per-message delivery overrides. The key `"n1>n2#3"` is the third message from n1 to n2. One copy arrives
    * after each delay, so an empty array drops the message.

@@ -7,6 +7,16 @@ import { createPlan } from '../../support/run.ts'
 
 const count = 20_000
 
+const ping = (src: string, dest: string) => ({ src, dest, body: { type: 'ping' } })
+
+it('drops a message only if its whole JSON, in UTF-8, exceeds the packet limit', () => {
+  const message = { src: 'n1', dest: 'n2', body: { type: 'a', msg_id: 1, text: '語' } }
+  // 65 ASCII characters, and three bytes for the other one.
+  expect('{"src":"n1","dest":"n2","body":{"type":"a","msg_id":1,"text":""}}').toHaveLength(65)
+  expect(createNetwork({ maxPacketBytes: 68 }).decideDelivery(message).kind).toBe('delivered')
+  expect(createNetwork({ maxPacketBytes: 67 }).decideDelivery(message)).toEqual({ kind: 'dropped', reason: 'too-large' })
+})
+
 describe('latency', () => {
   it('may be constant', () => {
     expect(new Set(sampleDelays({ kind: 'constant', ms: 12.5 }))).toEqual(new Set([12.5]))
@@ -37,8 +47,8 @@ describe('latency', () => {
 
   it('can be overridden for one directed link', () => {
     const network = createNetwork({ links: { 'n1>n2': { kind: 'constant', ms: 500 } } })
-    expect(network.decideDelivery('n1', 'n2')).toEqual(delivered(500))
-    expect(network.decideDelivery('n2', 'n1')).toEqual(delivered(10))
+    expect(network.decideDelivery(ping('n1', 'n2'))).toEqual(delivered(500))
+    expect(network.decideDelivery(ping('n2', 'n1'))).toEqual(delivered(10))
   })
 
   it('grows by up to reorderMs for reordered messages', () => {
@@ -76,7 +86,7 @@ describe('duplication', () => {
 
   it('samples a separate latency for each copy', () => {
     const network = createNetwork({ duplicate: 1, latency: { kind: 'uniform', min: 0, max: 100 } })
-    const outcome = network.decideDelivery('n1', 'n2')
+    const outcome = network.decideDelivery(ping('n1', 'n2'))
     expect(new Set(outcome.kind === 'delivered' ? outcome.delays : []).size).toBe(2)
   })
 })
@@ -90,19 +100,19 @@ describe('a per-message delivery override', () => {
 
   it('takes precedence over random loss for that message only', () => {
     const network = createNetwork(plan)
-    const outcomes = Array.from({ length: 4 }, () => network.decideDelivery('n1', 'n2'))
+    const outcomes = Array.from({ length: 4 }, () => network.decideDelivery(ping('n1', 'n2')))
     const lost = { kind: 'dropped', reason: 'loss' }
     expect(outcomes).toEqual([delivered(30), lost, { kind: 'delivered', delays: [5000, 200_000] }, lost])
-    expect(createNetwork({ deliveryDelays: { 'n2>n1#1': [] } }).decideDelivery('n2', 'n1')).toEqual(lost)
+    expect(createNetwork({ deliveryDelays: { 'n2>n1#1': [] } }).decideDelivery(ping('n2', 'n1'))).toEqual(lost)
   })
 
   it('counts messages dropped by a partition in its sequence number', () => {
     const network = createNetwork(plan)
     network.partition('split', [{ from: ['n1'], to: ['n2'] }])
-    network.decideDelivery('n1', 'n2')
-    network.decideDelivery('n1', 'n2')
+    network.decideDelivery(ping('n1', 'n2'))
+    network.decideDelivery(ping('n1', 'n2'))
     network.heal('split', [{ from: ['n1'], to: ['n2'] }])
-    expect(network.decideDelivery('n1', 'n2')).toEqual({ kind: 'delivered', delays: [5000, 200_000] })
+    expect(network.decideDelivery(ping('n1', 'n2'))).toEqual({ kind: 'delivered', delays: [5000, 200_000] })
   })
 })
 
@@ -111,7 +121,7 @@ describe('a link’s RNG', () => {
     const network = createNetwork({ latency: { kind: 'uniform', min: 0, max: 100 } })
     const outcomes = ['n1>n2', 'n1>n3', 'n2>n1'].map((link) => {
       const [src = '', dest = ''] = link.split('>')
-      return JSON.stringify(network.decideDelivery(src, dest))
+      return JSON.stringify(network.decideDelivery(ping(src, dest)))
     })
     expect(new Set(outcomes).size).toBe(3)
   })
@@ -121,20 +131,20 @@ describe('a link’s RNG', () => {
     const idle = createNetwork(plan)
     const busy = createNetwork(plan)
     const outcomes = Array.from({ length: 50 }, () => {
-      busy.decideDelivery('n1', 'n3')
-      busy.decideDelivery('n2', 'n1')
-      return busy.decideDelivery('n1', 'n2')
+      busy.decideDelivery(ping('n1', 'n3'))
+      busy.decideDelivery(ping('n2', 'n1'))
+      return busy.decideDelivery(ping('n1', 'n2'))
     })
-    expect(outcomes).toEqual(Array.from({ length: 50 }, () => idle.decideDelivery('n1', 'n2')))
+    expect(outcomes).toEqual(Array.from({ length: 50 }, () => idle.decideDelivery(ping('n1', 'n2'))))
   })
 
   it('does not advance during a partition', () => {
     const plan: Partial<Plan> = { latency: { kind: 'uniform', min: 0, max: 100 } }
     const network = createNetwork(plan)
     network.partition('split', [{ from: ['n1'], to: ['n2'] }])
-    network.decideDelivery('n1', 'n2')
+    network.decideDelivery(ping('n1', 'n2'))
     network.heal('split', [{ from: ['n1'], to: ['n2'] }])
-    expect(network.decideDelivery('n1', 'n2')).toEqual(createNetwork(plan).decideDelivery('n1', 'n2'))
+    expect(network.decideDelivery(ping('n1', 'n2'))).toEqual(createNetwork(plan).decideDelivery(ping('n1', 'n2')))
   })
 })
 
@@ -167,7 +177,7 @@ function createNetwork(plan: Partial<Plan>): SimNetwork {
 }
 
 function sampleOutcomes(network: SimNetwork): DeliveryOutcome[] {
-  return Array.from({ length: count }, () => network.decideDelivery('n1', 'n2'))
+  return Array.from({ length: count }, () => network.decideDelivery(ping('n1', 'n2')))
 }
 
 function sampleDelays(latency: Latency, plan: Partial<Plan> = {}): number[] {

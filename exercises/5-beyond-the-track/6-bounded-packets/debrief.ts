@@ -1,0 +1,69 @@
+import { type DebriefSpec, format, type Run } from '#checks'
+import { nodeIds, type Rng } from '#scenarios'
+import { measureTraffic } from './checks.ts'
+import { convergeWithinMs } from './model.ts'
+import { drawWrites, earlierDeadlineMs, planWrites } from './scenarios.ts'
+
+const nodes = nodeIds(2)
+const storeSizes = [10, 100, 1000]
+const windowMs = 5000
+/** Even 1,000 writes have arrived by then. */
+const fillMs = 1000
+
+/** The store grows in stages. Each has time to converge, an idle window, and a window with one write per second. */
+function planStages(rng: Rng, settleMs: number) {
+  const writes = storeSizes.flatMap((size, stage) => {
+    const known = storeSizes[stage - 1] ?? 0
+    const busyAt = getIdleStart(stage, settleMs) + windowMs
+    const overwrites = drawWrites(rng, windowMs / 1000, 0, nodes).map((write) => ({
+      ...write,
+      at: busyAt + 1000 * write.at,
+    }))
+    return [...drawWrites(rng, size - known, getStageStart(stage, settleMs), nodes, known + 1), ...overwrites]
+  })
+  const until = getStageStart(storeSizes.length, settleMs)
+  return planWrites(writes, { nodes, until, caps: { bytes: 200_000_000 } }, ['k1'])
+}
+
+const getStageStart = (stage: number, settleMs: number) => 100 + stage * (fillMs + settleMs + 2 * windowMs)
+const getIdleStart = (stage: number, settleMs: number) => getStageStart(stage, settleMs) + fillMs + settleMs
+
+function measureStages(run: Run, settleMs: number) {
+  return storeSizes.map((_, stage) => {
+    const measure = (offsetMs: number) =>
+      Math.round(measureTraffic(run, getIdleStart(stage, settleMs) + offsetMs, windowMs).rate)
+    return { idle: measure(0), busy: measure(windowMs) }
+  })
+}
+
+export const debrief: DebriefSpec = {
+  async measure({ run, runEarlier }) {
+    const [own, earlier] = await Promise.all([
+      run((rng) => planStages(rng, convergeWithinMs)),
+      runEarlier('4.3', (rng) => {
+        const { maxPacketBytes: _, ...unlimited } = planStages(rng, earlierDeadlineMs)
+        return unlimited
+      }),
+    ])
+    const [ours, theirs] = [measureStages(own, convergeWithinMs), measureStages(earlier.run, earlierDeadlineMs)]
+    const { label } = earlier
+    return {
+      summary: `With 1,000 keys, each of your idle nodes sent ${format.bytes(ours.at(-1)?.idle ?? 0)}/s, and each node of ${label} sent ${format.bytes(theirs.at(-1)?.idle ?? 0)}/s. The table shows the bytes that each of two nodes sent per second, idle and with one write a second. Each figure is from ${format.time(windowMs)} of one run, and ${label} had no packet limit.`,
+      table: {
+        columns: [
+          { heading: 'keys' },
+          ...['idle, 5.6', `idle, ${label}`, 'writing, 5.6', `writing, ${label}`].map((heading) => ({
+            heading,
+            unit: 'bytes' as const,
+          })),
+        ],
+        rows: storeSizes.map((size, stage) => [
+          size,
+          ...(['idle', 'busy'] as const).flatMap((load) => [ours, theirs].map((rates) => rates[stage]?.[load] ?? 0)),
+        ]),
+      },
+      limitation:
+        'here, a node crashes only after its writes have spread. Without a disk, an earlier crash can lose an acknowledged write.',
+    }
+  },
+}

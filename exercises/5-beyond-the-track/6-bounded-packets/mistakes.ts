@@ -1,0 +1,99 @@
+import { cite, format, type Mistake, type Run, type Violation } from '#checks'
+import { missingReply } from '#mistakes'
+import { findGap, findOversizedMessage, getSize, type MissingWrite } from './explain.ts'
+import { findRestartBefore, listWinners, maxPacketBytes } from './model.ts'
+
+/** More than any header, and less than a packet. */
+const slightlyOverBytes = 200
+
+const reasons = ['not-converged', 'write-after-restart-missing']
+
+function toMissingWrite(run: Run, finding: Violation | undefined): MissingWrite[] {
+  const write = finding && listWinners(run, finding.at).find(({ key }) => key === finding.key)
+  const node = finding?.nodes?.[0]
+  return finding && write && node ? [{ write, node, deadline: finding.at }] : []
+}
+
+const isFarOver = (run: Run) =>
+  run.messages({ droppedBy: 'too-large' }).some((sent) => getSize(sent) > maxPacketBytes + slightlyOverBytes)
+
+function* citeOversizedMessage(run: Run, finding: Violation | undefined) {
+  for (const missing of toMissingWrite(run, finding)) {
+    const sent = findOversizedMessage(run, missing)
+    if (sent === undefined) continue
+    const { src, dest, body } = sent.event
+    const text = `${src} sent ${dest} ${format.type(body.type)} with ${format.count(getSize(sent), 'byte')}, which is ${format.number(getSize(sent) - maxPacketBytes)} over the limit.`
+    yield cite([sent], text)
+  }
+}
+
+export const mistakes: Mistake[] = [
+  missingReply,
+  {
+    slug: 'header-not-counted',
+    title: 'Messages are slightly too large',
+    cause: 'The program measures its entries, but not the rest of the message.',
+    fix: 'Count src, dest, type, message IDs, commas and any digest, and count UTF-8 bytes instead of characters.',
+    reasons,
+    evidence: (run, finding) => (isFarOver(run) ? [] : citeOversizedMessage(run, finding)),
+    isRefutedBy: isFarOver,
+  },
+  {
+    slug: 'unbounded-message',
+    title: 'Messages are too large',
+    cause: 'A message grows with the store, or is limited by a count of entries or characters instead of bytes.',
+    fix: 'Stop adding to a message before it exceeds 1,400 UTF-8 bytes. That applies to digests too.',
+    reasons,
+    evidence: citeOversizedMessage,
+  },
+  {
+    slug: 'versions-restart',
+    title: "A restarted node's writes don't spread",
+    cause: 'The node numbers its writes from 1 again, so its peers believe that they already have them.',
+    fix: 'Check that each incarnation writes under a new name, such as the node ID plus a generation.',
+    reasons: ['write-after-restart-missing'],
+    *evidence(run, finding) {
+      for (const { write, node, deadline } of toMissingWrite(run, finding)) {
+        const restart = findRestartBefore(run, write)
+        const earlier = run.exchanges('write').find((other) => other.node === write.node)
+        if (!restart || !earlier || earlier.arrival.id > restart.id) continue
+        const text = `${write.node} accepted writes before and after its restart at ${format.time(restart.at)}. ${node} still lacked a later one, to ${format.value(write.key)}, at ${format.time(deadline)}.`
+        yield cite([earlier.operation, restart, write.operation], text)
+      }
+    },
+    isRefutedBy: (run, hasFailed) => hasFailed && run.events('crash').length === 0 && run.plan.scenario !== 'idle',
+  },
+  {
+    slug: 'skips-large-entry',
+    title: "An entry that didn't fit is skipped",
+    cause: "The sender goes on to smaller entries. They raise the receiver's version past the skipped one, so it never asks for it.",
+    fix: "Once one of a writer's entries doesn't fit, leave out all of that writer's later entries too.",
+    reasons,
+    *evidence(run, finding) {
+      for (const missing of toMissingWrite(run, finding)) {
+        const { write, node } = missing
+        const gap = findGap(run, missing)
+        const measure = ({ key, value }: typeof write) => JSON.stringify([key, value]).length
+        if (!gap?.earlier.length || gap.later.some((other) => measure(other) >= measure(write))) continue
+        const text = `A message to ${node} had earlier and later writes of ${write.node}, but not the longer one to ${format.value(write.key)} between them. No other message had it either.`
+        yield cite([write.operation, gap.message], text)
+      }
+    },
+  },
+  {
+    slug: 'newest-first',
+    title: 'Only the newest writes are sent',
+    cause: "The newest entries fill the packet, and raise the receiver's version past the older ones.",
+    fix: "Send each writer's entries oldest first, so that a version stands for every entry up to it.",
+    reasons,
+    *evidence(run, finding) {
+      for (const missing of toMissingWrite(run, finding)) {
+        const { write, node } = missing
+        const gap = findGap(run, missing)
+        if (!gap?.hasNewest || gap.earlier.length > 0 || gap.later.length < 2) continue
+        const text = `A message to ${node} had ${gap.later.length} later writes of ${write.node}, including its newest, but not the older one to ${format.value(write.key)}. No other message had it either.`
+        yield cite([write.operation, gap.message], text)
+      }
+    },
+  },
+]

@@ -1,0 +1,229 @@
+import type { Problem } from '#checks'
+import {
+  type ClientRequest,
+  createLimitRuns,
+  definePlans,
+  drawKeySlots,
+  generatedScenario,
+  isolateNode,
+  type LimitRuns,
+  nodeIds,
+  type PlanSetup,
+  partition,
+  partitionInHalf,
+  pickRandom,
+  type ReplySchemas,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  replicaFaultModel,
+  type Scenario,
+  sampleKeys,
+  sendToAll,
+  toShuffled,
+} from '#scenarios'
+import type { Contract, Fault, Json } from '#trace'
+import { converges, fairWithinMs, idleWindowMs } from './checks.ts'
+import { convergeWithinMs, listQuietIntervals, maxPacketBytes } from './model.ts'
+
+export const contract: Contract = { write: { key: 'string', value: 'any' }, kv_read: { key: 'string' } }
+
+export const replySchemas: ReplySchemas = {
+  write: { type: 'write_ok', fields: { ts: 'number' } },
+  kv_read: { type: 'kv_read_ok', fields: { key: 'string', value: 'any', ts: 'number' }, errors: [20] },
+}
+
+const maxKeys = 1000
+/** For a key and its value. One entry then fits in a packet, beside a digest. */
+const maxEntryBytes = 800
+/** Clients read just after a deadline. The next write or fault comes a little later. */
+const quietMs = convergeWithinMs + 200
+
+export type KeyWrite = { at: number; node: string; key: string; value: Json }
+
+const plan = definePlans({ contract, maxPacketBytes, lingerMs: 400 })
+
+/** A plan without client reads. It observes the first and the last key, unless `keys` names others. */
+export function planWrites(writes: KeyWrite[], setup: PlanSetup, keys = sampleKeys(writes)) {
+  const requests = writes
+    .map(({ at, node, key, value }): ClientRequest => ({ at, node, body: { type: 'write', key, value } }))
+    .concat(setup.requests ?? [])
+    .sort((a, b) => a.at - b.at)
+  const observe = { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys }
+  return plan({ ...setup, requests, observe })
+}
+
+/** Clients read every key on every node after each deadline. */
+function planCluster(writes: KeyWrite[], setup: PlanSetup, keys?: string[]) {
+  const draft = planWrites(writes, setup, keys)
+  const requests = listQuietIntervals(draft).flatMap(({ deadline }) =>
+    [...new Set(writes.filter(({ at }) => at < deadline).map(({ key }) => key))].flatMap((key) =>
+      sendToAll(deadline + 50, draft.nodes, { type: 'kv_read', key }),
+    ),
+  )
+  return planWrites(writes, { ...setup, requests }, keys)
+}
+
+/** Writes to new keys, one per millisecond. The nodes take turns. */
+export function drawWrites(rng: Rng, count: number, from: number, nodes: string[], firstKey = 1): KeyWrite[] {
+  return randomDistinctValues(rng, count).map((value, index) => ({
+    at: from + index,
+    node: nodes[index % nodes.length] as string,
+    key: `k${firstKey + index}`,
+    value,
+  }))
+}
+
+/** Makes every third value long, so that a packet often has room for a later entry, but not for the next one. */
+function lengthenValues(rng: Rng, writes: KeyWrite[], filler: string, maxRepeats: number): KeyWrite[] {
+  return writes.map((write, index) =>
+    index % 3 === 1 ? { ...write, value: filler.repeat(randInt(rng, maxRepeats / 2, maxRepeats)) + write.value } : write,
+  )
+}
+
+/** n1 accepts the writes while it's cut off. */
+function planBacklog(size: number, writes: KeyWrite[]) {
+  const nodes = nodeIds(size)
+  const healAt = 500 + writes.length
+  return planCluster(writes, { nodes, faults: [partition('n1 alone', 50, healAt, isolateNode(nodes, 'n1'))] })
+}
+
+/**
+ * After its first restart, the node accepts writes before it can hear from a peer. After its second, nobody writes, and the
+ * network loses its first messages.
+ */
+function planRestarts(rng: Rng, size: number, keyCount: number) {
+  const nodes = nodeIds(size)
+  const [node = '', peer = ''] = toShuffled(rng, nodes)
+  const old = drawWrites(rng, keyCount, 100, [node, peer, node, ...nodes])
+  const crashAt = 100 + keyCount + quietMs
+  const restartAt = crashAt + randInt(rng, 300, 3000)
+  const healAt = restartAt + randInt(rng, 1500, 3000)
+  const whileDown = drawWrites(rng, 1, crashAt + 100, [peer], keyCount + 1)
+  const fresh = drawWrites(rng, 3, restartAt + 5, [node], keyCount + 2)
+  // It overwrites one of its own keys, and one of a peer's.
+  const overwrites = drawWrites(rng, 2, restartAt + 10, [node])
+  const againAt = healAt + quietMs
+  const faults: Fault[] = [
+    { kind: 'crash', node, at: crashAt, restartAt },
+    partition(`${node} alone`, restartAt, healAt, isolateNode(nodes, node)),
+    { kind: 'crash', node, at: againAt, restartAt: againAt + 500 },
+    partition(`${node} alone again`, againAt + 500, againAt + 2000, isolateNode(nodes, node)),
+  ]
+  return planCluster([...old, ...whileDown, ...fresh, ...overwrites], { nodes, faults }, ['k1', `k${keyCount + 2}`])
+}
+
+export const scenarios: Scenario[] = [
+  {
+    name: 'few-packets',
+    title: 'Two nodes; one accepts 60 keys during a partition.',
+    plan: (rng) => planBacklog(2, drawWrites(rng, 60, 100, ['n1'])),
+  },
+  {
+    name: 'long-values',
+    title: 'Two nodes; one accepts short and long values during a partition. Some runs have multi-byte characters.',
+    seeds: 2,
+    plan(rng, seed) {
+      const writes = drawWrites(rng, 24, 100, ['n1'])
+      return planBacklog(2, seed % 2 === 1 ? lengthenValues(rng, writes, '.', 780) : lengthenValues(rng, writes, '語', 260))
+    },
+  },
+  {
+    name: 'partition',
+    title: 'Five nodes under message loss; both sides of a partition write the same 100 keys.',
+    plan(rng) {
+      const nodes = nodeIds(5)
+      const writes = [300, 2300].flatMap((at) => drawWrites(rng, 100, at, toShuffled(rng, nodes)))
+      const faults: Fault[] = [
+        partition('halves', 200, 3000, partitionInHalf(nodes)),
+        { kind: 'loss', from: 0, to: 4000, probability: 0.2 },
+      ]
+      return planCluster(writes, { nodes, faults }, ['k1', 'k2', 'k100'])
+    },
+  },
+  {
+    name: 'restart',
+    title: 'A node of a small store restarts twice, and accepts writes before it hears from a peer.',
+    plan: (rng) => planRestarts(rng, 2, 8),
+  },
+  {
+    name: 'large-restart',
+    title: 'The same, with three nodes and 200 keys.',
+    plan: (rng) => planRestarts(rng, 3, 200),
+  },
+  {
+    name: 'idle',
+    title: 'Three nodes are idle with 5 keys, and then with 1,000.',
+    plan(rng) {
+      const nodes = nodeIds(3)
+      const secondAt = 100 + quietMs + idleWindowMs
+      const writes = [...drawWrites(rng, 5, 100, nodes), ...drawWrites(rng, maxKeys - 5, secondAt, nodes, 6)]
+      return planWrites(writes, { nodes, until: secondAt + maxKeys + quietMs + idleWindowMs })
+    },
+  },
+  {
+    name: 'busy-writer',
+    title: 'Five nodes; each of the others accepts one write while the backlog of one node spreads.',
+    plan(rng) {
+      const nodes = nodeIds(5)
+      // A middle node comes before some writers, whether a program sorts them up or down.
+      const busy = pickRandom(rng, nodes.slice(1, -1))
+      const backlog = drawWrites(rng, maxKeys - 4, 0, [busy]).map((write) => ({ ...write, at: 500 }))
+      const others = nodes.filter((node) => node !== busy)
+      const writes = drawWrites(rng, 4, 1000, others, maxKeys - 3)
+      return planWrites([...backlog, ...writes], { nodes, until: 1100 + fairWithinMs }, sampleKeys(writes, 4))
+    },
+  },
+  {
+    name: 'large-backlog',
+    title: 'Four nodes; one accepts 1,000 keys during a partition, and they spread under message loss.',
+    isHeavy: true,
+    plan(rng) {
+      const nodes = nodeIds(4)
+      const faults: Fault[] = [
+        partition('n1 alone', 50, 1500, isolateNode(nodes, 'n1')),
+        { kind: 'loss', from: 0, to: 4000, probability: 0.2 },
+      ]
+      return planCluster(drawWrites(rng, maxKeys, 100, ['n1']), { nodes, faults, duplicate: 0.1, reorder: 0.2, reorderMs: 300 })
+    },
+  },
+  generatedScenario({
+    runs: ['small', 'allValues', 'longFault', 'unusualValues', 'medium', 'ambiguousValues', 'lossy', 'hotItems', 'shortBacklog'],
+    faultModel: {
+      ...replicaFaultModel,
+      nodes: { min: 2, max: 5 },
+      maxRequests: 300,
+      gapMs: { min: 20, max: 6000 },
+      partitions: { durationMs: { min: 300, max: 20_000 }, oneWay: true },
+    },
+    workload(rng, swarm) {
+      const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys: ['x', 'y', 'z', 'w'] })
+      const writes = slots.filter(({ key, value }) => Buffer.byteLength(JSON.stringify([key, value])) <= maxEntryBytes)
+      return planCluster(writes, { nodes: swarm.nodes, faults: swarm.network.faults }, observedKeys)
+    },
+  }),
+]
+
+export const limitRuns: LimitRuns = {
+  partition: createLimitRuns({
+    judgedAs: 'generated',
+    spreadMs: quietMs,
+    hasPartitions: true,
+    plan: ({ nodes, writes, faults }) => planCluster(writes, { nodes, faults }),
+  }).partition,
+}
+
+/** The deadline of task 4.3. */
+export const earlierDeadlineMs = 5000
+
+export const problem: Problem = {
+  task: '4.3',
+  name: 'Every node gets every key',
+  expects: { convergeWithinMs: earlierDeadlineMs },
+  plan(rng) {
+    const nodes = nodeIds(2)
+    const faults = [partition('halves', 50, 500, partitionInHalf(nodes))]
+    return planWrites(drawWrites(rng, 60, 100, ['n1']), { nodes, faults, until: 600 + earlierDeadlineMs })
+  },
+  evaluate: (run) => converges(run, earlierDeadlineMs),
+}
