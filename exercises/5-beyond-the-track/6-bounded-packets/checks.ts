@@ -1,5 +1,5 @@
-import { fail, failRequest, format, groupBy, maxBy, type Run, skip, step, sum } from '#checks'
-import { checkCausalPaths, formatKeyValue, getStoreHistory, getWritesByEntry } from '#stores'
+import { fail, failRequest, format, groupBy, maxBy, type Run, type Step, skip, step, sum } from '#checks'
+import { checkCausalPaths, describeWrite, formatKeyValue, getStoreHistory, getWritesByEntry } from '#stores'
 import { createClockReader, formatStoreEntry, type Json, type StoreWrite } from '#trace'
 import { explainMissing, getSize } from './explain.ts'
 import {
@@ -73,9 +73,17 @@ function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number
       nodes: [node],
       expected: write.value,
       actual,
-      steps: [restart && step.fault(restart), ...explainMissing(run, { write, node, deadline })],
+      steps: [...describeRestart(run, write), ...explainMissing(run, { write, node, deadline })],
     })
   }
+}
+
+/** If the writer had restarted, what it wrote before may be why its peers ignore it now. */
+function describeRestart(run: Run, write: StoreWrite): Step[] {
+  const restart = findRestartBefore(run, write)
+  if (restart === undefined) return []
+  const earlier = getWrites(run).find(({ node, received }) => node === write.node && received.id < restart.id)
+  return [...(earlier ? [describeWrite(earlier)] : []), step.fault(restart)]
 }
 
 type KeyState = { node: string; at: number; value: Json | undefined }

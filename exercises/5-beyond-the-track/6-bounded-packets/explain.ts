@@ -19,7 +19,7 @@ function listCarriers(run: Run, { write, node, deadline }: MissingWrite): SentMe
   return run.messages({ to: node, carrying }).filter(({ event }) => event.at <= deadline)
 }
 
-/** The last message that was too large: one with the write if possible, or else a late one to or from the node. */
+/** A message that was too large: the first with the write if possible, or else a late one to or from the node. */
 export function findOversizedMessage(run: Run, missing: MissingWrite): SentMessage | undefined {
   const { node, deadline } = missing
   const carriers = listCarriers(run, missing) ?? []
@@ -28,7 +28,7 @@ export function findOversizedMessage(run: Run, missing: MissingWrite): SentMessa
     .messages({ droppedBy: 'too-large', since: deadline - lateMs })
     .filter(({ event }) => event.at <= deadline)
   return (
-    carriers.findLast(({ drops }) => drops[0]?.reason === 'too-large') ??
+    carriers.find(({ drops }) => drops[0]?.reason === 'too-large') ??
     late.findLast(({ event }) => event.dest === node) ??
     late.findLast(({ event }) => event.src === node)
   )
@@ -68,20 +68,15 @@ export function explainMissing(run: Run, missing: MissingWrite): Step[] {
   if (isStored || (node === write.node && write.received.id > (crash?.id ?? -1)))
     return [written, ...explainMissingWrite(run, write, node, deadline)]
   const oversized = findOversizedMessage(run, missing)
-  if (oversized) return [written, step.cause(step.sent(oversized))]
+  const stillMissing = step.missing(deadline, `${node} still hadn't stored ${label}.`, subject)
+  if (oversized) return [written, step.cause(step.sent(oversized)), stillMissing]
   const gap = findGap(run, missing)
-  const [arrival] = gap?.message.deliveries ?? []
-  if (gap && arrival)
-    return [
-      written,
-      step.cause(
-        step.event(
-          arrival,
-          `${node} got ${format.count(gap.later.length, 'later write')} of ${write.node} in this message, but not ${format.value(write.key)}.`,
-        ),
-      ),
-      step.missing(arrival.at, `No message to ${node} carried ${label} by ${format.time(deadline)}.`, subject),
-    ]
+  if (gap) {
+    const { event } = gap.message
+    const text = `${event.src} sent ${format.count(gap.later.length, 'later write')} of ${write.node}, but not ${format.value(write.key)}.`
+    const absence = `No message to ${node} carried ${label} by ${format.time(deadline)}.`
+    return [written, step.cause(step.event(event, text)), step.missing(event.at, absence, subject)]
+  }
   const forgotten = crash && crash.id > write.received.id
   const path = forgotten
     ? [step.fault(crash), step.missing(deadline, `${node} hadn't stored ${label} again.`, subject)]

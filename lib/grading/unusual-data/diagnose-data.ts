@@ -26,7 +26,7 @@ type DataDiagnosisOptions = GradingContext & {
 const eventBudget = 400_000
 /** The fixed cost of a run, in events. */
 const runOverhead = 500
-/** Shortening a longer value would lower a program's costs, whatever its bug. */
+/** Shortening a longer value would lower a program's costs, or make it fit in a packet, whatever its bug. */
 const maxLengthInCostFailure = 64
 
 /** Reruns the featured failure or crash with plain keys and values, and blames one only if that makes the run pass. */
@@ -40,6 +40,7 @@ export async function diagnoseData(
   if (run === undefined || !isRepeatable(run)) return undefined
   const isCost =
     run.trace.end.kind === 'capped' ||
+    run.plan.maxPacketBytes !== undefined ||
     failure?.check.modes.some((mode) => mode === 'traffic' || mode === 'no-shrink')
   const suspects = listDataSuspects(run).filter(
     ({ value }) => !isCost || JSON.stringify(value).length <= maxLengthInCostFailure,
