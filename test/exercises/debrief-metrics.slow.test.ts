@@ -423,3 +423,19 @@ it('5.5: each side sees only its own adds until the heal', async () => {
   expect(rows[4]).toEqual(['n5', 0, -3, 97, 117])
   expect(text).toMatch(/was 100 .* 217 by sum, or 120 by maximum.* 117\./)
 })
+
+it('5.6: bytes per second and node, at each size and load', async () => {
+  function ticking(node: Node) {
+    node.on('write', () => {
+      sendTo(node, node.peers, { type: 'tick' })
+      return { type: 'write_ok', ts: 0 }
+    })
+    node.on('kv_read', () => ({ type: 'kv_read_ok', key: '', value: 0, ts: 0 }))
+    node.on('tick', () => {})
+    node.every(500, () => sendTo(node, node.peers, { type: 'tick' }))
+  }
+  const { rows } = await measure('5.6', ticking)
+  // Two ticks a second, and then half a tick more, because two nodes share one write a second.
+  const [idle, writing] = [2 * tickBytes, Math.round(2.5 * tickBytes)]
+  expect(rows).toEqual([10, 100, 1000].map((keys) => [keys, idle, idle, writing, writing]))
+})

@@ -129,6 +129,27 @@ export const scenarios: Scenario[] = [
     },
   },
   {
+    name: 'long-keys',
+    title: 'Two nodes; one accepts 40 long keys during a partition. They differ only at the end.',
+    plan(rng) {
+      const writes = drawWrites(rng, 40, 100, ['n1'])
+      return planBacklog(2, writes.map((write) => ({ ...write, key: '.'.repeat(780) + write.key })))
+    },
+  },
+  {
+    name: 'overwrites',
+    title: 'Two nodes; one writes each of 50 keys twice, often while the first write is in flight.',
+    plan(rng) {
+      const writes = drawWrites(rng, 50, 0, ['n1']).map((write) => ({ ...write, at: 100 + 23 * write.at }))
+      const again = writes.map((write) => ({
+        ...write,
+        at: write.at + randInt(rng, 50, 500),
+        value: randomDistinctValues(rng, 1)[0] as number,
+      }))
+      return planCluster([...writes, ...again], { nodes: nodeIds(2), latency: { kind: 'constant', ms: 20 } })
+    },
+  },
+  {
     name: 'partition',
     title: 'Five nodes under message loss; both sides of a partition write the same 100 keys.',
     plan(rng) {

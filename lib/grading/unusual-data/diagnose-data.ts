@@ -6,6 +6,7 @@ import { type GradingContext, restrictGraderToPlan } from '../../rules/grader/re
 import { dataMistakes } from '../../rules/mistakes/data-mistakes.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
+import { getBodyBytes } from '../../simulator/trace/lazy-body.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, evaluateRun, type FailedCheck, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
@@ -26,7 +27,7 @@ type DataDiagnosisOptions = GradingContext & {
 const eventBudget = 400_000
 /** The fixed cost of a run, in events. */
 const runOverhead = 500
-/** Shortening a longer value would lower a program's costs, or make it fit in a packet, whatever its bug. */
+/** Shortening a longer value would lower a program's costs, whatever its bug. */
 const maxLengthInCostFailure = 64
 
 /** Reruns the featured failure or crash with plain keys and values, and blames one only if that makes the run pass. */
@@ -37,10 +38,9 @@ export async function diagnoseData(
   const { fatalRun } = selection.tally
   const failure = !fatalRun && selection.failure?.kind === 'violation' ? selection.failure : undefined
   const run = fatalRun ?? failure?.failingRun.run
-  if (run === undefined || !isRepeatable(run)) return undefined
+  if (run === undefined || !isRepeatable(run) || (failure && fillsPackets(run))) return undefined
   const isCost =
     run.trace.end.kind === 'capped' ||
-    run.plan.maxPacketBytes !== undefined ||
     failure?.check.modes.some((mode) => mode === 'traffic' || mode === 'no-shrink')
   const suspects = listDataSuspects(run).filter(
     ({ value }) => !isCost || JSON.stringify(value).length <= maxLengthInCostFailure,
@@ -66,6 +66,12 @@ export async function diagnoseData(
 /** A hang takes seconds of real time to repeat, and a limit run is explained by its threshold. */
 function isRepeatable({ plan, trace: { end } }: Run): boolean {
   return end.kind !== 'stuck' && end.kind !== 'out-of-memory' && plan.limit === undefined
+}
+
+/** Under a packet limit, a replacement of another length changes what fits, so a rerun could pass by luck. */
+function fillsPackets({ plan: { maxPacketBytes }, index }: Run): boolean {
+  if (maxPacketBytes === undefined) return false
+  return index.serverMessages.some(({ event }) => getBodyBytes(event.body) > maxPacketBytes / 2)
 }
 
 /** Values don't affect the network's timing, so the same crash happens at the same moment. A cap counts traffic instead. */

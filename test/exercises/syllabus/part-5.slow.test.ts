@@ -22,4 +22,7 @@ await testOmissions('5', [
   ['5.5', 'keep totals instead of adds', 'shortcuts/set-of-adds.ts', 'bounded-state', 'many-adds'],
   ['5.5', 'keep totals instead of adds', 'shortcuts/operation-log.ts', 'bounded-state', 'many-adds'],
   ['5.5', 'keep totals instead of adds', 'shortcuts/pull-logs.ts', 'bounded-state', 'many-adds'],
+  ['5.6', 'fit its messages in a packet', 'mistakes/unbounded-message.ts', 'convergence', 'few-packets'],
+  ['5.6', 'compare replicas before it sends', 'shortcuts/rotating-state.ts', 'idle', 'idle'],
+  ['5.6', 'tell its incarnations apart', 'mistakes/versions-restart.ts', 'restarts', 'restart'],
 ])

@@ -57,6 +57,7 @@ const solutions: Record<string, string> = {
   '4.3 unwritable-key': 'tab clock:0 send:0 clock:7 send:0',
   '4.3 no-tie-breaker': 'tab send:0 n2 send:2',
   '5.5 reused-identity': 'tab send:0 wait:1 x x send:1',
+  '5.6 skipped-entry': 'tab send:0 send:1 send:2',
 }
 
 /** Opens a challenge from the task list, in a real workspace in which `program` has passed. */

@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest'
+import grader from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader.ts'
+import { listQuietIntervals } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/model.ts'
+import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
+import { createPlaygroundPlan } from '../../../../lib/playground/play/setup.ts'
+import { planRuns } from '../../../../lib/rules/grader/planned-runs.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import solution from '../../../../solutions/5-beyond-the-track/6-bounded-packets/solution.ts'
+import { setUpMutants } from '../../../support/mutants.ts'
+import { runPlan } from '../../../support/run.ts'
+import { buildScenarioPlan } from '../../../support/task-grading.ts'
+
+const loadTask = await setUpMutants()
+
+// biome-ignore format: one row per line
+const bugs: [bug: string, check: string, scenario: string, file: string, from: string, to: string][] = [
+  ['counts characters', 'convergence', 'long-values:2', 'solution.ts', 'new TextEncoder().encode(JSON.stringify(data))', 'JSON.stringify(data)'],
+  ['uses a counter as its timestamp', 'protocol', 'few-packets', 'solution.ts', 'node.now() / 1000', '0'],
+  ['keeps the entry that arrived last', 'convergence', 'partition', 'solution.ts', 'compare(entry, current) > 0', 'true'],
+  ['announces a restart only once', 'restarts', 'restart', 'variants/acked-deltas.ts', 'node.every(heartbeatMs', 'node.after(1'],
+  ['serves the largest backlog first', 'fairness', 'busy-writer', 'solution.ts', 'queues.flatMap((queue) => queue[turn] ?? [])', 'queues.toSorted((a, b) => b.length - a.length).flat()'],
+]
+
+it.each(bugs)('a program that %s fails %s', async (_, id, scenario, file, from, to) => {
+  const evaluations = await (await loadTask('5.6')).gradeMutant(file, from, to, scenario)
+  const failed = evaluations.flatMap(({ findings }) => findings.filter(({ finding }) => finding.kind === 'fails'))
+  expect(failed.map(({ check }) => check.id)).toContain(id)
+})
+
+it('sets a deadline 30 s after each write or fault that nothing follows for that long', () => {
+  const write = (at: number) => ({ at, client: 'c1', node: 'n1', body: { type: 'write' } })
+  const intervals = listQuietIntervals({
+    operations: [write(100), write(20_000), write(61_000)],
+    faults: [{ kind: 'crash', node: 'n1', at: 60_000, restartAt: 65_000 }],
+  })
+  expect(intervals).toEqual([
+    { deadline: 50_000, until: 60_000, cause: 'write' },
+    { deadline: 95_000, until: Infinity, cause: 'fault' },
+  ])
+})
+
+it.each([1, 2])("keeps task.md's promises with seed %i", (seed) => {
+  for (const { plan } of planRuns(grader, seed)) {
+    const writes = plan.operations.filter(({ body }) => body.type === 'write')
+    const sizes = writes.map(({ body }) => Buffer.byteLength(JSON.stringify(body.key) + JSON.stringify(body.value)))
+    expect(Math.max(0, ...sizes)).toBeLessThanOrEqual(writes.length > 300 ? 12 : 800)
+    expect(plan.maxPacketBytes).toBe(1400)
+    const crashes = plan.faults.filter((fault) => fault.kind === 'crash')
+    expect(crashes.length).toBeLessThanOrEqual(2)
+    const ends = [...writes.map(({ at }) => at), ...plan.faults.map(getEnd)]
+    for (const { at } of crashes) expect(ends.filter((end) => at - 30_000 < end && end <= at)).toEqual([])
+  }
+})
+
+const getEnd = (fault: Plan['faults'][number]) =>
+  fault.kind === 'crash' ? (fault.restartAt ?? Infinity) : 'to' in fault ? fault.to : 0
+
+it("doesn't judge a run in which a crash destroys the only copy, as shrinking could produce", () => {
+  const plan = buildScenarioPlan(grader, 'restart')
+  const faults = plan.nodes.map((node) => ({ kind: 'crash' as const, node, at: 150, restartAt: 200 }))
+  const { findings } = evaluateRun(grader, runPlan(solution, { ...plan, faults }))
+  expect(findings.find(({ check }) => check.id === 'restarts')?.finding.kind).toBe('skipped')
+})
+
+it('has the packet limit in the playground', () => {
+  expect(createPlaygroundPlan(grader, { seed: 1 }).maxPacketBytes).toBe(1400)
+})
