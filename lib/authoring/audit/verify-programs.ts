@@ -76,6 +76,7 @@ const stubErrorText = 'Not written yet'
 export async function verifyPrograms(task: Task, options: VerifyOptions): Promise<TaskVerification> {
   const { root, seeds, isSample, sandbox, now, onProgram = () => {}, observe = () => () => {} } = options
   const grader = await loadGrader(root, task)
+  const buggyRuns = planRuns(grader, 1)
   const getGradeOptions = (file: string, seed: number) => ({ task, grader, file, seed, sandbox, now })
 
   const verifyStub = async (): Promise<StubResult> => {
@@ -136,9 +137,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     const gradeOptions = { ...getGradeOptions(file, 1), onEvent }
     // A detector needs neither shrinking nor reruns, which are slow.
     const hasDetector = grader.mistakes.some((mistake) => mistake.slug === slug)
-    const { report } = await (hasDetector
-      ? gradeRuns(gradeOptions, planRuns(grader, 1))
-      : grade(gradeOptions))
+    const { report } = await (hasDetector ? gradeRuns(gradeOptions, buggyRuns) : grade(gradeOptions))
     const [failed, diagnoses] = [report.verdict !== 'passed', getMistakeSlugs(report)]
     onProgram(`${task.number} ${slug}`)
     const stepsValid = stepDefects.size === 0
