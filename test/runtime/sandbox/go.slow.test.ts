@@ -10,7 +10,8 @@ import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { createTempDir } from '../../cli/workbench.ts'
 import { broadcast, createPlan, read, request } from '../../support/run.ts'
-import { bundleOrThrow } from './harness.ts'
+import { bundleOrThrow, setUpHarness } from './harness.ts'
+import { createStartRunner } from './start-runner.ts'
 
 const folder = createTempDir()
 /** Either of the first two would crash the Go runtime. */
@@ -20,6 +21,7 @@ beforeAll(() => {
   sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1, { env })
 })
 afterAll(() => sandbox.close())
+const { runSource, runSetup } = createStartRunner(await setUpHarness())
 
 const source = `package main
 
@@ -191,5 +193,23 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
         message: expect.stringMatching(/^main\.go:\d+:\d+: cannot use .* main\.go:\d+:\d+: /),
       },
     })
+  })
+
+  it('counts a timer from its own start', async () => {
+    const source = `package main
+      import ("bufio"; "encoding/json"; "fmt"; "os"; "time")
+      func main() {
+        var init struct { Src, Dest string; Body map[string]any }
+        line, _ := bufio.NewReader(os.Stdin).ReadBytes('\\n')
+        json.Unmarshal(line, &init)
+        body := map[string]any{"type": "init_ok", "in_reply_to": init.Body["msg_id"]}
+        json.NewEncoder(os.Stdout).Encode(map[string]any{"src": init.Dest, "dest": init.Src, "body": body})
+        for ticks := time.Tick(200 * time.Millisecond); ; <-ticks {
+          fmt.Fprintln(os.Stderr, time.Now().UnixMilli())
+        }
+      }`
+    const runs = [await runSource(source, {}, 'main.go'), await runSetup('tick(); node.every(200, tick)')]
+    const [go, nodeApi] = runs.map((logs) => logs.map((lines) => lines.map(({ at }) => at)))
+    expect(go).toEqual(nodeApi)
   })
 })

@@ -1,39 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
 import { nodeIds } from '../../../lib/rules/scenarios/topologies.ts'
-import { hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
 import { epochMs } from '../../../lib/simulator/trace/clock.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
-import { createPlan, request } from '../../support/run.ts'
+import { request } from '../../support/run.ts'
 import { setUpHarness } from './harness.ts'
+import { createStartRunner } from './start-runner.ts'
 
 const harness = await setUpHarness()
-const nodes = nodeIds(5)
-
-/** Returns each node's log lines. */
-async function runSource(source: string, overrides: Partial<Plan> = {}, name = 'program.ts') {
-  const { observe: _, ...plan } = createPlan({
-    nodes,
-    startSpreadMs: 1000,
-    until: 700,
-    contract: {},
-    ...overrides,
-  })
-  const [trace] = await runBundle(harness.sandbox, await harness.bundle(source, name), [plan])
-  expect(trace?.end.kind).toBe('finished')
-  const logs = trace?.events.filter((event) => event.kind === 'log') ?? []
-  return plan.nodes.map((id) => logs.filter(({ node }) => node === id))
-}
-
-const runSetup = (body: string, overrides?: Partial<Plan>) =>
-  runSource(
-    `const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
-     export default (node) => { const tick = () => node.log(Date.now()); ${body} }`,
-    overrides,
-  )
+const { nodes, runSetup } = createStartRunner(harness)
 
 /** Each node must have logged its clock at startup, and then every 200 ms. */
-function expectOwnPhases(logs: Awaited<ReturnType<typeof runSource>>): void {
+function expectOwnPhases(logs: Awaited<ReturnType<typeof runSetup>>): void {
   const phases = logs.map(([start, ...ticks]) => {
     const startedAt = Number(start?.text) - epochMs
     const expected = [200, 400, 600].map((ms) => startedAt + ms)
@@ -59,24 +36,6 @@ describe("a timer counts from its node's own start", () => {
     const operations = nodes.map((node) => ({ ...request(0, node, 'go'), isSetup: true }))
     const body = `node.on('go', () => { tick(); node.every(200, tick); return { type: 'go_ok' } })`
     expectOwnPhases(await runSetup(body, { operations }))
-  })
-
-  it.runIf(hasGoToolchain())('in Go', { timeout: 180_000 }, async () => {
-    const source = `package main
-      import ("bufio"; "encoding/json"; "fmt"; "os"; "time")
-      func main() {
-        var init struct { Src, Dest string; Body map[string]any }
-        line, _ := bufio.NewReader(os.Stdin).ReadBytes('\\n')
-        json.Unmarshal(line, &init)
-        body := map[string]any{"type": "init_ok", "in_reply_to": init.Body["msg_id"]}
-        json.NewEncoder(os.Stdout).Encode(map[string]any{"src": init.Dest, "dest": init.Src, "body": body})
-        for ticks := time.Tick(200 * time.Millisecond); ; <-ticks {
-          fmt.Fprintln(os.Stderr, time.Now().UnixMilli())
-        }
-      }`
-    const runs = [await runSource(source, {}, 'main.go'), await runSetup('tick(); node.every(200, tick)')]
-    const [go, nodeApi] = runs.map((logs) => logs.map((lines) => lines.map(({ at }) => at)))
-    expect(go).toEqual(nodeApi)
   })
 })
 
