@@ -3,6 +3,7 @@ import path from 'node:path'
 import { defaultExclude, defineConfig } from 'vitest/config'
 import { root, virtualSources } from './bin/build/modules.mjs'
 import { sourceFiles, sourceFolders } from './bin/build/source-digest.mjs'
+import { plainExports } from './test/support/plain-exports.ts'
 import { v8Flags } from './test/support/v8-flags.ts'
 
 const slowTests = ['test/**/*.slow.test.{ts,tsx}']
@@ -13,8 +14,11 @@ const otherSuite = { fast: slowTests, slow: ['**/!(*.slow).test.*'] }[process.en
 /** These tests measure their own process's peak memory and count its children, so they can't share it. */
 const isolatedTests = ['test/runtime/sandbox/attacks.slow.test.ts']
 
-/** These tests share a process to reuse the warm runners in test/cli/in-process.ts. */
-const harnessTests = ['test/{cli,tui}/**/*.test.{ts,tsx}']
+/**
+ * These tests share a process to reuse the warm runners in test/cli/in-process.ts. Vitest runs a project's smallest file
+ * last, so in the library, the repairs would keep one core busy after every other test has ended.
+ */
+const harnessTests = ['test/{cli,tui}/**/*.test.{ts,tsx}', 'test/playground/repair/shipped-repairs.test.ts']
 
 /** Vitest can't see what dist/ and the harnesses import, so a change to any of these reruns every selected test. */
 const bundledFiles = [...sourceFiles, `{${sourceFolders}}/**`, 'test/**/!(*.test.ts|*.test.tsx)']
@@ -22,6 +26,7 @@ const bundledFiles = [...sourceFiles, `{${sourceFolders}}/**`, 'test/**/!(*.test
 export default defineConfig({
   define: { distFolder: JSON.stringify(path.join(root, 'dist')) },
   plugins: [
+    plainExports,
     {
       name: 'virtual-sources',
       resolveId: (id) => (virtualSources.has(id) ? id : undefined),

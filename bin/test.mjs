@@ -4,7 +4,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { setPriority, tmpdir } from 'node:os'
+import { getPriority, setPriority, tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { parseArgs } from 'node:util'
@@ -43,51 +43,66 @@ const runtimeTests = [
   'test/tui/app/terminal.',
 ]
 
+/** Every core is busy, so V8's background threads and frequent collections take their CPU time from the tests. */
+const gcFlags = ['--single-threaded-gc', '--min-semi-space-size=16']
+
+/** These tools end before inlining pays off. The example programs set their own compiler flags. */
+const toolFlags = [...gcFlags, '--no-turbo-inlining']
+
+const otherNode = values['other-node']
+
+/** @type {Step[]} */
+const build = isDistCurrent(root) ? [] : [{ title: 'build', run: () => runCommand('bin/build.mjs') }]
+
 /**
- * Groups run in sequence. Steps within a group run in parallel, since no single step uses every core. A step without a
- * `suite` is part of both.
+ * Lanes run in parallel after the build, and the steps of a lane run in sequence. Only the tests have a normal priority,
+ * so the other steps use the cores that tests leave idle. A step without a `suite` is part of both.
  * @type {Step[][]}
  */
-const groups = [
+const lanes = [
+  [
+    { title: 'tests', run: () => runTests(process.execPath) },
+    ...(otherNode === undefined
+      ? []
+      : [
+          { title: 'tests on the other Node.js', run: () => runTests(path.resolve(otherNode), runtimeTests) },
+        ]),
+  ],
+  [
+    {
+      title: 'types',
+      suite: 'fast',
+      // Each further checker would resolve the shared types again.
+      run: () => runCommand(resolvePackageBin('typescript', 'tsc'), '-p', '.', '--checkers', '1'),
+    },
+  ],
   [
     {
       title: 'format and lint',
       suite: 'fast',
       run: () => runCommand(resolvePackageBin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'),
     },
-    {
-      title: 'types',
-      suite: 'fast',
-      run: () => runCommand(resolvePackageBin('typescript', 'tsc'), '-p', '.'),
-    },
-    { title: 'switches', suite: 'fast', run: () => runCommand('bin/lint-switches.mjs') },
-    { title: 'dead code', suite: 'fast', run: () => runCommand(resolvePackageBin('knip'), '--no-progress') },
-    ...(isDistCurrent(root) ? [] : [{ title: 'build', run: () => runCommand('bin/build.mjs') }]),
   ],
-  [
-    { title: 'tests', run: () => runTests(process.execPath) },
-    { title: 'package', suite: 'slow', run: () => runCommand(resolvePackageBin('publint'), '--strict') },
-    { title: 'example programs', suite: 'slow', run: checkExercises },
-  ],
+  [{ title: 'switches', suite: 'fast', run: () => runCommand('bin/lint-switches.mjs') }],
+  [{ title: 'dead code', suite: 'fast', run: () => runCommand(resolvePackageBin('knip'), '--no-progress') }],
+  [{ title: 'package', suite: 'slow', run: () => runCommand(resolvePackageBin('publint'), '--strict') }],
+  [{ title: 'example programs', suite: 'slow', run: checkExercises }],
 ]
-const otherNode = values['other-node']
-if (otherNode !== undefined)
-  groups.push([
-    { title: 'tests on the other Node.js', run: () => runTests(path.resolve(otherNode), runtimeTests) },
-  ])
 
 /** @returns {Promise<Tally>} */
 async function runCommand(/** @type {string[]} */ ...argv) {
-  const { status, stdout, stderr } = await waitForOutput(spawnNode(argv))
+  const { status, stdout, stderr } = await waitForOutput(spawnInBackground([...toolFlags, ...argv]))
   if (status !== 0) process.stdout.write(stdout + stderr)
   return toTally(status === 0)
 }
 
-function spawnNode(/** @type {string[]} */ argv) {
-  return spawn(process.execPath, argv, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] })
+function spawnInBackground(/** @type {string[]} */ argv) {
+  const child = spawn(process.execPath, argv, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] })
+  if (child.pid !== undefined) setPriority(child.pid, Math.max(getPriority(), 10))
+  return child
 }
 
-async function waitForOutput(/** @type {ReturnType<typeof spawnNode>} */ child) {
+async function waitForOutput(/** @type {ReturnType<typeof spawnInBackground>} */ child) {
   const [stdout, stderr, [status]] = await Promise.all([
     text(child.stdout),
     text(child.stderr),
@@ -107,7 +122,7 @@ async function runTests(/** @type {string} */ node, /** @type {string[]} */ filt
     const PATH = [...(node === process.execPath ? [] : [path.dirname(node)]), process.env.PATH].join(
       path.delimiter,
     )
-    const run = spawn(node, [...argv, ...filters], {
+    const run = spawn(node, [...toolFlags, ...argv, ...filters], {
       cwd: root,
       env: { ...process.env, PATH, TEST_SUITE: suite },
       stdio: ['ignore', 'inherit', 'inherit'],
@@ -136,9 +151,7 @@ async function runTests(/** @type {string} */ node, /** @type {string[]} */ filt
  * @returns {Promise<Tally>}
  */
 async function checkExercises() {
-  const child = spawnNode(['test/run.mjs', 'examples', '--json'])
-  // At a low priority, it doesn't starve the tests.
-  if (child.pid !== undefined) setPriority(child.pid, 10)
+  const child = spawnInBackground([...gcFlags, 'test/run.mjs', 'examples', '--json'])
   const { status, stdout, stderr } = await waitForOutput(child)
   if (status !== 0) process.stdout.write(stderr)
   const { tasks, problems, stubs, solutions, variants, mistakes, confusion, inspections } = JSON.parse(stdout)
@@ -193,18 +206,25 @@ function add(/** @type {Tally} */ total, /** @type {Tally} */ { passed, failed, 
 }
 
 const total = { passed: 0, failed: 0, skipped: 0 }
-for (const steps of groups) {
-  const group = steps.filter((step) => suite === 'all' || (step.suite ?? suite) === suite)
-  if (group.length > 0) console.log(`\n== ${group.map(({ title }) => title).join(', ')}`)
-  await Promise.all(
-    group.map(async ({ title, run }) => {
-      const outcome = await runStep(run)
-      clearProgress()
-      console.log(outcome.failed === 0 ? `ok: ${title}` : `FAILED: ${title}`)
-      add(total, outcome)
-    }),
-  )
+/** @type {string[]} */
+const failedSteps = []
+const isSelected = (/** @type {Step} */ step) => suite === 'all' || (step.suite ?? suite) === suite
+
+async function runLane(/** @type {Step[]} */ steps) {
+  for (const { title, run } of steps.filter(isSelected)) {
+    const outcome = await runStep(run)
+    clearProgress()
+    console.log(outcome.failed === 0 ? `ok: ${title}` : `FAILED: ${title}`)
+    add(total, outcome)
+    if (outcome.failed > 0) failedSteps.push(title)
+  }
 }
+
+const steps = [...build, ...lanes.flat()].filter(isSelected)
+console.log(`\n== ${steps.map(({ title }) => title).join(', ')}`)
+await runLane(build)
+await Promise.all(lanes.map(runLane))
+if (failedSteps.length > 0) console.log(`\nFailed: ${failedSteps.join(', ')}`)
 if (total.skipped > 0) console.log(`\nSkipped: ${total.skipped}`)
 if (suite === 'fast') console.log('`npm run test:slow` runs the slow tests.')
 // Scripts parse this line, so it must come last and keep its format.

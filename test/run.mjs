@@ -18,4 +18,5 @@ await build({
   logLevel: 'warning',
   plugins: await createRealmPlugins(),
 })
-process.exitCode = spawnSync(process.execPath, [outfile, ...args], { stdio: 'inherit' }).status ?? 1
+const argv = [...process.execArgv, outfile, ...args]
+process.exitCode = spawnSync(process.execPath, argv, { stdio: 'inherit' }).status ?? 1
