@@ -2,7 +2,7 @@ import { formatValue } from '../common/format.ts'
 import { fail, type Violation } from '../rules/checks/finding.ts'
 import { explainUnmatchedReply } from '../rules/checks/requests/replies.ts'
 import { step } from '../rules/checks/steps.ts'
-import { type Value, valueKey } from '../simulator/protocol/message.ts'
+import { type Json, type Value, valueKey } from '../simulator/protocol/message.ts'
 import type { Operation } from '../simulator/trace/trace-index.ts'
 import type { ClientHistory, MalformedReply } from './history.ts'
 import { classifyOperation } from './outcome.ts'
@@ -55,6 +55,12 @@ export function explainImpossibleRead(
   })
 }
 
+/** An integer that no float can hold isn't parsed as a number, so a large number here was probably rounded. */
+function describeRounding(id: Json): string | undefined {
+  if (typeof id !== 'number' || Math.abs(id) <= Number.MAX_SAFE_INTEGER) return undefined
+  return "A number above 2^53 loses its low bits as a float, as it does in Maelstrom's Go library. Send the ID as a string."
+}
+
 /** Explains the first ID that was returned twice. */
 export function explainDuplicateId(operations: Operation[]): Violation | undefined {
   const firstUses = new Map<string, Operation>()
@@ -67,8 +73,8 @@ export function explainDuplicateId(operations: Operation[]): Violation | undefin
         reason: 'duplicate-id',
         message:
           first.node === operation.node
-            ? `${first.node} returned the ID ${formatValue(id)} twice. Each ID needs a part that the node never repeats, even within one clock tick or after a restart.`
-            : `${first.node} and ${operation.node} both returned the ID ${formatValue(id)}. Include the node's ID in each ID.`,
+            ? `${first.node} returned the ID ${formatValue(id)} twice. ${describeRounding(id) ?? 'Each ID needs a part that the node never repeats, even within one clock tick or after a restart.'}`
+            : `${first.node} and ${operation.node} both returned the ID ${formatValue(id)}. ${describeRounding(id) ?? "Include the node's ID in each ID."}`,
         steps: [step.replied(first), step.replied(operation)],
       })
     firstUses.set(valueKey(id), operation)

@@ -56,11 +56,15 @@ function findEndlessTraffic(plan: Plan, { serverMessages }: TraceIndex): TestWar
   const to = finalReadsAt(plan)
   const from = to - windowMs
   const flows = new Map<string, { src: string; dest: string; type: string; times: number[] }>()
-  for (const { event } of serverMessages) {
-    const { at, src, dest, body } = event
+  const replySenders = new Map<number | undefined, string>()
+  for (const { event, deliveries } of serverMessages) {
+    const { at, src, dest, body, cause } = event
     // The Go library sets `in_reply_to` to 0 if a message had no `msg_id`, and the peer handles that as a request.
     const isReply = body.in_reply_to !== undefined && body.in_reply_to !== 0
-    if (at < from || at >= to || isReply || isService(dest)) continue
+    if (at < from || at >= to || isService(dest)) continue
+    for (const { id } of isReply ? deliveries : []) replySenders.set(id, src)
+    // A reply is the requester's traffic, unless it answers a reply.
+    if (isReply && replySenders.get(cause) !== dest) continue
     const key = `${src} ${dest} ${body.type}`
     const flow = flows.get(key) ?? { src, dest, type: body.type, times: [] }
     flow.times.push(at)

@@ -44,10 +44,21 @@ function describeConflict(accesses: RacingAccess[]): string {
 }
 
 function describeAccess(access: RacingAccess): string {
-  return `the ${access.kind} at ${formatAccessLocation(access)}${access.callee ? ` (inside ${access.callee})` : ''}`
+  const { kind, callee, libraryFunction } = access
+  const detail = libraryFunction ? ` (the library's ${libraryFunction})` : callee ? ` (inside ${callee})` : ''
+  return `the ${kind} at ${formatAccessLocation(access)}${detail}`
 }
 
 function getAdvice(accesses: RacingAccess[]): string {
+  // The most common race among public nodes: a goroutine that `main` starts reads the node's ID or peers.
+  if (
+    accesses.some(
+      ({ kind, callee, libraryFunction = callee }) => kind === 'write' && libraryFunction === 'Node.Init',
+    )
+  )
+    return 'Maelstrom\'s library sets the node\'s ID and peers when "init" arrives. Start your goroutine from an "init" handler, not from main.'
+  if (accesses.some(({ libraryFunction }) => libraryFunction))
+    return "Your mutex can't guard the library's line, so don't use that value while the library may."
   return accesses.length === 1
     ? 'Hold one mutex for every use of that map.'
     : 'Hold the same mutex for both (a write needs Lock, not RLock), or give each goroutine its own copy.'

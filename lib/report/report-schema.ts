@@ -108,6 +108,7 @@ const dataRace = schemaFor<DataRace>()(
         line: count,
         code: string.optional(),
         callee: string.optional(),
+        libraryFunction: string.optional(),
       }),
     ),
   }),

@@ -130,3 +130,19 @@ it.each([
   )
   expect(runWorkload('broadcast', chatty, { nodes: 2 })).toMatchObject({ valid: true, warnings })
 })
+
+it('counts a reply as idle traffic only if it answers a reply', () => {
+  const findWarnings = (echoesReplies: boolean) => {
+    const program = gossipAnd((node) => {
+      const peer = node.id === 'n0' ? 'n1' : 'n0'
+      node.every(1000, () => node.send(peer, { type: 'pong', in_reply_to: 1e6 }))
+      node.filter(({ body }) => {
+        if (body.type === 'pong' && echoesReplies) node.send(peer, { type: 'pong', in_reply_to: 1e6 })
+        return body.type !== 'pong'
+      })
+    })
+    return runWorkload('broadcast', program, { nodes: 2, latency: { kind: 'constant', ms: 100 } }).warnings
+  }
+  expect(findWarnings(false)).toEqual([])
+  expect(findWarnings(true)).toMatchObject([{ kind: 'endless-traffic', type: 'pong' }])
+})

@@ -101,10 +101,16 @@ function resolveInterpreter(
 ): SpawnCommand {
   // An absolute path may be specific to the author's machine.
   const name = !isBareName(program) && isFile(resolve(shell.cwd, program)) ? program : basename(program)
-  if (isBareName(name) && findOnPath(name, shell) === undefined)
+  // `env A=1 python` fails only once it runs, which would look like the node's own crash.
+  const needed =
+    (basename(name) === 'env' &&
+      flags.every((word) => !/^(-|PATH=)/.test(word)) &&
+      flags.find((word) => !word.includes('='))) ||
+    name
+  if (isBareName(needed) && findOnPath(needed, shell) === undefined)
     throw new UserError(
       'no-interpreter',
-      `${basename(file)} needs "${name}", which isn't on your PATH. Install it, or put another interpreter before the file name.`,
+      `${basename(file)} needs "${needed}", which isn't on your PATH. Install it, or put another interpreter before the file name.`,
     )
   return resolveCommand([name, ...flags, file, ...args], shell)
 }

@@ -208,6 +208,6 @@ function describeWarning(warning: TestWarning): string {
     case 'malformed-reply':
       return `${warning.node}'s reply to "${warning.request}" is malformed: ${describeSchemaViolation(warning.violation)} (${pluralize(warning.count, 'malformed reply', 'malformed replies')} in total). As in Maelstrom, those requests count as indeterminate ("info").`
     case 'endless-traffic':
-      return `Traffic never died down. ${formatDuration(warning.idleMs)} after the clients stopped, ${warning.src} was still sending ${warning.dest} ${formatMetric(warning.perSecond)} "${warning.type}" messages per second. Look for retries that continue after an ack, or values that are forwarded more than once.`
+      return `Traffic never died down. ${formatDuration(warning.idleMs)} after the clients stopped, ${warning.src} was still sending ${warning.dest} ${formatMetric(warning.perSecond)} "${warning.type}" messages per second. Look for retries that continue after an ack, replies to replies, or values that are forwarded more than once.`
   }
 }

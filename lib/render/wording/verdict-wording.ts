@@ -137,7 +137,7 @@ export function describeVerdict({
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required && !check.notApplicable)
   if (differences && headlinesExerciseTest(differences))
-    return `Breaks ${pluralize(differences.rules.length, 'rule')} that this task adds. ${describeExerciseTest(differences)}${duration}`
+    return `Fails because of ${pluralize(differences.rules.length, 'rule')} that this task adds. ${describeExerciseTest(differences)}${duration}`
   switch (verdict) {
     case 'passed': {
       const passedCount = required.filter(({ status }) => status === 'passed').length

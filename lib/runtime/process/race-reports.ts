@@ -75,7 +75,9 @@ function toAccesses(stacks: Stack[]): RacingAccess[] | undefined {
     const index = Math.max(0, visible.findIndex(isAuthored))
     const [callee, frame] = [visible[index - 1], visible[index]]
     if (frame === undefined) return []
-    return [{ kind, file: frame.file, line: frame.line, ...(callee && { callee: getShortName(callee) }) }]
+    const access = { kind, file: frame.file, line: frame.line }
+    if (!isAuthored(frame)) return [{ ...access, libraryFunction: getShortName(frame) }]
+    return [{ ...access, ...(callee && { callee: getShortName(callee) }) }]
   })
   return accesses.length > 0 ? accesses : undefined
 }

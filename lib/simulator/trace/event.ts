@@ -87,13 +87,17 @@ export type RunEnd =
 /** A race that a Go process reported, with the later access first. A crash on a map shows only one of the two. */
 export type DataRace = { node: string; accesses: RacingAccess[] }
 
-/** `code` is the source line. `callee` is the library function that made the access for that line. */
+/**
+ * `code` is the source line. `callee` is the library function that made the access for that line. If the goroutine ran
+ * only library code, that line is the library's, and `libraryFunction` contains it.
+ */
 export type RacingAccess = {
   kind: 'read' | 'write'
   file: string
   line: number
   code?: string | undefined
   callee?: string | undefined
+  libraryFunction?: string | undefined
 }
 
 /** `node` is empty if no single node is responsible. `while` says what it was running; see the labels below. */

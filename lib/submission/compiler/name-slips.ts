@@ -41,6 +41,10 @@ export function listNameSlips(
     ...(text.match(/(?<=\b(?:type|interface|class) )\w+(?= ?[=<{]| extends)/g) ?? []),
     ...(text.match(/(?<=@typedef \{[^@]*\} )\w+/g) ?? []),
   ])
+  // The compiler has no types for Node.js or for most packages, so it may not see what a class inherits.
+  const subclasses = sources.flatMap(
+    ({ text }) => text.match(/(?<=\bclass )\w+(?=(<.*>)?\s+extends\b)/g) ?? [],
+  )
   // A stdin/stdout node may declare its envelope in a file of types, which isn't in the bundle.
   if (isStdioProgram(bundle.code)) ownTypes.push('Message')
   return errors.flatMap(({ file, line, column, code, message }): NameSlip[] => {
@@ -52,6 +56,7 @@ export function listNameSlips(
     )
     if (!source || !use || !message.includes(`'${use.name}'`)) return []
     const owner = /exist [io]n type '(.*?)'\.(?: Did|$)/m.exec(message)?.[1] ?? ''
+    if (subclasses.includes(owner.replace(/<.*/, ''))) return []
     const nearest = findNearestName(use.name, owner, message)
     const others = sources.flatMap(({ uses }) => uses.filter(({ name }) => name === use.name))
     const isBuiltIn = builtInType.test(owner) && !ownTypes.includes(owner.replace(/<.*/, ''))

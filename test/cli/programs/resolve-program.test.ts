@@ -19,6 +19,7 @@ const cwd = createTempDir({
   'missing.clj': '#!/usr/bin/env bb\n',
   'deno.ts': '#!/usr/bin/env -S deno run --allow-read="a b"\nDeno.stdin',
   'bun.ts': '#!/usr/bin/env bun\nprocess.stdin',
+  'with-env.clj': '#!/usr/bin/env -S A=1 bb\n',
   'node.js': '#!/usr/bin/env node\nprocess.stdin',
   echo: '#!/usr/bin/env python3\n',
   'go/main.go': goMain,
@@ -72,6 +73,7 @@ describe.skipIf(process.platform === 'win32')('resolveProgram', () => {
   it.each([
     ['crlf.sh', 'crlf-script', 'crlf.sh'],
     ['missing.clj', 'no-interpreter', '"bb"'],
+    ['with-env.clj', 'no-interpreter', '"bb"'],
     ['module', 'is-a-folder', 'module/cmd/echo/main.go'],
     ['rust', 'is-a-folder', 'rust/target/release/gossip'],
     ['rust/src/main.rs', 'source-file', 'main.rs'],

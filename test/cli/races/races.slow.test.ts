@@ -1,9 +1,8 @@
-import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { readAttempts } from '../../../lib/course/workspace/record.ts'
-import { hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
+import { go, hasGoToolchain } from '../../../lib/runtime/build/go-build.ts'
 import { listProcessTree } from '../../../lib/runtime/isolation/process-tree.ts'
 import { findExecutable } from '../../../lib/runtime/process/find-executable.ts'
 import { expectUsageError, gradeAsJson, runWorkbench } from '../in-process.ts'
@@ -80,7 +79,7 @@ describe.skipIf(!hasDetector)('a Go node', { timeout: 400_000 }, () => {
 
   it("has its own build's race shown, and isn't sent to the simulator", async () => {
     const cwd = createTempDir({ 'main.go': racy })
-    execFileSync('go', ['build', '-race', '-o', 'racy', 'main.go'], { cwd })
+    await go(['build', '-race', '-o', 'racy', 'main.go'], cwd, {})
     const { code, stdout, stderr } = await runWorkbench(`${echoTest} --rate 50 --bin ./racy --json`, { cwd })
     expect(JSON.parse(stdout).raceCheck.race.accesses).toEqual(expect.arrayContaining(racingLines))
     expect({ code, stderr }).toEqual({ code: 1, stderr: '' })

@@ -57,7 +57,12 @@ it("falls back to a library's frame", () => {
   const stderr = report
     .replace(/ {2}main\.main\.func4.*\n.*\n/, '')
     .replace(/ {2}(reflect|encoding).*\n.*\n/g, '')
-  expect(parse(stderr).reports[1]).toEqual({ kind: 'read', file: library, line: 195 })
+  expect(parse(stderr).reports[1]).toEqual({
+    kind: 'read',
+    file: library,
+    line: 195,
+    libraryFunction: 'Node.Reply',
+  })
 })
 
 it('ignores logs that only mention a race', () => {

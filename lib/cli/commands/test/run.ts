@@ -62,7 +62,8 @@ export async function run(invocation: TestInvocation): Promise<number> {
     runs.push({ seed, valid: report.valid })
     if (exitCode === 0 && !isLast) continue
     if (json) context.printJson({ ...report, runs })
-    else if (testCount > 1)
+    // No seed repeats a run of real processes in bursts.
+    else if (testCount > 1 && races?.kind !== 'race' && races?.kind !== 'unfinished')
       context.print(
         '',
         exitCode === 0
