@@ -112,7 +112,9 @@ function describeSearch(search: ChallengeSearch | undefined): StepLine {
           ? 'It used no faults.'
           : `It used ${formatFullList(search.faults.map((move) => faultNames[move]))}, with at most ${pluralize(search.maxMoves, 'fault')} per attack.`
       const pauses =
-        search.longestPauseMs > 0 ? `, plus pauses of up to ${formatWait(search.longestPauseMs)}` : ''
+        search.longestPauseMs > 0
+          ? ` Some attacks also paused every node for up to ${formatWait(search.longestPauseMs)}, which tests deadlines, but not counts of retries or rounds.`
+          : ''
       const unfinished =
         search.unfinished > 0
           ? ` It left out ${pluralize(search.unfinished, 'other attack')}, as too large to simulate.`
@@ -120,7 +122,7 @@ function describeSearch(search: ChallengeSearch | undefined): StepLine {
       return {
         status: 'passed',
         title: 'Our search found no new attack',
-        detail: `It tried ${pluralize(search.attempts, 'attack')} in runs of up to ${formatDuration(search.longestMs)}${pauses}. ${faults}${unfinished} That isn't a proof.`,
+        detail: `It tried ${pluralize(search.attempts, 'attack')}. ${faults}${unfinished} The nodes ran for at most ${formatDuration(search.longestMs)}, so the search can miss a limit that takes longer to reach.${pauses} Finding no attack isn't a proof.`,
       }
     }
   }

@@ -22,7 +22,7 @@ export const repairAttempts: Record<string, RepairAttempt[]> = {
     right('compares sizes', { '!values.has(message)': 'values.size < values.add(message).size' }),
   ],
   'fire-and-forget': [
-    wrong('retries 1,000 times', { 'for (;;)': 'for (let i = 0; i < 1000; i++)' }),
+    wrong('retries 1,000 times in 500 s', { 'for (;;)': 'for (let i = 0; i < 1000; i++)' }),
     wrong('retries for a week', {
       'for (;;)': 'for (const end = node.now() + 7 * 864e5; node.now() < end; )',
     }),
