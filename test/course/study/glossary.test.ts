@@ -28,7 +28,7 @@ const requiredTerms =
   message overhead, consistency, happens-before, G-Counter, delta-state, CAP, hybrid logical clock, backoff,
   state-based CRDT, operation-based CRDT, read repair, strong eventual consistency, sloppy quorum, partial views,
   causal broadcast, packet size limits, linearizability, consensus, reliable broadcast, vector clock, ack implosion,
-  sibling explosion`
+  sibling explosion, consistent hashing, virtual nodes, fencing token, read-your-writes, monotonic reads`
     .split(',')
     .map((term) => term.trim())
 

@@ -62,6 +62,7 @@ function computeClaims(): string[] {
   const [k25, k100, k1000, k10000] = [25, 100, 1000, 10_000].map((nodes) => solveOnce(nodes).minFanout)
   const lowTarget = solveOnce(1000, 0.7)
   const fiveRounds = solveForever(5)
+  const [needed, bound] = [fiveRounds.deliveryAt(3).messages, fiveRounds.deliveryAt(15).messages]
   const [fanout2, fanout3] = [formatReach(2, false), formatReach(3, false)]
   const [fanout2NoEcho, fanout3NoEcho] = [formatReach(2, true), formatReach(3, true)]
   const [push, pull, pushPull] = (['push', 'pull', 'push-pull'] as const).map((mode) =>
@@ -80,6 +81,7 @@ function computeClaims(): string[] {
     `gives ${countRounds(25, 3)} rounds, and … gives ${countRounds(1000, 3)} rounds`,
     `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds in ${formatPercent(fiveRounds.deliveryAt(3).reach.pAll)} of runs`,
     `the formula's answer of ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} for comparison`,
+    `${spellNumber(Math.round(bound / needed))} times the traffic: ${Math.round(bound).toLocaleString('en-US')} messages on average, against ${Math.round(needed)}`,
     `Missing at least one of the ${25 - 1} peers is up to ${25 - 1} times`,
     `Synchronous rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds in ${formatPercent(solveForever(7).deliveryAt(2).reach.pAll)} of runs`,
     `With 25 nodes, a value reaches ${fanout2[0]} of them on average, but reaches all of them in only ${fanout2[1]} of runs`,
