@@ -203,10 +203,14 @@ describe.concurrent('in a terminal', () => {
       runInTerminal(['interview', '--practice'], { cwd, inputs })
     const first = await practice(
       { after: /Enter: key points/, keys: '\r123\rs\r\r\r' },
-      { after: /2 of \d+ in this sitting.*Follow-up/s, keys: '\u0003' },
+      { after: /2 of 5 in this sitting.*Follow-up/s, keys: '\u0003' },
     )
     expect(first.code).toBe(130)
-    expect((await practice({ after: /q: quit/, keys: 'q\r' })).text).toContain('What stops a flood')
+    const second = await practice(
+      { after: /q: quit/, keys: `\r${'s\r'.repeat(5)}` },
+      { after: /Enter: 5 more questions/, keys: '\rq\r' },
+    )
+    expect(second.text).toMatch(/What stops a flood.*Missed last time.*5 more questions.*1 of 5 in this/s)
     const { stdout } = await runWorkbench(['interview', '--all'], { cwd })
     expect(stdout.match(/^Task.* (known|missed)$/gm)).toEqual(['Task 0.1 · known', 'Task 1.1 · missed'])
   })

@@ -43,7 +43,7 @@ export function fakeServices(
     readHints: () => hints,
     studyTexts: async () => studyTexts,
     readPracticeHistory: () => ({ ratings: new Map(ratings), passedTasks: new Set() }),
-    recordRating: ({ id, isKnown }) => ratings.set(id, { isKnown, at: '2026-01-01T00:00:00.000Z' }),
+    recordRating: ({ id, ...rating }) => ratings.set(id, { ...rating, at: '2026-01-01T00:00:00.000Z' }),
     race: async (config) => runRaceInProcess(config),
     getFile: () => passedReport.file,
     isStarted: () => false,

@@ -1,8 +1,20 @@
+import { formatChecksum } from '../../common/checksum.ts'
 import type { InterviewQuestion } from './interview.ts'
+
+/** A question is known if the learner made every key point. */
+export type Rating = {
+  id: string
+  isKnown: boolean
+  /** From `identifyPoint`. Ratings from before version 1.2 don't have these. */
+  missedPoints?: readonly string[] | undefined
+}
+
+/** A checksum of the text, because an index would name the wrong point after an upgrade reorders or replaces them. */
+export const identifyPoint = (keyPoint: string) => formatChecksum(keyPoint)
 
 export type PracticeHistory = {
   /** Each question's latest rating, by its ID. `at` is an ISO 8601 timestamp. */
-  ratings: ReadonlyMap<string, { isKnown: boolean; at: string }>
+  ratings: ReadonlyMap<string, Omit<Rating, 'id'> & { at: string }>
   passedTasks: ReadonlySet<string>
 }
 

@@ -1,17 +1,25 @@
 // A sitting of interview practice. The terminal UI and `interview` both turn input into these actions.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Task } from '../track/task.ts'
 import type { FollowUp, InterviewQuestion } from './interview.ts'
+import { identifyPoint, type PracticeHistory, type Rating } from './practice-order.ts'
+
+const questionsPerSitting = 5
 
 export type Sitting = {
   /** There's at least one. */
   questions: readonly InterviewQuestion[]
+  /** The questions for further sittings. A learner who ends this one early isn't offered any. */
+  upcoming: readonly InterviewQuestion[]
+  /** As it was at the start, so that a new rating doesn't replace what was missed last time. */
+  history: PracticeHistory
   index: number
   step: SittingStep
   /** The indexes of the key points that the learner has ticked. */
   ticks: ReadonlyMap<InterviewQuestion, readonly number[]>
-  /** The questions that this sitting has rated, and whether each is known. */
-  results: ReadonlyMap<InterviewQuestion, boolean>
+  /** The questions that this sitting has rated, and the key points that the learner missed in each. */
+  results: ReadonlyMap<InterviewQuestion, readonly string[]>
 }
 
 export type SittingStep =
@@ -25,16 +33,31 @@ export type SittingAction =
   | { kind: 'tick'; points: readonly number[] }
   | { kind: 'skip'; by: 1 | -1 }
 
-/** A question is known if the learner made every key point. */
-export type Rating = { id: string; isKnown: boolean }
+export function startSitting(questions: readonly InterviewQuestion[], history: PracticeHistory): Sitting {
+  return {
+    questions: questions.slice(0, questionsPerSitting),
+    upcoming: questions.slice(questionsPerSitting),
+    history,
+    index: 0,
+    step: { kind: 'question' },
+    ticks: new Map(),
+    results: new Map(),
+  }
+}
 
-export function startSitting(questions: readonly InterviewQuestion[]): Sitting {
-  return { questions, index: 0, step: { kind: 'question' }, ticks: new Map(), results: new Map() }
+/** The sitting that the summary offers, if any. */
+export function findNextSitting({ upcoming, history }: Sitting): Sitting | undefined {
+  return upcoming.length > 0 ? startSitting(upcoming, history) : undefined
 }
 
 export const getQuestion = ({ questions, index }: Sitting) => questions[index] as InterviewQuestion
 
 export const getTicks = (sitting: Sitting) => sitting.ticks.get(getQuestion(sitting)) ?? []
+
+export function wasMissedLastTime(sitting: Sitting, keyPoint: string): boolean {
+  const { missedPoints = [] } = sitting.history.ratings.get(getQuestion(sitting).id) ?? {}
+  return missedPoints.includes(identifyPoint(keyPoint))
+}
 
 /** The caller saves `rating` before it shows the new state, so that quitting at any point loses no result. */
 export function advanceSitting(
@@ -43,9 +66,10 @@ export function advanceSitting(
 ): { sitting: Sitting; rating?: Rating } {
   const sitting = reduceSitting(before, action)
   const question = getQuestion(before)
-  const isKnown = sitting.results.get(question)
-  if (isKnown === undefined || isKnown === before.results.get(question)) return { sitting }
-  return { sitting, rating: { id: question.id, isKnown } }
+  const missed = sitting.results.get(question)
+  if (missed === undefined || isDeepStrictEqual(missed, before.results.get(question))) return { sitting }
+  const rating = { id: question.id, isKnown: missed.length === 0, missedPoints: missed.map(identifyPoint) }
+  return { sitting, rating }
 }
 
 function reduceSitting(sitting: Sitting, action: SittingAction): Sitting {
@@ -63,7 +87,7 @@ function reduceSitting(sitting: Sitting, action: SittingAction): Sitting {
     case 'skip':
       return askQuestion(rateIfTicked(sitting), Math.max(0, sitting.index + action.by))
     case 'finish':
-      return { ...rateIfTicked(sitting), step: { kind: 'summary' } }
+      return { ...rateIfTicked(sitting), upcoming: [], step: { kind: 'summary' } }
   }
 }
 
@@ -92,17 +116,17 @@ function takeNextStep(sitting: Sitting): Sitting {
 function setTicks(before: Sitting, points: readonly number[]): Sitting {
   const question = getQuestion(before)
   const sitting = { ...before, ticks: new Map(before.ticks).set(question, points) }
-  return hasEveryTick(sitting) || sitting.results.has(question) ? rate(sitting) : sitting
+  return listUnticked(sitting).length === 0 || sitting.results.has(question) ? rate(sitting) : sitting
 }
 
 function rate(sitting: Sitting): Sitting {
-  return { ...sitting, results: new Map(sitting.results).set(getQuestion(sitting), hasEveryTick(sitting)) }
+  return { ...sitting, results: new Map(sitting.results).set(getQuestion(sitting), listUnticked(sitting)) }
 }
 
 const rateIfTicked = (sitting: Sitting) => (getTicks(sitting).length > 0 ? rate(sitting) : sitting)
 
-const hasEveryTick = (sitting: Sitting) =>
-  getQuestion(sitting).keyPoints.every((_, index) => getTicks(sitting).includes(index))
+const listUnticked = (sitting: Sitting) =>
+  getQuestion(sitting).keyPoints.filter((_, index) => !getTicks(sitting).includes(index))
 
 function askFollowUp(sitting: Sitting, index: number): Sitting {
   const followUp = getQuestion(sitting).followUps[index]
@@ -116,7 +140,7 @@ function askQuestion(sitting: Sitting, index: number): Sitting {
 }
 
 export function listMissed(sitting: Sitting): InterviewQuestion[] {
-  return sitting.questions.filter((question) => sitting.results.get(question) === false)
+  return sitting.questions.filter((question) => (sitting.results.get(question) ?? []).length > 0)
 }
 
 /** A task, or with `spec`, one of its challenges. */

@@ -1,6 +1,7 @@
 import { closeSync, fstatSync, fsyncSync, openSync, readSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { detectEncoding } from '../../common/decode-text.ts'
+import type { Rating } from '../study/practice-order.ts'
 import { createDiskFullError, readIfExists, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
 import { assertWorkspaceExists, statePath, type Workspace } from './workspace.ts'
@@ -38,8 +39,7 @@ export type ChallengeSolved = { task: string; at: string; slug: string; isWin?: 
 
 export type SolutionSeen = { task: string; at: string }
 
-/** `id` is an interview question's. */
-export type QuestionRated = { id: string; at: string; isKnown: boolean }
+export type QuestionRated = Rating & { at: string }
 
 /** Flushes the entry to disk before returning. */
 export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
@@ -133,11 +133,14 @@ type WithEveryField<Entry> = Entry extends unknown ? Entry & Record<keyof Entry,
 
 /** Returns undefined for a malformed line or an unknown kind of entry. */
 function parseEntry(line: string): WithEveryField<JournalEntry> | undefined {
-  const { kind, task, at, verdict, stars, seed, level, slug, isWin, program, isPartial, id, isKnown } =
-    parseFields(line)
+  const fields = parseFields(line)
+  const { kind, task, at, verdict, stars, seed, level, slug, isWin, program, isPartial } = fields
   if (!isKnownKind(kind) || typeof at !== 'string') return undefined
-  if (kind === 'rating')
-    return typeof id === 'string' && typeof isKnown === 'boolean' ? { kind, id, at, isKnown } : undefined
+  if (kind === 'rating') {
+    const { id, isKnown, missedPoints } = fields
+    if (typeof id !== 'string' || typeof isKnown !== 'boolean') return undefined
+    return { kind, id, at, isKnown, missedPoints: isStringArray(missedPoints) ? missedPoints : undefined }
+  }
   if (typeof task !== 'string' || !/^\d+\.\d+$/.test(task)) return undefined
   switch (kind) {
     case 'attempt':
@@ -164,6 +167,10 @@ function parseFields(text: string): { [field: string]: unknown } {
   } catch {
     return {}
   }
+}
+
+function isStringArray(value: unknown): value is string[] {
+  return Array.isArray(value) && value.every((item) => typeof item === 'string')
 }
 
 function isNonNegativeInteger(value: unknown): value is number {

@@ -7,6 +7,7 @@ import {
   listMissed,
   type Revisit,
   type Sitting,
+  wasMissedLastTime,
 } from '../../course/study/sitting.ts'
 import { pluralize, wrap, wrapIndented } from '../format/text.ts'
 import {
@@ -90,15 +91,19 @@ export function renderSittingStep(sitting: Sitting, style: StudyRenderOptions): 
 
 export function describeRatings(sitting: Sitting): string {
   const [rated, missed] = [sitting.results.size, listMissed(sitting).length]
+  if (rated === 0) return "You didn't rate any questions."
   return `You rated ${pluralize(rated, 'question')}: ${rated - missed} known, ${missed} missed.`
 }
 
 function renderChecklist(sitting: Sitting, { width, paint, symbols }: StudyRenderOptions): string[] {
   // Screen readers have no glyph for a pass.
   const tick = paint('good', symbols.passed || 'made')
-  return getQuestion(sitting).keyPoints.flatMap((point, index) =>
-    wrapIndented(`  ${index + 1} [${getTicks(sitting).includes(index) ? tick : ' '}] `, point, width),
-  )
+  return getQuestion(sitting).keyPoints.flatMap((point, index) => {
+    const box = `  ${index + 1} [${getTicks(sitting).includes(index) ? tick : ' '}] `
+    // The reminder waits for this step, because any earlier it would give away part of the answer.
+    const reminder = wasMissedLastTime(sitting, point) ? `${paint('warn', 'Missed last time:')} ` : ''
+    return wrapIndented(box, reminder + point, width)
+  })
 }
 
 const stepNames = {
@@ -114,6 +119,8 @@ const stepNames = {
 export function nameNextStep(sitting: Sitting): string {
   return stepNames[advanceSitting(sitting, { kind: 'continue' }).sitting.step.kind]
 }
+
+export const nameNextSitting = ({ questions }: Sitting) => pluralize(questions.length, 'more question')
 
 export function nameRevisit({ task, spec }: Revisit): string {
   return spec ? `Challenge in ${task.number}: ${spec.title}` : `Task ${task.number}: ${task.title}`

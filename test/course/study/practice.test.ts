@@ -1,12 +1,14 @@
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { orderForPractice } from '../../../lib/course/study/practice-order.ts'
+import { emptyHistory, orderForPractice } from '../../../lib/course/study/practice-order.ts'
 import {
   advanceSitting,
+  findNextSitting,
   listRevisits,
   type SittingAction,
   startSitting,
+  wasMissedLastTime,
 } from '../../../lib/course/study/sitting.ts'
 import { findJournalDamage, journalPath } from '../../../lib/course/workspace/journal.ts'
 import { readPracticeHistory, readProgress } from '../../../lib/course/workspace/progress.ts'
@@ -20,7 +22,7 @@ const answer: SittingAction = { kind: 'toggle-answer' }
 const tick = (...points: number[]): SittingAction => ({ kind: 'tick', points })
 
 function play(actions: SittingAction[], questions = [createQuestion('a')]) {
-  let sitting = startSitting(questions)
+  let sitting = startSitting(questions, emptyHistory)
   const results = actions.map((action) => {
     const result = advanceSitting(sitting, action)
     sitting = result.sitting
@@ -29,6 +31,7 @@ function play(actions: SittingAction[], questions = [createQuestion('a')]) {
   return {
     sitting,
     steps: results.map((result) => result.sitting.step.kind),
+    ratings: results.flatMap(({ rating }) => rating ?? []),
     saved: results.flatMap(({ rating }) => rating?.isKnown ?? []),
   }
 }
@@ -58,6 +61,38 @@ it.each([
   ['only reading', [answer, next, next, next, next, next], []],
 ])('saves the right ratings for %s', (_, actions, saved) => {
   expect(play(actions).saved).toEqual(saved)
+})
+
+it('asks five questions, and offers the rest unless the learner ended the sitting', () => {
+  const questions = [...'abcdefg'].map((id) => createQuestion(id))
+  const { sitting, steps } = play(Array(5).fill(skip), questions)
+  expect(steps.indexOf('summary')).toBe(4)
+  expect(findNextSitting(sitting)).toMatchObject({ questions: questions.slice(5), upcoming: [] })
+  expect(findNextSitting(play([{ kind: 'finish' }], questions).sitting)).toBeUndefined()
+})
+
+it('remembers the points that were missed last time, even if an upgrade moves them', async () => {
+  const workspace = { folder: join(await createDirWithWorkspace(), 'gossip-workspace') }
+  const [first = '', second = '', third = ''] = createQuestion('a').keyPoints
+  const listReminders = (keyPoints: string[]) => {
+    const sitting = startSitting([createQuestion('a', { keyPoints })], readPracticeHistory(workspace))
+    return keyPoints.filter((point) => wasMissedLastTime(sitting, point))
+  }
+  // The learner goes back and corrects a tick, which leaves the question missed.
+  const { ratings } = play([next, tick(0), next, { kind: 'skip', by: -1 }, next, tick(0, 2)])
+  for (const rating of ratings) recordRating(workspace, { ...rating, at: '2026' })
+  expect(listReminders([first, second, third])).toEqual([second])
+  expect(listReminders([second, 'It is new.', first])).toEqual([second])
+})
+
+it.each(['', ',"missedPoints":7'])('keeps a rating that names no points: %j', async (field) => {
+  const workspace = { folder: join(await createDirWithWorkspace(), 'gossip-workspace') }
+  appendFileSync(journalPath(workspace), `{"kind":"rating","id":"a","isKnown":false,"at":"2026"${field}}\n`)
+  expect(readPracticeHistory(workspace).ratings.get('a')).toMatchObject({
+    isKnown: false,
+    missedPoints: undefined,
+  })
+  expect(findJournalDamage(workspace)).toBeUndefined()
 })
 
 it('sends the learner back to each task and challenge of a missed question once', () => {

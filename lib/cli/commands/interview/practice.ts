@@ -1,11 +1,12 @@
 import { createInterface } from 'node:readline'
 import { localizeCommands } from '../../../course/launcher.ts'
 import type { InterviewQuestion } from '../../../course/study/interview.ts'
+import type { PracticeHistory, Rating } from '../../../course/study/practice-order.ts'
 import {
   advanceSitting,
+  findNextSitting,
   getQuestion,
   listRevisits,
-  type Rating,
   type Sitting,
   type SittingAction,
   startSitting,
@@ -13,17 +14,27 @@ import {
 import { allTasks, type Track } from '../../../course/track/load.ts'
 import { listChallenges } from '../../../playground/challenges/list.ts'
 import { wrap } from '../../../render/format/text.ts'
-import { nameNextStep, nameRevisit, renderSittingStep } from '../../../render/study/interview-text.ts'
+import {
+  nameNextSitting,
+  nameNextStep,
+  nameRevisit,
+  renderSittingStep,
+} from '../../../render/study/interview-text.ts'
+import type { StudyRenderOptions } from '../../../render/study/study-entries.ts'
 import { loadStudyStyle } from '../../printing/study.ts'
 import type { CliContext } from '../../process/context.ts'
 
 /** Without `onRating`, the learner only reads, so Enter goes from a question to its full answer. */
-type SittingOptions = { track: Track; onRating: ((rating: Rating) => void) | undefined }
+type SittingOptions = {
+  track: Track
+  history: PracticeHistory
+  onRating: ((rating: Rating) => void) | undefined
+}
 
-/** Runs a sitting one line of input at a time, until its end, "q" or the end of input. */
-export async function runSitting(
+/** Runs sittings one line of input at a time, until the last question, "q" or the end of input. */
+export async function runSittings(
   questions: readonly InterviewQuestion[],
-  { track, onRating }: SittingOptions,
+  { track, history, onRating }: SittingOptions,
   context: CliContext,
 ): Promise<void> {
   const style = await loadStudyStyle(context)
@@ -33,31 +44,64 @@ export async function runSitting(
   const lines = input[Symbol.asyncIterator]()
   const prompt = (text: string) => context.notify(wrap(text, style.width).join('\n'))
 
-  async function readActions(sitting: Sitting): Promise<SittingAction[]> {
-    const opensAnswer = onRating === undefined && sitting.step.kind === 'question'
+  async function ask<Choice>(choices: string, parse: (line: string) => Choice | undefined): Promise<Choice> {
     for (;;) {
-      prompt(describeChoices(sitting, opensAnswer))
+      prompt(choices)
       const { value = 'q' } = await lines.next()
-      const line = value.trim().toLowerCase()
-      const actions = parseChoice(opensAnswer && line === '' ? 'o' : line, sitting)
-      if (actions) return actions
+      const choice = parse(value.trim().toLowerCase())
+      if (choice !== undefined) return choice
       prompt("That isn't one of the choices.")
     }
   }
 
-  let sitting = startSitting(questions)
-  while (sitting.step.kind !== 'summary') {
-    if (sitting.step.kind === 'question' && questions.length > 1)
-      context.print(style.paint('quiet', `${sitting.index + 1} of ${questions.length} in this sitting`))
-    context.print(...renderSittingStep(sitting, style), '')
-    for (const action of await readActions(sitting)) {
-      const next = advanceSitting(sitting, action)
-      if (next.rating) onRating?.(next.rating)
-      sitting = next.sitting
+  function readActions(sitting: Sitting): Promise<SittingAction[]> {
+    const opensAnswer = onRating === undefined && sitting.step.kind === 'question'
+    return ask(describeChoices(sitting, opensAnswer), (line) =>
+      parseChoice(opensAnswer && line === '' ? 'o' : line, sitting),
+    )
+  }
+
+  async function runToSummary(start: Sitting): Promise<Sitting> {
+    let sitting = start
+    while (sitting.step.kind !== 'summary') {
+      if (sitting.step.kind === 'question' && sitting.questions.length > 1)
+        context.print(
+          style.paint('quiet', `${sitting.index + 1} of ${sitting.questions.length} in this sitting`),
+        )
+      context.print(...renderSittingStep(sitting, style), '')
+      for (const action of await readActions(sitting)) {
+        const next = advanceSitting(sitting, action)
+        if (next.rating) onRating?.(next.rating)
+        sitting = next.sitting
+      }
     }
+    return sitting
+  }
+
+  let sitting = startSitting(questions, history)
+  for (;;) {
+    const finished = await runToSummary(sitting)
+    if (finished.results.size > 0) await printSummary(finished, track, style, context)
+    const next = findNextSitting(finished)
+    if (next === undefined) break
+    context.print('')
+    if (!(await ask(`Enter: ${nameNextSitting(next)}, q: quit`, parseOffer))) break
+    sitting = next
   }
   input.close()
-  if (sitting.results.size === 0) return
+}
+
+function parseOffer(line: string): boolean | undefined {
+  if (line === '') return true
+  return line === 'q' ? false : undefined
+}
+
+async function printSummary(
+  sitting: Sitting,
+  track: Track,
+  style: StudyRenderOptions,
+  context: CliContext,
+): Promise<void> {
   context.print(...renderSittingStep(sitting, style))
   const revisits = listRevisits(sitting, allTasks(track), await listChallenges(track))
   if (revisits.length > 0) context.print('', style.paint('strong', 'To revisit'))

@@ -4,8 +4,12 @@ import {
   type InterviewQuestion,
   loadInterviewQuestions,
 } from '../../../course/study/interview.ts'
-import { emptyHistory, getQuestionStatus, orderForPractice } from '../../../course/study/practice-order.ts'
-import type { Rating } from '../../../course/study/sitting.ts'
+import {
+  emptyHistory,
+  getQuestionStatus,
+  orderForPractice,
+  type Rating,
+} from '../../../course/study/practice-order.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { readPracticeHistory } from '../../../course/workspace/progress.ts'
 import { recordRating } from '../../../course/workspace/record.ts'
@@ -29,14 +33,15 @@ export async function run(invocation: InterviewInvocation): Promise<number> {
   if (options.json || options.answer) {
     await printEntries(selected, renderQuestionWithAnswers, invocation)
   } else if (context.interactive && !options.all) {
-    const { runSitting } = await import('./practice.ts')
-    const questions = options.practice ? orderForPractice(selected, readHistory()) : selected
+    const { runSittings } = await import('./practice.ts')
+    const history = options.practice ? readHistory() : emptyHistory
+    const questions = options.practice ? orderForPractice(selected, history) : selected
     const save = (rating: Rating) => workspace && recordRating(workspace, { ...rating, at: context.date() })
     if (options.practice && !workspace)
       context.notify(
         "There's no workspace here, so your ratings won't be saved.\nTo create one, run `npx workbench start`.\n",
       )
-    await runSitting(questions, { track: scope.track, onRating: options.practice && save }, context)
+    await runSittings(questions, { track: scope.track, history, onRating: options.practice && save }, context)
   } else {
     const history = readHistory()
     // There's no prompt, so the learner asks for an answer by the question's number.

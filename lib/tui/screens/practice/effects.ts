@@ -18,7 +18,7 @@ export function openPractice(
   dispatch(studySlot.send({ kind: 'study-focus', focus: 'list' }))
   return open('', async () =>
     practiceSlot.push({
-      sitting: startSitting(questions),
+      sitting: startSitting(questions, services.readPracticeHistory()),
       tasks: allTasks(services.track),
       challenges: await services.listChallenges(),
       selected: 0,
@@ -38,6 +38,7 @@ export function applyAction(
       services.recordRating(rating)
       dispatch(studySlot.send({ kind: 'study-rated', history: services.readPracticeHistory() }))
     })
-  const hasNothingToSum = sitting.step.kind === 'summary' && sitting.results.size === 0
-  dispatch(hasNothingToSum ? { kind: 'pop' } : practiceSlot.set({ sitting }))
+  const isSummaryEmpty =
+    sitting.step.kind === 'summary' && sitting.results.size === 0 && sitting.upcoming.length === 0
+  dispatch(isSummaryEmpty ? { kind: 'pop' } : practiceSlot.set({ sitting }))
 }

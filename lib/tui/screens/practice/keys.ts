@@ -10,7 +10,7 @@ import { nameNextStep } from '../../../render/study/interview-text.ts'
 import { bind, bindPair, hide, type Intent, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
 import { appKeys, back, bindSelection, scrolling } from '../../kit/keys/shared-bindings.ts'
 import { applyAction } from './effects.ts'
-import { getRevisits, type PracticeState, practiceSlot } from './state.ts'
+import { listSummaryChoices, type PracticeState, practiceSlot, type SummaryChoice } from './state.ts'
 
 export function getPracticeKeymap(practice: PracticeState): Keymap {
   const { sitting } = practice
@@ -48,7 +48,7 @@ function listStepBindings(practice: PracticeState): KeyBinding[] {
     case 'full-answer':
       return [next, hide(bindAnswer('hide')), { ...back, intent: toggle }, ...moves]
     case 'summary':
-      return [...listRevisitBindings(practice), back]
+      return [...listSummaryBindings(practice), back]
   }
 }
 
@@ -67,15 +67,26 @@ function bindTicks(sitting: Sitting): KeyBinding {
   }
 }
 
-function listRevisitBindings(practice: PracticeState): KeyBinding[] {
-  const revisits = getRevisits(practice)
-  const { task, spec } = revisits[practice.selected] ?? {}
-  if (task === undefined) return []
-  const request: Intent = spec ? { kind: 'challenge', task, slug: spec.slug } : { kind: 'open-task', task }
-  return [
-    bind('open', request, 'Open the selected task or challenge', 'open'),
-    ...bindSelection((by) =>
-      practiceSlot.set({ selected: Math.max(0, Math.min(revisits.length - 1, practice.selected + by)) }),
-    ),
-  ]
+function listSummaryBindings(practice: PracticeState): KeyBinding[] {
+  const choices = listSummaryChoices(practice)
+  const choice = choices[practice.selected]
+  if (choice === undefined) return []
+  const selection = bindSelection((by) =>
+    practiceSlot.set({ selected: Math.max(0, Math.min(choices.length - 1, practice.selected + by)) }),
+  )
+  return [bindChoice(choice), ...(choices.length > 1 ? selection : [])]
+}
+
+function bindChoice(choice: SummaryChoice): KeyBinding {
+  switch (choice.kind) {
+    case 'more':
+      return bind('open', practiceSlot.set({ sitting: choice.sitting }), 'Start another sitting', 'continue')
+    case 'revisit': {
+      const { task, spec } = choice.revisit
+      const request: Intent = spec
+        ? { kind: 'challenge', task, slug: spec.slug }
+        : { kind: 'open-task', task }
+      return bind('open', request, 'Open the selected task or challenge', 'open')
+    }
+  }
 }

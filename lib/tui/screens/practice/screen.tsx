@@ -5,6 +5,7 @@ import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { hardWrap, wrap } from '../../../render/format/text.ts'
 import {
   describeRatings,
+  nameNextSitting,
   nameRevisit,
   renderFollowUp,
   renderSittingStep,
@@ -18,7 +19,7 @@ import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
 import { openPractice } from './effects.ts'
 import { getPracticeKeymap } from './keys.ts'
-import { getRevisits, type PracticeState, practiceSlot } from './state.ts'
+import { listSummaryChoices, type PracticeState, practiceSlot, type SummaryChoice } from './state.ts'
 
 export const practiceScreen = defineScreen(practiceSlot, {
   View: PracticeScreen,
@@ -74,16 +75,33 @@ function renderCard(sitting: Sitting, style: StudyRenderOptions): string[] {
   }
 }
 
+function nameChoice(choice: SummaryChoice): string {
+  switch (choice.kind) {
+    case 'more':
+      return `Practice ${nameNextSitting(choice.sitting)}`
+    case 'revisit':
+      return nameRevisit(choice.revisit)
+  }
+}
+
+function nameChoices([first, second]: SummaryChoice[]): string {
+  if (first?.kind === 'revisit') return 'To revisit'
+  return second ? 'Continue, or revisit what you missed' : 'Continue'
+}
+
 function Summary({ practice }: { practice: PracticeState }) {
-  const revisits = getRevisits(practice).map((revisit) => ` ${nameRevisit(revisit)}`)
+  const choices = listSummaryChoices(practice)
   return (
     <>
       <Box padding={1} flexShrink={0}>
         <Text>{describeRatings(practice.sitting)}</Text>
       </Box>
-      {revisits.length > 0 && (
-        <Pane title="To revisit" isFocused>
-          <ChoiceList items={revisits} selected={practice.selected} />
+      {choices.length > 0 && (
+        <Pane title={nameChoices(choices)} isFocused>
+          <ChoiceList
+            items={choices.map((choice) => ` ${nameChoice(choice)}`)}
+            selected={practice.selected}
+          />
         </Pane>
       )}
     </>

@@ -1,4 +1,4 @@
-import { listRevisits, type Sitting } from '../../../course/study/sitting.ts'
+import { findNextSitting, listRevisits, type Revisit, type Sitting } from '../../../course/study/sitting.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { ListedChallenge } from '../../../playground/challenges/list.ts'
 import { createSlot } from '../../kit/store/slot.ts'
@@ -7,11 +7,18 @@ export type PracticeState = {
   sitting: Sitting
   tasks: readonly Task[]
   challenges: ListedChallenge[]
-  /** The summary's selected task or challenge. */
+  /** An index into the summary's choices. */
   selected: number
 }
 
 export const practiceSlot = createSlot<PracticeState>('practice')
 
-export const getRevisits = ({ sitting, tasks, challenges }: PracticeState) =>
-  listRevisits(sitting, tasks, challenges)
+export type SummaryChoice = { kind: 'more'; sitting: Sitting } | { kind: 'revisit'; revisit: Revisit }
+
+export function listSummaryChoices({ sitting, tasks, challenges }: PracticeState): SummaryChoice[] {
+  const revisits = listRevisits(sitting, tasks, challenges).map(
+    (revisit) => ({ kind: 'revisit', revisit }) as const,
+  )
+  const next = findNextSitting(sitting)
+  return next ? [{ kind: 'more', sitting: next }, ...revisits] : revisits
+}
