@@ -35,7 +35,9 @@ export const challenges: Challenge[] = [
 function* missesWrite(run: Run) {
   const winners = listWinners(run, run.endsAt)
   for (const write of winners) {
-    const nodes = run.nodes.filter((node) => getStoreHistory(run).entryAt(node, write.key)?.entryId !== write.entryId)
+    const nodes = run.nodes.filter(
+      (node) => getStoreHistory(run).entryAt(node, write.key)?.entryId !== write.entryId,
+    )
     const [node] = nodes
     if (node === undefined) continue
     yield fail({
@@ -47,5 +49,7 @@ function* missesWrite(run: Run) {
       steps: explainMissing(run, { write, node, deadline: run.endsAt }),
     })
   }
-  yield notMet(winners.length === 0 ? 'No write was acknowledged.' : 'Every node has the latest write to each key.')
+  yield notMet(
+    winners.length === 0 ? 'No write was acknowledged.' : 'Every node has the latest write to each key.',
+  )
 }

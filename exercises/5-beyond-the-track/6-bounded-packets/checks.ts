@@ -58,7 +58,9 @@ function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number
   const winners = listWinners(run, deadline)
   for (const write of run.events('crash').length > 0 ? winners.sort((a, b) => rank(a) - rank(b)) : winners) {
     const { key, entryId } = write
-    const wrong = listStates(key).filter(({ value }) => value === undefined || formatStoreEntry(key, value) !== entryId)
+    const wrong = listStates(key).filter(
+      ({ value }) => value === undefined || formatStoreEntry(key, value) !== entryId,
+    )
     const first = wrong.find(({ node }) => node === write.node) ?? wrong[0]
     if (first === undefined) continue
     const { node, value: actual, at } = first
@@ -92,7 +94,9 @@ type KeyState = { node: string; at: number; value: Json | undefined }
 function createStateReader(run: Run, { deadline, until }: QuietInterval): (key: string) => KeyState[] {
   const history = getStoreHistory(run)
   const reads = groupBy(
-    run.requests('kv_read').filter(({ invokedAt, reply }) => invokedAt >= deadline && reply && reply.at < until),
+    run
+      .requests('kv_read')
+      .filter(({ invokedAt, reply }) => invokedAt >= deadline && reply && reply.at < until),
     ({ request }) => request.key,
   )
   const observe = (node: string, key: string): KeyState[] => {
@@ -101,12 +105,17 @@ function createStateReader(run: Run, { deadline, until }: QuietInterval): (key: 
     return [deadline, ...changes.filter((at) => deadline < at && at < until)].map((at) => ({
       node,
       at,
-      value: spans.find(({ startEvent, endEvent }) => startEvent.at <= at && at < (endEvent?.at ?? Infinity))?.value,
+      value: spans.find(({ startEvent, endEvent }) => startEvent.at <= at && at < (endEvent?.at ?? Infinity))
+        ?.value,
     }))
   }
   return (key) => [
     ...(history.observedKeys.includes(key) ? run.nodes.flatMap((node) => observe(node, key)) : []),
-    ...(reads.get(key) ?? []).map(({ node, invokedAt, reply }) => ({ node, at: invokedAt, value: reply?.body.value })),
+    ...(reads.get(key) ?? []).map(({ node, invokedAt, reply }) => ({
+      node,
+      at: invokedAt,
+      value: reply?.body.value,
+    })),
   ]
 }
 

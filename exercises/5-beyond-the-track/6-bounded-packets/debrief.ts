@@ -45,7 +45,10 @@ export const debrief: DebriefSpec = {
         return unlimited
       }),
     ])
-    const [ours, theirs] = [measureStages(own, convergeWithinMs), measureStages(earlier.run, earlierDeadlineMs)]
+    const [ours, theirs] = [
+      measureStages(own, convergeWithinMs),
+      measureStages(earlier.run, earlierDeadlineMs),
+    ]
     const { label } = earlier
     return {
       summary: `With 1,000 keys, each of your idle nodes sent ${format.bytes(ours.at(-1)?.idle ?? 0)}/s, and each node of ${label} sent ${format.bytes(theirs.at(-1)?.idle ?? 0)}/s. The table shows the bytes that each of two nodes sent per second, idle and with one write a second. Each figure is from ${format.time(windowMs)} of one run, and ${label} had no packet limit.`,
@@ -59,7 +62,9 @@ export const debrief: DebriefSpec = {
         ],
         rows: storeSizes.map((size, stage) => [
           size,
-          ...(['idle', 'busy'] as const).flatMap((load) => [ours, theirs].map((rates) => rates[stage]?.[load] ?? 0)),
+          ...(['idle', 'busy'] as const).flatMap((load) =>
+            [ours, theirs].map((rates) => rates[stage]?.[load] ?? 0),
+          ),
         ]),
       },
       limitation:

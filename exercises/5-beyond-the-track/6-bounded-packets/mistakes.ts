@@ -41,7 +41,8 @@ export const mistakes: Mistake[] = [
   {
     slug: 'unbounded-message',
     title: 'Messages are too large',
-    cause: 'A message grows with the store, or is limited by a count of entries or characters instead of bytes.',
+    cause:
+      'A message grows with the store, or is limited by a count of entries or characters instead of bytes.',
     fix: 'Stop adding to a message before it exceeds 1,400 UTF-8 bytes. That applies to digests too.',
     reasons,
     evidence: citeOversizedMessage,
@@ -61,12 +62,14 @@ export const mistakes: Mistake[] = [
         yield cite([earlier.operation, restart, write.operation], text)
       }
     },
-    isRefutedBy: (run, hasFailed) => hasFailed && run.events('crash').length === 0 && run.plan.scenario !== 'idle',
+    isRefutedBy: (run, hasFailed) =>
+      hasFailed && run.events('crash').length === 0 && run.plan.scenario !== 'idle',
   },
   {
     slug: 'skips-large-entry',
     title: "An entry that didn't fit is skipped",
-    cause: "The sender goes on to smaller entries. They raise the receiver's version past the skipped one, so it never asks for it.",
+    cause:
+      "The sender goes on to smaller entries. They raise the receiver's version past the skipped one, so it never asks for it.",
     fix: "Once one of a writer's entries doesn't fit, leave out all of that writer's later entries too.",
     reasons,
     *evidence(run, finding) {

@@ -55,5 +55,7 @@ export function listWinners(run: Run, at: number): TimedWrite[] {
 
 /** The last restart of the write's node before it accepted the write. */
 export function findRestartBefore(run: Run, { node, received }: StoreWrite) {
-  return run.events('start').findLast((start) => start.isRestart && start.node === node && start.id < received.id)
+  return run
+    .events('start')
+    .findLast((start) => start.isRestart && start.node === node && start.id < received.id)
 }

@@ -77,7 +77,9 @@ export function drawWrites(rng: Rng, count: number, from: number, nodes: string[
 /** Makes every third value long, so that a packet often has room for a later entry, but not for the next one. */
 function lengthenValues(rng: Rng, writes: KeyWrite[], filler: string, maxRepeats: number): KeyWrite[] {
   return writes.map((write, index) =>
-    index % 3 === 1 ? { ...write, value: filler.repeat(randInt(rng, maxRepeats / 2, maxRepeats)) + write.value } : write,
+    index % 3 === 1
+      ? { ...write, value: filler.repeat(randInt(rng, maxRepeats / 2, maxRepeats)) + write.value }
+      : write,
   )
 }
 
@@ -110,7 +112,10 @@ function planRestarts(rng: Rng, size: number, keyCount: number) {
     { kind: 'crash', node, at: againAt, restartAt: againAt + 500 },
     partition(`${node} alone again`, againAt + 500, againAt + 2000, isolateNode(nodes, node)),
   ]
-  return planCluster([...old, ...whileDown, ...fresh, ...overwrites], { nodes, faults }, ['k1', `k${keyCount + 2}`])
+  return planCluster([...old, ...whileDown, ...fresh, ...overwrites], { nodes, faults }, [
+    'k1',
+    `k${keyCount + 2}`,
+  ])
 }
 
 export const scenarios: Scenario[] = [
@@ -121,11 +126,15 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'long-values',
-    title: 'Two nodes; one accepts short and long values during a partition. Some runs have multi-byte characters.',
+    title:
+      'Two nodes; one accepts short and long values during a partition. Some runs have multi-byte characters.',
     seeds: 2,
     plan(rng, seed) {
       const writes = drawWrites(rng, 24, 100, ['n1'])
-      return planBacklog(2, seed % 2 === 1 ? lengthenValues(rng, writes, '.', 780) : lengthenValues(rng, writes, '語', 260))
+      return planBacklog(
+        2,
+        seed % 2 === 1 ? lengthenValues(rng, writes, '.', 780) : lengthenValues(rng, writes, '語', 260),
+      )
     },
   },
   {
@@ -133,7 +142,10 @@ export const scenarios: Scenario[] = [
     title: 'Two nodes; one accepts 40 long keys during a partition. They differ only at the end.',
     plan(rng) {
       const writes = drawWrites(rng, 40, 100, ['n1'])
-      return planBacklog(2, writes.map((write) => ({ ...write, key: '.'.repeat(780) + write.key })))
+      return planBacklog(
+        2,
+        writes.map((write) => ({ ...write, key: '.'.repeat(780) + write.key })),
+      )
     },
   },
   {
@@ -205,11 +217,27 @@ export const scenarios: Scenario[] = [
         partition('n1 alone', 50, 1500, isolateNode(nodes, 'n1')),
         { kind: 'loss', from: 0, to: 4000, probability: 0.2 },
       ]
-      return planCluster(drawWrites(rng, maxKeys, 100, ['n1']), { nodes, faults, duplicate: 0.1, reorder: 0.2, reorderMs: 300 })
+      return planCluster(drawWrites(rng, maxKeys, 100, ['n1']), {
+        nodes,
+        faults,
+        duplicate: 0.1,
+        reorder: 0.2,
+        reorderMs: 300,
+      })
     },
   },
   generatedScenario({
-    runs: ['small', 'allValues', 'longFault', 'unusualValues', 'medium', 'ambiguousValues', 'lossy', 'hotItems', 'shortBacklog'],
+    runs: [
+      'small',
+      'allValues',
+      'longFault',
+      'unusualValues',
+      'medium',
+      'ambiguousValues',
+      'lossy',
+      'hotItems',
+      'shortBacklog',
+    ],
     faultModel: {
       ...replicaFaultModel,
       nodes: { min: 2, max: 5 },
@@ -219,7 +247,9 @@ export const scenarios: Scenario[] = [
     },
     workload(rng, swarm) {
       const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys: ['x', 'y', 'z', 'w'] })
-      const writes = slots.filter(({ key, value }) => Buffer.byteLength(JSON.stringify([key, value])) <= maxEntryBytes)
+      const writes = slots.filter(
+        ({ key, value }) => Buffer.byteLength(JSON.stringify([key, value])) <= maxEntryBytes,
+      )
       return planCluster(writes, { nodes: swarm.nodes, faults: swarm.network.faults }, observedKeys)
     },
   }),

@@ -1,5 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatList, formatObserved, formatSkew, formatTime, formatValue, pluralize } from '../../common/format.ts'
+import {
+  formatList,
+  formatObserved,
+  formatSkew,
+  formatTime,
+  formatValue,
+  pluralize,
+} from '../../common/format.ts'
 import { type Body, isClient, isHeader, isService, type Value } from '../../simulator/protocol/message.ts'
 import { describeUnmatchedReply, inReplyToAdvice } from '../../simulator/protocol/parse-line.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'

@@ -52,7 +52,14 @@ export class SimNetwork {
 
   /** Called when a message is sent. `Simulation` checks for a partition again when it arrives. */
   decideDelivery({ src, dest, body }: Message): DeliveryOutcome {
-    const { deliveryDelays: deliveryOverrides, seed, rngIds, loss = 0, duplicate, maxPacketBytes } = this.#plan
+    const {
+      deliveryDelays: deliveryOverrides,
+      seed,
+      rngIds,
+      loss = 0,
+      duplicate,
+      maxPacketBytes,
+    } = this.#plan
     const link = this.#getLink(src, dest)
     link.sentCount++
     if (maxPacketBytes !== undefined && envelopeBytes(src, dest, body) > maxPacketBytes)

@@ -11,9 +11,9 @@ export function except(tasks: string, otherwise: string): Scope {
 
 export const hasPeers = except('0.1 2.2', 'Nodes exchange no messages.')
 export const hasData = except('2.2 5.1 5.2 5.4 5.5', 'Clients write no values or keys.')
-export const isStore = only('4.3 4.4 4.5', 'There are no keys whose values are overwritten.')
+export const isStore = only('4.3 4.4 4.5 5.6', 'There are no keys whose values are overwritten.')
 export const hasTimers = except('0.1 1.1 1.2 2.1 2.2 3.1', 'The solution sets no timers.')
-export const hasRestarts = only('1.3 2.3 2.4 3.2 5.1 5.2', 'Nodes never restart.')
+export const hasRestarts = only('1.3 2.3 2.4 3.2 5.1 5.2 5.6', 'Nodes never restart.')
 
 export const replicatesData = [hasPeers, hasData]
 export const repairsData = [

@@ -14,7 +14,10 @@ it('drops a message only if its whole JSON, in UTF-8, exceeds the packet limit',
   // 65 ASCII characters, and three bytes for the other one.
   expect('{"src":"n1","dest":"n2","body":{"type":"a","msg_id":1,"text":""}}').toHaveLength(65)
   expect(createNetwork({ maxPacketBytes: 68 }).decideDelivery(message).kind).toBe('delivered')
-  expect(createNetwork({ maxPacketBytes: 67 }).decideDelivery(message)).toEqual({ kind: 'dropped', reason: 'too-large' })
+  expect(createNetwork({ maxPacketBytes: 67 }).decideDelivery(message)).toEqual({
+    kind: 'dropped',
+    reason: 'too-large',
+  })
 })
 
 describe('latency', () => {
@@ -103,7 +106,9 @@ describe('a per-message delivery override', () => {
     const outcomes = Array.from({ length: 4 }, () => network.decideDelivery(ping('n1', 'n2')))
     const lost = { kind: 'dropped', reason: 'loss' }
     expect(outcomes).toEqual([delivered(30), lost, { kind: 'delivered', delays: [5000, 200_000] }, lost])
-    expect(createNetwork({ deliveryDelays: { 'n2>n1#1': [] } }).decideDelivery(ping('n2', 'n1'))).toEqual(lost)
+    expect(createNetwork({ deliveryDelays: { 'n2>n1#1': [] } }).decideDelivery(ping('n2', 'n1'))).toEqual(
+      lost,
+    )
   })
 
   it('counts messages dropped by a partition in its sequence number', () => {
@@ -144,7 +149,9 @@ describe('a link’s RNG', () => {
     network.partition('split', [{ from: ['n1'], to: ['n2'] }])
     network.decideDelivery(ping('n1', 'n2'))
     network.heal('split', [{ from: ['n1'], to: ['n2'] }])
-    expect(network.decideDelivery(ping('n1', 'n2'))).toEqual(createNetwork(plan).decideDelivery(ping('n1', 'n2')))
+    expect(network.decideDelivery(ping('n1', 'n2'))).toEqual(
+      createNetwork(plan).decideDelivery(ping('n1', 'n2')),
+    )
   })
 })
 

@@ -11,8 +11,7 @@ const roundMs = 500
 const branching = 16
 const maxPayloadBytes = 1250 // Leaves room for the envelope and the body's other fields.
 
-const hash = (data: unknown) =>
-  createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 16)
+const hash = (data: unknown) => createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 16)
 // Two long keys wouldn't fit in a packet as a range's bounds, so keys sort by a short stand-in.
 const positionOf = (key: string) => [...key].slice(0, 8).join('') + hash(key)
 const fingerprintOf = (items: Item[]) => items.reduce((all, item) => all ^ item.hash, 0n)

@@ -23,7 +23,9 @@ const bugs: [bug: string, check: string, scenario: string, file: string, from: s
 
 it.each(bugs)('a program that %s fails %s', async (_, id, scenario, file, from, to) => {
   const evaluations = await (await loadTask('5.6')).gradeMutant(file, from, to, scenario)
-  const failed = evaluations.flatMap(({ findings }) => findings.filter(({ finding }) => finding.kind === 'fails'))
+  const failed = evaluations.flatMap(({ findings }) =>
+    findings.filter(({ finding }) => finding.kind === 'fails'),
+  )
   expect(failed.map(({ check }) => check.id)).toContain(id)
 })
 
@@ -42,7 +44,9 @@ it('sets a deadline 30 s after each write or fault that nothing follows for that
 it.each([1, 2])("keeps task.md's promises with seed %i", (seed) => {
   for (const { plan } of planRuns(grader, seed)) {
     const writes = plan.operations.filter(({ body }) => body.type === 'write')
-    const sizes = writes.map(({ body }) => Buffer.byteLength(JSON.stringify(body.key) + JSON.stringify(body.value)))
+    const sizes = writes.map(({ body }) =>
+      Buffer.byteLength(JSON.stringify(body.key) + JSON.stringify(body.value)),
+    )
     expect(Math.max(0, ...sizes)).toBeLessThanOrEqual(writes.length > 300 ? 12 : 800)
     expect(plan.maxPacketBytes).toBe(1400)
     const crashes = plan.faults.filter((fault) => fault.kind === 'crash')

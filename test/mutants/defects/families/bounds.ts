@@ -2,21 +2,23 @@ import type { Body } from 'gossip-workbench'
 import type { Defect } from '../defect.ts'
 import { admitNewItems, admitRepairedItems } from '../mechanisms.ts'
 import { type Item, isRecord } from '../payloads.ts'
-import { only, repairsData, replicatesData } from '../scopes.ts'
+import { except, only, repairsData, replicatesData } from '../scopes.ts'
+
+const hasLargeMessages = except('5.6', 'The network drops much smaller messages.')
 
 export const bounds: Defect[] = [
   {
     name: 'drops-messages-over-64-kb',
     summary: "Silently drops a message that doesn't fit in a datagram.",
     source: 'https://github.com/prometheus/alertmanager/issues/1412',
-    scopes: replicatesData,
+    scopes: [...replicatesData, hasLargeMessages],
     createHooks: () => ({ receive: (body) => (JSON.stringify(body).length > 65_535 ? undefined : body) }),
   },
   {
     name: 'repair-drops-messages-over-64-kb',
     summary: "Repair takes nothing from a message that doesn't fit in a datagram.",
     source: 'https://github.com/cortexproject/cortex/issues/4327',
-    scopes: repairsData,
+    scopes: [...repairsData, hasLargeMessages],
     createHooks() {
       const sizes = new WeakMap<Body, number>()
       return admitRepairedItems((item, _, body) => {
@@ -30,7 +32,7 @@ export const bounds: Defect[] = [
     name: 'table-holds-1024-items',
     summary: 'Ignores new items from peers once it has 1,024.',
     source: 'A task allows at least 1,200 values or keys.',
-    scopes: replicatesData,
+    scopes: [...replicatesData, except('5.6', 'The limit is 1,000 keys.')],
     createHooks: () => admitNewItems((item, ids) => (ids.size < 1024 ? item : undefined)),
   },
   {

@@ -11,7 +11,10 @@ export const ordering: Defect[] = [
       hasPeers,
       except('1.1 1.2 1.5 2.5 3.2 3.3', 'Every hop takes the same time, so a link keeps its order.'),
       except('5.2', 'Tables are 1 s apart, and arrive within 50 ms.'),
-      except('1.3 2.3 3.4 4.1 4.2 4.3 4.4 4.5 5.3 5.5', 'The next round repeats what the message carried.'),
+      except(
+        '1.3 2.3 3.4 4.1 4.2 4.3 4.4 4.5 5.3 5.5 5.6',
+        'The next round repeats what the message carried.',
+      ),
     ],
     createHooks() {
       const highest = new Map<string, number>()
@@ -40,7 +43,11 @@ export const ordering: Defect[] = [
     name: 'node-ids-compare-as-numbers',
     summary: 'Breaks a tie in favor of n10 over n9.',
     source: 'The higher node ID wins, compared as strings.',
-    scopes: [isStore, except('4.5', 'Either of two concurrent writes may win.')],
+    scopes: [
+      isStore,
+      except('4.5', 'Either of two concurrent writes may win.'),
+      except('5.6', 'There are at most five nodes.'),
+    ],
     edits: {
       '4.3': [['a.node < b.node ? -1 : a.node > b.node ? 1 : 0', 'a.node.slice(1) - b.node.slice(1)']],
       '4.4': [['a.node >= b.node', 'a.node.slice(1) - b.node.slice(1) >= 0']],

@@ -51,7 +51,7 @@ export const overwrites: Defect[] = [
     source: 'A write beats every entry that its node has seen, and every add counts as a new one.',
     scopes: [
       except('4.5', 'Either of two concurrent writes may win, and reads show no version.'),
-      only('4.3 4.4 5.3', 'Values have no versions.'),
+      only('4.3 4.4 5.3 5.6', 'Values have no versions.'),
     ],
     edits: {
       '4.3': [
@@ -66,6 +66,7 @@ export const overwrites: Defect[] = [
           'if (!store.get(key)?.some((old) => old.value === value)) store.set(key, pruneDominated(',
         ],
       ],
+      '5.6': [['apply({ key, value,', 'if (store.get(key)?.value !== value) apply({ key, value,']],
       '5.3': [['elements.set(element, {', 'if (!elements.has(element)) elements.set(element, {']],
     },
   },

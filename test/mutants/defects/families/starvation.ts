@@ -11,7 +11,10 @@ export const starvation: Defect[] = [
     scopes: [
       hasTimers,
       except('5.1 5.2', 'Clients write nothing.'),
-      except('3.3 5.3 5.5', 'The deadline starts at the last write, and the solution has 600 ms to spare.'),
+      except(
+        '3.3 5.3 5.5 5.6',
+        'The deadline starts at the last write, and the solution has 600 ms to spare.',
+      ),
     ],
     createHooks() {
       let quietAt = 0
