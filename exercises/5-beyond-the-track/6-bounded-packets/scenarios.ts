@@ -83,7 +83,7 @@ function lengthenValues(rng: Rng, writes: KeyWrite[], filler: string, maxRepeats
   )
 }
 
-/** n1 accepts the writes while it's cut off. */
+/** The writes arrive while n1 is cut off. */
 function planBacklog(size: number, writes: KeyWrite[]) {
   const nodes = nodeIds(size)
   const healAt = 500 + writes.length
@@ -139,9 +139,9 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'long-keys',
-    title: 'Two nodes; one accepts 40 long keys during a partition. They differ only at the end.',
+    title: 'Two nodes; each accepts 20 long keys during a partition. They differ only at the end.',
     plan(rng) {
-      const writes = drawWrites(rng, 40, 100, ['n1'])
+      const writes = drawWrites(rng, 40, 100, nodeIds(2))
       return planBacklog(
         2,
         writes.map((write) => ({ ...write, key: '.'.repeat(780) + write.key })),
@@ -152,7 +152,8 @@ export const scenarios: Scenario[] = [
     name: 'overwrites',
     title: 'Two nodes; one writes each of 50 keys twice, often while the first write is in flight.',
     plan(rng) {
-      const writes = drawWrites(rng, 50, 0, ['n1']).map((write) => ({ ...write, at: 100 + 23 * write.at }))
+      // A program may sync everything when it first hears from a peer, which would hide a lost overwrite.
+      const writes = drawWrites(rng, 50, 0, ['n1']).map((write) => ({ ...write, at: 6000 + 23 * write.at }))
       const again = writes.map((write) => ({
         ...write,
         at: write.at + randInt(rng, 50, 500),
