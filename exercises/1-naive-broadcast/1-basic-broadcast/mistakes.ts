@@ -6,7 +6,7 @@ export const mistakes: Mistake[] = [
   {
     slug: 'ack-loop',
     title: 'Acks are acknowledged',
-    cause: 'The node replies to each ack with another ack, so two nodes exchange acks forever.',
+    cause: 'The node answers each ack or reply with another one, so two nodes keep answering each other.',
     fix: 'Never send a message in response to an ack. Send each ack as a reply to the request, and ignore any "broadcast_ok" that you receive.',
     /** Looks for a ping-pong of same-type messages, while other types spread the values. */
     *evidence(run) {
