@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { median } from 'mathjs'
@@ -8,12 +8,11 @@ import { formatMs, formatTarget, print } from './measure.ts'
 const pairs = 3
 const commands = ['test -w broadcast --bin main.go', 'grade 1.1 --file main.go']
 
-/** Prints the wall-clock time that --race adds for a node without races. It needs Go and a C compiler, and downloads a module. */
+/** Prints the wall-clock time that --race adds for the Go node in the docs. It needs Go and a C compiler. */
 export function benchRace(root: string): void {
   const cwd = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  const files = { 'go.mod': 'go.mod', 'go.sum': 'go.sum', 'main.go': '1.1-periodic-gossip.go' }
-  for (const [name, source] of Object.entries(files))
-    copyFileSync(path.join(root, 'test/grading/heavy', `${source}.txt`), path.join(cwd, name))
+  const guide = readFileSync(path.join(root, 'docs/other-languages.md'), 'utf8')
+  writeFileSync(path.join(cwd, 'main.go'), /^```go\n(.*?)^```/ms.exec(guide)?.[1] ?? '')
   const time = (command: string) => {
     const startedAt = performance.now()
     const args = [path.join(root, 'dist/workbench.js'), ...command.split(' '), '--json']

@@ -47,8 +47,9 @@ const dropsMessages = ({ kind }: Fault) => kind === 'partition' || kind === 'los
 const listRequests = ({ operations }: Plan) => operations.filter(({ isSetup }) => !isSetup)
 
 function selectPlan(plans: Plan[]): Plan {
-  const getExcess = ({ nodes }: Plan) =>
-    nodes.length === 1 ? burstClusterSize : Math.max(0, Math.abs(nodes.length - burstClusterSize) - 1)
+  // It takes three nodes for one to forward a peer's message.
+  const getExcess = ({ nodes: { length } }: Plan) =>
+    length < burstClusterSize ? 2 * (burstClusterSize - length) : Math.max(0, length - burstClusterSize - 2)
   const usable = plans.filter((plan) => plan.limit === undefined && listRequests(plan).length > 0)
   const minExcess = Math.min(...usable.map(getExcess))
   const countTypes = (plan: Plan) => groupBy(listRequests(plan), ({ body }) => body.type).size
