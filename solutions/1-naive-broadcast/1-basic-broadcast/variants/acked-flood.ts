@@ -3,6 +3,7 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
+/** This assumes that no message is lost and no node restarts. Task 1.3 repairs both. */
 export default function (node: Node) {
   const seen = new Set<Value>()
   let neighbors: string[] = []

@@ -1,6 +1,10 @@
 // Floods, and batches values that arrive together.
 
-/** Flooding with an outbox: values that arrive within 1 ms share one `forward` message. */
+/**
+ * Flooding with an outbox: values that arrive within 1 ms share one `forward` message.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.3 repairs both.
+ */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string

@@ -1,6 +1,10 @@
 // Replies to the client first, and then floods.
 
-/** Flooding in plain JavaScript. Replies before forwarding, and deduplicates values by their JSON encoding. */
+/**
+ * Flooding in plain JavaScript. Replies before forwarding, and deduplicates values by their JSON encoding.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.3 repairs both.
+ */
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {

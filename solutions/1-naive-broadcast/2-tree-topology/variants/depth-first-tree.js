@@ -3,6 +3,8 @@
 /**
  * Plain JavaScript. Forwards JSON-encoded values by RPC along a depth-first tree, which is too deep to earn
  * the bonus star.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.3 repairs both.
  */
 
 /** @param {import('gossip-workbench').Node} node */

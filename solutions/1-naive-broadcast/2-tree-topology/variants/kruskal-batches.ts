@@ -3,6 +3,8 @@
 /**
  * Builds the tree with Kruskal's algorithm, taking edges in alphabetical order, and batches values for 20 ms.
  * The tree is valid, but too deep to earn the bonus star.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.3 repairs both.
  */
 import type { Node } from 'gossip-workbench'
 

@@ -3,6 +3,8 @@
 /**
  * A node acks a value only after every downstream node has it, so `broadcast_ok` means full replication. Each
  * node's parent is its alphabetically first neighbor that is closer to the root.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.3 repairs both.
  */
 import type { Node } from 'gossip-workbench'
 

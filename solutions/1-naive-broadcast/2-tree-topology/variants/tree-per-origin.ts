@@ -1,6 +1,10 @@
 // Uses a shortest-path tree for each origin.
 
-/** Roots a separate shortest-path tree at each value's origin, which gives every value the lowest latency. */
+/**
+ * Roots a separate shortest-path tree at each value's origin, which gives every value the lowest latency.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.3 repairs both.
+ */
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string

@@ -3,6 +3,8 @@
 /**
  * Each batch has a promise that resolves on the first neighbor's ack, and client replies await it. A batch is
  * sent to one neighbor at a time.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.5 repairs both.
  */
 import type { Node } from 'gossip-workbench'
 

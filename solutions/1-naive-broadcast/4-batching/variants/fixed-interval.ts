@@ -3,6 +3,8 @@
 /**
  * Flushes when the buffer is full and on a fixed `max_delay_ms` interval, so no value waits longer than one
  * tick. Batches are flooded one-way, and clients are acked immediately.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.5 repairs both.
  */
 import type { Node, Timer } from 'gossip-workbench'
 

@@ -4,6 +4,8 @@
  * Batching in the style of Nagle's algorithm: a value is sent immediately if no batch is in flight.
  * Otherwise, values accumulate until the acks arrive, the batch fills up, or the oldest value reaches its
  * deadline.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.5 repairs both.
  */
 import type { Node } from 'gossip-workbench'
 

@@ -1,6 +1,10 @@
 // Sends batches along a spanning tree.
 
-/** Plain JavaScript. Sends batches along a spanning tree, with an outbox and a flush timer per tree neighbor. */
+/**
+ * Plain JavaScript. Sends batches along a spanning tree, with an outbox and a flush timer per tree neighbor.
+ *
+ * This assumes that no message is lost and no node restarts. Task 1.5 repairs both.
+ */
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {

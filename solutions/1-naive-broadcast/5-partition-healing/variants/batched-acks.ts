@@ -17,6 +17,8 @@ const sendIntervalMs = 1000
  * Flooding with at-least-once delivery. The node tracks each neighbor's unacked values and resends them in
  * one batch until they are acked. A partition needs no special handling: it's just a long run of lost
  * messages.
+ *
+ * This assumes that nodes don't restart. The anti-entropy of task 2.4 also repairs a node that does.
  */
 export default function (node: Node<'1.5'>) {
   const seen = new Set<Value>()

@@ -3,6 +3,8 @@
 /**
  * Keeps an append-only log per origin node. Nodes periodically send their log lengths (a version vector), and
  * neighbors send back the missing entries. The next round makes up for any lost message.
+ *
+ * This assumes that nodes don't restart. The anti-entropy of task 2.4 also repairs a node that does.
  */
 import type { Node } from 'gossip-workbench'
 

@@ -3,6 +3,8 @@
 /**
  * Runs one retry loop per value and neighbor. Simple and correct, but retry traffic grows with the backlog,
  * which costs a bonus star.
+ *
+ * This assumes that nodes don't restart. The anti-entropy of task 2.4 also repairs a node that does.
  */
 import type { Node } from 'gossip-workbench'
 

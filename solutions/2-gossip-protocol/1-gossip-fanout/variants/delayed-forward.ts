@@ -1,6 +1,10 @@
 // Forwards by RPC after a short random delay.
 
-/** Forwards by RPC after a short random delay. Samples peers by sorting them on a random key. */
+/**
+ * Forwards by RPC after a short random delay. Samples peers by sorting them on a random key.
+ *
+ * This assumes that no message is lost and no node restarts. Task 2.3 repairs both.
+ */
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {

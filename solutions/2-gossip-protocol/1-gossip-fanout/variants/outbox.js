@@ -3,6 +3,8 @@
 /**
  * Plain JavaScript. Queues new values in an outbox that is flushed every 25 ms, and picks distinct neighbors
  * by rejection sampling.
+ *
+ * This assumes that no message is lost and no node restarts. Task 2.3 repairs both.
  */
 
 /** @param {import('gossip-workbench').Node} node */

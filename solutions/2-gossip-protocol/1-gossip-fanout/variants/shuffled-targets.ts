@@ -3,6 +3,8 @@
 /**
  * Takes gossip targets from a shuffled queue and refills it when it runs out, which spreads the load evenly.
  * If the value's sender comes up, it moves to the back of the queue.
+ *
+ * This assumes that no message is lost and no node restarts. Task 2.3 repairs both.
  */
 import type { Message, Node } from 'gossip-workbench'
 

@@ -12,7 +12,7 @@ export default function (node) {
   const values = new Map()
   let fanout = 2
   let interval = 200
-  let lastRoundAt = node.now()
+  let lastRoundAt = performance.now()
   let delayMs = nextDelay()
   /** @type {string[]} */
   let pool = []
@@ -44,8 +44,8 @@ export default function (node) {
   }
 
   setInterval(() => {
-    if (node.now() - lastRoundAt < delayMs) return
-    lastRoundAt = node.now()
+    if (performance.now() - lastRoundAt < delayMs) return
+    lastRoundAt = performance.now()
     delayMs = nextDelay()
     runRound()
   }, 8)
@@ -53,7 +53,7 @@ export default function (node) {
   node.on('configure', (body) => {
     fanout = body.fanout
     interval = body.gossip_interval_ms
-    lastRoundAt = node.now()
+    lastRoundAt = performance.now()
     delayMs = nextDelay()
     return { type: 'configure_ok' }
   })

@@ -4,6 +4,8 @@
  * A full mesh in plain JavaScript. By default, every 350 ms, a node sends every peer the client values that the peer
  * hasn't acked, and piggybacks its own cumulative ack. Values take one hop, but every round costs O(n²)
  * messages, even when idle.
+ *
+ * This assumes that nodes don't restart. The anti-entropy of task 2.4 also repairs a node that does.
  */
 
 /** @typedef {number | string} Value */

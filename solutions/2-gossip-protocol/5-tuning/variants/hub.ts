@@ -17,6 +17,9 @@ const batchDelayMs = 150
  * A partition delays values but doesn't lose them. Every second, each node compares version vectors with the
  * hub (and the hub with a random peer), and both sides fill each other's gaps. `configure` tunes these rounds.
  * This design earns the star.
+ *
+ * This assumes that nodes don't restart. A restarted node starts its log again, so peers can miss its new
+ * values.
  */
 export default function (node: Node<'2.5'>) {
   const hub = node.nodeIds[0] ?? node.id

@@ -4,6 +4,8 @@
  * Forwards with `await node.rpc`. A node replies only after every downstream node has the value, so
  * `broadcast_ok` means that the whole cluster has it. The overlay is a balanced binary search tree over the
  * node IDs.
+ *
+ * This assumes that no message is lost and no node restarts. Task 3.3 repairs both.
  */
 import type { Node } from 'gossip-workbench'
 

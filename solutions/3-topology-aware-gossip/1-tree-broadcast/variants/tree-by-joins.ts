@@ -3,6 +3,8 @@
 /**
  * Builds the tree with `join` messages: the root picks four children and splits the remaining nodes among
  * them, and each child does the same. Values are batched per neighbor for 15 ms.
+ *
+ * This assumes that no message is lost and no node restarts. Task 3.3 repairs both.
  */
 import type { Node } from 'gossip-workbench'
 

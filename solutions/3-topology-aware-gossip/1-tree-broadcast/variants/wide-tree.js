@@ -4,6 +4,8 @@
  * Uses the widest tree that the neighbor limit allows: seven children per node. Each forward carries a hop
  * count and is retried every 300 ms until it's acked. It also reports `message_count`, which the task no longer
  * asks for.
+ *
+ * This assumes that nodes don't restart. Task 3.3 repairs a node that does.
  */
 
 /** @param {import('gossip-workbench').Node} node */

@@ -3,6 +3,8 @@
 /**
  * Acks immediately and detects crashes with heartbeats. A neighbor may crash between acking and forwarding,
  * so when its heartbeats stop, recent values go directly to its side of the tree.
+ *
+ * This assumes that no message is lost, and a restarted node doesn't catch up. Task 3.3 repairs both.
  * @param {import('gossip-workbench').Node} node
  */
 export default function (node) {
@@ -17,7 +19,7 @@ export default function (node) {
   const seen = new Set()
   /** @type {Map<string, { lastHeartbeatAt: number, isSuspected: boolean, recent: { message: number | string, at: number }[] }>} */
   const monitors = new Map(
-    neighbors.map((id) => [id, { lastHeartbeatAt: node.now(), isSuspected: false, recent: [] }]),
+    neighbors.map((id) => [id, { lastHeartbeatAt: performance.now(), isSuspected: false, recent: [] }]),
   )
   /** @type {Map<string, import('gossip-workbench').Timer>} */
   const timers = new Map()
@@ -49,7 +51,7 @@ export default function (node) {
     for (const neighbor of neighbors) {
       if (neighbor === src) continue
       node.send(neighbor, { type: 'broadcast', message })
-      monitors.get(neighbor)?.recent.push({ message, at: node.now() })
+      monitors.get(neighbor)?.recent.push({ message, at: performance.now() })
       const timer = node.after(500, () => {
         timers.delete(keyOf(neighbor, message))
         sendDirectly(neighbor, message)
@@ -64,7 +66,7 @@ export default function (node) {
   node.every(100, () => {
     for (const [neighbor, monitor] of monitors) {
       node.send(neighbor, { type: 'heartbeat' })
-      const now = node.now()
+      const now = performance.now()
       // A neighbor that was still alive a second after we sent a value has forwarded it.
       monitor.recent = monitor.recent.filter(({ at }) => monitor.lastHeartbeatAt - at < 1000)
       const wasSuspected = monitor.isSuspected
@@ -79,7 +81,7 @@ export default function (node) {
 
   node.on('heartbeat', (_, { src }) => {
     const monitor = monitors.get(src)
-    if (monitor !== undefined) monitor.lastHeartbeatAt = node.now()
+    if (monitor !== undefined) monitor.lastHeartbeatAt = performance.now()
   })
 
   node.on('topology', () => ({ type: 'topology_ok' }))

@@ -3,6 +3,8 @@
 /**
  * Each forward is an RPC with a 500 ms timeout, and its reply is the ack. A node replies only after its own forwards
  * have finished. It also keeps counters that the task no longer asks for.
+ *
+ * This assumes that no message is lost, and a restarted node doesn't catch up. Task 3.3 repairs both.
  */
 import type { Node } from 'gossip-workbench'
 

@@ -11,6 +11,8 @@ type PendingForward = { from: string | undefined; since: number; unacked: Set<st
  * A node acks only after all its downstream neighbors have, so an ack covers the whole subtree. The trade-off
  * is redundant traffic: when a node crashes, every node upstream of it times out and falls back to direct
  * delivery. It has no timers, and relies on the `check_acks` poll instead.
+ *
+ * This assumes that no message is lost, and a restarted node doesn't catch up. Task 3.3 repairs both.
  */
 export default function (node: Node) {
   const tree = new Tree(node.nodeIds)
@@ -38,7 +40,7 @@ export default function (node: Node) {
     seen.add(message)
     const downstream = tree.neighbors(node.id).filter((id) => id !== src)
     for (const id of downstream) node.send(id, { type: 'broadcast', message })
-    const forward = { from, since: node.now(), unacked: new Set(downstream) }
+    const forward = { from, since: performance.now(), unacked: new Set(downstream) }
     forwards.set(message, forward)
     ackIfComplete(message, forward)
     return { type: 'broadcast_ok' }
@@ -57,7 +59,7 @@ export default function (node: Node) {
 
   node.on('check_acks', () => {
     for (const [message, forward] of forwards) {
-      if (node.now() - forward.since < 500) continue
+      if (performance.now() - forward.since < 500) continue
       for (const unresponsive of forward.unacked) {
         for (const id of tree.downstream(unresponsive, node.id)) {
           node.send(id, { type: 'delivery', message })

@@ -18,17 +18,20 @@ class Plumtree {
   readonly #eager: Set<string>
   /** IDs that were announced but haven't arrived, and the peers that announced them. */
   readonly #missing = new Map<string, { since: number; from: string[] }>()
+  /** The sequence restarts with the node, so each incarnation needs its own prefix. */
+  readonly #prefix: string
   #sequence = 0
   #round = 0
 
   constructor(node: Node) {
     this.#node = node
+    this.#prefix = node.random().toString(36).slice(2, 8)
     this.#links = linksOf(node)
     this.#eager = new Set(this.#links)
     node.on('topology', () => ({ type: 'topology_ok' }))
     node.on('broadcast', ({ message }) => {
       if (!this.#byValue.has(message))
-        this.#deliver({ id: `${node.id}:${++this.#sequence}`, value: message, via: 'tree' }, '')
+        this.#deliver({ id: `${this.#prefix}:${++this.#sequence}`, value: message, via: 'tree' }, '')
       return { type: 'broadcast_ok' }
     })
     node.on('tree_broadcast', (body, { src }) => this.#receive({ ...body, via: 'tree' }, src))
@@ -57,7 +60,7 @@ class Plumtree {
   }
 
   #deliver(arrival: Omit<Delivery, 'at'>, src: string) {
-    const delivery = { ...arrival, at: this.#node.now() }
+    const delivery = { ...arrival, at: performance.now() }
     this.#byId.set(delivery.id, delivery)
     this.#byValue.set(delivery.value, delivery)
     this.#missing.delete(delivery.id)
@@ -71,14 +74,16 @@ class Plumtree {
   #onAnnounce(ids: string[], src: string) {
     for (const id of ids) {
       if (this.#byId.has(id)) continue
-      const missing = this.#missing.get(id) ?? { since: this.#node.now(), from: [] }
+      const missing = this.#missing.get(id) ?? { since: performance.now(), from: [] }
       this.#missing.set(id, { ...missing, from: [...missing.from, src] })
     }
   }
 
   /** Announces IDs and requests missing values. Alternate rounds use a random peer, in case the overlay splits. */
   #tick() {
-    const ids = [...this.#byId.keys()].filter((id) => (this.#byId.get(id)?.at ?? 0) + 400 <= this.#node.now())
+    const ids = [...this.#byId.keys()].filter(
+      (id) => (this.#byId.get(id)?.at ?? 0) + 400 <= performance.now(),
+    )
     const { peers } = this.#node
     const nextLink = this.#links[this.#round++ % this.#links.length]
     const randomPeer = peers[Math.floor(this.#node.random() * peers.length)]

@@ -30,13 +30,13 @@ export default function (node: Node) {
   const shufflePeers = () => [...node.peers].sort(() => node.random() - 0.5)
 
   function olderItems(): [string, Item][] {
-    return [...items].filter(([, { since }]) => node.now() - since > 600)
+    return [...items].filter(([, { since }]) => performance.now() - since > 600)
   }
 
   function learn(value: Value, from: string): void {
     const key = keyOf(value)
     if (items.has(key)) return
-    items.set(key, { value, since: node.now() })
+    items.set(key, { value, since: performance.now() })
     for (const id of neighbors) if (id !== from) void push(id, { value }, 3)
   }
 

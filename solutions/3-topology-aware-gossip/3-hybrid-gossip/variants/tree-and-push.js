@@ -20,7 +20,7 @@ export default function (node) {
 
   function learn(value, via, hops, from) {
     if (find(value)) return
-    known.push({ value, via, hops, at: Date.now() })
+    known.push({ value, via, hops, at: performance.now() })
     // Forward gossiped values along the tree too, so that an isolated subtree catches up faster.
     for (const id of neighbors) {
       if (id !== from) node.send(id, { type: 'tree_broadcast', payload: { value, hops: hops + 1 } })
@@ -40,7 +40,7 @@ export default function (node) {
 
   setInterval(() => {
     const items = known
-      .filter(({ at }) => at + 1000 <= Date.now())
+      .filter(({ at }) => at + 1000 <= performance.now())
       .map(({ value, hops }) => ({ value, hops: hops + 1 }))
     if (items.length === 0) return
     const peers = node.peers.slice()

@@ -2,6 +2,8 @@
 
 // Delta replication: sends each peer only the elements it hasn't acked, and retries until it does. Traffic
 // stops once the replicas converge.
+//
+// This assumes that nodes don't restart. The anti-entropy of task 2.4 also repairs a node that does.
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {

@@ -2,6 +2,8 @@
 
 // Delta replication: adds and tombstones are resent to each peer until it acks them. A remove also deletes
 // the element, so the two sets are disjoint.
+//
+// This assumes that nodes don't restart. The anti-entropy of task 2.4 also repairs a node that does.
 
 /** @param {import('gossip-workbench').Node} node */
 export default function (node) {

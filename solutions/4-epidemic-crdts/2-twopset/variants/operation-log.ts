@@ -3,6 +3,8 @@
 /**
  * Replicates a log of operations, numbered per origin node. A node sends its log lengths (a version vector)
  * to its peers, which respond with the updates it's missing. Reads derive the set from the log.
+ *
+ * This assumes that nodes don't restart. The anti-entropy of task 2.4 also repairs a node that does.
  */
 import type { Node } from 'gossip-workbench'
 

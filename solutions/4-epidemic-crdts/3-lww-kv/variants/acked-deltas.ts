@@ -3,6 +3,8 @@
 /**
  * Delta replication: one loop per peer resends changed keys until the peer acks them. Replicas use the same
  * `kv_merge` request as clients.
+ *
+ * This assumes that nodes don't restart. Task 5.6 handles restarts.
  */
 import type { Node } from 'gossip-workbench'
 

@@ -3,6 +3,8 @@
 /**
  * Timestamps come from a hybrid logical clock (Kulkarni et al., 2014), which never falls behind a timestamp
  * the node has seen for any key. The store is an append-only log, and reads pick the winner.
+ *
+ * This assumes that nodes don't restart. Task 5.6 handles restarts.
  */
 import type { Node } from 'gossip-workbench'
 

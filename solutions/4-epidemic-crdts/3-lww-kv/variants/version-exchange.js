@@ -3,6 +3,8 @@
 /**
  * Anti-entropy by version comparison: a node sends the (timestamp, node ID) of each key. The peer responds
  * with its newer entries and requests the keys for which its own copy is stale or missing.
+ *
+ * This assumes that nodes don't restart. Task 5.6 handles restarts.
  */
 
 /** @typedef {{ value: any, ts: number, node: string }} Entry */

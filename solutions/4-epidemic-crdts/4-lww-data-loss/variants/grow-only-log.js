@@ -3,6 +3,8 @@
 /**
  * Keeps every write in a grow-only log, so merging is set union. Superseded versions are filtered out on read
  * instead of being deleted.
+ *
+ * Like our solution, this assumes that a client's last write is in its context, or known to its node.
  */
 export default function (node) {
   let mode = 'vv'

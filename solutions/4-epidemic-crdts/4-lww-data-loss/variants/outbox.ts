@@ -3,6 +3,8 @@
 /**
  * Keeps an outbox per peer. Each new version goes to every peer immediately and is retried until it's acked.
  * Traffic stops once the replicas converge.
+ *
+ * Like our solution, this assumes that a client's last write is in its context, or known to its node.
  */
 import type { Node } from 'gossip-workbench'
 

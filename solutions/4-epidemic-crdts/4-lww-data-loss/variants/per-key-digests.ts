@@ -3,6 +3,8 @@
 /**
  * Digest-based anti-entropy: nodes compare per-key digests and exchange versions only for
  * the keys that differ. A digest is the key's version vectors, sorted and serialized.
+ *
+ * Like our solution, this assumes that a client's last write is in its context, or known to its node.
  */
 import type { Node } from 'gossip-workbench'
 

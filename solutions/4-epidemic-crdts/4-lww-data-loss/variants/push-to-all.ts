@@ -1,6 +1,10 @@
 // Pushes the full state to every peer on a timer.
 
-/** Periodically pushes the full state to every peer, so it needs no acks or retries. */
+/**
+ * Periodically pushes the full state to every peer, so it needs no acks or retries.
+ *
+ * Like our solution, this assumes that a client's last write is in its context, or known to its node.
+ */
 import type { Node } from 'gossip-workbench'
 
 type Vector = { [client: string]: number }

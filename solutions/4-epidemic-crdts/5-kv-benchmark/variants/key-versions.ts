@@ -6,6 +6,8 @@ import type { Node } from 'gossip-workbench'
  * Orders writes by a per-key version counter instead of a clock, and the higher node ID breaks ties. Writes
  * go to every peer immediately. To repair losses, nodes periodically compare digests and exchange their full
  * state on a mismatch.
+ *
+ * This assumes that nodes don't restart. Task 5.6 handles restarts.
  */
 
 type Entry = { key: string; value: unknown; version: number; by: string; born: number }

@@ -6,6 +6,8 @@ import type { Node } from 'gossip-workbench'
  * Log shipping instead of gossip: each node sends its own writes to every peer, one RPC at a time, and
  * retries until they're acked. Lamport timestamps order the writes. It records the lag of every entry that it
  * stores, even one that the same batch overwrites.
+ *
+ * This assumes that nodes don't restart. Task 5.6 handles restarts.
  */
 
 type Entry = { key: string; value: unknown; time: number; node: string; writtenAt: number }

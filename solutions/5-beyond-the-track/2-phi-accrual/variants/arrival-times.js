@@ -1,6 +1,10 @@
 // Computes the mean interval from recent arrival times.
 
-/** Keeps the last 21 arrival times, so the mean interval is their span divided by the number of intervals. */
+/**
+ * Keeps the last 21 arrival times, so the mean interval is their span divided by the number of intervals.
+ *
+ * This assumes that a node's clock is later at each start than at the one before.
+ */
 export default function (node) {
   const table = { [node.id]: [Math.floor(Date.now() / 1000), 0] }
   const arrivals = {}

@@ -29,6 +29,7 @@ class HeartbeatHistory {
   }
 }
 
+/** This assumes that a node's clock is later at each start than at the one before. */
 export default function (node: Node) {
   const startedAt = node.now()
   const histories = new Map<string, [generation: number, history: HeartbeatHistory]>()

@@ -4,6 +4,8 @@
  * Keeps two grow-only counters per element and node: the adds made on that node, and how many of them were
  * removed. An element is present while any add remains. Merging takes the element-wise maximum.
  *
+ * This assumes that nodes don't restart. A restarted node counts from 0, so its add can look already removed.
+ *
  * @param {import('gossip-workbench').Node} node
  */
 export default function (node) {

@@ -8,13 +8,15 @@ type Element = number | string
 export default function (node: Node) {
   const added = new Map<string, Element>()
   const removed = new Set<string>()
+  // The count restarts with the node, so each incarnation needs its own ID.
+  const id = `${node.id}-${node.random().toString(36).slice(2, 8)}`
   let additions = 0
 
   const tagsOf = (element: Element) =>
     [...added].filter(([tag, candidate]) => candidate === element && !removed.has(tag)).map(([tag]) => tag)
 
   node.on('add', ({ element }) => {
-    added.set(`${node.id}-${++additions}`, element)
+    added.set(`${id}-${++additions}`, element)
     return { type: 'add_ok' }
   })
 

@@ -2,7 +2,11 @@
 
 import type { Message, Node } from 'gossip-workbench'
 
-/** Grow-only counters. The key "n1>n2" counts seats transferred from n1 to n2, and "n1" counts n1's sales. */
+/**
+ * Grow-only counters. The key "n1>n2" counts seats transferred from n1 to n2, and "n1" counts n1's sales.
+ *
+ * This assumes that nodes don't restart.
+ */
 type Ledger = { [key: string]: number }
 
 /**

@@ -4,6 +4,8 @@
  * Requests a single seat from one peer at a time. Each request has an ID that serves as an idempotency key:
  * the peer caches its decision, so a retry never transfers a second seat.
  *
+ *
+ * This assumes that nodes don't restart.
  * @param {import('gossip-workbench').Node} node
  */
 export default function (node) {

@@ -1,6 +1,10 @@
 // Sends changed entries to the next node in a ring.
 
-/** Delta-state: sends only the entries that changed, and only to the next node in a ring, until it acks them. */
+/**
+ * Delta-state: sends only the entries that changed, and only to the next node in a ring, until it acks them.
+ *
+ * This assumes that nodes don't restart.
+ */
 import type { Node } from 'gossip-workbench'
 
 /** A key is a sign and a node ID, such as "-n2". Its count only grows. */

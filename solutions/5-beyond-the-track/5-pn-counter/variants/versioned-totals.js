@@ -1,6 +1,10 @@
 // Publishes one signed total with a version number.
 
-/** Each node publishes only its own signed total. A version number, instead of a maximum, identifies the newer copy. */
+/**
+ * Each node publishes only its own signed total. A version number, instead of a maximum, identifies the newer copy.
+ *
+ * This assumes that nodes don't restart.
+ */
 export default function (node) {
   const own = { version: 0, total: 0 }
   const entries = new Map([[node.id, own]])
