@@ -11,7 +11,7 @@ const steps = [
     check: 'protocol',
     scenario: 'same-value-twice',
     file: 'solution.ts',
-    from: ' || (seen.has(value) && waiting === undefined)',
+    from: 'isReplicated || ',
     to: '',
   },
   {

@@ -24,17 +24,29 @@ function createInstance(main: ProgramMain, host: NodeHost): ProgramInstance {
   const cacheReply = createReplyCache((body, previous) =>
     copyBody(body, host.maxMessageBytes, undefined, previous),
   )
+
+  /** As in the sandbox, `performance.now()` is simulated time while the program runs. */
+  function withUptime(run: () => void) {
+    const realNow = performance.now
+    performance.now = () => host.uptime()
+    try {
+      run()
+    } finally {
+      performance.now = realNow
+    }
+  }
+
   return {
     start() {
       try {
-        main(runtime.node)
+        withUptime(() => main(runtime.node))
       } catch (error) {
         port.fail(error, 'starting')
       }
       return undefined
     },
-    receive: runtime.receive,
-    fireTimer: runtime.fireTimer,
+    receive: (message, violation) => withUptime(() => runtime.receive(message, violation)),
+    fireTimer: (timer) => withUptime(() => runtime.fireTimer(timer)),
     query: (requests, onReply) =>
       runtime.query(
         requests.map((request) => ({ ...request })),

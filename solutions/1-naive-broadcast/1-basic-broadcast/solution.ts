@@ -7,6 +7,9 @@ type Value = number | string
  *
  * With n nodes and E edges, a broadcast costs 2E − (n − 1) messages: one in each direction on every edge,
  * minus one for each node that skips its sender.
+ *
+ * This assumes that no message is lost and no node restarts, because nothing is ever sent again. Task 1.3
+ * repairs both.
  */
 export default function (node: Node<'1.1'>) {
   // A Set doesn't coerce its keys, so 1 and "1" stay distinct.

@@ -9,6 +9,9 @@ type Topology = { [node: string]: string[] }
  *
  * A value crosses each tree edge once, for n − 1 messages. Rooting a breadth-first tree at the graph's center
  * limits the hop count to twice the graph's radius.
+ *
+ * This assumes that no message is lost and no node restarts. A tree has one path to each node, so a single
+ * loss cuts off a whole subtree. Tasks 1.3 and 3.3 repair that with gossip.
  */
 export default function (node: Node<'1.2'>) {
   const seen = new Set<Value>()

@@ -11,6 +11,8 @@ const fanout = 3
  *
  * The set only grows, so its size works as a version number. A neighbor is up to date if its last confirmed
  * size equals ours. When every neighbor is up to date, the node sends nothing.
+ *
+ * This assumes that the set is small enough to send in full. Task 2.4 sends a digest instead.
  */
 export default function (node: Node<'1.3'>) {
   const seen = new Set<Value>()

@@ -9,6 +9,8 @@ const syncIntervalMs = 1000
  * Flooding backed by anti-entropy. The flood is fast, but it can lose values. So once a second, a node also compares
  * its set with each neighbor's, and both add the values that they lack. No node tracks acks or detects a partition:
  * if a message is lost, the next round finds the same difference.
+ *
+ * This assumes that the set is small enough to send in every round. Task 2.4 sends a digest instead.
  */
 export default function (node: Node<'1.5'>) {
   const seen = new Set<Value>()

@@ -6,6 +6,9 @@ type Value = number | string
  * Forward-once gossip: the first time a node sees a value, it forwards it to `fanout` random peers. That caps
  * the cost at `fanout` messages per node, but delivery is probabilistic: a value can stop spreading before it
  * reaches every node.
+ *
+ * Nothing is ever sent again, so a node that is cut off or restarts never catches up. Task 2.3 adds rounds
+ * that repair it.
  */
 export default function (node: Node<'2.1'>) {
   const seen = new Set<Value>()

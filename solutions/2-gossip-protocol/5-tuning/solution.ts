@@ -13,13 +13,17 @@ const repairEveryMs = 1000
  * The defaults send 25 × 8 / 0.11 = 1,818 messages per second, or about 20 per request. The nodes' timers are out of
  * phase, so a value waits 55 ms per hop on average. It takes many paths and only the fastest counts, so the median value
  * reaches every node in about 350 ms.
+ *
+ * This assumes that the set is small enough to send once a second. For a larger one, repair with the digests
+ * of task 2.4.
  */
 export default function (node: Node<'2.5'>) {
   const learnedInRound = new Map<Value, number>()
   let fanout = 8
   let timer = node.every(110, runRound)
   let round = 0
-  let lastRepairAt = node.now()
+  // `node.now()` could jump back, which would stop the repairs.
+  let lastRepairAt = performance.now()
   let received = 0
   let sent = 0
 
@@ -28,8 +32,8 @@ export default function (node: Node<'2.5'>) {
   }
 
   function runRound() {
-    const isRepair = node.now() - lastRepairAt >= repairEveryMs
-    if (isRepair) lastRepairAt = node.now()
+    const isRepair = performance.now() - lastRepairAt >= repairEveryMs
+    if (isRepair) lastRepairAt = performance.now()
     const messages: Value[] = []
     for (const [value, learned] of learnedInRound)
       if (isRepair || round - learned < roundsPerValue) messages.push(value)

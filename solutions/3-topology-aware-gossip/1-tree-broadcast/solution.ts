@@ -9,6 +9,9 @@ const branchingFactor = 3
  * Broadcasts over a spanning tree. Every node has the same `nodeIds` array, so all of them derive the same
  * tree without coordinating. A tree has n − 1 edges and each value crosses each edge once, which is the
  * minimum for reaching n nodes.
+ *
+ * This assumes that no message is lost and no node fails. Task 3.2 handles crashes, and task 3.3 handles
+ * loss.
  */
 export default function (node: Node<'3.1'>) {
   const seen = new Set<Value>()

@@ -10,6 +10,9 @@ const ackTimeoutMs = 500
  * Tree broadcast with end-to-end acks. An ack from a neighbor wouldn't show that the neighbor forwarded the value,
  * so every node acks to the value's origin. The origin then knows exactly which nodes lack the value, and sends it
  * to them directly. The price is n − 1 acks per value, all at the origin, which in a large cluster is ack implosion.
+ *
+ * This assumes that the origin stays up and the network loses nothing, because the fallback is sent only
+ * once. Task 3.3 needs neither assumption.
  */
 export default function (node: Node<'3.2', PeerMessages>) {
   const neighbors = neighborsOf(node.nodeIds, node.id)
@@ -56,13 +59,23 @@ export default function (node: Node<'3.2', PeerMessages>) {
   // This may be a restart after a crash, so fetch any missed values from the neighbors.
   node.on('catch_up', () => ({ type: 'catch_up_ok', messages: [...seen] }))
   for (const neighbor of neighbors) {
-    node.rpc(neighbor, { type: 'catch_up' }).then(
-      ({ messages }) => {
-        for (const message of messages) seen.add(message)
-      },
-      () => {}, // That neighbor is down. Rely on the others.
-    )
+    node
+      .rpc(neighbor, { type: 'catch_up' })
+      .then(({ messages }) => recover(messages, neighbor))
+      .catch(() => {}) // That neighbor is down. Rely on the others.
   }
+
+  /** Passes recovered values on, because a neighbor that restarted too may have asked before this node had them. */
+  function recover(values: Value[], from: string) {
+    const messages = values.filter((value) => !seen.has(value))
+    if (messages.length === 0) return
+    for (const message of messages) seen.add(message)
+    for (const neighbor of neighbors) {
+      if (neighbor !== from) node.send(neighbor, { type: 'recovered', messages })
+    }
+  }
+
+  node.on('recovered', ({ messages }, { src }) => recover(messages, src))
 }
 
 /** A binary tree, where index i has children 2i + 1 and 2i + 2. */

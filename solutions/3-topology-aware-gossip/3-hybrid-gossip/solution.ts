@@ -16,19 +16,24 @@ const gossipIntervalMs = 200
  * 0.8¹⁵ ≈ 4% of the values cross all 15 links. The others wait 500 ms, and then for a round that picks a node
  * beyond the gap and loses none of its three messages. The flood in 1.5 barely slows down, because its redundant
  * copies are already in flight.
+ *
+ * This assumes that there are few enough values to announce every ID in every round. For more, compare
+ * digests first, as in task 2.4.
  */
 export default function (node: Node<'3.3'>) {
-  /** When each value arrived. */
+  /** When each value arrived, by `performance.now()`, which can't jump back as the wall clock can. */
   const known = new Map<Value, number>()
   /** The origin assigns the ID, so a value that clients broadcast at two nodes can have two IDs. */
   const byId = new Map<string, Value>()
+  /** A restarted node counts from 0 again, so its IDs need a new prefix, or peers would take them for old ones. */
+  const incarnation = `${node.id}-${node.random().toString(36).slice(2, 8)}`
   const neighbors = neighborsOf(node.nodeIds, node.id)
 
   /** Returns whether the value is new. */
   function learn(id: string, value: Value): boolean {
     byId.set(id, value)
     if (known.has(value)) return false
-    known.set(value, node.now())
+    known.set(value, performance.now())
     return true
   }
 
@@ -42,7 +47,7 @@ export default function (node: Node<'3.3'>) {
   node.on('topology', () => ({ type: 'topology_ok' }))
 
   node.on('broadcast', ({ message }, { src }) => {
-    if (!known.has(message)) spread(`${node.id}#${byId.size}`, message, src)
+    if (!known.has(message)) spread(`${incarnation}#${byId.size}`, message, src)
     return { type: 'broadcast_ok' }
   })
 
@@ -55,7 +60,7 @@ export default function (node: Node<'3.3'>) {
   })
 
   function age(value: Value): number {
-    return node.now() - (known.get(value) ?? node.now())
+    return performance.now() - (known.get(value) ?? performance.now())
   }
 
   node.on('i_have', ({ ids }: { ids: string[] }, { src }) => {
@@ -64,7 +69,9 @@ export default function (node: Node<'3.3'>) {
   })
 
   node.on('i_lack', ({ ids }: { ids: string[] }, { src }) => {
-    node.send(src, { type: 'repair', items: ids.map((id) => ({ id, value: byId.get(id) })) })
+    // If this node has restarted since it announced an ID, it no longer has the value.
+    const items = ids.filter((id) => byId.has(id)).map((id) => ({ id, value: byId.get(id) }))
+    node.send(src, { type: 'repair', items })
   })
 
   // The nodes beyond this one in the tree probably missed the value too. Forward it, or each needs its own repair.

@@ -10,6 +10,9 @@ const fanout = 2
  * Simulates a partition inside the node. The blocklist is enforced in just two places, `node.filter` for
  * inbound messages and `request` for outbound ones, so no handler can forget to check it. Dropped messages
  * need no retry queue: anti-entropy repairs any difference after healing.
+ *
+ * This assumes that the set is small enough to send in every round. For a larger one, compare digests first,
+ * as in task 2.4.
  */
 export default function (node: Node<'3.4'>) {
   const seen = new Set<Value>()

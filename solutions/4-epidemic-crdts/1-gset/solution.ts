@@ -9,6 +9,9 @@ const gossipIntervalMs = 200
  * A grow-only set (G-Set), the simplest state-based CRDT. Merge is set union, which is commutative,
  * associative and idempotent, so reordered and duplicated messages are harmless. Every round resends the full
  * state, which repairs message loss without acks.
+ *
+ * This assumes that the set is small enough to send in every round. Task 5.6 replicates a store in 1,400-byte
+ * packets.
  */
 export default function (node: Node<'4.1'>) {
   const elements = new Set<Element>()

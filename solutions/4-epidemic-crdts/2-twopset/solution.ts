@@ -9,6 +9,9 @@ const gossipIntervalMs = 200
  * A two-phase set (2P-Set): one G-Set of added elements and one of tombstones, each merged by union. Simply
  * deleting an element wouldn't work, because gossip from a stale replica would resurrect it. The trade-off is
  * that tombstones are permanent, so a removed element can never be re-added.
+ *
+ * This assumes that both sets are small enough to send in every round. Task 5.6 replicates a store in
+ * 1,400-byte packets.
  */
 export default function (node: Node<'4.2'>) {
   const added = new Set<Element>()

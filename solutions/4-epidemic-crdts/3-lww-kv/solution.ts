@@ -15,6 +15,10 @@ const epsilonSeconds = 1e-6
  * A map of last-writer-wins (LWW) registers. Entries are totally ordered by (timestamp, node ID), and a merge
  * keeps the maximum for each key. That operation is commutative, associative and idempotent, so periodic
  * full-state gossip is enough for the replicas to converge.
+ *
+ * This assumes that the store is small enough to send in every round, and that nodes don't restart. A
+ * restarted node has no entry to stay ahead of, so its write can lose to an older one. Task 5.6 replicates a
+ * store in 1,400-byte packets, and handles restarts.
  */
 export default function (node: Node<'4.3'>) {
   const store = new Map<string, Entry>()

@@ -10,11 +10,18 @@ type Version = { value: unknown; vc: Vector; timestamp: number; node: string }
  * One store with two ways to handle conflicts. `vv` uses version vectors to detect concurrent writes, and
  * keeps them as siblings until a client that has read them all writes again. `lww` keeps only the version
  * with the latest timestamp, and silently loses the others.
+ *
+ * This assumes that a client's last write is in its context, or known to the node that it writes to. If a
+ * client writes blindly after it moves or its node restarts, two writes can get the same count, and replicas
+ * then drop one or disagree. Dotted version vectors avoid that, because each node numbers its own writes.
+ *
+ * This also assumes that the store is small enough to send in every round. Task 5.6 replicates a store in
+ * 1,400-byte packets.
  */
 export default function (node: Node<'4.4'>) {
   let mode: 'lww' | 'vv' = 'vv'
   const store = new Map<string, Version[]>()
-  // Writes per client and key. A local count is enough, because each client always writes to the same node.
+  // Writes per client and key. The store isn't enough, because `lww` mode discards vectors.
   const writeCounts = new Map<string, number>()
 
   /**
@@ -30,9 +37,11 @@ export default function (node: Node<'4.4'>) {
     return { type: 'set_mode_ok' }
   })
 
-  node.on('vv_write', ({ key, value, context }, { src }) => {
+  node.on('vv_write', ({ key, value, context = {} }, { src }) => {
     const counterKey = `${src} ${key}`
-    const counter = (writeCounts.get(counterKey) ?? 0) + 1
+    // The client may have written through another node, so continue from its highest count in any vector.
+    const known = elementwiseMax([context, ...(store.get(key) ?? []).map(({ vc }) => vc)])
+    const counter = Math.max(writeCounts.get(counterKey) ?? 0, known[src] ?? 0) + 1
     writeCounts.set(counterKey, counter)
     const vc = { ...context, [src]: counter }
     const version = { value, vc, timestamp: nextTimestamp(key), node: node.id }

@@ -1,10 +1,10 @@
 import type { Node } from 'gossip-workbench'
 
-/** A write. `at` is its timestamp; `node` and `seq` break ties. */
-type Entry = { key: string; value: unknown; at: number; node: string; seq: number }
+/** A write. `ts` and `node` order it. `ts` can run ahead of the clock, so the metrics use `writtenAt`. */
+type Entry = { key: string; value: unknown; ts: number; node: string; writtenAt: number }
 
 /** A digest of the store: the version of each key, without its value. */
-type Versions = [key: string, at: number, node: string, seq: number][]
+type Versions = [key: string, ts: number, node: string][]
 
 const fanout = 3
 const gossipIntervalMs = 250
@@ -13,6 +13,9 @@ const gossipIntervalMs = 250
  * A last-writer-wins store that combines two kinds of gossip. Rumor mongering is fast: a node forwards each
  * new entry to three random peers. It can miss nodes, so anti-entropy guarantees convergence: each round, a
  * node compares digests with a random peer and they exchange newer entries.
+ *
+ * The convergence times assume accurate clocks, because they subtract one node's time from another's. As in
+ * 4.3, nodes must not restart, and each round grows with the number of keys. Task 5.6 lifts both limits.
  */
 export default function (node: Node<'4.5'>) {
   const store = new Map<string, Entry>()
@@ -42,12 +45,15 @@ export default function (node: Node<'4.5'>) {
       store.set(entry.key, entry)
       return true
     })
-    for (const { at } of accepted) latencies.push(node.now() - at)
+    for (const { writtenAt } of accepted) latencies.push(node.now() - writtenAt)
     return accepted
   }
 
   node.on('bench_write', ({ key, value }) => {
-    const entry = { key, value, at: node.now(), node: node.id, seq: ++writes }
+    writes++
+    // As in 4.3, a write must beat the current entry, even one from a faster clock or the same millisecond.
+    const ts = Math.max(node.now(), (store.get(key)?.ts ?? 0) + 1)
+    const entry = { key, value, ts, node: node.id, writtenAt: node.now() }
     store.set(key, entry)
     spread([entry], node.id)
     return { type: 'bench_write_ok' }
@@ -65,9 +71,7 @@ export default function (node: Node<'4.5'>) {
   })
 
   node.on('versions', ({ versions, reply }, { src }) => {
-    const remoteVersions = new Map(
-      (versions as Versions).map(([key, at, from, seq]) => [key, { at, node: from, seq }]),
-    )
+    const remoteVersions = new Map((versions as Versions).map(([key, ts, from]) => [key, { ts, node: from }]))
     const newer = [...store.values()].filter((entry) => {
       const remote = remoteVersions.get(entry.key)
       return remote === undefined || wins(entry, remote)
@@ -98,17 +102,16 @@ export default function (node: Node<'4.5'>) {
   })
 }
 
-type Stamp = Pick<Entry, 'at' | 'node' | 'seq'>
+type Stamp = Pick<Entry, 'ts' | 'node'>
 
-/** A total order, so every replica picks the same winner: timestamp, then node ID, then sequence number. */
+/** A total order, so every replica picks the same winner: timestamp, then node ID. */
 function wins(a: Stamp, b: Stamp): boolean {
-  if (a.at !== b.at) return a.at > b.at
-  if (a.node !== b.node) return a.node > b.node
-  return a.seq > b.seq
+  if (a.ts !== b.ts) return a.ts > b.ts
+  return a.node > b.node
 }
 
 function versionsOf(store: Map<string, Entry>): Versions {
-  return Array.from(store.values(), ({ key, at, node, seq }) => [key, at, node, seq])
+  return Array.from(store.values(), ({ key, ts, node }) => [key, ts, node])
 }
 
 function percentiles(times: number[]) {

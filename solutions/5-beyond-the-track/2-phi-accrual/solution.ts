@@ -20,6 +20,9 @@ function normalPhi(elapsedMs: number, intervals: number[]): number {
  * A phi accrual failure detector, as in Cassandra. Heartbeats spread by gossip, and each node keeps a sliding
  * window of inter-arrival times per peer. φ is −log₁₀ of the probability that a live peer's heartbeat would
  * be this late, so one threshold adapts to both fast and slow networks.
+ *
+ * This assumes that a node's clock is later at each start than at the one before. Otherwise, its generation
+ * falls, and its peers ignore its heartbeats. Cassandra also saves the last generation on disk.
  */
 export default function (node: Node<'5.2'>) {
   // Only the wall clock survives a crash, so it identifies restarts. It can also jump, so intervals use the

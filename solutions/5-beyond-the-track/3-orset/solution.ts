@@ -1,8 +1,8 @@
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string
-/** Maps a node ID to a counter. Each pair is a dot: the unique ID of one add. */
-type Dots = { [node: string]: number }
+/** Maps an incarnation of a node to a counter. Each pair is a dot: the unique ID of one add. */
+type Dots = { [incarnation: string]: number }
 
 const fanout = 3
 const gossipIntervalMs = 200
@@ -13,16 +13,21 @@ const gossipIntervalMs = 200
  *
  * If a replica has observed a dot but no longer stores it, that add was removed. So a merge keeps a dot only
  * if both replicas store it or one hasn't observed it yet.
+ *
+ * This assumes that the set is small enough to send in every round. Task 5.6 replicates a store in 1,400-byte
+ * packets.
  */
 export default function (node: Node<'5.3'>) {
+  // A restarted node counts from 0 again. Under its old ID, its new adds would look already removed.
+  const incarnation = `${node.id}-${node.random().toString(36).slice(2, 8)}`
   let elements = new Map<Element, Dots>()
   let seen: Dots = {}
 
   node.on('add', ({ element }) => {
-    const counter = (seen[node.id] ?? 0) + 1
-    seen = { ...seen, [node.id]: counter }
+    const counter = (seen[incarnation] ?? 0) + 1
+    seen = { ...seen, [incarnation]: counter }
     // The new dot supersedes all of the element's dots that this replica has observed.
-    elements.set(element, { [node.id]: counter })
+    elements.set(element, { [incarnation]: counter })
     return { type: 'add_ok' }
   })
 

@@ -9,6 +9,9 @@ const rpcTimeoutMs = 400
  *
  * A grant carries the cumulative total given to that peer, which makes it idempotent: a duplicate changes
  * nothing, and a lost grant is safe to resend.
+ *
+ * This assumes that nodes don't restart. A node that forgets its sales can sell the same seats again, so real
+ * escrow writes each sale and grant to disk before it replies.
  */
 export default function (node: Node<'5.4'>) {
   let share = 0

@@ -13,6 +13,12 @@ function merge(mine: GCounter, theirs: GCounter) {
   for (const [id, count] of Object.entries(theirs)) mine[id] = Math.max(mine[id] ?? 0, count)
 }
 
+/**
+ * A PN-Counter: one grow-only counter for increments and one for decrements. Its value is their difference.
+ *
+ * This assumes that nodes don't restart. A restarted node counts from 0 under its old ID, so merges can
+ * discard its new adds. This task's challenge is to trigger that bug, and then repair it.
+ */
 export default function (node: Node<'5.5'>) {
   const increments: GCounter = {}
   // Subtracting from an entry would make it look older, so decrements have their own counter.

@@ -3,6 +3,8 @@
 /**
  * Full-state push-pull: every 200 ms, a node exchanges its whole store with one random peer. Later rounds
  * repair any message loss.
+ *
+ * This assumes that nodes don't restart. Task 5.6 handles restarts.
  */
 
 /** @param {import('gossip-workbench').Node} node */
@@ -19,6 +21,8 @@ export default function (node) {
     for (const [key, entry] of state) {
       if ((store.get(key)?.stamp ?? '') >= entry.stamp) continue
       store.set(key, entry)
+      // As in task 4.3, later writes must beat this entry, even if it came from a faster clock.
+      lastMicros = Math.max(lastMicros, Number.parseInt(entry.stamp, 10))
       latencies.push(Date.now() - entry.writtenAt)
     }
   }

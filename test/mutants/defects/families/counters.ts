@@ -18,10 +18,10 @@ export const counters: Defect[] = [
     edits: {
       '3.3': [['byId.size}', 'byId.size % 256}']],
       '4.4': [['[src]: counter }', '[src]: counter % 256 }']],
-      '4.5': [['seq: ++writes', 'seq: ++writes % 256']],
+      '4.5': [['?.ts ?? 0) + 1)', '?.ts ?? 0) + (writes % 256 === 0 ? -255 : 1))']],
       '5.1': [['entry.incarnation + 1', '(entry.incarnation + 1) % 16']],
       '5.2': [['++version]', '++version % 256]']],
-      '5.3': [['(seen[node.id] ?? 0) + 1', '((seen[node.id] ?? 0) + 1) % 256']],
+      '5.3': [['(seen[incarnation] ?? 0) + 1', '((seen[incarnation] ?? 0) + 1) % 256']],
     },
   },
   {

@@ -31,7 +31,7 @@ export const ordering: Defect[] = [
     edits: {
       '5.1': [['entry.incarnation > current.incarnation', 'true']],
       '5.2': [['entry[1] > known.entry[1]', 'entry[1] !== known.entry[1]']],
-      '5.3': [['Math.max(seen[id] ?? 0, counter)', 'id === node.id ? seen[id] : counter']],
+      '5.3': [['Math.max(seen[id] ?? 0, counter)', 'id === incarnation ? seen[id] : counter']],
       '5.4': [['Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted']],
       '5.5': [['Math.max(mine[id] ?? 0, count)', 'count']],
     },

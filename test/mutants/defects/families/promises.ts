@@ -70,7 +70,7 @@ export const promises: Defect[] = [
     scopes: [only('2.5 4.5', 'Nodes report no counts of writes.')],
     edits: {
       '2.5': [['received++', 'if (!learnedInRound.has(message)) received++']],
-      '4.5': [['seq: ++writes', 'seq: store.get(key)?.value === value ? writes : ++writes']],
+      '4.5': [['writes++', 'if (store.get(key)?.value !== value) writes++']],
     },
   },
   {
