@@ -152,21 +152,20 @@ export function* idlesCheaply(run: Run) {
   })
 }
 
-/** Only the writes that compete with the backlog are observed. */
+/** The last node has the backlog. Only the writes that compete with it are observed. */
 export function* spreadsPastBacklog(run: Run) {
+  const node = run.nodes.at(-1) as string
   const history = getStoreHistory(run)
   for (const write of getWrites(run).filter(({ key }) => history.observedKeys.includes(key))) {
     const deadline = write.received.at + fairWithinMs
-    const hasWrite = (node: string) =>
-      history.spansOfEntry(node, write).some(({ startEvent }) => startEvent.at <= deadline)
-    const [node, ...others] = run.nodes.filter((other) => !hasWrite(other))
-    if (node === undefined || deadline > run.endsAt) continue
+    const hasWrite = history.spansOfEntry(node, write).some(({ startEvent }) => startEvent.at <= deadline)
+    if (hasWrite || deadline > run.endsAt) continue
     yield fail({
       reason: 'write-starved',
-      message: `${format.time(fairWithinMs)} after ${write.node} accepted ${formatKeyValue(write)}, ${format.list([node, ...others])} didn't have it.`,
+      message: `${format.time(fairWithinMs)} after ${write.node} accepted ${formatKeyValue(write)}, ${node} didn't have it.`,
       at: deadline,
       value: write.entryId,
-      nodes: [node, ...others],
+      nodes: [node],
       steps: explainMissing(run, { write, node, deadline }),
     })
   }

@@ -47,7 +47,7 @@ export default defineGrader({
       modes: ['traffic', 'no-shrink'],
       picture: 'bytes',
     }),
-    star('fairness', "Another node's write spreads within 3 s during a backlog", spreadsPastBacklog, {
+    star('fairness', "A backlog doesn't delay another node's write beyond 3 s", spreadsPastBacklog, {
       judges: writesToSpread,
       only: ['busy-writer'],
       modes: ['no-shrink'],

@@ -93,8 +93,8 @@ export const mistakes: Mistake[] = [
       for (const missing of toMissingWrite(run, finding)) {
         const { write, node } = missing
         const gap = findGap(run, missing)
-        if (!gap?.hasNewest || gap.earlier.length > 0 || gap.later.length < 2) continue
-        const text = `A message to ${node} had ${gap.later.length} later writes of ${write.node}, including its newest, but not the older one to ${format.value(write.key)}. No other message had it either.`
+        if (!gap?.hasNewest || gap.earlier.length > 0 || getSize(gap.message) < maxPacketBytes / 2) continue
+        const text = `A message to ${node} had ${format.count(gap.later.length, 'later write')} of ${write.node}, including its newest, but not the older one to ${format.value(write.key)}. No other message had it either.`
         yield cite([write.operation, gap.message], text)
       }
     },

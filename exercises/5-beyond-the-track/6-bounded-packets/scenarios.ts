@@ -11,7 +11,6 @@ import {
   type PlanSetup,
   partition,
   partitionInHalf,
-  pickRandom,
   type ReplySchemas,
   type Rng,
   randInt,
@@ -197,15 +196,19 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'busy-writer',
-    title: 'Five nodes; each of the others accepts one write while the backlog of one node spreads.',
+    title: 'Four nodes; two accept a write while another catches up on the backlog of the fourth.',
     plan(rng) {
-      const nodes = nodeIds(5)
-      // A middle node comes before some writers, whether a program sorts them up or down.
-      const busy = pickRandom(rng, nodes.slice(1, -1))
-      const backlog = drawWrites(rng, maxKeys - 4, 0, [busy]).map((write) => ({ ...write, at: 500 }))
-      const others = nodes.filter((node) => node !== busy)
-      const writes = drawWrites(rng, 4, 1000, others, maxKeys - 3)
-      return planWrites([...backlog, ...writes], { nodes, until: 1100 + fairWithinMs }, sampleKeys(writes, 4))
+      const nodes = nodeIds(4)
+      // Every peer then has the backlog, so no exchange is free of it. n2 precedes a writer in either order of IDs.
+      const healAt = 50 + convergeWithinMs
+      const backlog = drawWrites(rng, maxKeys - 2, 100, ['n2'])
+      const writes = drawWrites(rng, 2, healAt + 500, ['n1', 'n3'], maxKeys - 1)
+      const faults = [partition('n4 alone', 50, healAt, isolateNode(nodes, 'n4'))]
+      return planWrites(
+        [...backlog, ...writes],
+        { nodes, faults, until: healAt + 600 + fairWithinMs },
+        sampleKeys(writes),
+      )
     },
   },
   {

@@ -1,8 +1,8 @@
 // Scuttlebutt (van Renesse et al., 2008). Each writer numbers its writes, and a node applies them in that order. So one
 // version per writer says exactly what a node lacks, and a delta can stop wherever the packet is full.
 //
-// It assumes that a node's writes have spread before the node crashes, and that the digest fits in one packet. Every
-// restart adds a writer to the digest, so a real system also expires old ones.
+// It assumes that a node's writes have spread before it crashes, that its clock isn't behind when it restarts, and that
+// the digest fits in one packet. Every restart adds a writer to the digest, so a real system also expires old ones.
 import type { Node } from 'gossip-workbench'
 
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
