@@ -236,6 +236,7 @@ describe.concurrent('prerequisites', () => {
       'orset',
       'last-seat',
       'pn-counter',
+      'bounded-packets',
     ])
     const { prerequisites, tasks } = await loadJson('--task 4.4')
     expect(prerequisites.map(({ title }) => title)).toContain('Logical clocks')

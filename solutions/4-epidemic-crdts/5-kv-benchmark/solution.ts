@@ -15,7 +15,7 @@ const gossipIntervalMs = 250
  * node compares digests with a random peer and they exchange newer entries.
  *
  * The convergence times assume accurate clocks, because they subtract one node's time from another's. As in
- * 4.3, nodes must not restart, and each round grows with the number of keys. Task 5.6 lifts both limits.
+ * 4.3, nodes must not restart, and each round grows with the number of keys. Task 5.6 is about both.
  */
 export default function (node: Node<'4.5'>) {
   const store = new Map<string, Entry>()

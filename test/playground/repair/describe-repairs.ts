@@ -33,6 +33,7 @@ export const halfRepairs: Record<string, string[]> = {
   'unwritable-key': ['won', 'violated', 'found'],
   'no-tie-breaker': ['survived', 'violated', 'not-found'],
   'reused-identity': ['survived', 'passed', 'found'],
+  'skipped-entry': ['survived', 'violated', 'found'],
 }
 
 /** Each repair grades three programs, so `npm test` covers only this one. */

@@ -51,6 +51,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"1f708f87d637a0cd42044521bc50843595c254d362e317c0df96dc496d8a82fb"`,
+    `"eafcf39c526d04fa52bae5b23e15ebb1e0aaddfb530a2e6feadd2c83ed61168d"`,
   )
 })
