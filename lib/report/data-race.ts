@@ -38,7 +38,7 @@ const formatAccessLocation = ({ file, line }: RacingAccess) => `${path.basename(
 
 function describeConflict(accesses: RacingAccess[]): string {
   const [first, second] = accesses.map(describeAccess)
-  if (second === undefined) return `${first} ran while another goroutine was writing the same map`
+  if (second === undefined) return `${first} ran while another goroutine used the same memory`
   if (first === second) return `two goroutines ran ${first} on the same memory, without synchronization`
   return `${first} and ${second} used the same memory from two goroutines, without synchronization`
 }
@@ -60,6 +60,6 @@ function getAdvice(accesses: RacingAccess[]): string {
   if (accesses.some(({ libraryFunction }) => libraryFunction))
     return "Your mutex can't guard the library's line, so don't use that value while the library may."
   return accesses.length === 1
-    ? 'Hold one mutex for every use of that map.'
+    ? 'Hold one mutex for every use of that value.'
     : 'Hold the same mutex for both (a write needs Lock, not RLock), or give each goroutine its own copy.'
 }
