@@ -54,7 +54,7 @@ export const challenges: Challenge[] = [
 function* missesWrite(run: Run) {
   const winners = listWinners(run, run.endsAt)
   for (const write of winners) {
-    const nodes = run.nodes.filter(
+    const nodes = run.liveNodes.filter(
       (node) => getStoreHistory(run).entryAt(node, write.key)?.entryId !== write.entryId,
     )
     const [node] = nodes
@@ -69,6 +69,6 @@ function* missesWrite(run: Run) {
     })
   }
   yield notMet(
-    winners.length === 0 ? 'No write was acknowledged.' : 'Every node has the latest write to each key.',
+    winners.length === 0 ? 'No write was acknowledged.' : 'Every live node has the latest write to each key.',
   )
 }

@@ -50,6 +50,13 @@ export function* converges(run: Run, withinMs = convergeWithinMs) {
   else for (const interval of intervals) yield* findMissingWinners(run, interval, withinMs)
 }
 
+const causeClauses: Partial<Record<QuietInterval['cause'], string>> = {
+  write: 'the last write',
+  partition: 'the partition healed',
+  loss: 'message loss stopped',
+  crash: 'the restart',
+}
+
 /** The oldest missing write is where replication went wrong. After a restart, the node's own writes say more. */
 function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number) {
   const { deadline, cause } = interval
@@ -67,7 +74,7 @@ function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number
     const restart = findRestartBefore(run, write)
     yield fail({
       reason: restart && node !== write.node ? 'write-after-restart-missing' : 'not-converged',
-      message: `${format.time(withinMs)} after the last ${cause}, every node should have ${formatKeyValue(write)}. ${node} had ${actual === undefined ? 'no value' : format.value(actual)} at ${format.time(at)}.`,
+      message: `${format.time(withinMs)} after ${causeClauses[cause] ?? 'the last fault'}, every node should have ${formatKeyValue(write)}. ${node} had ${actual === undefined ? 'no value' : format.value(actual)} at ${format.time(at)}.`,
       at: deadline,
       key,
       // An entry ID only identifies events for an observed key.
@@ -134,6 +141,11 @@ export function* idlesCheaply(run: Run) {
   const limit = Math.max(maxIdleGrowth * small.rate, freeIdleBytesPerSecond)
   const largest = maxBy(large.messages, getSize)
   if (large.rate <= limit || largest === undefined) return
+  const [lagging] = converges(run)
+  if (lagging) {
+    yield skip("the replicas hadn't converged, so the nodes weren't idle")
+    return
+  }
   const { src, dest, body } = largest.event
   const formatRate = (rate: number) => `${format.count(Math.round(rate), 'byte')}/s`
   yield fail({

@@ -1,15 +1,15 @@
 // Why a node lacks a write. The checks and the mistake detectors share these observations.
-import { format, type Run, type Step, step, sum } from '#checks'
+import { format, type Run, type Step, step } from '#checks'
 import { describeWrite, explainMissingWrite, findEntryToken, formatKeyValue, getStoreHistory } from '#stores'
-import { envelopeBytes, type SentMessage, type StoreWrite } from '#trace'
-import { listWinners, maxPacketBytes } from './model.ts'
+import { type EventOf, envelopeBytes, type SentMessage, type StoreWrite } from '#trace'
+import { listWinners } from './model.ts'
 
 /** A write that `node` lacks at `deadline`. */
 export type MissingWrite = { write: StoreWrite; node: string; deadline: number }
 
 export const getSize = ({ event }: SentMessage) => envelopeBytes(event.src, event.dest, event.body)
 
-/** This late, a message is part of a repair that isn't getting anywhere. */
+/** This close to the deadline, a repair should be long over. */
 const lateMs = 5000
 
 /** The messages that carried the write to the node. Undefined if its value could be mistaken for another field. */
@@ -34,6 +34,37 @@ export function findOversizedMessage(run: Run, missing: MissingWrite): SentMessa
   )
 }
 
+/** The writes whose key and value both appear in a message, whatever its format. */
+function listCarried({ event }: SentMessage, writes: StoreWrite[]): StoreWrite[] {
+  const fields = new Set<unknown>()
+  JSON.stringify(event.body, (name, field) => fields.add(name).add(field) && field)
+  return writes.filter(({ key, value }) => fields.has(key) && fields.has(value))
+}
+
+/**
+ * The late messages that brought the node writes which it hadn't been sent since it started. They tell a repair that is
+ * slow from one that is stuck. One such message could be a coincidence.
+ */
+export function findLateProgress(run: Run, { node, deadline }: MissingWrite) {
+  const since = run.events('crash').findLast((event) => event.node === node && event.at < deadline)?.at ?? 0
+  let unsent = listWinners(run, deadline).filter((write) => write.node !== node || write.received.at < since)
+  const late: SentMessage[] = []
+  let writeCount = 0
+  for (const message of run.messages({ to: node, since })) {
+    const arrivedAt = message.deliveries[0]?.at ?? Infinity
+    const carried = arrivedAt <= deadline ? listCarried(message, unsent) : []
+    if (carried.length === 0) continue
+    unsent = unsent.filter((write) => !carried.includes(write))
+    if (arrivedAt < deadline - lateMs) continue
+    late.push(message)
+    writeCount += carried.length
+  }
+  const last = late.at(-1)
+  if (last === undefined || late.length < 2) return undefined
+  const text = `${node} was still catching up. In the last ${format.time(lateMs)}, ${late.length} messages brought it ${format.count(writeCount, 'more write')}.`
+  return { last, text }
+}
+
 /** `earlier` and `later` are the writes in `message` that the same node accepted before and after the missing one. */
 export type Gap = { message: SentMessage; earlier: StoreWrite[]; later: StoreWrite[]; hasNewest: boolean }
 
@@ -44,9 +75,7 @@ export function findGap(run: Run, missing: MissingWrite): Gap | undefined {
   const own = listWinners(run, deadline).filter((other) => other.node === write.node)
   for (const message of run.messages({ to: node, since: write.received.at })) {
     if (!message.deliveries.some(({ at }) => at <= deadline)) continue
-    const fields = new Set<unknown>()
-    JSON.stringify(message.event.body, (name, field) => fields.add(name).add(field) && field)
-    const carried = own.filter(({ key, value }) => fields.has(key) && fields.has(value))
+    const carried = listCarried(message, own)
     const later = carried.filter(({ received }) => received.id > write.received.id)
     if (later.length === 0) continue
     const newest = own.findLast(({ received }) => received.id < message.event.id)
@@ -63,33 +92,46 @@ export function explainMissing(run: Run, missing: MissingWrite): Step[] {
   const crash = run.events('crash').findLast((event) => event.node === node && event.at < deadline)
   const isStored = getStoreHistory(run)
     .spansOfEntry(node, write)
-    .some(({ startEvent }) => startEvent.id > (crash?.id ?? -1))
+    .some(({ startEvent }) => startEvent.id > (crash?.id ?? -1) && startEvent.at <= deadline)
   // If the node never stored its own write, or discarded one, the network isn't to blame.
   if (isStored || (node === write.node && write.received.id > (crash?.id ?? -1)))
     return [written, ...explainMissingWrite(run, write, node, deadline)]
   const oversized = findOversizedMessage(run, missing)
   const stillMissing = step.missing(deadline, `${node} still hadn't stored ${label}.`, subject)
   if (oversized) return [written, step.cause(step.sent(oversized)), stillMissing]
+  const progress = findLateProgress(run, missing)
+  if (progress) return [written, step.cause(step.event(progress.last.event, progress.text)), stillMissing]
   const gap = findGap(run, missing)
   if (gap) {
     const { event } = gap.message
-    const text = `${event.src} sent ${format.count(gap.later.length, 'later write')} of ${write.node}, but not ${format.value(write.key)}.`
+    const owner = event.src === write.node ? 'its' : `${write.node}'s`
+    const text = `${event.src} sent ${gap.later.length} of ${owner} later writes, but not ${format.value(write.key)}.`
     const absence = `No message to ${node} carried ${label} by ${format.time(deadline)}.`
     return [written, step.cause(step.event(event, text)), step.missing(event.at, absence, subject)]
   }
-  const forgotten = crash && crash.id > write.received.id
-  const path = forgotten
-    ? [step.fault(crash), step.missing(deadline, `${node} hadn't stored ${label} again.`, subject)]
-    : explainMissingWrite(run, write, node, deadline)
-  return [written, ...path, ...describeBacklog(run, missing)]
+  const path =
+    crash && crash.id > write.received.id
+      ? [step.fault(crash), ...describeHolder(run, missing, crash), stillMissing]
+      : explainMissingWrite(run, write, node, deadline)
+  return [written, ...path]
 }
 
-/** A node that is only slow looks like one that is stuck, apart from its traffic. */
-function describeBacklog(run: Run, { node, deadline }: MissingWrite): Step[] {
-  const full = run
-    .messages({ to: node, since: deadline - lateMs })
-    .filter((sent) => sent.deliveries.some(({ at }) => at <= deadline) && getSize(sent) > maxPacketBytes / 2)
-  if (full.length === 0) return []
-  const text = `In the last ${format.time(lateMs)}, ${node} was still receiving data: ${format.bytes(sum(full.map(getSize)))} in ${format.count(full.length, 'large message')}.`
-  return [step.note(deadline, text, { node })]
+/** What a peer that still had the write sent to the node after its crash. */
+function describeHolder(run: Run, missing: MissingWrite, crash: EventOf<'crash'>): Step[] {
+  const { write, node, deadline } = missing
+  const history = getStoreHistory(run)
+  const holder = run.nodes.find((other) =>
+    history
+      .spansOfEntry(other, write)
+      .some(({ startEvent, endEvent }) => startEvent.id < crash.id && (endEvent?.at ?? Infinity) > deadline),
+  )
+  if (holder === undefined) return []
+  const isRecent = ({ event }: SentMessage) => event.id > crash.id && event.at <= deadline
+  const carrier = listCarriers(run, missing)?.findLast(isRecent)
+  if (carrier)
+    return [step.cause(carrier.deliveries.length > 0 ? step.received(carrier) : step.sent(carrier))]
+  const count = run.messages({ from: holder, to: node }).filter(isRecent).length
+  const outcome = count > 0 && listCarriers(run, missing) ? ', but none showed its value' : ''
+  const text = `${holder} still had ${format.value(write.key)}. After the crash, it sent ${node} ${format.count(count, 'message')}${outcome}.`
+  return [step.cause(step.missing(crash.at, text, { node: holder, link: { from: holder, to: node } }))]
 }

@@ -1,6 +1,6 @@
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { missingReply } from '#mistakes'
-import { findGap, findOversizedMessage, getSize, type MissingWrite } from './explain.ts'
+import { findGap, findLateProgress, findOversizedMessage, getSize, type MissingWrite } from './explain.ts'
 import { findRestartBefore, listWinners, maxPacketBytes } from './model.ts'
 
 /** More than any header, and less than a packet. */
@@ -13,6 +13,10 @@ function toMissingWrite(run: Run, finding: Violation | undefined): MissingWrite[
   const node = finding?.nodes?.[0]
   return finding && write && node ? [{ write, node, deadline: finding.at }] : []
 }
+
+/** While other writes are still arriving, this one may only be waiting for its turn. */
+const toStuckWrite = (run: Run, finding: Violation | undefined) =>
+  toMissingWrite(run, finding).filter((missing) => findLateProgress(run, missing) === undefined)
 
 const isFarOver = (run: Run) =>
   run.messages({ droppedBy: 'too-large' }).some((sent) => getSize(sent) > maxPacketBytes + slightlyOverBytes)
@@ -48,13 +52,26 @@ export const mistakes: Mistake[] = [
     evidence: citeOversizedMessage,
   },
   {
+    slug: 'slow-repair',
+    title: 'Catching up is too slow',
+    cause: 'The missing entries are on their way, but too few arrive in each second.',
+    fix: 'Fill each packet, and either gossip more often or ask again as soon as a full packet arrives.',
+    reasons,
+    *evidence(run, finding) {
+      for (const missing of toMissingWrite(run, finding)) {
+        const progress = findLateProgress(run, missing)
+        if (progress) yield cite([missing.write.operation, progress.last], progress.text)
+      }
+    },
+  },
+  {
     slug: 'versions-restart',
     title: "A restarted node's writes don't spread",
     cause: 'The node numbers its writes from 1 again, so its peers believe that they already have them.',
     fix: 'Check that each incarnation writes under a new name, such as the node ID plus a generation.',
     reasons: ['write-after-restart-missing'],
     *evidence(run, finding) {
-      for (const { write, node, deadline } of toMissingWrite(run, finding)) {
+      for (const { write, node, deadline } of toStuckWrite(run, finding)) {
         const restart = findRestartBefore(run, write)
         const earlier = run.exchanges('write').find((other) => other.node === write.node)
         if (!restart || !earlier || earlier.arrival.id > restart.id) continue
@@ -73,7 +90,7 @@ export const mistakes: Mistake[] = [
     fix: "Once one of a writer's entries doesn't fit, leave out all of that writer's later entries too.",
     reasons,
     *evidence(run, finding) {
-      for (const missing of toMissingWrite(run, finding)) {
+      for (const missing of toStuckWrite(run, finding)) {
         const { write, node } = missing
         const gap = findGap(run, missing)
         const measure = ({ key, value }: typeof write) => JSON.stringify([key, value]).length
@@ -90,7 +107,7 @@ export const mistakes: Mistake[] = [
     fix: "Send each writer's entries oldest first, so that a version stands for every entry up to it.",
     reasons,
     *evidence(run, finding) {
-      for (const missing of toMissingWrite(run, finding)) {
+      for (const missing of toStuckWrite(run, finding)) {
         const { write, node } = missing
         const gap = findGap(run, missing)
         if (!gap?.hasNewest || gap.earlier.length > 0 || getSize(gap.message) < maxPacketBytes / 2) continue

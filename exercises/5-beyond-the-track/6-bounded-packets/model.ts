@@ -1,7 +1,7 @@
 // What the store must contain, and when. The scenarios and the checks share these rules.
 import { groupBy, memoizePerRun, type Run } from '#checks'
 import { compareEntries } from '#stores'
-import { findStoreWrites, type PlanDraft, type StoreWrite } from '#trace'
+import { type Fault, findStoreWrites, type PlanDraft, type StoreWrite } from '#trace'
 
 /** What is left of Ethernet's 1,500 bytes after IP, UDP and a tunnel's headers. memberlist uses the same limit. */
 export const maxPacketBytes = 1400
@@ -10,7 +10,7 @@ export const maxPacketBytes = 1400
 export const convergeWithinMs = 30_000
 
 /** From `deadline` until the next write or fault, the replicas must agree. `cause` was the last thing to disturb them. */
-export type QuietInterval = { deadline: number; until: number; cause: 'write' | 'fault' }
+export type QuietInterval = { deadline: number; until: number; cause: 'write' | Fault['kind'] }
 
 export function listQuietIntervals(
   { operations, faults }: Pick<PlanDraft, 'operations' | 'faults'>,
@@ -23,7 +23,7 @@ export function listQuietIntervals(
     ...faults.map((fault) => ({
       from: 'at' in fault ? fault.at : fault.from,
       to: fault.kind === 'crash' ? (fault.restartAt ?? Infinity) : 'to' in fault ? fault.to : 0,
-      cause: 'fault' as const,
+      cause: fault.kind,
     })),
   ].sort((a, b) => a.from - b.from)
   const intervals: QuietInterval[] = []

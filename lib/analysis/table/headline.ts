@@ -26,7 +26,8 @@ export function writeHeadline(
   }
   const { mark, nodes } = worst.marked
   const sentence = worst.describeMark(mark, describeNodes(nodes, network.propagation.nodes.length), nodes)
-  return marked.length > 1 ? `${sentence} (${countMarks(marked, model.noun)})` : sentence
+  const counts = `${isExcerpt ? 'at least ' : ''}${countMarks(marked, model.noun)}`
+  return marked.length > 1 ? `${sentence} (${counts})` : sentence
 }
 
 /** For example, "3 values missing, 5 late". */

@@ -55,7 +55,7 @@ function listRepeats(run: Run, drops: EventOf<'drop'>[], { ids, messages, until 
     .filter(isUncited)
   const retries = drops.flatMap((drop) => {
     const { kind, from, message, arrival } = run.triggerOf(run.messageOf(drop))
-    if (kind !== 'node' || from !== drop.dest) return []
+    if (kind !== 'node' || from !== drop.dest || drop.reason === 'too-large') return []
     // Periodic gossip repeats itself whether or not a response is lost.
     const [first, second] = findCopies(run, message)?.arrivals ?? []
     return first === arrival && second && isUncited(second) ? second : []

@@ -87,7 +87,7 @@ function renderNextSteps(
   const hasDemo = findings.kind === 'measured' && findings.demo === 'lost-write'
   return {
     detours: [
-      ...(challenge ? renderStep('a', 'Challenge', 'Play the network, and make this design fail') : []),
+      ...(challenge ? renderStep('a', 'Challenge', 'Play the network, and make a program fail') : []),
       ...(hasDemo ? renderStep('l', 'Lost write', 'Step through a bigger race on the reference store') : []),
       ...(question === '' ? [] : renderStep('s', 'Interview', question)),
       ...(completesTrack ? [] : comparison),

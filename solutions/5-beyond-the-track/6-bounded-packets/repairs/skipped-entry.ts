@@ -42,11 +42,8 @@ export default function (node: Node<'5.6'>) {
       return known >= (digest[writer] ?? 0) ? [] : [...log.values()].filter(({ version }) => version > known)
     })
     const delta: Entry[] = []
-    let room = maxPacketBytes - headerBytes
     for (const entry of queues.flat()) {
-      const bytes = countBytes(entry) + ','.length
-      if (bytes > room) break
-      room -= bytes
+      if (countBytes([...delta, entry]) > maxPacketBytes - headerBytes) break
       delta.push(entry)
     }
     return delta

@@ -29,6 +29,15 @@ it.each(bugs)('a program that %s fails %s', async (_, id, scenario, file, from, 
   expect(failed.map(({ check }) => check.id)).toContain(id)
 })
 
+it("doesn't count a slow repair as idle traffic", async () => {
+  const task = await loadTask('5.6')
+  const evaluations = await task.gradeMutant('solution.ts', 'IntervalMs = 100', 'IntervalMs = 1000', 'idle')
+  const outcomes = evaluations.flatMap(({ findings }) =>
+    findings.map(({ check, finding }) => [check.id, finding.kind]),
+  )
+  expect(Object.fromEntries(outcomes)).toMatchObject({ convergence: 'fails', idle: 'skipped' })
+})
+
 it('sets a deadline 30 s after each write or fault that nothing follows for that long', () => {
   const write = (at: number) => ({ at, client: 'c1', node: 'n1', body: { type: 'write' } })
   const intervals = listQuietIntervals({
@@ -37,7 +46,7 @@ it('sets a deadline 30 s after each write or fault that nothing follows for that
   })
   expect(intervals).toEqual([
     { deadline: 50_000, until: 60_000, cause: 'write' },
-    { deadline: 95_000, until: Infinity, cause: 'fault' },
+    { deadline: 95_000, until: Infinity, cause: 'crash' },
   ])
 })
 

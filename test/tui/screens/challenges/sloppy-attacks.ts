@@ -51,6 +51,11 @@ const scripts: Record<string, Script> = {
     partition('n2'), restart('n2'), request(2, ...all), request(1, 'n2'),
     request(0, 'n1', 'n3', 'n1', 'n3'), request(2, ...all), heal(), request(1, 'n1'),
   ],
+  'skipped-entry': (request) => [
+    request(2, ...all),
+    partition('n2'), request(1, 'n2'), request(0, 'n2'), request(2, 'n1', 'n3', 'n2'), wait(1000), heal(),
+    wait(2000),
+  ],
 }
 
 /** A win with irrelevant moves before, between and after those that matter, and on other nodes than in our attack. */

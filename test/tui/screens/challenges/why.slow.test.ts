@@ -52,6 +52,11 @@ const causes: Record<string, { ours: RegExp; sloppy: RegExp; code: RegExp }> = {
     sloppy: /added 3 at n2, which had.*add of 10/s,
     code: /counter\[node\.id\]|Math\.max/,
   },
+  'skipped-entry': {
+    ours: /n1 sent 1 of its later writes, but not "y"/,
+    sloppy: /sent 1 of (its|n2's) later writes, but not "x"/,
+    code: /headerBytes\).*continue/s,
+  },
 }
 
 const repairable = shippedChallenges.flatMap(({ challenge }) => (challenge.repair ? challenge : []))
