@@ -107,9 +107,10 @@ describe.skipIf(process.platform === 'win32')('the compiler', () => {
     const exited = waitForExit(child)
     await waitForOutput(child.stdout, /--verbose/)
     held.release()
+    const line = misspelled.split('\n').findIndex((text) => text.includes('node.nodeId')) + 1
     expect(await exited).toMatchObject({
       code: 1,
-      stdout: expect.stringMatching(/--verbose.*`nodeId`.*1\.1\.ts:17/s),
+      stdout: expect.stringMatching(new RegExp(`--verbose.*\`nodeId\`.*1\\.1\\.ts:${line}\\b`, 's')),
     })
   })
 

@@ -14,5 +14,5 @@ export function ensureRepairFile(workspace: Workspace, task: Task, slug: string,
   return file
 }
 
-/** The comments name the bug. In these programs, each one runs to the end of its line. */
-const stripComments = (source: string) => source.replace(/^ *\/[/*].*\r?\n| \/\/ .*/gm, '')
+/** The comments name the bug. In these programs, no code follows a comment on its line. */
+const stripComments = (source: string) => source.replace(/^ *(\/\/.*|\/\*[\s\S]*?\*\/)\r?\n| \/\/ .*/gm, '')
