@@ -249,12 +249,14 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       const slowEnd = createCutoffEnd('step-time', timeoutMs, events.at(-1)?.at ?? 0)
       // Unless an earlier slow step has returned, this one may be an infinite loop.
       const mayBeLoop = timeoutMs >= stuckAfterMs && (firstSlowStep ?? lastProgress) === lastProgress
+      // A reused runner may still hold the garbage of earlier runs, and a recording isn't repeated in a fresh one.
+      const isFull = residentBytes > memoryLimitBytes && !isInstrumented
       const choice = options.onSlowStep?.({ version: 1, plan, events, end: slowEnd }) ?? 'diagnose'
       if (choice === 'wait' && timeoutMs < stuckAfterMs) {
         timeoutMs = stuckAfterMs
         firstSlowStep = lastProgress
       } else if (choice === 'diagnose' || (choice === 'wait' && mayBeLoop))
-        settle({ kind: residentBytes > memoryLimitBytes ? 'out-of-memory' : 'unresponsive' })
+        settle({ kind: isFull ? 'out-of-memory' : 'unresponsive' })
       else settle({ kind: 'ended', end: slowEnd, isOverBufferLimit: false, isReusable: false })
     }
     let unwantedMs = 0
