@@ -186,7 +186,8 @@ describe('a long string', () => {
   })
 
   it('can be logged up to the line cap', async () => {
-    const program = inHandler(`for (;;) node.log('x'.repeat(1e6))`)
+    // Reading only the lines that are kept takes a fraction of the time limit. Reading them all would exceed it.
+    const program = inHandler(`for (;;) node.log('x'.repeat(2e5))`)
     await expectFailure(program, { ...atLine(7), cap: 'log-loop', limit: 100_000 })
   })
 
