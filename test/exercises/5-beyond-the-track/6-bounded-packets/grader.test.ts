@@ -17,6 +17,8 @@ const bugs: [bug: string, check: string, scenario: string, file: string, from: s
   ['counts characters', 'convergence', 'long-values:2', 'solution.ts', 'new TextEncoder().encode(JSON.stringify(data))', 'JSON.stringify(data)'],
   ['uses a counter as its timestamp', 'protocol', 'few-packets', 'solution.ts', 'node.now() / 1000', '0'],
   ['keeps the entry that arrived last', 'convergence', 'partition', 'solution.ts', 'compare(entry, current) > 0', 'true'],
+  ['takes an ack for any version of a key', 'convergence', 'overwrites', 'variants/acked-deltas.ts', 'pending && !beats(pending.entry, version)', 'pending'],
+  ['bounds a range with whole keys', 'convergence', 'long-keys', 'variants/range-reconciliation.ts', "[...key].slice(0, 8).join('') + hash(key)", 'key'],
   ['announces a restart only once', 'restarts', 'restart', 'variants/acked-deltas.ts', 'node.every(heartbeatMs', 'node.after(1'],
   ['serves the largest backlog first', 'fairness', 'busy-writer', 'solution.ts', 'queues.flatMap((queue) => queue[turn] ?? [])', 'queues.toSorted((a, b) => b.length - a.length).flat()'],
 ]
