@@ -179,13 +179,14 @@ it.each([
 })
 
 // Workspaces keep their old stubs. Before you change one, make `isUntouchedStub` recognize its released text too.
-it('still has the stubs of 1.0.0', () => {
+it.each([
+  ['1.0.0', 'bcff1d0e5e62f6107c027fd9ac0ac83d26c9e0a3f26a57771f9e259e57548c95'],
+  ['1.2.0', 'e24697773d5b8f00ac02c86735f10fae3bcc1ef60b61664d9805f6339d54bc3f'],
+])('still has the stubs that %s added', (release, hash) => {
   const stubs = allTasks(loadTrack())
-    .filter(({ number }) => number !== '5.6')
+    .filter(({ number }) => (number === '5.6' ? '1.2.0' : '1.0.0') === release)
     .map(readStub)
     .map(normalizeStub)
     .join('')
-  expect(createHash('sha256').update(stubs).digest('hex')).toBe(
-    'bcff1d0e5e62f6107c027fd9ac0ac83d26c9e0a3f26a57771f9e259e57548c95',
-  )
+  expect(createHash('sha256').update(stubs).digest('hex')).toBe(hash)
 })
