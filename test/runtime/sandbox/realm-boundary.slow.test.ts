@@ -186,9 +186,17 @@ describe('a long string', () => {
   })
 
   it('can be logged up to the line cap', async () => {
-    // Reading only the lines that are kept takes a fraction of the time limit. Reading them all would exceed it.
     const program = inHandler(`for (;;) node.log('x'.repeat(2e5))`)
     await expectFailure(program, { ...atLine(7), cap: 'log-loop', limit: 100_000 })
+  })
+
+  // Otherwise a flood of long lines would reach the time limit before the line cap.
+  it("isn't formatted once the trace has its 1,000 log lines", async () => {
+    const program = inHandler(`let formatted = 0
+      const line = { toString: () => (formatted++, 'x') }
+      for (let i = 0; i < 5000; i++) node.log('%s', line)
+      throw new Error(String(formatted))`)
+    await expectFailure(program, { error: 'Error: 1000' })
   })
 
   it('can be sent up to the byte cap', async () => {
