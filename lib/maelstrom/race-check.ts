@@ -5,6 +5,7 @@ import { getExitReason } from '../report/exit-reason.ts'
 import type { RaceCheck } from '../report/report.ts'
 import { burstClusterSize, burstRequests, toBurstPlan } from '../rules/scenarios/bursts.ts'
 import { buildNative } from '../runtime/build/go-build.ts'
+import { removeUnsupportedFaults } from '../runtime/process/unsupported-faults.ts'
 import type { Plan } from '../simulator/trace/plan.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import { indexTrace } from '../simulator/trace/trace-index.ts'
@@ -61,7 +62,7 @@ export async function prepareRaceCheck(
   async function check(plans: Plan[]): Promise<RaceCheck> {
     // The user's GORACE could send the reports to a file.
     const command = { program: executable, args, cwd: context.cwd, env: { GORACE: '' } }
-    const plan = toBurstPlan(plans)
+    const plan = removeUnsupportedFaults(toBurstPlan(plans), process.platform)
     const findCutoff = createCutoffFinder(plan, { isRealTime: true })
     const [result] = await context.openProcesses(command).run([plan], { findCutoff })
     return judgeRaceRun(result?.trace as Trace, file)

@@ -4,9 +4,13 @@ import { isolateNode } from './partitions.ts'
 
 /** Long enough for several rounds of most gossip timers. */
 const durationMs = 3200
-/** The gaps let timers run between bursts, and don't line up with any round interval. */
+/** The gaps don't line up with any round interval. */
 const burstTimesMs = [150, 370, 630, 940, 1310, 1720, 2170, 2660]
 const requestsPerBurst = 60
+/** How long the nodes run after a burst, before they're paused for the next one. */
+const runAfterBurstMs = 100
+/** A pause outlasts the burst's latency, so that all of its requests are waiting when the nodes resume. */
+const resumeAfterBurstMs = 10
 /** A partition this long makes the usual timeouts expire, so that the code for retries runs too. */
 const partition = { from: 350, to: 1600 }
 
@@ -25,6 +29,8 @@ export function toBurstPlan(plans: Plan[]): Plan {
   const setup = base.operations.filter(({ isSetup }) => isSetup).map((operation) => ({ ...operation, at: 0 }))
   const losesMessages = plans.some(({ loss, faults }) => loss || faults.some(dropsMessages))
   const links = isolateNode(nodes, nodes.at(-1) as string)
+  const partitions: Fault[] =
+    losesMessages && nodes.length > 1 ? [{ kind: 'partition', name: 'cut', ...partition, links }] : []
   return {
     scenario,
     seed,
@@ -34,12 +40,22 @@ export function toBurstPlan(plans: Plan[]): Plan {
     contract,
     services: true,
     latency: { kind: 'uniform', min: 0, max: 2 },
-    faults:
-      losesMessages && nodes.length > 1 ? [{ kind: 'partition', name: 'cut', ...partition, links }] : [],
+    faults: [...partitions, ...planPauses(nodes)],
     operations: [...setup, ...planBursts(listRequests(base))],
     until: durationMs,
     caps: { messages: 500_000, events: 5_000_000, bytes: 300_000_000 },
   }
+}
+
+/**
+ * A race with a timer shows only if the timer fires during a burst, which takes a few milliseconds. Pausing the nodes until
+ * the next burst makes every timer that is due by then fire together with its requests.
+ */
+function planPauses(nodes: string[]): Fault[] {
+  return burstTimesMs.slice(1).flatMap((at, previous) => {
+    const from = (burstTimesMs[previous] as number) + runAfterBurstMs
+    return nodes.map((node): Fault => ({ kind: 'pause', node, from, to: at + resumeAfterBurstMs }))
+  })
 }
 
 const dropsMessages = ({ kind }: Fault) => kind === 'partition' || kind === 'loss'

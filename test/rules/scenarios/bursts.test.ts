@@ -45,6 +45,15 @@ it('sends setup requests once, and each burst at one moment from different clien
   expect(operations.every(({ at }) => at < until)).toBe(true)
 })
 
+it('has every node paused when a burst after the first arrives', () => {
+  const { operations, faults, nodes } = toBurstPlan([createPlan('one', 3, [request('add')])])
+  const listPaused = (at: number) =>
+    faults.flatMap((fault) => (fault.kind === 'pause' && fault.from < at && at < fault.to ? fault.node : []))
+  const times = [...new Set(operations.map(({ at }) => at))]
+  expect(times.map(listPaused)).toEqual([[], ...Array(7).fill(nodes)])
+  expect(times.flatMap((at) => listPaused(at + 50))).toEqual([])
+})
+
 it('keeps a request with the client whose reply it copies', () => {
   const pair = [request('read'), request('write', { copies: { context: 'context' } })]
   const { operations } = toBurstPlan([createPlan('one', 3, Array(20).fill(pair).flat())])
@@ -56,7 +65,7 @@ it("has a partition only if the test loses messages, and falls back to the test'
   const describe = (options: object) =>
     listRacePlans(toTestSettings({ workload: 'broadcast', ...options }))
       .map(toBurstPlan)
-      .map(({ nodes, faults }) => [nodes.length, faults.length])
+      .map(({ nodes, faults }) => [nodes.length, faults.filter(({ kind }) => kind === 'partition').length])
   expect(describe({ nodeCount: 1, nemesis: 'partition' })).toEqual([[1, 0]])
   expect(describe({ nodeCount: 3, nemesis: 'partition' })).toEqual([[3, 1]])
   expect(describe({ nodeCount: 25 })).toEqual([
