@@ -53,6 +53,8 @@ const picture = z.discriminatedUnion('kind', [
   interval.extend({
     kind: z.literal('spread'),
     value,
+    /** Set if `value` is the ID of a store's entry. */
+    record: z.record(string, z.unknown()).optional(),
     limitAt: time.optional(),
     partitions: z.array(interval),
     rows: z.array(spreadRow),

@@ -1,4 +1,4 @@
-import { type DebriefSpec, format, type Run, sum, ungradedRuns } from '#checks'
+import { type DebriefSpec, format, type Run, sum } from '#checks'
 import { broadcastDefaults, broadcastRequest, definePlans, gridTopology, planSeeds } from '#scenarios'
 import { convergenceMs } from './checks.ts'
 
@@ -34,12 +34,13 @@ export const debrief: DebriefSpec = {
       measure('your gossip', loss, run),
     ])
     const [, lossless, tree, gossip] = rows
-    const range =
-      gossip.reached === 1
-        ? ` Depending on the seed, yours took ${format.durationRange(gossip.spreadsMs)}.`
-        : ''
+    const misses = lossless.misses + gossip.misses
+    const detail =
+      misses === 0
+        ? `Depending on the seed, yours took ${format.durationRange(gossip.spreadsMs)}.`
+        : `In ${misses} of your ${2 * seeds} runs here, a node still lacked the value after 5 s ("incomplete"), so your gossip meets the deadline only on some seeds.`
     return {
-      summary: `With 20% loss, your gossip reached ${format.percent(gossip.reached)} of the nodes, and our tree reached ${format.percent(tree.reached)}.${range}`,
+      summary: `With 20% loss, your gossip reached ${format.percent(gossip.reached)} of the nodes, and our tree reached ${format.percent(tree.reached)}. ${detail}`,
       table: {
         columns: [
           { heading: 'design' },
@@ -59,7 +60,7 @@ export const debrief: DebriefSpec = {
           row.afterward,
         ]),
       },
-      ...((lossless.reached < 1 || gossip.reached < 1) && ungradedRuns),
+      ...(misses > 0 && { whyPassStands: 'the graded runs all converged, and these are extra' }),
       method: `One value from a corner of a 5×5 grid, for 5 s. Mean of ${seeds} seeds.`,
       limitation:
         "gossip can't promise when a value arrives. Until it does, a read at that node misses a write that another node has already acknowledged.",
@@ -73,6 +74,7 @@ function summarize(runs: Run[]) {
     sum(samples.map((sample) => sample[key])) / runs.length
   return {
     reached: mean('reached'),
+    misses: samples.filter(({ reached }) => reached < 1).length,
     spreadMs: mean('spreadMs'),
     spreadsMs: samples.map(({ spreadMs }) => spreadMs),
     spreading: Math.round(mean('spreading')),

@@ -10,6 +10,7 @@ import {
   step,
   subjects,
 } from '#checks'
+import { describePace, findPace, findRoute } from '#gossip'
 import { findWrites, broadcastWorkload as workload } from '#sets'
 import { isToOtherNode, type Value } from '#trace'
 
@@ -78,11 +79,13 @@ export function* limitsCost(run: Run, limit: number) {
   const { kind, at } = run.trace.end
   const isPartitioned = run.plan.faults.length > 0
   const setting = isPartitioned ? 'In a run with a partition, ' : ''
+  // The latency limits don't apply during a partition.
+  const latency = isPartitioned ? '' : ` ${describeLatency(run)}`
   yield fail({
     reason: isPartitioned ? 'too-many-messages-in-partition' : 'too-many-messages',
     message:
       kind === 'finished'
-        ? `${setting}${format.count(requests, 'request')} cost ${format.count(messages, 'message')}, counted until ${format.duration(Math.round(drainMs / 100) * 100)} after the last one. That's ${format.number(perOp)} per request, and it should be under ${limit}.`
+        ? `${setting}${format.count(requests, 'request')} cost ${format.count(messages, 'message')}, counted until ${format.duration(Math.round(drainMs / 100) * 100)} after the last one. That's ${format.number(perOp)} per request (limit ${limit}).${latency}`
         : `The nodes used up the budget for all ${format.count(requests, 'request')} (under ${limit} messages each) by ${format.time(at)}, so the run was stopped after ${format.count(messages, 'message')}.`,
     at,
     expected: limit,
@@ -121,29 +124,42 @@ export function measureCost(run: Run) {
   }
 }
 
-export function* limitsLatency(run: Run) {
-  const { medianMs, maxMs, isFast, slowest } = measureLatency(run)
+/** `costLimit` is only quoted, because lower latency usually costs messages. */
+export function* limitsLatency(run: Run, costLimit = limits.perOp) {
+  const { medianMs, maxMs, isFast, spreads, slowest } = measureLatency(run)
   if (!isUnderLoad(run) || isFast || slowest === undefined) return
-  const { value, requestedAt, lastNode: node } = slowest
-  const show = (ms: number) => (Number.isFinite(ms) ? format.time(ms) : 'infinite')
   const isComplete = Number.isFinite(maxMs)
-  const excesses = [
-    medianMs >= limits.medianMs && `${show(limits.medianMs)} for the median value (it was ${show(medianMs)})`,
-    maxMs >= limits.maxMs && `${show(limits.maxMs)} for the slowest value (it was ${show(maxMs)})`,
-  ].filter(Boolean)
-  yield fail({
-    reason: isComplete ? 'latency-too-high' : 'incomplete-propagation',
-    message: `The time from a request until every node had the value should be under ${excesses.join(', and under ')}.`,
-    at: requestedAt + Math.min(maxMs, limits.maxMs),
-    expected: { medianMs: limits.medianMs, maxMs: limits.maxMs },
-    actual: isComplete ? { medianMs, maxMs } : undefined,
-    steps: [
-      step.note(requestedAt, `A client broadcast ${format.value(value)}, the slowest value.`, { value }),
-      ...describePath(run, value, node),
-      maxMs > limits.maxMs && step.note(requestedAt + limits.maxMs, 'The time limit passed.', { value }),
-      !isComplete && step.missing(run.trace.end.at, `${node} never stored it.`, { node, value }),
-    ],
-  })
+  const failWith = ({ value, requestedAt, latencyMs, lastNode: node }: typeof slowest, cause?: Step) =>
+    fail({
+      reason: isComplete ? 'latency-too-high' : 'incomplete-propagation',
+      message: `${describeLatency(run)} ${describeCost(run, costLimit)}`,
+      at: requestedAt + Math.min(latencyMs, limits.maxMs),
+      expected: { medianMs: limits.medianMs, maxMs: limits.maxMs },
+      actual: isComplete ? { medianMs, maxMs } : undefined,
+      steps: [
+        step.note(requestedAt, `A client broadcast ${format.value(value)}, one of the slow values.`, {
+          value,
+        }),
+        ...describePath(run, value, node),
+        cause,
+        !isComplete && step.missing(run.trace.end.at, `${node} never stored it.`, { node, value }),
+      ],
+    })
+  // Show the first slow value, because only the start of the run has its code recorded.
+  const slowMs = maxMs >= limits.maxMs ? limits.maxMs : medianMs
+  const first = spreads.find(({ latencyMs }) => latencyMs >= slowMs) ?? slowest
+  const pace = isComplete ? findPace(run, first.value, first.lastNode) : undefined
+  yield { ...failWith(slowest), shownAs: pace && failWith(first, describePace(pace)) }
+}
+
+function describeCost(run: Run, limit: number): string {
+  return `The cost was ${format.count(measureCost(run).perOp, 'message')} per request (limit ${limit}).`
+}
+
+function describeLatency(run: Run): string {
+  const { medianMs, maxMs } = measureLatency(run)
+  const show = (ms: number) => (Number.isFinite(ms) ? format.time(ms) : 'infinite')
+  return `The time to reach every node was ${show(medianMs)} for the median value (limit ${show(limits.medianMs)}), and ${show(maxMs)} for the slowest (limit ${show(limits.maxMs)}).`
 }
 
 /** An acknowledged value's latency is the time until the last node stored it, or infinite if a node never did. */
@@ -160,14 +176,12 @@ export function measureLatency(run: Run) {
   const latencies = spreads.map(({ latencyMs }) => latencyMs).sort((a, b) => a - b)
   const [medianMs, maxMs] = [latencies[Math.floor(latencies.length / 2)] ?? 0, latencies.at(-1) ?? 0]
   const isFast = medianMs < limits.medianMs && maxMs < limits.maxMs
-  return { medianMs, maxMs, isFast, slowest: maxBy(spreads, ({ latencyMs }) => latencyMs) }
+  return { medianMs, maxMs, isFast, spreads, slowest: maxBy(spreads, ({ latencyMs }) => latencyMs) }
 }
 
-/** How the value reached the node. A path has at most one hop per node. */
-function describePath(run: Run, value: Value, node: string, maxHops = run.nodes.length): Step[] {
-  const learn = run.replicas.learned(value).get(node)
-  if (learn === undefined || maxHops === 0) return []
-  const { from, message } = run.triggerOf(learn)
-  if (message === undefined) return [step.stateChanged(learn)]
-  return [...describePath(run, value, from, maxHops - 1), step.received(message, value)]
+function describePath(run: Run, value: Value, node: string): Step[] {
+  return findRoute(run, value, node).map((learn) => {
+    const { message } = run.triggerOf(learn)
+    return message ? step.received(message, value) : step.stateChanged(learn)
+  })
 }

@@ -12,7 +12,10 @@ import { followsConfiguration } from './rounds.ts'
 import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const isCheap = (run: Run) => limitsCost(run, limits.perOp)
-const isCheaperAndFast = (run: Run) => [...limitsCost(run, limits.starPerOp), ...limitsLatency(run)]
+const isCheaperAndFast = (run: Run) => [
+  ...limitsCost(run, limits.starPerOp),
+  ...limitsLatency(run, limits.starPerOp),
+]
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, healWithinMs)
 
 /**

@@ -116,6 +116,7 @@ function buildSpread(
   return {
     kind: 'spread',
     value,
+    ...(first.record && { record: first.record }),
     from: first.at,
     to,
     limitAt: limitAt !== undefined && limitAt > first.at && isLate(to) ? limitAt : undefined,

@@ -21,6 +21,7 @@ export {
 export { getReportedNeighbors } from '../../rules/checks/overlay/tree-info.ts'
 export { isCatchingUp } from '../../rules/checks/rounds/catch-up.ts'
 export { findIdleIntervals } from '../../rules/checks/rounds/idle-intervals.ts'
+export { describePace, findPace, findRoute } from '../../rules/checks/rounds/pace.ts'
 export { checkRandomPeers } from '../../rules/checks/rounds/random-peers.ts'
 export { findGossipRounds, type GossipRound } from '../../rules/checks/rounds/rounds.ts'
 export {

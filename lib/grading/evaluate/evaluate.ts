@@ -9,6 +9,7 @@ import { type Finding, fail, skip, type Violation } from '../../rules/checks/fin
 import { afterMalformedReply } from '../../rules/checks/requests/replies.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { step } from '../../rules/checks/steps.ts'
+import { explainSlowSpread } from '../../rules/checks/values/slow-spread.ts'
 import type { Check, Grader } from '../../rules/grader/grader.ts'
 import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
@@ -160,12 +161,11 @@ export function buildFailedResult(
   return {
     ...buildResult(check, 'failed', finding.message),
     ...(check.rule !== undefined && { rule: check.rule }),
-    ...toFailureDetails(finding),
+    ...describeViolation(check, run, finding),
     ...(run.plan.limit && {
       message: [finding.message, ...describeLimit(run.plan, passesWith)].join(' '),
       threshold: { quantity: run.plan.limit.quantity, failsWith: run.plan.limit.amount, passesWith },
     }),
-    ...describePicture(check.picture, finding),
     ...(isTrafficRule(check) && { traffic: hasNumbers ? { measured, limit } : {} }),
     scenario,
     ...(shape && { shape }),
@@ -174,6 +174,14 @@ export function buildFailedResult(
     ...(shrunkFrom && { shrunkFrom }),
     replay: runIdForPlan(task, run.trace.plan),
   }
+}
+
+/** A late value is retold only here, because the shrinker and the mistake detectors need the check's own steps. */
+function describeViolation({ deadlineMs, picture }: Check, run: Run, finding: Violation) {
+  const slow = deadlineMs === undefined ? undefined : explainSlowSpread(run, finding)
+  const retold = slow ?? finding.shownAs
+  const shown = retold && run.plan.shrunkFrom ? addContextSteps(run, retold) : (retold ?? finding)
+  return { ...toFailureDetails(shown), ...describePicture(slow ? 'spread' : picture, shown) }
 }
 
 export function isRequiredFailure({ check, finding }: RunEvaluation['findings'][number]): boolean {

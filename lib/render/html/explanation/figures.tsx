@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatBytes, formatNumber, formatTime, formatValue } from '../../../common/format.ts'
+import { formatBytes, formatNumber, formatObserved, formatTime } from '../../../common/format.ts'
 import type { Picture } from '../../../report/explanation.ts'
 
 type PictureOf<Kind> = Extract<Picture, { kind: Kind }>
@@ -30,11 +30,11 @@ function Rows({ caption, children }: { caption: string; children: ReactNode }) {
 }
 
 /** Time runs across, to scale. A row's bar starts when its nodes have the value. */
-function Spread({ value, from, to, limitAt, rows, partitions }: PictureOf<'spread'>) {
+function Spread({ value, record, from, to, limitAt, rows, partitions }: PictureOf<'spread'>) {
   const toX = (at: number) => toPercent((at - from) / (to - from || 1))
   const span = (start: number, end: number) => ({ left: toX(start), right: `calc(100% - ${toX(end)})` })
   const caption = [
-    `The spread of ${formatValue(value)}`,
+    `The spread of ${formatObserved({ value, record })}`,
     limitAt !== undefined && `the dashed line is the limit, ${formatTime(limitAt - from)}`,
     partitions.length > 0 && 'shading is a partition',
   ]

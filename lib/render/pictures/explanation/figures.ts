@@ -1,4 +1,4 @@
-import { formatBytes, formatNumber, formatTime, formatValue } from '../../../common/format.ts'
+import { formatBytes, formatNumber, formatObserved, formatTime } from '../../../common/format.ts'
 import type { Picture } from '../../../report/explanation.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { measureWidth, truncate } from '../../format/text.ts'
@@ -28,7 +28,7 @@ const renderCaption = (text: string, { paint, width, symbols }: RenderOptions) =
 
 /** Time runs across, to scale. A row's line starts when its nodes have the value. */
 function renderSpread(
-  { value, from, to, limitAt, rows, partitions }: PictureOf<'spread'>,
+  { value, record, from, to, limitAt, rows, partitions }: PictureOf<'spread'>,
   style: RenderOptions,
 ): string[] {
   const { symbols, width } = style
@@ -42,7 +42,7 @@ function renderSpread(
     partitions.length > 0 && `${symbols.network.partition} is a partition`,
   ]
   // Without a timeline, there are no marks to explain.
-  const caption = [`The spread of ${formatValue(value)}`, ...(symbols.span ? parts : [])]
+  const caption = [`The spread of ${formatObserved({ value, record })}`, ...(symbols.span ? parts : [])]
     .filter(Boolean)
     .join(symbols.separator)
   const lines = rows.map(({ label, arrivesAt, note, isWrong }) => {

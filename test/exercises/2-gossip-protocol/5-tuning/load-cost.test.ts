@@ -99,6 +99,20 @@ describe('limitsLatency', () => {
     expect(applyRule(limitsLatency, run)).toMatchObject({ actual: { medianMs: 60, maxMs: 600 }, at: 620 })
   })
 
+  it('shows the first value over the limit instead of the slowest, and blames its timer', () => {
+    const delays: Record<Value, number> = { 1002: 560, 1200: 900 }
+    const run = simulateProgram(
+      createSender(50, (message) => delays[message] ?? 0),
+      load,
+    )
+    const { shownAs } = expectFailure(applyRule(limitsLatency, run))
+    expect(shownAs?.steps.find(({ isCause }) => isCause)).toMatchObject({
+      kind: 'send',
+      value: 1002,
+      at: 630,
+    })
+  })
+
   it('measures from the request, even if all nodes reveal the value simultaneously', () => {
     const program: ProgramMain = (node) => {
       const visible = new Set<Value>()
@@ -119,7 +133,7 @@ describe('limitsLatency', () => {
   it('fails when a value never reaches a node', () => {
     expect(applyRule(limitsLatency, simulateProgram(storeOnlyProgram, load))).toMatchObject({
       reason: 'incomplete-propagation',
-      steps: [{ value: 1000 }, { at: 600 }, { kind: 'missing', node: 'n2' }],
+      steps: [{ value: 1000 }, { kind: 'missing', node: 'n2' }],
     })
   })
 })
