@@ -83,7 +83,7 @@ describe.concurrent('a plan file', () => {
     })
     expect(result).toMatchObject({
       code: 1,
-      stdout: expect.stringMatching(/─ broadcast 7 \(partitioned\) ─+×/),
+      stdout: expect.stringMatching(/─ broadcast 7 \(partitioned\) ─+▶×/),
     })
   })
 

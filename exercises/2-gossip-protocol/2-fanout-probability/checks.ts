@@ -255,7 +255,8 @@ export function isPlausibleMean({ average, successes, theory }: Pool, significan
 type Failure = Pick<Violation, 'reason' | 'message' | 'expected' | 'actual'>
 
 function failPool({ operation, results }: Pool, hint: string, failure: Failure) {
-  const repeats = results.length > 1 ? [`This was the first of ${results.length} identical requests.`] : []
+  const repeats =
+    results.length > 1 ? [`The check combines the replies to ${results.length} identical requests.`] : []
   return failWithNotes(operation, [...repeats, hint], failure)
 }
 

@@ -103,7 +103,7 @@ export const mistakes: Mistake[] = [
     title: 'Full state in every exchange',
     cause:
       'The node sends all its values before comparing digests, so converged nodes keep sending their full state.',
-    fix: 'Send only the digest first. Send values only if the reply reports a mismatch.',
+    fix: 'Check that an exchange starts with only the digest, and that values follow only if the reply reports a mismatch.',
     reasons: ['idle-traffic-too-high'],
     /** Only timers count, because values sent in a response could be due to a wrong digest. */
     *evidence(run) {

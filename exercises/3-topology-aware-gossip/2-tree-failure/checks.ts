@@ -33,7 +33,7 @@ export function* crossesEachEdgeOnce(run: Run) {
         reason: 'off-tree-edge',
         message: `No node failed, so ${format.value(value)} should have followed the tree. ${dest} isn't among ${src}'s tree neighbors (${format.list(neighbors, 8)}).${sent.isReply ? " A reply counts too, unless it's an ack." : ''}`,
         value,
-        steps: [step.sent(sent, value)],
+        steps: [describeAckBefore(run, sent, value), step.sent(sent, value)],
       })
     }
     const byReceiver = groupBy(sends, ({ event }) => event.dest)
@@ -46,7 +46,10 @@ export function* crossesEachEdgeOnce(run: Run) {
         value,
         expected,
         actual: sends.length,
-        steps: shown.map((sent) => step.sent(sent, value)),
+        steps: [
+          repeat && describeAckBefore(run, repeat, value),
+          ...shown.map((sent) => step.sent(sent, value)),
+        ],
       })
     }
     const [, ...fromPeers] = run.replicas.learned(value).values()
@@ -58,6 +61,36 @@ export function* crossesEachEdgeOnce(run: Run) {
         steps: [describeArrival(run, learn)],
       })
   }
+}
+
+/** The ack that could have prevented a resend, if the resend's receiver had sent one. */
+function describeAckBefore(run: Run, resend: SentMessage, value: Value): Step | undefined {
+  const { src, dest, id } = resend.event
+  const acks = listAcks(run, value).filter(({ event }) => event.src === dest && event.id < id)
+  const ack = acks.find(({ event }) => event.dest === src) ?? acks[0]
+  if (ack === undefined) return undefined
+  if (!isMisdirected(run, ack, resend, value)) return step.sent(ack, value)
+  const text = `${dest} acked ${format.value(value)} to ${ack.event.dest}, not to ${src}.`
+  return step.cause(step.event(ack.event, text, value))
+}
+
+/**
+ * An ack may go to any node, because acks can travel up the tree. It's to blame only if its receiver had already finished
+ * acking, and the resender spared every node that did ack to it.
+ */
+function isMisdirected(run: Run, ack: SentMessage, resend: SentMessage, value: Value): boolean {
+  const resender = resend.event.src
+  const acks = listAcks(run, value).flatMap(({ event }) => (event.id < resend.event.id ? event : []))
+  const onward = acks.findLast(({ src }) => src === ack.event.dest)
+  const isDeadEnd = onward !== undefined && onward.id < ack.event.id
+  const heardFrom = acks.filter(({ dest }) => dest === resender).map(({ src }) => src)
+  const resentTo = listReceivers(findDirectSends(run, value).filter(({ event }) => event.src === resender))
+  return (
+    isDeadEnd &&
+    heardFrom.length > 0 &&
+    resentTo.includes(ack.event.src) &&
+    !resentTo.some((node) => heardFrom.includes(node))
+  )
 }
 
 export const valuesFromPeers = subjects.all(
@@ -134,7 +167,8 @@ export function* avoidsResends(run: Run) {
       steps: [
         ...describeOutages(run, first.event.at),
         learn && describeArrival(run, learn),
-        step.cause(step.sent(first, value)),
+        describeAckBefore(run, first, value),
+        step.sent(first, value),
       ],
     })
   }

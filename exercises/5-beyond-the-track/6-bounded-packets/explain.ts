@@ -2,7 +2,7 @@
 import { format, type Run, type Step, step } from '#checks'
 import { describeWrite, explainMissingWrite, findEntryToken, formatKeyValue, getStoreHistory } from '#stores'
 import { type EventOf, envelopeBytes, type SentMessage, type StoreWrite } from '#trace'
-import { listWinners } from './model.ts'
+import { getWrites, listWinners } from './model.ts'
 
 /** A write that `node` lacks at `deadline`. */
 export type MissingWrite = { write: StoreWrite; node: string; deadline: number }
@@ -19,7 +19,10 @@ function listCarriers(run: Run, { write, node, deadline }: MissingWrite): SentMe
   return run.messages({ to: node, carrying }).filter(({ event }) => event.at <= deadline)
 }
 
-/** A message that was too large: the first with the write if possible, or else a late one to or from the node. */
+/**
+ * A message that was too large: the first with the write if possible, or else a late one. A peer's digest comes last,
+ * because it asks for what that peer lacks.
+ */
 export function findOversizedMessage(run: Run, missing: MissingWrite): SentMessage | undefined {
   const { node, deadline } = missing
   const carriers = listCarriers(run, missing) ?? []
@@ -27,10 +30,13 @@ export function findOversizedMessage(run: Run, missing: MissingWrite): SentMessa
   const late = run
     .messages({ droppedBy: 'too-large', since: deadline - lateMs })
     .filter(({ event }) => event.at <= deadline)
+  const incoming = late.filter(({ event }) => event.dest === node)
   return (
     carriers.find(({ drops }) => drops[0]?.reason === 'too-large') ??
-    late.findLast(({ event }) => event.dest === node) ??
-    late.findLast(({ event }) => event.src === node)
+    incoming.findLast((sent) => listCarried(sent, getWrites(run)).length > 0) ??
+    late.findLast(({ event }) => event.src === node && event.dest === missing.write.node) ??
+    late.findLast(({ event }) => event.src === node) ??
+    incoming.at(-1)
   )
 }
 

@@ -36,8 +36,8 @@ export const mistakes: Mistake[] = [
   {
     slug: 'header-not-counted',
     title: 'Messages are slightly too large',
-    cause: 'The program measures its entries, but not the rest of the message.',
-    fix: 'Count src, dest, type, message IDs, commas and any digest, and count UTF-8 bytes instead of characters.',
+    cause: 'The program measures the payload of this message, but not the rest of it.',
+    fix: 'Check that every type of message leaves room for src, dest, type, message IDs, commas and any digest, counted in UTF-8 bytes.',
     reasons,
     evidence: (run, finding) => (isFarOver(run) ? [] : citeOversizedMessage(run, finding)),
     isRefutedBy: isFarOver,
@@ -55,7 +55,7 @@ export const mistakes: Mistake[] = [
     slug: 'slow-repair',
     title: 'Catching up is too slow',
     cause: 'The missing entries are on their way, but too few arrive in each second.',
-    fix: 'Fill each packet, and either gossip more often or ask again as soon as a full packet arrives.',
+    fix: 'Check that each packet is full of entries that the peer lacks. If it is, gossip more often, or ask again as soon as a full packet arrives.',
     reasons,
     *evidence(run, finding) {
       for (const missing of toMissingWrite(run, finding)) {
@@ -67,8 +67,9 @@ export const mistakes: Mistake[] = [
   {
     slug: 'versions-restart',
     title: "A restarted node's writes don't spread",
-    cause: 'The node numbers its writes from 1 again, so its peers believe that they already have them.',
-    fix: 'Check that each incarnation writes under a new name, such as the node ID plus a generation.',
+    cause:
+      'The node numbers its writes from 1 again, but its peers keep the version that they saw before the restart, and skip the writes up to it.',
+    fix: "Check that peers don't keep using the version that they saw before the restart. For each new generation of a node, they must start again from 0.",
     reasons: ['write-after-restart-missing'],
     *evidence(run, finding) {
       for (const { write, node, deadline } of toStuckWrite(run, finding)) {

@@ -1,15 +1,19 @@
+import { abbreviateLine } from '../../common/abbreviate.ts'
+import { escapeText } from '../../common/escape.ts'
 import { formatList, formatObserved, pluralize } from '../../common/format.ts'
 import type { Arrow, ExplainedEvent, NodeChange } from '../../report/explanation.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { type Step, step } from '../../rules/checks/steps.ts'
 import type { CodeStep } from '../../runtime/program/code-recording.ts'
-import { isClient, type Value, valueKey } from '../../simulator/protocol/message.ts'
+import { type Body, isClient, type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { envelopeBytes } from '../../simulator/trace/metrics.ts'
 import { observesReplicas } from '../../simulator/trace/plan.ts'
 import type { SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { CallIndex } from './calls.ts'
 import { describeCall, formatMessage } from './wording.ts'
+
+const maxErrorLength = 110
 
 const counterfactuals = {
   delivered: 'If this message had arrived, the run would pass.',
@@ -44,12 +48,16 @@ export function describeStep(cited: Step, run: Run, value?: Value): ExplainedEve
   const isRedundant = restatesMessage !== undefined && restatesMessage.value === cited.value
   const remark = isRedundant ? passesIf && counterfactuals[passesIf] : text
   const node = event.kind === 'deliver' ? event.dest : event.src
-  return {
-    ...base,
-    node,
-    kind: 'message',
-    arrow: { ...describeArrow(message, event, toPayload(value, run)), remark },
-  }
+  const arrow = { ...describeArrow(message, event, toPayload(value, run)), remark }
+  return { ...base, node, kind: 'message', arrow: spellOutError(arrow, message.event.body) }
+}
+
+/** A label has no room for an error's text, which is the part that matters. */
+function spellOutError(arrow: Arrow, { type, code, text }: Body): Arrow {
+  if (type !== 'error' || typeof text !== 'string' || text === '' || arrow.remark) return arrow
+  const quote = abbreviateLine(escapeText(text), maxErrorLength, '...')
+  const label = typeof code === 'number' ? `error ${code}` : 'error'
+  return { ...arrow, label, remark: `${arrow.from}'s error says: ${quote}` }
 }
 
 function describeArrow(

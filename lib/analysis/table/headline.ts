@@ -1,5 +1,6 @@
 import { groupBy } from '../../common/collections.ts'
 import { formatList, pluralize } from '../../common/format.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
 import type { ReplicaComparison } from '../replicas/compare.ts'
 import type { ComparedItem } from '../replicas/model.ts'
 import { describeMedian } from './latency.ts'
@@ -26,17 +27,29 @@ export function writeHeadline(
   }
   const { mark, nodes } = worst.marked
   const sentence = worst.describeMark(mark, describeNodes(nodes, network.propagation.nodes.length), nodes)
-  const counts = `${isExcerpt ? 'at least ' : ''}${countMarks(marked, model.noun)}`
+  const counts = `${isExcerpt ? 'at least ' : ''}${countMarks(marked, comparison)}`
   return marked.length > 1 ? `${sentence} (${counts})` : sentence
 }
 
 /** For example, "3 values missing, 5 late". */
-function countMarks(marked: ComparedItem[], noun: string): string {
+function countMarks(marked: ComparedItem[], { network, model, items }: ReplicaComparison): string {
+  const isSample = samplesKeys(network.trace.plan)
+  const noun = isSample ? `sampled ${model.noun}` : model.noun
   const byMark = groupBy(marked, (item) => item.marked?.mark)
+  if (byMark.size === 1 && isSample) return `${marked.length} of ${pluralize(items.length, noun)} affected`
   if (byMark.size === 1) return `${pluralize(marked.length, noun)} affected`
   return [...byMark]
     .map(([mark, { length }], index) => `${index === 0 ? pluralize(length, noun) : length} ${mark}`)
     .join(', ')
+}
+
+/** A large store is observed through a few keys, so their count says little about the extent of a failure. */
+function samplesKeys({ observe, operations }: Plan): boolean {
+  if (observe === undefined || !('keys' in observe)) return false
+  return operations.some(
+    ({ body: { key, value } }) =>
+      typeof key === 'string' && value !== undefined && !observe.keys.includes(key),
+  )
 }
 
 const maxNamedNodes = 4

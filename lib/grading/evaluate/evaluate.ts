@@ -5,6 +5,7 @@ import { describeLimit } from '../../report/limit-reached.ts'
 import type { CheckResult } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { addContextSteps } from '../../rules/checks/context-steps.ts'
+import { addErrorSteps } from '../../rules/checks/error-steps.ts'
 import { type Finding, fail, skip, type Violation } from '../../rules/checks/finding.ts'
 import { afterMalformedReply } from '../../rules/checks/requests/replies.ts'
 import type { Run } from '../../rules/checks/run.ts'
@@ -68,7 +69,9 @@ function judgeRun(check: Check, run: Run): Finding {
 export function evaluateCheck(check: Check, run: Run): Finding {
   try {
     const finding = check.evaluate(run)
-    return finding.kind === 'fails' && run.plan.shrunkFrom ? addContextSteps(run, finding) : finding
+    if (finding.kind !== 'fails') return finding
+    const violation = addErrorSteps(run, finding)
+    return run.plan.shrunkFrom ? addContextSteps(run, violation) : violation
   } catch (error) {
     const message = `The check couldn't interpret this run (${error}). Make sure that your messages have the documented fields. If they do, please report this as a bug in the workbench.`
     return { ...failWholeRun(run, 'uninterpretable-run', message), skipsLaterChecks: afterMalformedReply }

@@ -51,7 +51,9 @@ const explanation = `
 .arrow::after { content: ''; position: absolute; bottom: -7px; width: 12px; height: 12px; background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); }
 .arrow.right::after { right: -1px; } .arrow.left::after { left: 0; scale: -1 1; }
 .arrow:not(.delivered) { border-bottom-style: dashed; } .arrow.dropped { color: var(--bad); }
-.arrow.dropped::after { content: '×'; bottom: -9px; width: 18px; height: 18px; margin-inline: 4px; background: var(--fill); clip-path: none; font: 700 26px/17px system-ui; }
+.arrow.dropped::before { content: '×'; position: absolute; bottom: -9px; width: 18px; height: 18px; background: var(--fill); font: 700 26px/17px system-ui; }
+.arrow.dropped.right::before { right: 0; } .arrow.dropped.right::after { right: 18px; }
+.arrow.dropped.left::before { left: 2px; } .arrow.dropped.left::after { left: 20px; }
 .cells { grid-column: 2; display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); place-items: start; }
 .cells > * { margin-left: -.5rem; } .cells .badge { margin-top: .375rem; white-space: normal; }
 .excerpt { display: none; order: 1; align-self: start; min-width: 0; margin-top: .75rem; padding: .75rem; border-radius: .5rem; background: var(--background); }

@@ -31,7 +31,7 @@ export type Step = {
   value?: Value | undefined
   /** Marks the step that shows the bug; see `findCauseStep`. */
   isCause?: true
-  /** Set if the check didn't cite this step; see `addContextSteps`. */
+  /** Set if the check didn't cite this step; see `addContextSteps` and `addErrorSteps`. */
   isContext?: true
   /** The requests or faults that this step accounts for, if its event doesn't make that plain. */
   standsFor?: { kind: 'request' | 'fault'; count: number }

@@ -11,6 +11,7 @@ import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { broadcast, floodTrace, line } from '../../render/flood.ts'
 import { createCheck } from '../../render/reports.ts'
 import { findCell } from '../../support/frames.ts'
+import { runKvStore, write } from '../../support/kv-store.ts'
 import { runPlan } from '../../support/run.ts'
 
 // Unless a test passes in a failure, every mark comes from the task's rules alone.
@@ -214,4 +215,17 @@ describe('the totals of three nodes that lose every message', () => {
     expect(frameAt(trace, 99).headline).toMatch(/^3 of 3 /)
     expect(frameAt(trace, 101).headline).toMatch(/^0 of 2 /)
   })
+})
+
+it('says when the affected keys are only a sample of the store', () => {
+  const writes = ['a', 'b', 'c'].map((key) => write(100, 'n1', key, 1))
+  const getHeadline = (keys: string[]) => {
+    const observe = { request: { type: 'bench_read' }, reply: 'bench_read_ok', field: 'value', keys }
+    return frameAt(
+      runKvStore({ selectPeers: () => [] }, writes, { observe, expects: { convergeWithinMs: 1000 } }).trace,
+      12_000,
+    ).headline
+  }
+  expect(getHeadline(['a', 'c'])).toContain('(2 of 2 sampled keys affected)')
+  expect(getHeadline(['a', 'b', 'c'])).toContain('(3 keys affected)')
 })

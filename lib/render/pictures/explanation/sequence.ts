@@ -10,6 +10,8 @@ import { createRow, fitLine, toOneLine } from './row.ts'
 /** The pointer and the time. */
 const gutter = 12
 const [minColumnWidth, maxColumnWidth] = [11, 38]
+/** Enough for most message types. */
+const minLabelWidth = 9
 
 /** The column of each node's lifeline. It's empty if the events are drawn as a list. */
 export type Lifelines = Map<string, number>
@@ -77,7 +79,7 @@ export function renderEvent(
 
   const ends = arrow && [arrow.from, arrow.to].flatMap((end) => lifelines.get(end) ?? [])
   const isDrawn = arrow && ends?.length === 2 && arrow.from !== arrow.to
-  if (isDrawn) free = drawArrow(addRow(), arrow, ends as [number, number], isSelected, style)
+  if (isDrawn) free = drawArrow(addRow, arrow, ends as [number, number], isSelected, style)
   if (!isDrawn || arrow.remark) {
     const glyphs = {
       missing: symbols.failed,
@@ -125,37 +127,59 @@ const describeChange = ({ node, text, isVariable }: NodeChange, namesNode: boole
 
 /** Returns the first free column after the arrow. A label that doesn't fit on the arrow goes beside it. */
 function drawArrow(
-  row: Row,
+  addRow: () => Row,
   arrow: Arrow,
   [from, to]: [number, number],
   isSelected: boolean,
   { symbols, width }: RenderOptions,
 ): number {
-  const [left, right] = [Math.min(from, to), Math.max(from, to)]
+  const row = addRow()
+  const left = Math.min(from, to)
+  const right = Math.max(from, to)
   const { arrivals, lost } = symbols.network
   const tone = arrow.outcome === 'dropped' ? 'bad' : isSelected ? 'strong' : undefined
-  const head = arrow.outcome === 'dropped' ? lost : from < to ? arrivals.right : arrivals.left
+  const head = [from < to ? arrivals.right : arrivals.left, ...(arrow.outcome === 'dropped' ? [lost] : [])]
   row.put(
     left + 1,
     (arrow.outcome === 'in-flight' ? symbols.dashed : symbols.rule).repeat(right - left - 1),
     tone,
   )
-  row.put(from < to ? right - 1 : left + 1, head, tone)
+  if (from < to) row.put(right - head.length, head.join(''), tone)
+  else row.put(left + 1, head.toReversed().join(''), tone)
+
+  const room = { on: right - left - 2 - head.length, after: width - right, before: left - gutter }
+  const { on = '', after = '', before = '', below } = placeLabel(arrow, room, symbols.ellipsis)
+  row.put(left + 1 + (from < to ? 1 : head.length), on, tone)
+  row.put(left - measureWidth(before), before, tone)
+  row.put(right + 1, right + measureWidth(after) < width ? after : after.trimEnd(), tone)
+  if (below) addRow().put(Math.max(0, Math.min(left + 1, width - measureWidth(below))), below, tone)
+  return below ? width : right + 1 + Math.max(1, measureWidth(after))
+}
+
+type LabelPlace = 'on' | 'after' | 'before'
+
+/** Shortens the label if it must, but not the delivery, which says why a message was dropped. */
+function placeLabel(
+  arrow: Arrow,
+  room: Record<LabelPlace, number>,
+  ellipsis: string,
+): Partial<Record<LabelPlace | 'below', string>> {
+  const pad = (...parts: string[]) => ` ${parts.filter(Boolean).join(' ')} `
+  const findPlace = (text: string, places: LabelPlace[]) =>
+    places.find((place) => measureWidth(text) <= room[place])
+  const label = toOneLine(arrow.label)
   const delivery = describeDelivery(arrow)
-  const reason = delivery && `${delivery} `
-  const full = ` ${toOneLine(arrow.label)} ${reason}`
-  const isReasonBeside =
-    reason !== '' && measureWidth(full) > right - left - 3 && right + 2 + reason.length <= width
-  const label = isReasonBeside ? ` ${toOneLine(arrow.label)} ` : full
-  const size = measureWidth(label)
-  if (size > right - left - 3 && right + measureWidth(full) <= width) {
-    row.put(right + 1, full, tone)
-    return width
-  }
-  if (size > right - left - 3 && gutter + size <= left) row.put(left - size, label, tone)
-  else row.put(left + 2, fitLine(label, right - left - 3, symbols.ellipsis), tone)
-  if (isReasonBeside) row.put(right + 1, ` ${reason}`, tone)
-  return right + 2 + (isReasonBeside ? reason.length : 0)
+  const full = pad(label, delivery)
+  const fullPlace = findPlace(full, ['on', 'after', 'before'])
+  const deliveryPlace = delivery && findPlace(pad(delivery), ['after', 'before'])
+  if (fullPlace === 'on') return { on: full }
+  if (deliveryPlace && (!fullPlace || findPlace(pad(label), ['on'])))
+    return { on: pad(fitLine(label, room.on - 2, ellipsis)), [deliveryPlace]: pad(delivery) }
+  if (fullPlace) return { [fullPlace]: full }
+  const labelRoom = room.on - measureWidth(pad(delivery)) - (delivery ? 1 : 0)
+  if (labelRoom >= minLabelWidth || !delivery)
+    return { on: pad(fitLine(label, labelRoom, ellipsis), delivery) }
+  return { on: pad(fitLine(label, room.on - 2, ellipsis)), below: pad(delivery) }
 }
 
 /** What each node had when the check failed. */

@@ -189,3 +189,24 @@ describe('cost checks', () => {
     expect(finding).toMatchObject({ reason: 'too-many-messages', expected: 6 })
   })
 })
+
+describe('a resend to a node that has acked', () => {
+  const explain = (main: ProgramMain) =>
+    expectFailure(applyRule(crossesEachEdgeOnce, simulateTree(main, [[1100, 'n1', 4242]]))).steps
+
+  it('is blamed on the ack if that went to another node, and stopped there', () => {
+    const steps = explain((node) =>
+      solution({ ...node, send: (dest, body) => node.send(node.id === 'n4' ? 'n2' : dest, body) }),
+    )
+    expect(findCauseStep(steps)?.link).toEqual({ from: 'n4', to: 'n2' })
+  })
+
+  it('is blamed on the resender if it ignored the ack', () => {
+    const steps = explain((node) => {
+      solution(node)
+      node.filter(({ src }) => src !== 'n4')
+    })
+    expect(steps[0]?.link).toEqual({ from: 'n4', to: 'n1' })
+    expect(findCauseStep(steps)?.link).toEqual({ from: 'n1', to: 'n4' })
+  })
+})

@@ -1,6 +1,10 @@
-import { expect, it } from 'vitest'
+import { assert, expect, it } from 'vitest'
+import { findOversizedMessage } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/explain.ts'
 import grader from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader.ts'
-import { listQuietIntervals } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/model.ts'
+import {
+  getWrites,
+  listQuietIntervals,
+} from '../../../../exercises/5-beyond-the-track/6-bounded-packets/model.ts'
 import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { createPlaygroundPlan } from '../../../../lib/playground/play/setup.ts'
 import { planRuns } from '../../../../lib/rules/grader/planned-runs.ts'
@@ -79,4 +83,20 @@ it("doesn't judge a run in which a crash destroys the only copy, as shrinking co
 
 it('has the packet limit in the playground', () => {
   expect(createPlaygroundPlan(grader, { seed: 1 }).maxPacketBytes).toBe(1400)
+})
+
+it('blames the oversized request of the node that lacks a write, not a request to it', () => {
+  const operations = [{ at: 100, client: 'c1', node: 'n1', body: { type: 'write', key: 'x', value: 4242 } }]
+  const run = runPlan(
+    (node) => {
+      node.on('write', () => ({ type: 'write_ok', ts: 1 }))
+      node.every(500, () => {
+        for (const peer of node.peers) node.send(peer, { type: 'pull', have: 'f'.repeat(1400) })
+      })
+    },
+    { ...createPlaygroundPlan(grader, { nodes: 2, seed: 1 }), operations, until: 2000 },
+  )
+  const [write] = getWrites(run)
+  assert(write)
+  expect(findOversizedMessage(run, { write, node: 'n2', deadline: 2000 })?.event.src).toBe('n2')
 })
