@@ -19,8 +19,9 @@ export type ExplainedEvent = z.infer<typeof explainedEvent>
 export type Arrow = z.infer<typeof arrow>
 /** A change to what a node's reads return, or to one of the program's variables. */
 export type NodeChange = z.infer<typeof nodeChange>
-/** One call into the program: at `node`, at time `at`, and triggered by `eventId`. `lines` are in source order. */
-export type CodeExcerpt = z.infer<typeof codeExcerpt>
+/** One call into the program: at `node`, at time `at`, and triggered by `eventId`. */
+export type CallExcerpt = z.infer<typeof callExcerpt>
+export type ExcerptFunction = z.infer<typeof excerptFunction>
 
 const interval = z.object({ from: time, to: time })
 const nodeOutcome = z.object({ node: string, text: string, isWrong: flag })
@@ -81,28 +82,25 @@ const arrow = z.object({
 const nodeChange = z.object({ node: string, text: string, isVariable: flag })
 
 const excerptLine = z.object({
-  /** Relative to the graded file's folder. */
-  file: string,
   line: count,
   text: string,
-  /** Set if the line belongs to another call than the excerpt's, or to startup. It takes the place of the title. */
-  caption: string.optional(),
-  /** Whether the line's call executed it. */
   hasRun: flag,
-  /** Set on the condition that stopped the call. Its notes have the operands. */
-  isStop: flag.optional(),
-  /** What the line did or read, such as "removed 7 from outbox". */
+  /** What the line changed, sent or compared, such as "removed 7 from outbox". */
   notes: strings,
-  /** A view with room for n lines shows the ranks below n. Rank 0 is the line to open an editor at. */
-  rank: count,
 })
 
-const codeExcerpt = z.object({
+/** `file` is relative to the graded file's folder. */
+const excerptFunction = z.object({ file: string, lines: z.array(excerptLine) })
+
+const callExcerpt = z.object({
   title: string,
   node: string,
   at: time,
   eventId: count.optional(),
-  lines: z.array(excerptLine),
+  /** Where a short view and the editor open. */
+  keyLine: z.object({ file: string, line: count }),
+  /** The constants that the code uses, the handler, and then the helpers in the order that they ran. */
+  functions: z.array(excerptFunction),
 })
 
 const explainedEvent = z.object({
@@ -122,8 +120,8 @@ const explainedEvent = z.object({
   /** A view without room for every event keeps the lowest numbers, and counts what the others stand for. */
   priority: count.optional(),
   standsFor: standsFor.optional(),
-  /** Absent for a program that can't be instrumented, and until the instrumented rerun has finished. */
-  code: codeExcerpt.optional(),
+  /** The event's call, and perhaps one that led to it. Absent if the event's code wasn't recorded. */
+  calls: z.array(callExcerpt).optional(),
 })
 
 const slip = z.object({
@@ -178,3 +176,16 @@ export const explanationSchema = z.object({
     .optional(),
   slip: slipSchema.optional(),
 })
+
+/** Of a function with more than `max` lines, keeps its start, its end, and the lines around `keyLine`. */
+export function shortenFunction<Line extends { line: number }>(
+  lines: Line[],
+  keyLine: number,
+  max: number,
+): Line[] {
+  if (lines.length <= max) return lines
+  const reach = max / 4
+  return lines.filter(
+    ({ line }, index) => index < reach || index >= lines.length - reach || Math.abs(line - keyLine) < reach,
+  )
+}

@@ -96,7 +96,7 @@ describe('the search during grading', () => {
     const replayed = await runWorkbench(['replay', `${failure?.replay}`, '--file', greetsOnce])
     expect(replayed.code).toBe(1)
     const { explanation } = report
-    expect(explanation?.events).toContainEqual(expect.objectContaining({ at: 200, code: expect.anything() }))
+    expect(explanation?.events).toContainEqual(expect.objectContaining({ at: 200, calls: expect.anything() }))
     expect(replayed.stdout).toContain(
       explanation && renderExplanation(explanation, plainStyle(80)).join('\n'),
     )

@@ -12,6 +12,7 @@ import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
 import { runBundle } from '../../lib/rules/grader/run-plans.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
+import { listEventLines } from '../analysis/explain/shown-lines.ts'
 import { setUpHarness } from '../runtime/sandbox/harness.ts'
 import { gradeUntilFailure } from '../support/grade-until-failure.ts'
 import { toLockstepGrading } from '../support/lockstep.ts'
@@ -34,8 +35,7 @@ async function gradeProgram(name: string, seed = 1, cwd = createTempDir()) {
   return { report, failure: report.checks.find(({ status, required }) => required && status === 'failed') }
 }
 
-const listShownLines = ({ explanation }: Report) =>
-  explanation?.events.flatMap(({ code }) => code?.lines ?? []) ?? []
+const listShownLines = ({ explanation }: Report) => explanation?.events.flatMap(listEventLines) ?? []
 
 const harness = await setUpHarness()
 
@@ -292,7 +292,7 @@ it('shows the message that made a node acknowledge past a gap', async () => {
 it('shows the timer that discarded a tombstone', async () => {
   const { report } = await gradeProgram('4.2-tombstones-expire')
   const timers = report.explanation?.events.filter(({ kind }) => kind === 'timer') ?? []
-  expect(timers.flatMap(({ code }) => code?.lines ?? [])).toContainEqual(
+  expect(timers.flatMap(listEventLines)).toContainEqual(
     expect.objectContaining({ file: 'program.ts', line: 17, hasRun: true }),
   )
   expect(reportSchema.parse(report).checks).toEqual(report.checks)

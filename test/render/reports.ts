@@ -107,15 +107,23 @@ export const explainedReport: Report = {
         text: 'n2 sent 42 back to n1.',
         arrow: { from: 'n2', to: 'n1', label: 'gossip 42', outcome: 'delivered' },
         changes: [],
-        code: {
-          title: 'n2 handles gossip from n1',
-          node: 'n2',
-          at: 10,
-          lines: [
-            { file: 'lib/peers.ts', line: 11, text: 'seen.add(value)', hasRun: true, notes: [], rank: 1 },
-            { file: 'lib/peers.ts', line: 12, text: 'forward(value)', hasRun: true, notes: [], rank: 0 },
-          ],
-        },
+        calls: [
+          {
+            title: 'n2 handles gossip from n1',
+            node: 'n2',
+            at: 10,
+            keyLine: { file: 'lib/peers.ts', line: 12 },
+            functions: [
+              {
+                file: 'lib/peers.ts',
+                lines: [
+                  { line: 11, text: 'seen.add(value)', hasRun: true, notes: [] },
+                  { line: 12, text: 'forward(value)', hasRun: true, notes: [] },
+                ],
+              },
+            ],
+          },
+        ],
       },
     ],
     opensOn: 1,

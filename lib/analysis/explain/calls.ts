@@ -1,8 +1,8 @@
 import { groupBy } from '../../common/collections.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { CodeLine, CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
-import { isClient } from '../../simulator/protocol/message.ts'
-import { type EventOf, startupLabel, type TraceEvent } from '../../simulator/trace/event.ts'
+import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
+import { type EventOf, startupLabel, type TraceEvent, timerLabel } from '../../simulator/trace/event.ts'
 import { SourceIndex } from './source-index.ts'
 import { type RecordedEdit, replayVariables, type VariableState } from './variable-edits.ts'
 
@@ -61,6 +61,15 @@ export class CallIndex {
   senderOf(call: CodeStep): CodeStep | undefined {
     const sender = this.#byEvent.get(this.messageOf(call)?.id ?? -1)
     return sender?.lines.length ? sender : undefined
+  }
+
+  /** Whether a call is a node's startup, or handles a request that prepares the run, such as `topology`. */
+  isSetup(call: CodeStep): boolean {
+    return call.activity === startupLabel || this.messageOf(call)?.src === harnessClientId
+  }
+
+  isIdleTimer({ activity, sends }: CodeStep): boolean {
+    return activity === timerLabel && sends.length === 0
   }
 
   stateOf(call: CodeStep): VariableState {

@@ -1,46 +1,69 @@
 import path from 'node:path'
-import { formatExactTime, formatTimeClause } from '../../common/format.ts'
-import type { CodeExcerpt } from '../../report/explanation.ts'
-import type { CodeStep } from '../../runtime/program/code-recording.ts'
-import { isStop } from './key-line.ts'
-import type { RankContext } from './rank-calls.ts'
-import { rankLines } from './rank-lines.ts'
-import { maxLineLength } from './source-index.ts'
-import { annotateCall, describeCall } from './wording.ts'
+import { type CallExcerpt, shortenFunction } from '../../report/explanation.ts'
+import type { CodeLine, CodeStep } from '../../runtime/program/code-recording.ts'
+import type { CallIndex } from './calls.ts'
+import { type IndexedLine, maxLineLength } from './source-index.ts'
+import { removesSubject, type Subject } from './subject.ts'
+import { annotateCall, describeCall, describeTimer } from './wording.ts'
 
 const maxNotesPerLine = 4
+/** Bounds the size of a saved report. Only generated code has longer functions. */
+const maxFunctionLines = 300
 
-/** The lines that explain one call. Lines that belong to another call follow under their own caption. */
-export function buildExcerpt(call: CodeStep, context: RankContext): CodeExcerpt {
-  const { calls, subject, suspects } = context
+/** One call, as the functions that ran in it. Returns undefined if it ran none of the learner's lines. */
+export function buildExcerpt(call: CodeStep, subject: Subject, calls: CallIndex): CallExcerpt | undefined {
   const { source, recording } = calls
-  const owners = rankLines(suspects?.[0].call === call ? suspects : [{ call }], context)
-  const ranked = [...owners.keys()]
-  const lines = [...new Set(owners.values())].flatMap((owner) => {
-    const ran = source.expand(owner.lines)
-    const notes = annotateCall(owner, calls, subject)
-    const caption = `${describeCall(owner, calls)} ${formatTimeClause(owner.at, `at ${formatExactTime(owner.at)}`)}`
-    return source.lines
-      .filter((line) => ranked.includes(line) && owners.get(line) === owner)
-      .map((line) => ({
-        file: path.relative(path.dirname(recording.file), line.file).replaceAll(path.sep, '/'),
-        line: line.line,
-        text: line.text.length > maxLineLength ? `${line.text.slice(0, maxLineLength)}...` : line.text,
-        hasRun: ran.has(line),
-        notes: notes
-          .filter((note) => source.get(note.line) === line)
-          .slice(0, maxNotesPerLine)
-          .map(({ text }) => text),
-        rank: ranked.indexOf(line),
-        ...(line === ranked[0] && isStop(line, call, calls) && { isStop: true }),
-        ...(owner !== call && { caption }),
-      }))
+  const keyLine = findKeyLine(call, subject, calls)
+  if (keyLine === undefined) return undefined
+  const ran = source.expand(call.lines)
+  const functions = source.listFunctions(call)
+  const notes = annotateCall(call, calls, subject).filter(({ kind }) => kind !== 'value')
+
+  // In `node.every(200, round)`, the interval is part of the handler, although it's outside the function.
+  const timer = calls.firedTimer(call)
+  const timerLine = timer?.line && source.get(timer.line)
+  if (timer && timerLine && !ran.has(timerLine)) {
+    if (!functions.flat().includes(timerLine)) functions.unshift([...source.expand([timerLine])])
+    notes.push({ line: timerLine, text: describeTimer(timer, calls), kind: 'effect' })
+  }
+  functions.unshift(...source.listConstants(functions.flat()).map((line) => [line]))
+
+  const nameFile = ({ file }: CodeLine) =>
+    path.relative(path.dirname(recording.file), file).replaceAll(path.sep, '/')
+  const describeLine = (line: IndexedLine) => ({
+    line: line.line,
+    text: line.text.length > maxLineLength ? `${line.text.slice(0, maxLineLength)}...` : line.text,
+    hasRun: ran.has(line),
+    notes: notes
+      .filter((note) => source.get(note.line) === line)
+      .slice(0, maxNotesPerLine)
+      .map(({ text }) => text),
   })
   return {
     title: describeCall(call, calls),
     node: call.node,
     at: call.at,
     eventId: call.eventId,
-    lines,
+    keyLine: { file: nameFile(keyLine), line: keyLine.line },
+    functions: functions.map((lines) => ({
+      file: nameFile(lines[0] ?? keyLine),
+      lines: shortenFunction(lines, keyLine.line, maxFunctionLines).map(describeLine),
+    })),
   }
+}
+
+/** The last line to compare something, drop the failure's value or send the blamed message. Without one, the last edit. */
+function findKeyLine(call: CodeStep, subject: Subject, calls: CallIndex): IndexedLine | undefined {
+  const edits = calls.editsOf(call)
+  const executed = calls.source.listInOrder(call.lines)
+  const findLast = (actions: { line?: CodeLine | undefined }[]) => {
+    const lines = calls.source.listInOrder(actions.flatMap(({ line }) => line ?? []))
+    return executed.findLast((line) => lines.includes(line))
+  }
+  const decisive = [
+    ...(call.locals ?? []).filter(({ isOperand }) => isOperand),
+    ...edits.filter((edit) => removesSubject(edit, subject)),
+    ...call.sends.filter(({ eventId }) => eventId === subject.cause?.eventId),
+  ]
+  return findLast(decisive) ?? findLast(edits) ?? executed.at(-1)
 }

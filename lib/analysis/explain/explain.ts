@@ -1,5 +1,5 @@
 import { formatExactTime, formatTimeClause } from '../../common/format.ts'
-import type { CodeExcerpt, ExplainedEvent, Explanation, NodeChange } from '../../report/explanation.ts'
+import type { ExplainedEvent, Explanation, NodeChange } from '../../report/explanation.ts'
 import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { addSlipToExplanation } from '../../report/slip.ts'
 import type { Run } from '../../rules/checks/run.ts'
@@ -9,7 +9,8 @@ import { prioritizeEvent } from './event-priority.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
 import { buildExcerpt } from './excerpt.ts'
 import { buildPicture } from './pictures.ts'
-import { type RankContext, rankCalls } from './rank-calls.ts'
+import { findRelatedCall, findRemoval } from './related-call.ts'
+import { selectCalls } from './select-calls.ts'
 import { findMessageSlip } from './stray-messages.ts'
 import { editsPeer, editsSubject, findSubject, removesSubject, type Subject } from './subject.ts'
 import { describeResult, listUnanswered } from './wording.ts'
@@ -69,8 +70,8 @@ export function explainFailure(
 
 /** An event can show the code of another moment, such as the send of a message that it receives. */
 function dateCode(event: ExplainedEvent): ExplainedEvent {
-  const { code, at } = event
-  return code ? { ...event, code: { ...code, title: addTime(code.title, code.at, at) } } : event
+  const calls = event.calls?.map((call) => ({ ...call, title: addTime(call.title, call.at, event.at) }))
+  return calls ? { ...event, calls } : event
 }
 
 function addTime(text: string, at: number, shownAt: number): string {
@@ -78,63 +79,58 @@ function addTime(text: string, at: number, shownAt: number): string {
   return time === formatExactTime(shownAt) ? text : `${text} ${formatTimeClause(at, `at ${time}`)}`
 }
 
-/** Gives each event its code and variables. Adds the likeliest calls that no step cites, and a timeout that followed. */
+/** Gives each event its code and variables, and chooses the one to open on. */
 function addCode(
-  cited: Entry[],
+  steps: Entry[],
   subject: Subject,
   calls: CallIndex,
 ): { entries: Entry[]; opening: Entry | undefined } {
-  const ranking = rankCalls(subject, calls)
-  const { context, order } = ranking
-  const entries = cited.map((entry, index): Entry => {
-    const options = ranking.byStep[index] ?? []
-    return {
+  const { byStep, cited, failing } = selectCalls(subject, calls)
+  const entries = steps.map(
+    (entry, index): Entry => ({
       ...entry,
       own: calls.callOf(calls.run.trace.events[entry.event.eventId ?? -1]),
-      shown: order.find((call) => options.includes(call)),
-    }
-  })
-  const add = (call: CodeStep) => {
-    if (entries.some(({ own }) => own === call)) return
-    const position = calls.recording.steps.indexOf(call)
-    const index = entries.findIndex(
-      ({ event, own }) =>
-        event.at > call.at ||
-        (event.at === call.at && (!own || calls.recording.steps.indexOf(own) > position)),
-    )
-    entries.splice(index === -1 ? entries.length : index, 0, {
-      event: describeUncitedCall(call, calls, subject.value),
-      own: call,
-      shown: call,
-    })
+      shown: byStep[index],
+    }),
+  )
+  const addEvent = (call: CodeStep | undefined) => {
+    if (call && !calls.isSetup(call)) insertCall(entries, call, subject, calls)
   }
   // A partial recording can't tell which call last changed a variable.
-  const { until = Infinity } = calls.recording
-  if (subject.endsAt < until) for (const call of ranking.uncited) add(call)
-  const timeout = findTimeout(entries, subject, calls)
-  if (timeout) add(timeout)
+  if (failing && subject.endsAt < (calls.recording.until ?? Infinity)) {
+    addEvent(findRemoval(failing.node, subject, calls))
+    if (calls.isIdleTimer(failing)) addEvent(calls.findInputs(failing)[0]?.call)
+  }
+  addEvent(findTimeout(entries, subject, calls))
 
   const described = entries.map((entry): Entry => {
     const { own, shown, event } = entry
     const isFirst = entries.find((other) => other.own === own) === entry
-    const changes = own && isFirst && !event.comparison ? listVariableChanges(own, context) : []
-    const code = shown && buildExcerpt(shown, context)
-    return {
-      ...entry,
-      event: { ...event, changes, code: code && event.at >= until ? toUnrecorded(code) : code },
-    }
+    const changes =
+      own && isFirst && !event.comparison ? listVariableChanges(own, failing, subject, calls) : []
+    const excerpts =
+      shown &&
+      [shown, findRelatedCall(shown, cited, subject, calls)].flatMap(
+        (call) => (call && buildExcerpt(call, subject, calls)) ?? [],
+      )
+    return { ...entry, event: { ...event, changes, calls: excerpts?.length ? excerpts : undefined } }
   })
-  const likeliest = order.find((call) => described.some(({ shown }) => shown === call))
-  const showing = described.filter(({ shown }) => shown !== undefined && shown === likeliest).reverse()
-  const own = showing.filter((entry) => entry.own === entry.shown)
-  const choices = own.length > 0 ? own : showing
-  const opening = choices.find(({ isCause }) => isCause) ?? choices[0]
-  return { entries: described, opening: opening ?? described.find(({ isCause }) => isCause) }
+  const blamed = described.find(({ isCause }) => isCause)
+  if (failing === undefined || blamed?.own === failing) return { entries: described, opening: blamed }
+  // Something that didn't happen borrows its code. If that code has an event of its own, the pointer goes there.
+  const owner = described.findLast(({ own, shown }) => own === failing && shown === failing)
+  return { entries: described, opening: owner ?? blamed }
 }
 
-/** Past the end of a recording, an earlier call shows which code is relevant, but not what it did in this event. */
-function toUnrecorded(code: CodeExcerpt): CodeExcerpt {
-  return { ...code, title: `Not recorded. Earlier, ${code.title}` }
+/** Adds an event for a call that has none yet, in time order. */
+function insertCall(entries: Entry[], call: CodeStep, subject: Subject, calls: CallIndex): void {
+  if (entries.some(({ own }) => own === call)) return
+  const order = calls.recording.steps
+  const isLater = ({ event, own }: Entry) =>
+    event.at === call.at ? !own || order.indexOf(own) > order.indexOf(call) : event.at > call.at
+  const index = entries.findIndex(isLater)
+  const entry = { event: describeUncitedCall(call, calls, subject.value), own: call, shown: call }
+  entries.splice(index === -1 ? entries.length : index, 0, entry)
 }
 
 /** The first timeout of a request that one of the events' calls sent to another node of the failure. */
@@ -158,7 +154,12 @@ function findTimeout(entries: Entry[], subject: Subject, calls: CallIndex): Code
  * The edits that drop the value, then those about the other node, then those that overwrite what the failing call reads.
  * Storing the value is left out, because the events already say that.
  */
-function listVariableChanges(call: CodeStep, { subject, calls, failing }: RankContext): NodeChange[] {
+function listVariableChanges(
+  call: CodeStep,
+  failing: CodeStep | undefined,
+  subject: Subject,
+  calls: CallIndex,
+): NodeChange[] {
   const { edits, variables } = calls.stateOf(call)
   const read =
     failing?.node === call.node && failing !== call ? calls.source.listNames(failing.lines) : new Set()
@@ -209,7 +210,7 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
             {
               event: {
                 ...(describeTraceEvent(delivery, run, subject.value) as ExplainedEvent),
-                code: event.code,
+                calls: event.calls,
               },
             },
           ]
@@ -240,9 +241,9 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
       (earlier) =>
         earlier.event.eventId === run.index.sent['message' in delivery ? delivery.message : -1]?.event.id,
     )?.event.at
-    const code = entry === opening ? event.code : (arrival ?? entry).event.code
+    const calls = entry === opening ? event.calls : (arrival ?? entry).event.calls
     joined.push({
-      event: { ...event, arrow: { ...arrow, outcome: 'delivered', sentAt }, comparison, changes, code },
+      event: { ...event, arrow: { ...arrow, outcome: 'delivered', sentAt }, comparison, changes, calls },
       parts,
     })
   }

@@ -1,14 +1,11 @@
 import { groupBy } from '../../common/collections.ts'
 import type { LocalValue } from '../../runtime/program/code-recording.ts'
 
-/** `varies` is set if the local had other values in the loop's other passes. */
-export type SelectedLocal = LocalValue & { varies?: boolean }
-
 /**
  * One value for each of a call's locals. A loop's values all come from one pass: the first with a value that matches a test,
  * tried in order. Without such a pass, a local whose value varied is left out.
  */
-export function selectLocals(locals: LocalValue[], tests: ((value: string) => boolean)[]): SelectedLocal[] {
+export function selectLocals(locals: LocalValue[], tests: ((value: string) => boolean)[]): LocalValue[] {
   const entries = locals.map((local, index) => ({ ...local, index }))
   const sites = [...groupBy(entries, ({ name, line }) => `${line.line} ${line.file} ${name}`).values()]
   const varies = (site: LocalValue[]) => site.some(({ value }) => value !== site[0]?.value)
@@ -26,7 +23,6 @@ export function selectLocals(locals: LocalValue[], tests: ((value: string) => bo
     const isOutside = site[0].index < Number(starts[0]?.index)
     const values = isOutside ? site : site.filter(({ index }) => from <= index && index < to)
     const [first] = values
-    if (first === undefined || varies(values)) return []
-    return { ...first, varies: varies(site) }
+    return first === undefined || varies(values) ? [] : first
   })
 }

@@ -1,5 +1,5 @@
 import { groupBy, maxBy } from '../../common/collections.ts'
-import type { CodeLine, RecordedCode } from '../../runtime/program/code-recording.ts'
+import type { CodeLine, CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 
 /** `code` is the text without comments and strings. `words` are its identifiers. */
@@ -9,32 +9,27 @@ export type IndexedLine = CodeLine & {
   words: string[]
   /** The first line of its statement, which is the only one that a recording counts. */
   statement: number
-  /** The first line of the innermost function around it, or 0. A function's own first line belongs to it. */
-  owner: number
-  /** Whether a statement follows a condition on the same line, as in `if (done) return`. */
-  hasInlineBranch: boolean
 }
 
-type SourceFunction = { name: string; lines: IndexedLine[] }
+type LineRange = { first: number; last: number }
 
 /** The rest of a generated or minified line is neither searched nor copied into a saved report. */
 export const maxLineLength = 500
 
-/** A declaration, a method or an assigned function. A callback has no name. */
-const functionName = /^(?:\w+ )*#?([\w$]+)(?:[(<]|(?: =|:) (?:async )?(?:[(<]|function\b|\w+ =>))/
+const numericConstant = /^(?:export )?const ([\w$]+) = \d/
 const strings = /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"/g
 
 /**
- * A program's lines, with the names that they use. Matching by name is a guess: it may choose which lines to show, but
+ * A program's lines, with the names that they use. Matching by name is a guess: it may choose which calls to show, but
  * an explanation never states it as a fact.
  */
 export class SourceIndex {
   readonly lines: IndexedLine[] = []
-  readonly functionNames: Set<string>
+  /** The lines that ran only at startup. */
   readonly #setup: Set<IndexedLine>
   readonly #outlines: RecordedCode['outlines']
-  /** By line, and by the innermost function's outline, so that a long function is searched once. */
-  readonly #functions = new Map<object, SourceFunction>()
+  /** By the innermost function around a line, so that a long function is searched once. */
+  readonly #functions = new Map<LineRange, IndexedLine[]>()
   readonly #byStatement: Map<IndexedLine | undefined, IndexedLine[]>
   readonly #byFile = new Map<string, IndexedLine[]>()
 
@@ -42,7 +37,6 @@ export class SourceIndex {
     this.#outlines = outlines
     for (const [file, source] of Object.entries(sources)) {
       const { tokens = {}, functions = [], statements = [] } = outlines[file] ?? {}
-      const byLine = groupBy(statements, ({ line }) => line)
       // Of those that start on one line, one that continues comes last.
       const ordered = statements.toSorted((a, b) => a.line - b.line || a.to - b.to || 0)
       const texts = source.trimEnd().split(/\r?\n/)
@@ -77,35 +71,20 @@ export class SourceIndex {
           code,
           words: code.match(/[A-Za-z_$][\w$]*/g) ?? [],
           statement: isContinued && owner !== line ? start.line : line,
-          owner,
-          hasInlineBranch: (byLine.get(line) ?? []).some(
-            (other) => other.from < maxLineLength && /\bif\b.*\)[ {]*$/.test(text.slice(0, other.from)),
-          ),
         }
       })
       this.#byFile.set(file, lines)
       this.lines.push(...lines)
     }
     this.#byStatement = groupBy(this.lines, ({ file, statement }) => this.get({ file, line: statement }))
-    this.#setup = this.expand(
-      steps.filter(({ activity }) => activity === startupLabel).flatMap(({ lines }) => lines),
-    )
-    const headers = Object.entries(outlines).flatMap(([file, outline]) =>
-      (outline?.functions ?? []).map(({ first }) => ({ file, line: first })),
-    )
-    this.functionNames = new Set(this.listInOrder(headers).map((line) => this.findFunction(line).name))
+    const listRun = (calls: CodeStep[]) => this.listInOrder(calls.flatMap(({ lines }) => lines))
+    this.#setup = new Set(listRun(steps.filter(({ activity }) => activity === startupLabel)))
+    for (const line of listRun(steps.filter(({ activity }) => activity !== startupLabel)))
+      this.#setup.delete(line)
   }
 
   get({ file, line }: CodeLine): IndexedLine | undefined {
     return this.#byFile.get(file)?.[line - 1]
-  }
-
-  /** The next line that has code and passes a test. */
-  findBelow({ file, line }: CodeLine, test: (line: IndexedLine) => boolean): IndexedLine | undefined {
-    return this.#byFile
-      .get(file)
-      ?.slice(line)
-      .find((other) => other.code && test(other))
   }
 
   listInOrder(lines: CodeLine[]): IndexedLine[] {
@@ -120,32 +99,64 @@ export class SourceIndex {
     return new Set(this.lines.filter((line) => ran.has(line)))
   }
 
-  /** The handler or helper that a line is part of, with its callbacks. A function that sets up the handlers is too wide. */
-  findFunction(line: IndexedLine): SourceFunction {
-    const found = this.#functions.get(line) ?? this.#locateFunction(line)
-    this.#functions.set(line, found)
-    return found
+  /** The functions that ran in a call, in that order. Startup has its statements instead, without the handlers. */
+  listFunctions({ lines, activity }: CodeStep): IndexedLine[][] {
+    if (activity === startupLabel) return this.#listSetup(lines)
+    const all = [...new Set(this.listInOrder(lines).map((line) => this.#findFunction(line)))]
+    const covered = new Set<IndexedLine>()
+    const outermost = new Set<IndexedLine[]>()
+    for (const code of all.toSorted((a, b) => b.length - a.length)) {
+      if (code.some((line) => !covered.has(line))) outermost.add(code)
+      for (const line of code) covered.add(line)
+    }
+    return all.filter((code) => outermost.has(code))
   }
 
-  #locateFunction({ file, line }: CodeLine): SourceFunction {
-    const all = this.#byFile.get(file) ?? []
-    // From the outermost to the innermost.
-    const around =
-      this.#outlines[file]?.functions.filter(({ first, last }) => first <= line && line <= last) ?? []
+  /** The declarations of the numeric constants that some code names. */
+  listConstants(code: IndexedLine[]): IndexedLine[] {
+    const names = new Set(code.flatMap(({ words }) => words))
+    return [...this.#setup].filter(
+      (line) => names.has(numericConstant.exec(line.code)?.[1] ?? '') && !code.includes(line),
+    )
+  }
+
+  #listSetup(executed: CodeLine[]): IndexedLine[][] {
+    const ran = this.expand(executed)
+    const isSetup = (line: IndexedLine) => {
+      const around = this.#listAround(line).findLast(({ first, last }) => first < last)
+      if (around === undefined) return ran.has(line)
+      return executed.some(
+        (other) => other.file === line.file && around.first < other.line && other.line < around.last,
+      )
+    }
+    const ranges: IndexedLine[][] = []
+    for (const line of this.lines.filter(isSetup)) {
+      const range = ranges.at(-1)
+      if (range && range.at(-1) === this.get({ file: line.file, line: line.line - 1 })) range.push(line)
+      else if (line.code) ranges.push([line])
+    }
+    return ranges.filter((range) => range.some((line) => ran.has(line)))
+  }
+
+  /** The handler or helper that a line is part of, with its callbacks. A function that sets up the handlers is too wide. */
+  #findFunction(line: IndexedLine): IndexedLine[] {
+    const around = this.#listAround(line)
     const innermost = around.at(-1)
-    const known = innermost && this.#functions.get(innermost)
+    if (innermost === undefined) return [line]
+    const known = this.#functions.get(innermost)
     if (known) return known
-    const { first = line, last = line } =
-      around.find(
-        ({ first, last }) =>
-          !all.slice(first, last).some((other) => this.#setup.has(other) && other.statement > first),
-      ) ??
-      innermost ??
-      {}
+    const all = this.#byFile.get(line.file) ?? []
+    const isHandler = ({ first, last }: LineRange) =>
+      !all.slice(first, last).some((other) => this.#setup.has(other))
+    const { first, last } = around.find(isHandler) ?? innermost
     const lines = all.slice(first - 1, last)
-    const found = { name: functionName.exec(lines[0]?.code ?? '')?.[1] ?? '', lines }
-    if (innermost) this.#functions.set(innermost, found)
-    return found
+    this.#functions.set(innermost, lines)
+    return lines
+  }
+
+  /** The functions around a line, from the outermost to the innermost. */
+  #listAround({ file, line }: CodeLine): LineRange[] {
+    return this.#outlines[file]?.functions.filter(({ first, last }) => first <= line && line <= last) ?? []
   }
 
   listNames(executed: CodeLine[]): Set<string> {

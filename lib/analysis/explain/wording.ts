@@ -103,19 +103,31 @@ export function listUnanswered(sender: CodeStep, until: CodeStep, { run }: CallI
   })
 }
 
-/** `isEffect` is false for a value that the line only read or computed. */
-export type LineNote = { line: CodeLine; text: string; isEffect: boolean }
+/** An `effect` changed or sent something, an `operand` decided a branch, and a `value` was only read or computed. */
+export type LineNote = { line: CodeLine; text: string; kind: 'effect' | 'operand' | 'value' }
 
-type ValueNote = { line: CodeLine; text: string; varies?: boolean | undefined }
-
-/** What each line of a call did: its edits, sends, caught errors and timers, and then the values that it used. */
+/** What each line of a call did, and then the values that it used. */
 export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject): LineNote[] {
-  const { edits, variables } = calls.stateOf(call)
+  const effects = listEffects(call, calls, subject)
+  const peers = subject?.nodes.slice(0, 2).filter((node) => node !== call.node) ?? []
+  const isPeer = (value: string) => peers.some((peer) => value === formatJson(peer))
+  // Effects add up over a loop's passes, so a value from one pass would seem to contradict them.
+  const passTests = subject && effects.length === 0 ? [subject.isMentionedIn, isPeer] : []
+  const values = listValues(call, selectLocals(call.locals ?? [], passTests), calls)
+  return [
+    ...effects.flatMap(({ line, text }): LineNote[] => (line ? [{ line, text, kind: 'effect' }] : [])),
+    ...values.filter(({ text }) => text.length <= maxNoteLength),
+  ]
+}
+
+/** A call's edits, sends, caught errors and timers. */
+function listEffects(call: CodeStep, calls: CallIndex, subject: Subject | undefined) {
+  const edits = calls.editsOf(call)
   const sends = call.sends.flatMap(({ eventId, line }) => {
     const event = calls.run.trace.events[eventId]
     return event?.kind === 'send' ? { line, event } : []
   })
-  const effects = [
+  return [
     ...edits.map((edit) => ({ line: edit.line, text: describeEdit(edit, subject?.isMentionedIn) })),
     ...[...groupBy(sends, ({ line }) => line).entries()].map(([line, group]) => {
       const [{ event }] = group
@@ -127,52 +139,50 @@ export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject
     }),
     ...call.caught.map(({ line, error }) => ({ line, text: `caught ${escapeText(error)}` })),
     ...(call.timers ? calls.timersOf(call.node) : []).flatMap((timer) => [
-      ...(timer.setBy === call
-        ? [{ line: timer.line, text: describeTimer(timer, calls.recording.until === undefined) }]
-        : []),
+      ...(timer.setBy === call ? [{ line: timer.line, text: describeTimer(timer, calls) }] : []),
       ...(timer.line && timer.canceled?.call === call
         ? [{ line: timer.canceled.line, text: `canceled the timer from ${formatExactTime(timer.setBy.at)}` }]
         : []),
     ]),
   ]
-  const peers = subject?.nodes.slice(0, 2).filter((node) => node !== call.node) ?? []
-  const isPeer = (value: string) => peers.some((peer) => value === formatJson(peer))
-  const locals = selectLocals(call.locals ?? [], subject ? [subject.isMentionedIn, isPeer] : [])
+}
+
+function listValues(call: CodeStep, locals: LocalValue[], calls: CallIndex): LineNote[] {
+  const { variables } = calls.stateOf(call)
   const isLong = ({ value = '' }: LocalValue) => value.length > maxLabelLength
   const operands = locals
     .filter(({ isOperand, value }) => isOperand && value !== undefined)
     // A long object would crowd out the comparison beside it.
     .sort((a, b) => Number(isLong(a)) - Number(isLong(b)))
   const bindings = locals.filter(({ name, isOperand }) => !isOperand && !variables.parts.has(name))
+  const describe = ({ name, value, line, isOperand }: LocalValue): LineNote[] =>
+    value === undefined
+      ? []
+      : [
+          {
+            line,
+            text: `${escapeText(name)} = ${formatRecorded(value)}`,
+            kind: isOperand ? 'operand' : 'value',
+          },
+        ]
+  // A part of a variable that a condition tested says more than the whole.
+  const isTested = (name: string, line: CodeLine) =>
+    operands.some(
+      (operand) => calls.source.get(operand.line) === line && operand.name.split(/[.?[]/)[0] === name,
+    )
+  const reads = listReads(call, calls)
+    .filter(({ name, line }) => !isTested(name, line))
+    .map(({ line, text }): LineNote => ({ line, text, kind: 'value' }))
   // A value is stated once, except that each condition has its own operands.
-  const stated = new Set<string>()
-  const values: ValueNote[] = [
-    ...[...operands, ...bindings].flatMap(({ name, value, line, varies }) =>
-      value === undefined ? [] : { line, varies, text: `${escapeText(name)} = ${formatRecorded(value)}` },
-    ),
-    // A part of a variable that a condition tested says more than the whole.
-    ...listReads(call, calls).filter(
-      ({ name, line }) =>
-        !operands.some(
-          (operand) => calls.source.get(operand.line) === line && operand.name.split(/[.?[]/)[0] === name,
-        ),
-    ),
-  ].filter(({ text }, index) => (!stated.has(text) && stated.add(text)) || index < operands.length)
-  const shown = values.filter(({ text }) => text.length <= maxNoteLength)
-  // Effects add up over a loop's passes, so a value from one pass would seem to contradict them.
-  const isFirstToVary = (note: ValueNote) =>
-    shown.find(({ line, varies }) => varies && calls.source.get(line) === calls.source.get(note.line)) ===
-    note
-  const qualify = (note: ValueNote) => (effects.length > 0 && isFirstToVary(note) ? 'in one pass, ' : '')
-  return [
-    ...effects.flatMap(({ line, text }) => (line ? { line, text, isEffect: true } : [])),
-    ...shown.map((note) => ({ line: note.line, text: qualify(note) + note.text, isEffect: false })),
-  ]
+  const notes = operands.flatMap(describe)
+  for (const note of [...bindings.flatMap(describe), ...reads])
+    if (!notes.some(({ text }) => text === note.text)) notes.push(note)
+  return notes
 }
 
-function describeTimer({ delayMs, firings, canceled }: CodeTimer, isWholeRun: boolean): string {
+export function describeTimer({ delayMs, firings, canceled }: CodeTimer, { recording }: CallIndex): string {
   if (firings.length > 1) return `fires every ${formatTime(delayMs)}`
-  if (!isWholeRun) return `timer of ${formatTime(delayMs)}`
+  if (recording.until !== undefined) return `timer of ${formatTime(delayMs)}`
   const fate = firings.length === 1 ? 'fired once' : canceled ? 'canceled' : 'not fired yet'
   return `timer of ${formatTime(delayMs)}, ${fate}`
 }

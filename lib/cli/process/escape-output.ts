@@ -13,7 +13,7 @@ export function escapeOutput(text: string, allow: AllowedSequences = 'none'): st
 export type AllowedSequences = 'none' | 'colors' | 'progress'
 
 const control = String.raw`[\0-\x08\x0b-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]`
-const color = String.raw`\x1b\[(?:[0127]|2[27]|3[1-69])m`
+const color = String.raw`\x1b\[(?:[0127]|2[27]|3[1-69]|94)m`
 const redraw = String.raw`\r\x1b\[J`
 const controls = {
   none: new RegExp(control, 'g'),

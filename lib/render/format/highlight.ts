@@ -1,6 +1,7 @@
 import { refractor } from 'refractor/core'
 import jsExtras from 'refractor/js-extras'
 import typescript from 'refractor/typescript'
+import type { SyntaxToken } from '../../runtime/program/code-recording.ts'
 import type { Paint, Tone } from './paint.ts'
 
 // The extras recognize built-ins such as Math. They go first, because TypeScript copies JavaScript's grammar.
@@ -37,4 +38,37 @@ export function highlightTypeScript(code: string, paint: Paint): string {
     return tone ? paint(tone, text) : text
   }
   return refractor.highlight(code, 'typescript').children.map(paintNode).join('')
+}
+
+/** Keyed by Prism's token type. */
+const syntaxKinds: Record<string, SyntaxToken['kind']> = {
+  keyword: 'keyword',
+  boolean: 'keyword',
+  string: 'literal',
+  regex: 'literal',
+  number: 'literal',
+  comment: 'comment',
+}
+
+/** The tokens of each line, for a view that wraps or marks lines itself. The code needn't parse on its own. */
+export function listSyntaxTokens(lines: string[]): SyntaxToken[][] {
+  const tokens: SyntaxToken[][] = [[]]
+  let column = 0
+  function visit(node: HighlightedNode, kind?: SyntaxToken['kind']): void {
+    if (node.type === 'element') {
+      const [, type = ''] = node.properties.className as string[]
+      for (const child of node.children) visit(child, kind ?? syntaxKinds[type])
+    }
+    if (node.type !== 'text') return
+    for (const [index, part] of node.value.split('\n').entries()) {
+      if (index > 0) {
+        tokens.push([])
+        column = 0
+      }
+      if (kind) tokens.at(-1)?.push({ kind, from: column, to: column + part.length })
+      column += part.length
+    }
+  }
+  for (const node of refractor.highlight(lines.join('\n'), 'typescript').children) visit(node)
+  return tokens
 }

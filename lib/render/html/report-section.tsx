@@ -67,13 +67,12 @@ function explainReport(report: Report, trace: Trace): Explanation | undefined {
   return explainFailure(check, new Run(trace), { diagnosis })
 }
 
-function toPageStep({ at, node, arrow, code }: ExplainedEvent): PageStep {
-  const line = code?.lines.find(({ rank }) => rank === 0)
+function toPageStep({ at, node, arrow, calls }: ExplainedEvent): PageStep {
   return {
     at,
     node,
     focus: arrow && { from: arrow.from, to: arrow.to },
-    source: line && { file: line.file, line: line.line },
+    source: calls?.[0]?.keyLine,
   }
 }
 

@@ -62,7 +62,8 @@ const explanation = `
 .line { position: relative; display: flex; flex-wrap: wrap; column-gap: 1rem; padding-left: 3rem; color: var(--muted); font-size: .8125rem; }
 .line::before { content: attr(data-line); position: absolute; inset-block: 0; width: 2.5rem; left: 0; padding-right: .375rem; box-sizing: border-box; border-right: 3px solid transparent; color: var(--muted); text-align: right; }
 .line.ran { color: var(--text); } .line.ran::before { border-color: var(--accent); }
-.line code { font-size: 1em; white-space: pre-wrap; } .line em { margin-left: auto; color: var(--accent); }
+.line .keyword { font-weight: 600; } .line .literal { color: var(--warn); } .line .comment { color: var(--muted); }
+.line code { min-height: 1.5em; font-size: 1em; white-space: pre-wrap; } .line em { margin-left: auto; color: var(--accent); }
 @media (min-width: 64rem) {
   .has-code { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); } .has-code > :not(.excerpt) { align-self: start; }
   .excerpt { grid-column: 2; grid-row: 1 / -1; position: sticky; top: 1rem; margin: 0; }

@@ -84,6 +84,6 @@ export function buildTestCases({ report, path, fileArg }: ReporterInput): Report
 }
 
 function locateOpeningLine({ events, opensOn }: Explanation, path: string) {
-  const first = events[opensOn]?.code?.lines.find(({ rank }) => rank === 0)
+  const first = events[opensOn]?.calls?.[0]?.keyLine
   return first && { path: posix.join(posix.dirname(path), first.file), line: first.line, isExcerpt: true }
 }

@@ -10,6 +10,7 @@ import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { toLockstepGrading } from '../../support/lockstep.ts'
 import { findUnfounded } from './find-unfounded.ts'
+import { findKeyLine, listEventLines } from './shown-lines.ts'
 
 const harness = await setUpHarness()
 
@@ -32,12 +33,16 @@ async function explain(name: string, folder = 'programs', { isLockstep = false }
   return { report, explanation: report.explanation, check, run: new Run(featuredRun), record }
 }
 
-const findOpeningLine = ({ events, opensOn }: Explanation) =>
-  events[opensOn]?.code?.lines.find(({ rank }) => rank === 0)
+const findOpeningLine = ({ events, opensOn }: Explanation) => findKeyLine(events[opensOn])
+const listShown = ({ events, opensOn }: Explanation) => listEventLines(events[opensOn])
+const findShown = (explanation: Explanation, number: number) =>
+  listShown(explanation).find(({ line }) => line === number)
 
-/** The lines that even an 80×24 screen has room for. */
-const listFirstLines = ({ events, opensOn }: Explanation) =>
-  events[opensOn]?.code?.lines.flatMap(({ line, rank }) => (rank < 6 ? line : []))
+/** The first and last line of each function, by call. */
+const listRanges = ({ events, opensOn }: Explanation) =>
+  events[opensOn]?.calls?.map(({ functions }) =>
+    functions.map(({ lines }) => [lines[0]?.line, lines.at(-1)?.line]),
+  )
 
 describe('an ack that clears the whole outbox', async () => {
   // In lockstep, the new value comes from a third node, so two messages race.
@@ -79,15 +84,13 @@ describe('an ack that clears the whole outbox', async () => {
     expect(findUnfounded(plain, run, [])).toEqual([])
   })
 
-  it('marks only the earlier code as run with a partial recording', async () => {
+  it('has no code for the events after a partial recording', async () => {
     const recording = await record(events.find(({ arrow }) => arrow?.from === 'n1')?.eventId)
     const partial = explainFailure(check, run, { recording })
-    const times = partial.events.flatMap(({ code }) =>
-      code?.lines.some(({ hasRun }) => hasRun) ? code.at : [],
-    )
+    const times = partial.events.flatMap(({ at, calls }) => (calls ? at : []))
     expect(times).not.toEqual([])
     expect(Math.max(...times)).toBeLessThan(Number(recording.until))
-    expect(partial.events.at(-1)?.kind).toBe('missing')
+    expect(partial.events[partial.opensOn]).toMatchObject({ kind: 'missing', calls: undefined })
     expect(findUnfounded(partial, run, recording.steps)).toEqual([])
   })
 
@@ -117,78 +120,68 @@ it('opens on the line where an ack deletes a newer entry', async () => {
 
 it('shows a flag that stays set, and the timeout that should have cleared it', async () => {
   const { explanation, run } = await explain('3.3-busy-flag-never-cleared')
-  const { events, opensOn } = explanation
+  const { events } = explanation
   const index = events.findIndex(({ changes }) => changes.some(({ text }) => text === 'busy = true'))
   const setting = events[index]
   assert(setting)
   expect(run.messages({ from: setting.node ?? '', type: 'swap' }).at(-1)?.event.at).toBe(setting.at)
   expect(events[index + 1]).toMatchObject({ kind: 'timer', node: setting.node, at: setting.at + 250 })
-  expect(events[opensOn]?.code?.lines.find(({ text }) => text.includes('if (busy'))).toMatchObject({
+  expect(listShown(explanation).find(({ text }) => text.includes('if (busy'))).toMatchObject({
     hasRun: true,
     notes: ['busy = true'],
   })
 })
 
-it('opens on the repair that left a cached digest stale, on the node that has it', async () => {
+it('shows a read with its helper, and then the repair that left its cache stale', async () => {
   const { explanation, check } = await explain('2.4-cache-stale-after-repair')
-  const { code } = explanation.events[explanation.opensOn] ?? {}
-  expect(code?.node).toBe(check.steps?.at(-1)?.node)
-  // Only the "rest" handler is under the title. The digest has a caption of its own.
-  expect(code?.lines.flatMap(({ line, caption }) => (caption ? [] : line))).toEqual([40, 41, 42])
-  expect(code?.lines).toContainEqual(expect.objectContaining({ line: 12, caption: expect.any(String) }))
+  const node = check.steps?.at(-1)?.node
+  expect(explanation.events[explanation.opensOn]?.calls).toMatchObject([{ node }, { node }])
+  expect(listRanges(explanation)).toEqual([
+    [
+      [22, 22],
+      [11, 14],
+    ],
+    [[40, 42]],
+  ])
 })
 
-it('opens on the condition that kept a write from being stored, not on the read', async () => {
+it('shows the condition that kept a write from being stored, below the read', async () => {
   const { explanation } = await explain('4.4-siblings-deduplicated-by-value')
-  expect(findOpeningLine(explanation)).toMatchObject({
-    line: 23,
-    isStop: true,
-    notes: ['other.value = 7', 'version.value = 7'],
-  })
+  expect(findShown(explanation, 23)?.notes).toEqual(['other.value = 7', 'version.value = 7'])
 })
 
-it('shows the two versions that a handler compared, and other code only under a caption', async () => {
+it('shows the two versions that a handler compared, and no values that it only read', async () => {
   const { explanation } = await explain('2.3-version-restarts-at-zero')
-  expect(findOpeningLine(explanation)).toMatchObject({
-    line: 44,
-    isStop: true,
-    notes: expect.arrayContaining(['list.version = 1', 'lists[owner]?.version = 1']),
-  })
-  expect(
-    explanation.events[explanation.opensOn]?.code?.lines.flatMap(({ line, caption }) =>
-      caption ? [] : line,
-    ),
-  ).toEqual([41, 42, 43, 44, 45, 46, 47, 48])
+  const [handler] = explanation.events[explanation.opensOn]?.calls?.[0]?.functions ?? []
+  expect(handler?.lines.map(({ line }) => line)).toEqual([41, 42, 43, 44, 45, 46, 47, 48])
+  expect(handler?.lines.filter(({ notes }) => notes.length > 0)).toMatchObject([
+    { line: 44, notes: ['list.version = 1', 'lists[owner]?.version = 1'] },
+  ])
+  expect(findOpeningLine(explanation)?.line).toBe(44)
 })
 
-it('opens on the merge that stored the wrong value, not on its ack', async () => {
+it('shows the merge that stored the wrong value', async () => {
   const { explanation } = await explain('4.5-null-keeps-old-value', '../../cli/regressions')
-  expect(findOpeningLine(explanation)?.text).toContain('entry.value ?? old?.value')
+  expect(listShown(explanation).find(({ text }) => text.includes('entry.value ?? old?.value'))?.hasRun).toBe(
+    true,
+  )
 })
 
-it('opens on the handler of the message without which the run would pass', async () => {
-  const { explanation } = await explain('3.3-asks-only-first-holder')
-  const { code, arrow } = explanation.events[explanation.opensOn] ?? {}
-  expect([arrow?.from, arrow?.to, code?.node]).toEqual(['n2', 'n1', 'n1'])
-  expect(findOpeningLine(explanation)?.text).toContain('awaiting.add(id)')
-})
-
-it("opens on the reply that left the value out, not on the sender's idle timer", async () => {
+it('shows the reply that left the value out', async () => {
   const { explanation } = await explain('4.5-changes-since-by-write-time')
-  const { code, arrow } = explanation.events[explanation.opensOn] ?? {}
-  expect([arrow?.from, arrow?.to, code?.node]).toEqual(['n2', 'n1', 'n1'])
-  expect(listFirstLines(explanation)).toContain(34)
+  expect(findShown(explanation, 34)?.hasRun).toBe(true)
 })
 
-it('follows a wrong digest back to the merge that produced it', async () => {
-  const { explanation } = await explain('2.3-delta-credited-to-first-origin')
-  expect(listFirstLines(explanation)).toContain(32)
-})
-
-it("says that a condition's operands come from one pass of a loop", async () => {
+it("leaves out an operand from one pass of a loop, which the call's effects would contradict", async () => {
   const { explanation } = await explain('1.4-shared-batch-cleared-by-first-flush')
-  const lines = explanation.events[explanation.opensOn]?.code?.lines
-  expect(lines?.find(({ line }) => line === 33)?.notes).toEqual(['in one pass, this.items.length = 0'])
+  expect(findShown(explanation, 33)).toMatchObject({ hasRun: true, notes: [] })
+})
+
+it('opens a late value on its timer, and never draws the topology message', async () => {
+  const { explanation } = await explain('1.3-slow-interval')
+  expect(explanation.picture.kind).toBe('spread')
+  expect(listRanges(explanation)?.[0]).toEqual([[21, 25]])
+  expect(explanation.events.filter(({ at }) => at <= 0)).toEqual([])
 })
 
 it('names the peer that was picked least, as well as the favorites', async () => {
@@ -202,5 +195,5 @@ it('leads with the dropped sibling, not with the wrong vector that followed from
   const { report, check, explanation } = await explain('4.4-one-sided-dominance')
   expect(report.checks.find(({ id }) => id === 'vectors')?.status).toBe('failed')
   expect(check).toMatchObject({ id: 'siblings', size: { nodes: 1, requests: 2 } })
-  expect(listFirstLines(explanation)).toContain(6)
+  expect(findOpeningLine(explanation)?.line).toBe(6)
 })

@@ -41,25 +41,23 @@ function checkNames(text: string, run: Run): Claim[] {
 }
 
 function checkEvent(event: ExplainedEvent, run: Run, calls: CodeStep[]): Claim[] {
-  const { at, node, eventId, kind, text, arrow, changes, code, comparison } = event
+  const { at, node, eventId, kind, text, arrow, changes, calls: shown = [], comparison } = event
   const traced = run.trace.events[eventId ?? -1]
   const hasCall = (node: string | undefined, at: number) =>
     calls.some((call) => call.node === node && call.at === at)
-  const lastCallAt = calls.at(-1)?.at ?? 0
   const claims: Claim[] = [
-    ...checkNames([node, text, arrow?.remark, comparison?.node, code?.title].join(' '), run),
+    ...checkNames(
+      [node, text, arrow?.remark, comparison?.node, ...shown.map(({ title }) => title)].join(' '),
+      run,
+    ),
     [`the time ${at}`, at >= 0 && at <= run.endsAt],
   ]
   // Something that didn't happen may cite the event that should have caused it.
   if (eventId !== undefined)
     claims.push(['the trace event', kind === 'missing' ? !!traced : traced?.at === at])
   if (kind === 'timer') claims.push(['the timer', hasCall(node, at)])
-  // Past the end of a recording, an excerpt claims no call, and marks no line as run.
-  if (code)
-    claims.push([
-      'the call',
-      hasCall(code.node, code.at) || (at >= lastCallAt && !code.lines.some(({ hasRun }) => hasRun)),
-    ])
+  claims.push(['at most two calls', shown.length <= 2])
+  for (const call of shown) claims.push(['the call', hasCall(call.node, call.at)])
   const message = traced && 'message' in traced ? run.index.sent[traced.message] : undefined
   if (arrow && message) {
     const { src, dest, body } = message.event

@@ -16,11 +16,3 @@ it("takes all of a loop's values from the pass that matches", () => {
 it('leaves out the values that varied if no pass matches', () => {
   expect(select('9')).toEqual(['src=n1', 'stored=1'])
 })
-
-it('marks the values that varied', () => {
-  expect(selectLocals(locals, [(value) => value === '3']).map(({ varies }) => varies)).toEqual([
-    false,
-    true,
-    true,
-  ])
-})

@@ -1,33 +1,76 @@
 import { expect, it } from 'vitest'
-import { renderExcerpt } from '../../../lib/render/pictures/explanation/code.ts'
+import { escapeOutput } from '../../../lib/cli/process/escape-output.ts'
+import { paintAnsi } from '../../../lib/render/format/paint.ts'
+import { findOpeningRow, renderCalls } from '../../../lib/render/pictures/explanation/calls.ts'
+import type { CallExcerpt } from '../../../lib/report/explanation.ts'
 import { plainStyle } from '../style.ts'
 
-const base = { file: 'main.ts', hasRun: true, notes: [] }
-const lines = [
-  { ...base, line: 3, text: 'const next = read()', rank: 1 },
-  {
-    ...base,
-    line: 9,
-    text: 'if (next <= last) return',
-    rank: 0,
-    isStop: true,
-    notes: ['next = 1', 'last = 2'],
-  },
-  { ...base, line: 1, text: 'const last = 2', rank: 2, hasRun: false, caption: 'Set at startup' },
-]
-const render = (height: number) =>
-  renderExcerpt({ title: '', node: 'n1', at: 0, lines }, height, plainStyle(40))
+/** `functions` has the texts of each function, by its first line. An indented line has run, and has a note after `//`. */
+function createCall(title: string, keyLine: number, functions: [number, string[]][]): CallExcerpt {
+  return {
+    title,
+    node: 'n1',
+    at: 0,
+    keyLine: { file: 'main.ts', line: keyLine },
+    functions: functions.map(([first, texts]) => ({
+      file: 'main.ts',
+      lines: texts.map((source, index) => {
+        const [text = '', ...notes] = source.split(' // ')
+        return { line: first + index, text, hasRun: text.startsWith(' '), notes }
+      }),
+    })),
+  }
+}
 
-it('marks gaps, gives operands a row, captions other code, and leaves spare rows empty', () => {
-  expect(render(9)).toEqual([
-    '   3▌ const next = read()',
-    '┆  9▌ if (next <= last) return',
+const calls = [
+  createCall('n1 handles batch', 4, [
+    [8, ["on('batch', () => {", '  store(1)', '})']],
+    [3, ['function store(next) {', '  if (next <= last) return // next = 1 // last = 2', '}']],
+  ]),
+  createCall("n1's timer fires", 12, [[12, ['every(5, tick)']]]),
+]
+const long = createCall('', 50, [[1, Array.from({ length: 100 }, (_, index) => `  line${index + 1}()`)]])
+
+it('shows each function whole, marks the lines that ran, and gives a second call its title', () => {
+  expect(renderCalls(calls, plainStyle(40)).map(({ text }) => text)).toEqual([
+    "   8  on('batch', () => {",
+    '   9▌   store(1)',
+    '  10  })',
+    '┆  3  function store(next) {',
+    '   4▌   if (next <= last) return',
     'next = 1 · last = 2'.padStart(40),
-    '─ Set at startup '.padEnd(40, '─'),
-    '   1  const last = 2',
+    '   5  }',
+    "─ n1's timer fires ".padEnd(40, '─'),
+    '  12  every(5, tick)',
   ])
 })
 
-it('never shows a caption without its code', () => {
-  expect(render(3)).toEqual(render(9).slice(0, 3))
+it('highlights the syntax, in colors that a printed report lets through', () => {
+  const rows = renderCalls(calls, { ...plainStyle(40), paint: paintAnsi })
+  const text = rows.map((row) => row.text).join('\n')
+  expect(text).toContain(paintAnsi('literal', "'batch'"))
+  expect(text).toContain(paintAnsi('keyword', 'return'))
+  expect(escapeOutput(text, 'colors')).toBe(text)
+})
+
+it('counts the lines that it leaves out of a very long function, and keeps the key line', () => {
+  const rows = renderCalls([long], plainStyle(40), { maxFunctionLines: 4 })
+  expect(rows.map(({ text }) => text)).toEqual([
+    '   1▌ line1()',
+    '┆     48 lines not shown',
+    '  50▌ line50()',
+    '┆     49 lines not shown',
+    ' 100▌ line100()',
+  ])
+})
+
+it('opens at the top if it can, and always shows the key line with its notes', () => {
+  const rows = renderCalls(calls, plainStyle(40))
+  expect(findOpeningRow(rows, 7)).toBe(0)
+  expect(findOpeningRow(rows, 5)).toBe(1)
+  const longRows = renderCalls([long], plainStyle(40))
+  for (const height of [1, 2, 10]) {
+    const top = findOpeningRow(longRows, height)
+    expect(longRows.slice(top, top + height).map(({ text }) => text)).toContain('  50▌ line50()')
+  }
 })

@@ -62,19 +62,25 @@ function build(kind: Picture['kind'], { text = 'x', count = 12 } = {}): Explanat
         text: `outbox = ${text}`,
         isVariable: true,
       })),
-      code: {
-        title: `call ${index} ${text}`,
-        node: 'n1',
-        at: 100 * index,
-        lines: Array.from({ length: 1 + 2 * index }, (_, rank) => ({
-          file: 'main.ts',
-          line: rank + 1,
-          text: `send(${text.replace('\n', '')})`,
-          hasRun: true,
-          notes: [text],
-          rank,
-        })),
-      },
+      calls: [
+        {
+          title: `call ${index} ${text}`,
+          node: 'n1',
+          at: 100 * index,
+          keyLine: { file: 'main.ts', line: 1 + index },
+          functions: [
+            {
+              file: 'main.ts',
+              lines: Array.from({ length: 1 + 2 * index }, (_, row) => ({
+                line: row + 1,
+                text: `send(${text.replace('\n', '')})`,
+                hasRun: true,
+                notes: [text],
+              })),
+            },
+          ],
+        },
+      ],
     }),
   )
   const cause = { title: 'No retries', fix: 'Resend each value.', observed: '' }

@@ -1,6 +1,7 @@
 import { Fragment } from 'react'
-import type { CodeExcerpt, Explanation } from '../../../report/explanation.ts'
-import { selectSections } from '../../pictures/explanation/code.ts'
+import type { CallExcerpt, ExcerptFunction, Explanation } from '../../../report/explanation.ts'
+import type { SyntaxToken } from '../../../runtime/program/code-recording.ts'
+import { layOutFunction } from '../../pictures/explanation/calls.ts'
 import { Scroller } from '../player/panel.tsx'
 import { Figure } from './figures.tsx'
 import { EventRow, LifelineHeader, Outcome, pickLifelines } from './sequence.tsx'
@@ -12,7 +13,7 @@ import { EventRow, LifelineHeader, Outcome, pickLifelines } from './sequence.tsx
 export function ExplanationView({ explanation, group }: { explanation: Explanation; group: string }) {
   const { picture, events, opensOn } = explanation
   const lifelines = pickLifelines(picture)
-  const hasCode = events.some(({ code }) => code)
+  const hasCode = events.some(({ calls }) => calls)
   return (
     <>
       <Figure picture={picture} />
@@ -30,7 +31,12 @@ export function ExplanationView({ explanation, group }: { explanation: Explanati
             </EventRow>
             {hasCode && (
               <div className="excerpt">
-                {event.code ? <Excerpt {...event.code} /> : <p className="aside">No code for this event.</p>}
+                {event.calls?.map((call, position) => (
+                  <Call key={position} {...call} />
+                ))}
+                <p className="aside">
+                  {event.calls ? 'A bar marks the lines that ran.' : 'No code was recorded for this event.'}
+                </p>
               </div>
             )}
           </Fragment>
@@ -41,35 +47,47 @@ export function ExplanationView({ explanation, group }: { explanation: Explanati
   )
 }
 
-const maxExcerptLines = 10
-
-function Excerpt(excerpt: CodeExcerpt) {
-  const sections = selectSections(excerpt, maxExcerptLines)
-  const shown = sections.flatMap(({ ranges }) => ranges.flat()).filter(({ text }) => text.trim())
-  const indent = Math.min(...shown.map(({ text }) => text.length - text.trimStart().length))
+function Call({ title, functions, keyLine }: CallExcerpt) {
   return (
     <>
-      {sections.map(({ caption = excerpt.title, ranges }) => (
-        <Fragment key={caption}>
-          <h4>{caption}</h4>
-          <Scroller label={caption}>
-            {ranges.map((range, index) => (
-              <Fragment key={index}>
-                <p className="aside">
-                  {range[0]?.file === ranges[index - 1]?.[0]?.file ? '┆' : range[0]?.file}
-                </p>
-                {range.map(({ line, text, hasRun, notes }) => (
-                  <div key={line} className={hasRun ? 'line ran' : 'line'} data-line={line}>
-                    <code>{text.slice(indent)}</code>
-                    {notes.length > 0 && <em>{notes.join(' · ')}</em>}
-                  </div>
-                ))}
-              </Fragment>
-            ))}
-          </Scroller>
+      <h4>{title}</h4>
+      <Scroller label={title}>
+        {functions.map((code, index) => (
+          <Fragment key={index}>
+            <p className="aside">{code.file === functions[index - 1]?.file ? '┆' : code.file}</p>
+            <FunctionLines code={code} keyLine={keyLine.line} />
+          </Fragment>
+        ))}
+      </Scroller>
+    </>
+  )
+}
+
+function FunctionLines({ code, keyLine }: { code: ExcerptFunction; keyLine: number }) {
+  const { lines } = layOutFunction(code, keyLine)
+  const indent = Math.min(...lines.filter(({ text }) => text.trim()).map(({ text }) => text.search(/\S/)))
+  return lines.map(({ line, text, tokens, hasRun, notes, omission }) => (
+    <Fragment key={line}>
+      {omission && <p className="aside">{omission}</p>}
+      <div className={hasRun ? 'line ran' : 'line'} data-line={line}>
+        <Highlighted text={text} tokens={tokens} indent={indent} />
+        {notes.length > 0 && <em>{notes.join(' · ')}</em>}
+      </div>
+    </Fragment>
+  ))
+}
+
+function Highlighted({ text, tokens, indent }: { text: string; tokens: SyntaxToken[]; indent: number }) {
+  const slice = (from = 0, to = text.length) => text.slice(Math.max(from, indent), to)
+  return (
+    <code>
+      {tokens.map(({ kind, from, to }, index) => (
+        <Fragment key={index}>
+          {slice(tokens[index - 1]?.to, from)}
+          <span className={kind}>{slice(from, to)}</span>
         </Fragment>
       ))}
-      <p className="aside">A bar marks the lines that ran.</p>
-    </>
+      {slice(tokens.at(-1)?.to)}
+    </code>
   )
 }

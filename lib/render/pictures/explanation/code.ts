@@ -1,10 +1,8 @@
-import { groupBy } from '../../../common/collections.ts'
-import type { CodeExcerpt } from '../../../report/explanation.ts'
 import type { ColumnRange, SyntaxToken } from '../../../runtime/program/code-recording.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { measureWidth, padEnd, sanitize, wrapPlain } from '../../format/text.ts'
-import { fitLine, renderRule, toOneLine } from './row.ts'
+import { fitLine, toOneLine } from './row.ts'
 
 export type SourceLine = {
   line: number
@@ -27,71 +25,7 @@ const syntaxTones: Record<SyntaxToken['kind'], Tone> = {
 const gutter = 6
 const minNoteWidth = 28
 
-const measureIndent = (text: string) => sanitize(text).length - sanitize(text).trimStart().length
-
-/** One omitted line that is this short isn't worth breaking a range for, unless it's only punctuation. */
-const maxBridgeLength = 72
-/** In fewer rows, code is worth more than a row for a condition's operands. */
-const minRowsForValues = 5
-
-/** The `count` best-ranked lines, as the unbroken ranges under each caption. */
-export function selectSections({ lines }: CodeExcerpt, count: number) {
-  return [...groupBy(lines, ({ caption }) => caption)].flatMap(([caption, own]) => {
-    const ranges: CodeExcerpt['lines'][] = []
-    const isShown = (index: number) => (own[index]?.rank ?? Infinity) < count
-    const follows = (index: number) =>
-      own[index - 1]?.file === own[index]?.file && own[index - 1]?.line === Number(own[index]?.line) - 1
-    for (const [index, line] of own.entries()) {
-      const continues = follows(index) && ranges.at(-1)?.at(-1) === own[index - 1]
-      if (
-        continues &&
-        (isShown(index) ||
-          (/\w/.test(line.text) &&
-            line.text.length <= maxBridgeLength &&
-            follows(index + 1) &&
-            isShown(index + 1)))
-      )
-        ranges.at(-1)?.push(line)
-      else if (isShown(index)) ranges.push([line])
-    }
-    return ranges.length > 0 ? { caption, ranges } : []
-  })
-}
-
-/** As many of the best-ranked lines as fit in `height` rows. Spare rows go to the notes that don't fit beside their lines. */
-export function renderExcerpt(excerpt: CodeExcerpt, height: number, style: RenderOptions): string[] {
-  const { paint } = style
-  const render = (count: number, notedCount: number) => {
-    const sections = selectSections(excerpt, count)
-    const shown = sections.flatMap(({ ranges }) => ranges.flat())
-    const hasSeveralFiles = shown.some(({ file }) => file !== shown[0]?.file)
-    const rows: string[] = []
-    for (const { caption, ranges } of sections) {
-      const dedent = Math.min(
-        ...ranges.flat().flatMap(({ text }) => (text.trim() ? measureIndent(text) : [])),
-      )
-      if (caption) rows.push(renderRule(toOneLine(caption), '', style))
-      for (const [index, range] of ranges.entries()) {
-        const file = range[0]?.file ?? ''
-        const isSameFile = file === ranges[index - 1]?.[0]?.file
-        if (hasSeveralFiles && !isSameFile) rows.push(paint('quiet', toOneLine(file)))
-        for (const line of range)
-          rows.push(
-            ...renderSourceLine({ ...line, followsGap: line === range[0] && isSameFile }, style, {
-              dedent,
-              overflow: line.rank < notedCount ? 'next-row' : 'shorten',
-            }),
-          )
-      }
-    }
-    return rows
-  }
-  let count = Math.min(excerpt.lines.length, height)
-  let notedCount = Number(height >= minRowsForValues && excerpt.lines.some(({ isStop }) => isStop))
-  while (count > 1 && render(count, notedCount).length > height) count--
-  while (notedCount < count && render(count, notedCount + 1).length <= height) notedCount++
-  return render(count, notedCount).slice(0, height)
-}
+export const measureIndent = (text: string) => sanitize(text).length - sanitize(text).trimStart().length
 
 /** A long line wraps. Its notes go beside it, and `overflow` says what to do if they don't fit. */
 export function renderSourceLine(

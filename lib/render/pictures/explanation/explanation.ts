@@ -5,35 +5,115 @@ import { describeUnusualData } from '../../../report/unusual-data.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { sanitize, truncateStart, wrap, wrapIndented } from '../../format/text.ts'
-import { renderExcerpt } from './code.ts'
+import { findOpeningRow, renderCalls } from './calls.ts'
 import { renderFigure } from './figures.ts'
 import { type EventBlock, fitEvents } from './fit-events.ts'
 import { renderRule, toOneLine } from './row.ts'
 import { placeLifelines, renderEvent, renderLifelineHeader, renderOutcome } from './sequence.ts'
 import { renderSlip } from './slip.ts'
 
-/** The rows that the code gets before the events get any. */
-const minCodeRows = 8
+/** The share of the rows that the code gets before the events get any. */
+const codeShare = 0.6
 /** The headline stands on its own, so a short view leaves out the check's name. */
 const minTitledRows = 24
-const printedCodeRows = 8
+const maxPrintedFunctionLines = 40
 
-/** A view that states the failure in its own words leaves out the headline. */
-type Layout = { hasHeadline?: boolean; selected?: number | undefined; height?: number | undefined }
+type Layout = {
+  /** A view that states the failure in its own words leaves out the headline. */
+  hasHeadline?: boolean
+  selected?: number | undefined
+  height?: number | undefined
+  /** Gives the whole height to the code. */
+  isZoomed?: boolean | undefined
+}
 
-/**
- * The headline, the picture, the selected event's code and the likely cause. With a `height`, the events that matter
- * least give way, and the code takes the remaining rows. Selecting another event never moves the parts.
- */
+/** An explanation whose code scrolls. `draw` takes the first visible one of the `codeRows`. */
+type ScrollingExplanation = {
+  codeRows: number
+  visibleRows: number
+  openingRow: number
+  draw(top: number): string[]
+}
+
+/** The headline, the picture, the selected event's code and the likely cause. */
 export function renderExplanation(
   explanation: Explanation,
   style: RenderOptions,
-  { selected = explanation.opensOn, height = Infinity, hasHeadline = true }: Layout = {},
+  layout: Layout = {},
 ): string[] {
-  const { picture, events, opensOn } = explanation
+  const { draw, openingRow } = layOutExplanation(explanation, style, layout)
+  return draw(openingRow)
+}
+
+/**
+ * With a `height`, the events that matter least give way, and the code scrolls in the remaining rows. Selecting another
+ * event never moves the parts.
+ */
+export function layOutExplanation(
+  explanation: Explanation,
+  style: RenderOptions,
+  { selected = explanation.opensOn, height = Infinity, hasHeadline = true, isZoomed = false }: Layout,
+): ScrollingExplanation {
   const { paint, symbols } = style
+  const isPrinted = height === Infinity
+  const calls = explanation.events[selected]?.calls ?? []
+  const hasCode = isPrinted ? calls.length > 0 : explanation.events.some((event) => event.calls)
+  const cause = isZoomed ? [] : renderCause(explanation.cause, style)
+  const story = isZoomed
+    ? { rows: [], omitted: '' }
+    : renderStory(explanation, style, { selected, height, hasHeadline, hasCode, causeRows: cause.length })
+
+  const room = Math.max(0, height - story.rows.length - 1 - cause.length)
+  let code = renderCalls(calls, style, { maxFunctionLines: isPrinted ? maxPrintedFunctionLines : Infinity })
+  if (code.length > room && !isZoomed) code = renderCalls(calls, style, { isCompact: true })
+  const scrolls = code.length > room && room > 0
+  const visibleRows = scrolls ? room - 1 : Math.min(room, code.length)
+
+  // A screen has the file's name elsewhere, and can open it.
+  const file = isPrinted ? toOneLine(calls[0]?.keyLine.file ?? '') : ''
+  const corner = story.omitted
+    ? paint('accent', story.omitted)
+    : file && paint('quiet', truncateStart(file, style.width >> 1, symbols.ellipsis))
+
+  function draw(top: number): string[] {
+    // The second call's own title takes over once it has scrolled out of view.
+    const title = code[Math.max(0, top - 1)]?.title ?? (hasCode ? 'No code was recorded for this event' : '')
+    const lines = [...story.rows]
+    if (title || corner) lines.push(renderRule(title && paint('strong', title), corner, style))
+    lines.push(...code.slice(top, top + visibleRows).map(({ text }) => text))
+    if (scrolls) lines.push(renderScrollRule(top, code.length - top - visibleRows, isZoomed, style))
+    if (hasCode && !isPrinted && cause.length > 0) while (lines.length < height - cause.length) lines.push('')
+    lines.push(...cause)
+    return lines.length <= height ? lines : [...lines.slice(0, height - 1), symbols.ellipsis]
+  }
+  return { codeRows: code.length, visibleRows, openingRow: findOpeningRow(code, visibleRows), draw }
+}
+
+function renderScrollRule(above: number, below: number, isZoomed: boolean, style: RenderOptions): string {
+  const parts = [
+    above > 0 && `${above} above (PgUp)`,
+    below > 0 && `${below} more (PgDn)`,
+    !isZoomed && 'full screen (z)',
+  ]
+  return renderRule('', style.paint('accent', parts.filter(Boolean).join('  ')), style)
+}
+
+type StoryLayout = {
+  selected: number
+  height: number
+  hasHeadline: boolean
+  hasCode: boolean
+  causeRows: number
+}
+
+/** Everything above the code. `omitted` counts the events that had no room. */
+function renderStory(
+  explanation: Explanation,
+  style: RenderOptions,
+  { selected, height, hasHeadline, hasCode, causeRows }: StoryLayout,
+): { rows: string[]; omitted: string } {
+  const { picture, events, opensOn } = explanation
   const lifelines = placeLifelines(picture.kind === 'sequence' ? picture.nodes : [], style)
-  const hasCode = events.some(({ code }) => code)
   const outcome = picture.kind === 'sequence' ? renderOutcome(picture, lifelines, style) : []
   const blocks = events.map((event, index): EventBlock => {
     const render = (changes: NodeChange[]) => [
@@ -58,14 +138,10 @@ export function renderExplanation(
     ...(hasHeadline ? renderHeadline(explanation, explanation.isStar || height >= minTitledRows, style) : []),
     ...renderLifelineHeader(lifelines, style),
   ]
-  const cause = renderCause(explanation.cause, style)
   const tallest = Math.max(...blocks.map(({ full }) => full.length))
-  const room = height - head.length - cause.length - 1 - (hasCode ? minCodeRows : 0)
-  const figure = cropFigure(
-    renderFigure(picture, style),
-    room - tallest + (hasCode ? minCodeRows - 3 : 0),
-    style,
-  )
+  const codeRows = hasCode && height < Infinity ? Math.floor(height * codeShare) : 0
+  const room = height - head.length - causeRows - 1 - codeRows
+  const figure = cropFigure(renderFigure(picture, style), room - tallest + Math.ceil(codeRows / 2), style)
   const allRows = sum(blocks.map(({ full }) => full.length))
   // Seeing every event at once is worth a few lines of code, and more so if a likely cause names the bug.
   const slack = hasCode && picture.kind === 'sequence' ? (explanation.cause ? 4 : 2) : 0
@@ -73,32 +149,8 @@ export function renderExplanation(
     allRows <= room - figure.length + slack
       ? allRows
       : Math.min(allRows, Math.max(room - figure.length + slack / 2, tallest))
-  const { rows, omitted: hidden } = fitEvents(blocks, { selected, opensOn, height: eventRows }, style)
-  const code = events[selected]?.code
-  const codeRows =
-    height === Infinity
-      ? printedCodeRows
-      : height - head.length - figure.length - eventRows - 1 - cause.length
-  const excerpt = code && codeRows > 0 ? renderExcerpt(code, codeRows, style) : []
-  const padding =
-    hasCode && height < Infinity && cause.length > 0 ? Math.max(0, codeRows - excerpt.length) : 0
-  // A screen has the file's name elsewhere, and can open it.
-  const file = height === Infinity ? toOneLine(code?.lines.find(({ rank }) => rank === 0)?.file ?? '') : ''
-  const corner = hidden
-    ? paint('accent', hidden)
-    : file && paint('quiet', truncateStart(file, style.width >> 1, symbols.ellipsis))
-  const rule =
-    hasCode || hidden ? [renderRule(paint('strong', toOneLine(code?.title ?? '')), corner, style)] : []
-  const lines = [
-    ...head,
-    ...figure,
-    ...rows,
-    ...rule,
-    ...excerpt,
-    ...Array<string>(padding).fill(''),
-    ...cause,
-  ]
-  return lines.length <= height ? lines : [...lines.slice(0, height - 1), symbols.ellipsis]
+  const { rows, omitted } = fitEvents(blocks, { selected, opensOn, height: eventRows }, style)
+  return { rows: [...head, ...figure, ...rows], omitted }
 }
 
 function renderHeadline(

@@ -45,7 +45,7 @@ export function renderCallListing(
           notes: [...own.map(({ text }) => text), ...count],
         },
         style,
-        { overflow: own.some(({ isEffect }) => isEffect) ? 'wrap' : 'shorten' },
+        { overflow: own.some(({ kind }) => kind === 'effect') ? 'wrap' : 'shorten' },
       ),
     )
   }

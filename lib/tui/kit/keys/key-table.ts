@@ -21,6 +21,7 @@ export const keyTable = {
   nextTask: { keys: ['n'], help: 'Open the next task' },
   nextValue: { keys: ['v'], help: 'Next value or column' },
   nextFailure: { keys: [']'], help: 'Show the next failure' },
+  zoom: { keys: ['z'], help: 'Show the code full screen' },
   study: { keys: ['s'], help: 'Open the study material' },
   tick: { keys: ['1', '2', '3', '4'], help: 'Tick a key point' },
   answer: { keys: ['o'], help: 'Open our answer or solution' },

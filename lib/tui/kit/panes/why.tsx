@@ -1,37 +1,69 @@
-import { Text, useIsScreenReaderEnabled } from 'ink'
+import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
-import { renderExplanation } from '../../../render/pictures/explanation/explanation.ts'
-import { Plot } from '../components/plot.tsx'
+import { layOutExplanation } from '../../../render/pictures/explanation/explanation.ts'
+import { Lines } from '../components/text.tsx'
+import { useBoxSize } from '../hooks/use-box-size.ts'
+import { useScroll } from '../hooks/use-scroll.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
-import { bindPair, type Intent, type KeyBinding, unless } from '../keys/keymap.ts'
+import { bind, bindPair, hide, type Intent, type KeyBinding, unless } from '../keys/keymap.ts'
+import { scrolling } from '../keys/shared-bindings.ts'
 import type { WhyAction, WhyState } from '../store/why-state.ts'
 
 type WhyProps = { why: WhyState; hasHeadline?: boolean; renderFootnote?(style: RenderOptions): string[] }
 
 /** Fills the remaining space with an explanation, and the code of its selected event. */
-export function Why({ why: { explanation, selected }, hasHeadline = true, renderFootnote }: WhyProps) {
-  const theme = useTheme()
-  const { columns } = useWindowSize()
+export function Why({
+  why: { explanation, selected, isZoomed },
+  hasHeadline = true,
+  renderFootnote,
+}: WhyProps) {
+  const style = { ...useTheme(), width: useWindowSize().columns }
+  const [ref, box] = useBoxSize()
   const isScreenReader = useIsScreenReaderEnabled()
-  const draw = (style: RenderOptions, height: number) => {
-    const footnote = renderFootnote?.(style) ?? []
-    return [
-      ...renderExplanation(explanation, style, { selected, hasHeadline, height: height - footnote.length }),
-      ...footnote,
-    ]
-  }
+  const footnote = renderFootnote?.(style) ?? []
+  const height = isScreenReader ? Infinity : Math.max(1, box.height - footnote.length)
+  const layout = layOutExplanation(explanation, style, { selected, hasHeadline, height, isZoomed })
+  const top = useScroll(layout.codeRows, layout.visibleRows, {
+    focusRow: layout.openingRow,
+    focusHeight: layout.visibleRows,
+    resetKey: `${explanation.headline} ${selected} ${isZoomed}`,
+  })
+  const lines = [...layout.draw(top), ...footnote]
   if (isScreenReader) {
     // The list has no pointer.
     const position = `Event ${selected + 1} of ${explanation.events.length} is selected.`
-    return <Text>{[...draw({ ...theme, width: columns }, Infinity), position].join('\n')}</Text>
+    return <Text>{[...lines, position].join('\n')}</Text>
   }
-  return <Plot draw={(canvas) => draw(canvas, canvas.height)} />
+  return (
+    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
+      <Lines lines={lines.slice(0, box.height)} />
+    </Box>
+  )
 }
 
-export function bindWhyEvents({ explanation }: WhyState, send: (action: WhyAction) => Intent): KeyBinding {
-  return unless(
-    explanation.events.length === 1 && 'This failure has only one event.',
-    bindPair('move', (by) => send({ kind: 'why-select', by }), 'event'),
-  )
+type SendToWhy = (action: WhyAction) => Intent
+
+/** The code's last row offers `z` when the code doesn't fit, so the footer doesn't. */
+export function listWhyKeys({ explanation: { events }, selected }: WhyState, send: SendToWhy): KeyBinding[] {
+  return [
+    unless(
+      events.length === 1 && 'This failure has only one event.',
+      bindPair('move', (by) => send({ kind: 'why-select', by }), 'event'),
+    ),
+    unless(
+      !events[selected]?.calls && 'This event has no code.',
+      hide(bind('zoom', send({ kind: 'why-zoom' }), 'Show the code full screen', 'zoom')),
+    ),
+  ]
+}
+
+/** The keys while the code has the whole screen. */
+export function listZoomedKeys(send: SendToWhy): KeyBinding[] {
+  const leave = send({ kind: 'why-zoom' })
+  return [
+    bind('back', leave, 'Return to the picture', 'close'),
+    { meaning: 'zoom', intent: leave },
+    ...scrolling,
+  ]
 }

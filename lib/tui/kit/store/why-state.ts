@@ -10,25 +10,34 @@ export type WhyState = {
   diagnosis?: Diagnosis | undefined
   explanation: Explanation
   selected: number
+  /** Whether the code has the whole screen. */
+  isZoomed?: boolean
   /** Whether the instrumented rerun is over, with or without a recording. */
   isComplete: boolean
 }
 
 export type WhyAction =
   | { kind: 'why-select'; by: number }
+  | { kind: 'why-zoom' }
   | { kind: 'why-recorded'; check: CheckResult; recording: CodeRecording | undefined }
 
 export function applyWhyAction(why: WhyState, action: WhyAction, run: Run): WhyState {
-  if (action.kind === 'why-select')
-    return {
-      ...why,
-      selected: Math.max(0, Math.min(why.explanation.events.length - 1, why.selected + action.by)),
+  switch (action.kind) {
+    case 'why-select':
+      return {
+        ...why,
+        selected: Math.max(0, Math.min(why.explanation.events.length - 1, why.selected + action.by)),
+      }
+    case 'why-zoom':
+      return { ...why, isZoomed: !why.isZoomed }
+    case 'why-recorded': {
+      const { check, recording } = action
+      if (check !== why.check) return why
+      if (recording?.kind !== 'recorded') return { ...why, isComplete: true }
+      const explanation = explainFailure(check, run, { recording, diagnosis: why.diagnosis })
+      return { ...why, explanation, selected: keepSelection(why, explanation), isComplete: true }
     }
-  const { check, recording } = action
-  if (check !== why.check) return why
-  if (recording?.kind !== 'recorded') return { ...why, isComplete: true }
-  const explanation = explainFailure(check, run, { recording, diagnosis: why.diagnosis })
-  return { ...why, explanation, selected: keepSelection(why, explanation), isComplete: true }
+  }
 }
 
 /** The code adds events, and may suggest a better one to open on. An event that the learner chose stays selected. */

@@ -66,6 +66,7 @@ export function reduceChallenge(play: PlayState, action: ChallengeAction): PlayS
       }
     }
     case 'why-select':
+    case 'why-zoom':
     case 'why-recorded': {
       const { result } = challenge
       if (result?.why === undefined) return play

@@ -11,7 +11,7 @@ import {
   withoutKey,
 } from '../../kit/keys/keymap.ts'
 import { appKeys, back, bindSelection, scrollPages, scrollRows } from '../../kit/keys/shared-bindings.ts'
-import { bindWhyEvents } from '../../kit/panes/why.tsx'
+import { listWhyKeys, listZoomedKeys } from '../../kit/panes/why.tsx'
 import { type AppState, uncover } from '../../kit/store/state.ts'
 import { resultSlot } from '../result/state.ts'
 import { bindNextTask } from '../task/bindings.ts'
@@ -51,9 +51,10 @@ export function getPlayKeymap(play: PlayState, state: AppState): Keymap {
     send({ kind: 'play-value', by: 1 }),
     'Follow the next value, or member in a chart',
   )
-  const why = play.tab === 'Why' && play.challenge?.result?.why
+  const why = play.tab === 'Why' ? play.challenge?.result?.why : undefined
+  if (why?.isZoomed) return { bindings: [...listZoomedKeys(send), ...appKeys] }
   const bindings = [
-    ...(why ? [bindWhyEvents(why, send)] : []),
+    ...(why ? listWhyKeys(why, send) : []),
     ...listUpperBindings(state, play)
       .filter(({ meaning }) => !why || meaning !== 'move')
       .map((binding): KeyBinding => (hasWon ? hide(binding) : { place: 'above-footer', ...binding })),

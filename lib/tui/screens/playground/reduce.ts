@@ -110,6 +110,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-foreseen':
     case 'play-retry':
     case 'why-select':
+    case 'why-zoom':
     case 'why-recorded':
       return reduceChallenge(play, action)
     case 'play-program':

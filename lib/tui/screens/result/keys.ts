@@ -20,7 +20,7 @@ export function getResultKeymap(state: AppState): Keymap {
     overlayKeys: [
       bindPlayFromHere(task, run),
       bindNextTask(task, state),
-      bindEdit(task, state),
+      bindEdit(task, state, findShownLine(run, task)),
       bindGrade(task),
     ],
     arrange: (keys) => listResultKeys(run, state, task, keys),
@@ -72,12 +72,12 @@ function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: R
   ]
 }
 
-/** The top-ranked line of the code that Why shows. A type error comes first, until the learner selects another event. */
+/** The key line of the code that Why shows. A type error comes first, until the learner selects another event. */
 function findShownLine(run: RunState, { file }: TaskState) {
   const slip = getNameSlip(run)
   if (slip?.isCause && run.why?.selected === run.why?.explanation.opensOn) return slip
-  const code = getActiveTab(run) === 'Why' ? run.why?.explanation.events[run.why.selected]?.code : undefined
-  const line = code?.lines.find(({ rank }) => rank === 0)
+  const event = getActiveTab(run) === 'Why' ? run.why?.explanation.events[run.why.selected] : undefined
+  const line = event?.calls?.[0]?.keyLine
   return line && { file: resolve(dirname(file), line.file), line: line.line }
 }
 

@@ -20,7 +20,7 @@ import {
   scrollRows,
 } from '../../kit/keys/shared-bindings.ts'
 import { toRun } from '../../kit/panes/to-run.ts'
-import { bindWhyEvents } from '../../kit/panes/why.tsx'
+import { listWhyKeys, listZoomedKeys } from '../../kit/panes/why.tsx'
 import type { AppState } from '../../kit/store/state.ts'
 import { openStepper, type StepperState, stepperSlot } from '../stepper/state.ts'
 import { listRunsToExplain } from './failures.ts'
@@ -75,6 +75,7 @@ const closeOverlay = bind(
 
 function listRunKeys(run: RunState, state: AppState, own?: OwnKeys): KeyBinding[] {
   const tab = getActiveTab(run)
+  if (tab === 'Why' && run.why?.isZoomed) return [...listZoomedKeys(sendToRun), ...(own?.overlayKeys ?? [])]
   const withViewer = (binding: KeyBinding) => unless(describeMissingViewer(run), binding)
   const switchTab = withViewer(
     unless(
@@ -138,7 +139,7 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
       return [hide(playFromStart), ...scrolling]
     case 'Why':
       return run.why
-        ? [bindWhyEvents(run.why, sendToRun), { ...stepThrough, label: 'step' }, playFromStart]
+        ? [...listWhyKeys(run.why, sendToRun), { ...stepThrough, label: 'step' }, playFromStart, scrollPages]
         : [stepThrough, playFromStart, ...scrolling]
     case 'Table': {
       const bindMode = (mode: RunState['tableMode'], description: string, reason: string | false = false) =>
@@ -191,7 +192,7 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
 function bindStepper(run: RunState, viewer: RunViewerState, state: AppState, own?: OwnKeys): KeyBinding {
   const tab = getActiveTab(run)
   const event = tab === 'Why' ? run.why?.explanation.events[run.why.selected] : undefined
-  const position = event?.code ?? event ?? { at: viewer.at, node: viewer.node }
+  const position = event?.calls?.[0] ?? event ?? { at: viewer.at, node: viewer.node }
   const file = isProblemRun(run)
     ? undefined
     : (getReport(run)?.file ?? getOwnTableFile(run) ?? runSlot.find(state)?.example?.program ?? own?.file)

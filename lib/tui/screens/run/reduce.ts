@@ -142,6 +142,7 @@ function applyRunAction(run: RunState, action: RunAction): RunState {
     case 'compiled':
       return { ...run, compilerFindings: action.findings }
     case 'why-select':
+    case 'why-zoom':
     case 'why-recorded':
       return reduceWhy(run, action)
     default:

@@ -25,6 +25,6 @@ export function syncWhy(run: RunState): RunState {
 export function reduceWhy(run: RunState, action: WhyAction): RunState {
   const { why, viewer } = run
   if (why === undefined || viewer === undefined) return run
-  const isPinned = run.isPinned || action.kind === 'why-select'
+  const isPinned = run.isPinned || action.kind !== 'why-recorded'
   return { ...run, isPinned, why: applyWhyAction(why, action, toRun(viewer)) }
 }

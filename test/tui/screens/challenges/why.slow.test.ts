@@ -103,7 +103,7 @@ it('moves between events, without recording the win again', async () => {
 
 it("shows the lost message but not our solution's code, in an unsolved task", async () => {
   const { getWhy } = await openWin('split-tree')
-  expect(getWhy()?.explanation.events.filter(({ code }) => code)).toEqual([])
+  expect(getWhy()?.explanation.events.filter(({ calls }) => calls)).toEqual([])
   expect(getWhy()?.explanation.events.flatMap(({ arrow }) => arrow ?? [])).toMatchObject([
     { from: 'n1', to: 'n2', outcome: 'dropped' },
   ])

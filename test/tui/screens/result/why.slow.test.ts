@@ -7,6 +7,7 @@ import { taskFilePath } from '../../../../lib/course/workspace/workspace.ts'
 import type { GradeEvent } from '../../../../lib/report/grade-event.ts'
 import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
 import { getMessage } from '../../../../lib/tui/screens/stepper/state.ts'
+import { findKeyLine } from '../../../analysis/explain/shown-lines.ts'
 import { createCapturingContext } from '../../../cli/harness/context.ts'
 import { collapseWhitespace, createDirWithWorkspace, programPath, track } from '../../../cli/workbench.ts'
 import { manualClock } from '../../fakes.ts'
@@ -112,7 +113,7 @@ async function openResult(...options: Parameters<typeof openTask>) {
   return app
 }
 
-const hasCode = ({ events }: { events: { code?: unknown }[] }) => events.some(({ code }) => code)
+const hasCode = ({ events }: { events: { calls?: unknown }[] }) => events.some(({ calls }) => calls)
 
 describe('Why', () => {
   it("appears during grading, and gains its code with the report's explanation", async () => {
@@ -166,12 +167,23 @@ describe('Why', () => {
     const { getWhy, press } = await openResult()
     const { events } = getWhy()
     await press(...events.map(() => 'up'))
-    for (const [index, { code }] of events.entries()) {
+    for (const [index, event] of events.entries()) {
       expect(getWhy().selected).toBe(index)
-      expect(await press()).toContain(code?.lines.find(({ rank }) => rank === 0)?.text.trim() ?? '▸')
+      expect(await press()).toContain(findKeyLine(event)?.text.trim() ?? '▸')
       await press('down')
     }
     expect(getWhy().selected).toBe(events.length - 1)
+  })
+
+  it('scrolls the code, and gives it the whole screen until Esc', async () => {
+    const { press, text } = await openResult()
+    const opening = text()
+    expect(opening).toContain('more (PgDn)')
+    expect(await press('page-down', 'page-down')).toMatch(/▸.*above \(PgUp\)/s)
+    const zoomed = await press('z')
+    expect(zoomed).toMatch(/32 {2}node\.every.*43 {2}\}\)/s)
+    expect(zoomed).not.toContain('▸')
+    expect(await press('esc')).toBe(opening)
   })
 
   it('opens the editor at the line that it shows', async () => {
@@ -200,7 +212,7 @@ describe('the stepper', () => {
 
   it("opens on the call that Why shows, and edits that call's code", async () => {
     const { getWhy, getStepper, text, press, leaveRequests } = await openStepper()
-    const { at, node, eventId } = getWhy().event?.code ?? {}
+    const { at, node, eventId } = getWhy().event?.calls?.[0] ?? {}
     expect(getStepper().entry?.call).toMatchObject({ at, node, eventId })
     expect(text()).toMatch(/39▌ +box\.clear\(\)/)
     await press('e')

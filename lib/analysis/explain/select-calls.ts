@@ -1,0 +1,78 @@
+import type { Step } from '../../rules/checks/steps.ts'
+import type { CodeStep } from '../../runtime/program/code-recording.ts'
+import type { CallIndex } from './calls.ts'
+import { findRemoval } from './related-call.ts'
+import { editsOtherLink, type Subject } from './subject.ts'
+
+/** Which calls an explanation shows. */
+export type CallSelection = {
+  /** The call to show for each of the check's steps. */
+  byStep: (CodeStep | undefined)[]
+  /** The calls in which the steps happened. */
+  cited: CodeStep[]
+  /** The call behind the step that the check blames. It went wrong, or should have acted. */
+  failing: CodeStep | undefined
+}
+
+export function selectCalls(subject: Subject, calls: CallIndex): CallSelection {
+  const { steps, cause } = subject
+  const { until = Infinity } = calls.recording
+  const byStep: (CodeStep | undefined)[] = []
+  const cited: CodeStep[] = []
+  for (const step of steps) {
+    const call = calls.callOf(calls.run.trace.events[step.eventId ?? -1])
+    const own = call?.lines.length ? call : undefined
+    if (own) cited.push(own)
+    // A check may blame the receiver of a message that it cites.
+    const blamesReceiver =
+      step === cause && step.kind === 'send' && step.node !== undefined && step.node === step.link?.to
+    if (step.at >= until) byStep.push(undefined)
+    else if (own && !blamesReceiver) byStep.push(own)
+    else byStep.push(findStandIn(step, byStep, subject, calls))
+  }
+  return { byStep, cited, failing: cause ? byStep[steps.indexOf(cause)] : byStep.findLast(Boolean) }
+}
+
+/**
+ * The code for a step that has no call of its own. If something didn't happen, it's the call that dropped the value, or
+ * else the timer that could have acted. Otherwise, it's the node's last call.
+ */
+function findStandIn(
+  step: Step,
+  earlier: (CodeStep | undefined)[],
+  subject: Subject,
+  calls: CallIndex,
+): CodeStep | undefined {
+  const node = step.node ?? earlier.findLast(Boolean)?.node
+  if (node === undefined) return undefined
+  const removal = step.kind === 'missing' ? findRemoval(node, subject, calls) : undefined
+  if (removal) return removal
+  const own = calls.callsOf(node).filter(({ lines }) => lines.length > 0)
+  const previous = earlier.findLast((call) => call?.node === node)
+  // At the deadline, the timers have already had their chance.
+  const from = step.at === subject.endsAt && step.link && previous ? previous.at : step.at
+  const servesOtherLink = (call: CodeStep) => {
+    const edits = calls.editsOf(call)
+    return (
+      calls.firedTimer(call)?.firings.length === 1 &&
+      edits.length > 0 &&
+      edits.every((edit) => editsOtherLink(edit, subject, calls.run))
+    )
+  }
+  const next =
+    step.kind === 'missing'
+      ? own.find(
+          (call) =>
+            call.at >= from &&
+            call.at <= subject.endsAt &&
+            calls.firedTimer(call)?.line &&
+            !servesOtherLink(call),
+        )
+      : undefined
+  // By its last firing, no request that is still pending holds the timer back.
+  const last = next && calls.firedTimer(next)?.firings.findLast(({ at }) => at <= subject.endsAt)
+  const latest = own.findLast((call) => call.at <= step.at && !calls.isSetup(call))
+  // If the blamed node never ran anything else, its setup is what went wrong.
+  const setup = step === subject.cause ? own.findLast(({ at }) => at <= step.at) : undefined
+  return last ?? previous ?? latest ?? setup
+}

@@ -1,0 +1,76 @@
+import { pluralize } from '../../../common/format.ts'
+import { type CallExcerpt, type ExcerptFunction, shortenFunction } from '../../../report/explanation.ts'
+import { listSyntaxTokens } from '../../format/highlight.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { measureIndent, renderSourceLine } from './code.ts'
+import { renderRule, toOneLine } from './row.ts'
+
+/** `title` is that of the row's call. The flags are set only in the first call, and `hasRun` only on a line's first row. */
+export type CodeRow = { text: string; title: string; hasRun?: boolean; isKey?: boolean }
+
+type CallsLayout = {
+  /** Gives a row of their own only to the key line's notes. The others appear if they fit beside their lines. */
+  isCompact?: boolean
+  maxFunctionLines?: number
+}
+
+/** The functions of each call, below its title. The first title is left to the caller. */
+export function renderCalls(
+  calls: CallExcerpt[],
+  style: RenderOptions,
+  { isCompact = false, maxFunctionLines = Infinity }: CallsLayout = {},
+): CodeRow[] {
+  const { paint, symbols } = style
+  const files = new Set(calls.flatMap(({ functions }) => functions.map(({ file }) => file)))
+  const rows: CodeRow[] = []
+  for (const call of calls) {
+    const { keyLine, functions } = call
+    const title = toOneLine(call.title)
+    if (call !== calls[0]) rows.push({ text: renderRule(paint('strong', title), '', style), title })
+    for (const [index, code] of functions.entries()) {
+      const previous = functions[index - 1]
+      const isNewFile = code.file !== previous?.file
+      if (isNewFile && files.size > 1) rows.push({ text: paint('quiet', toOneLine(code.file)), title })
+      const { lines, dedent } = layOutFunction(code, keyLine.line, maxFunctionLines)
+      const mayHaveKey = call === calls[0] && code.file === keyLine.file
+      const key = mayHaveKey ? lines.find(({ line }) => line === keyLine.line) : undefined
+      for (const line of lines) {
+        if (line.omission) rows.push({ text: paint('quiet', `${symbols.gap}     ${line.omission}`), title })
+        const followsGap = line === lines[0] && !isNewFile && line.line - 1 !== previous?.lines.at(-1)?.line
+        const overflow = isCompact && line !== key ? 'shorten' : 'next-row'
+        const [first = '', ...rest] = renderSourceLine({ ...line, followsGap }, style, { dedent, overflow })
+        const isKey = line === key
+        rows.push(
+          { text: first, title, hasRun: line.hasRun && call === calls[0], isKey },
+          ...rest.map((text) => ({ text, title, isKey })),
+        )
+      }
+    }
+  }
+  return rows
+}
+
+/** A function's lines with their syntax. `omission` counts the lines left out above one, and `dedent` is in columns. */
+export function layOutFunction({ lines: all }: ExcerptFunction, keyLine: number, maxLines = Infinity) {
+  const tokens = listSyntaxTokens(all.map(({ text }) => text))
+  const highlighted = all.map((line, index) => ({ ...line, tokens: tokens[index] ?? [] }))
+  const lines = shortenFunction(highlighted, keyLine, maxLines).map((line, index, shown) => {
+    const previous = shown[index - 1]
+    const omitted = previous ? line.line - previous.line - 1 : 0
+    return { ...line, omission: omitted > 0 ? `${pluralize(omitted, 'line')} not shown` : undefined }
+  })
+  const indents = lines.filter(({ text }) => text.trim()).map(({ text }) => measureIndent(text))
+  return { lines, dedent: Math.min(...indents) }
+}
+
+/** The top row of the view that has the key line and the most executed lines. A view that starts at the handler wins a tie. */
+export function findOpeningRow(rows: CodeRow[], height: number): number {
+  const keyStart = rows.findIndex(({ isKey }) => isKey)
+  const keyEnd = rows.findLastIndex(({ isKey }) => isKey) + 1
+  const last = Math.max(0, Math.min(keyStart, rows.length - height))
+  const first = Math.min(last, Math.max(0, keyEnd - height))
+  const countRun = (top: number) => rows.slice(top, top + height).filter(({ hasRun }) => hasRun).length
+  const measureOffCenter = (top: number) => (top === 0 ? -1 : Math.abs(top + height / 2 - keyStart))
+  const tops = Array.from({ length: last - first + 1 }, (_, index) => first + index)
+  return tops.sort((a, b) => countRun(b) - countRun(a) || measureOffCenter(a) - measureOffCenter(b))[0] ?? 0
+}
