@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { type CallExcerpt, shortenFunction } from '../../report/explanation.ts'
+import { type CallExcerpt, type ExcerptFunction, shortenFunction } from '../../report/explanation.ts'
 import type { CodeLine, CodeStep } from '../../runtime/program/code-recording.ts'
 import type { CallIndex } from './calls.ts'
 import { type IndexedLine, maxLineLength } from './source-index.ts'
@@ -10,8 +10,21 @@ const maxNotesPerLine = 4
 /** Bounds the size of a saved report. Only generated code has longer functions. */
 const maxFunctionLines = 300
 
-/** One call, as the functions that ran in it. Returns undefined if it ran none of the learner's lines. */
-export function buildExcerpt(call: CodeStep, subject: Subject, calls: CallIndex): CallExcerpt | undefined {
+/** Each call, as the functions that ran in it. A function appears only once, under the first call that ran it. */
+export function buildExcerpts(shown: CodeStep[], subject: Subject, calls: CallIndex): CallExcerpt[] {
+  const seen = new Set<string>()
+  return shown.flatMap((call) => {
+    const excerpt = buildExcerpt(call, subject, calls)
+    const functions = excerpt?.functions.filter((code) => !seen.has(identify(code))) ?? []
+    for (const code of functions) seen.add(identify(code))
+    return excerpt && functions.length > 0 ? { ...excerpt, functions } : []
+  })
+}
+
+const identify = ({ file, lines }: ExcerptFunction) => `${file}:${lines[0]?.line}+${lines.length}`
+
+/** Returns undefined if the call ran none of the learner's lines. */
+function buildExcerpt(call: CodeStep, subject: Subject, calls: CallIndex): CallExcerpt | undefined {
   const { source, recording } = calls
   const keyLine = findKeyLine(call, subject, calls)
   if (keyLine === undefined) return undefined

@@ -7,9 +7,9 @@ import type { CodeStep, RecordedCode } from '../../runtime/program/code-recordin
 import { CallIndex } from './calls.ts'
 import { prioritizeEvent } from './event-priority.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
-import { buildExcerpt } from './excerpt.ts'
+import { buildExcerpts } from './excerpt.ts'
 import { buildPicture } from './pictures.ts'
-import { findRelatedCall, findRemoval } from './related-call.ts'
+import { findRemoval, pairCall } from './related-call.ts'
 import { selectCalls } from './select-calls.ts'
 import { findMessageSlip } from './stray-messages.ts'
 import { editsPeer, editsSubject, findSubject, removesSubject, type Subject } from './subject.ts'
@@ -108,11 +108,7 @@ function addCode(
     const isFirst = entries.find((other) => other.own === own) === entry
     const changes =
       own && isFirst && !event.comparison ? listVariableChanges(own, failing, subject, calls) : []
-    const excerpts =
-      shown &&
-      [shown, findRelatedCall(shown, cited, subject, calls)].flatMap(
-        (call) => (call && buildExcerpt(call, subject, calls)) ?? [],
-      )
+    const excerpts = shown && buildExcerpts(pairCall(shown, cited, subject, calls), subject, calls)
     return { ...entry, event: { ...event, changes, calls: excerpts?.length ? excerpts : undefined } }
   })
   const blamed = described.find(({ isCause }) => isCause)

@@ -1,5 +1,5 @@
 import type { CodeStep } from '../../runtime/program/code-recording.ts'
-import { isClient } from '../../simulator/protocol/message.ts'
+import { isClient, isHeader } from '../../simulator/protocol/message.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { editsOtherLink, removesSubject, type Subject } from './subject.ts'
@@ -7,10 +7,19 @@ import { editsOtherLink, removesSubject, type Subject } from './subject.ts'
 const linesToStoreAndReply = 2
 
 /**
- * The call to show below `call`: the nearest one that led to it, and that runs other code. `cited` are the calls in which
- * the check's steps happened. It's a guess, so no view states it as a cause.
+ * A call, and perhaps one that led to it, in the order to show them. `cited` are the calls in which the check's steps
+ * happened. The pair is a guess, so no view states it as a cause.
  */
-export function findRelatedCall(
+export function pairCall(call: CodeStep, cited: CodeStep[], subject: Subject, calls: CallIndex): CodeStep[] {
+  const related = findRelatedCall(call, cited, subject, calls)
+  if (related === undefined) return [call]
+  // A read only reports the state, so the call that wrote it comes first.
+  const readsRelated = isRead(call, calls) && related.node === call.node && related.at <= call.at
+  return readsRelated ? [related, call] : [call, related]
+}
+
+/** The nearest call that led to `call`, and that runs other code. */
+function findRelatedCall(
   call: CodeStep,
   cited: CodeStep[],
   subject: Subject,
@@ -42,7 +51,7 @@ function findSetup(call: CodeStep, writers: CodeStep[], calls: CallIndex): CodeS
   const startup = calls
     .callsOf(call.node)
     .findLast(({ activity, at }) => activity === startupLabel && at <= call.at)
-  return startup && onlyAnswers(call, calls) && readsStateOf(call, startup, calls) ? startup : undefined
+  return startup && isRead(call, calls) && readsStateOf(call, startup, calls) ? startup : undefined
 }
 
 /** The last call that took the failure's value out of one of a node's variables. */
@@ -54,8 +63,12 @@ export function findRemoval(node: string, subject: Subject, calls: CallIndex): C
   return calls.callsOf(node).findLast((call) => call.at <= subject.endsAt && removesValue(call))
 }
 
-function onlyAnswers(call: CodeStep, calls: CallIndex): boolean {
-  return isClient(calls.messageOf(call)?.src ?? '') && calls.editsOf(call).length === 0
+/** A client's request for data, of a type that never changes the node's variables. */
+function isRead(call: CodeStep, calls: CallIndex): boolean {
+  const reply = calls.run.trace.events[call.sends[0]?.eventId ?? -1]
+  if (reply?.kind !== 'send' || !isClient(reply.dest) || Object.keys(reply.body).every(isHeader)) return false
+  const alike = calls.callsOf(call.node).filter(({ activity }) => activity === call.activity)
+  return alike.every((other) => calls.editsOf(other).length === 0)
 }
 
 function readsStateOf(call: CodeStep, startup: CodeStep, calls: CallIndex): boolean {

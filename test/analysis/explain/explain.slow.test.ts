@@ -79,15 +79,15 @@ describe('an ack that clears the whole outbox', async () => {
     const plain = explainFailure(check, run)
     expect(plain.picture).toEqual(picture)
     expect(
-      plain.events.filter(({ code, changes }) => code || changes.some(({ isVariable }) => isVariable)),
+      plain.events.filter(({ calls, changes }) => calls || changes.some(({ isVariable }) => isVariable)),
     ).toEqual([])
     expect(findUnfounded(plain, run, [])).toEqual([])
   })
 
-  it('has no code for the events after a partial recording', async () => {
+  it('has no code for the blamed event if the recording ends before it', async () => {
     const recording = await record(events.find(({ arrow }) => arrow?.from === 'n1')?.eventId)
     const partial = explainFailure(check, run, { recording })
-    const times = partial.events.flatMap(({ at, calls }) => (calls ? at : []))
+    const times = partial.events.flatMap(({ calls = [] }) => calls.map(({ at }) => at))
     expect(times).not.toEqual([])
     expect(Math.max(...times)).toBeLessThan(Number(recording.until))
     expect(partial.events[partial.opensOn]).toMatchObject({ kind: 'missing', calls: undefined })
@@ -145,8 +145,9 @@ it('shows a read with its helper, and then the repair that left its cache stale'
   ])
 })
 
-it('shows the condition that kept a write from being stored, below the read', async () => {
+it('opens on the condition that kept a write from being stored, not on the read', async () => {
   const { explanation } = await explain('4.4-siblings-deduplicated-by-value')
+  expect(findOpeningLine(explanation)?.line).toBe(23)
   expect(findShown(explanation, 23)?.notes).toEqual(['other.value = 7', 'version.value = 7'])
 })
 

@@ -48,8 +48,8 @@ it('shows the writes that postponed a timer, and counts those that a shorter vie
     operations: [1200, 1400, 1900, 2400, 2600].map((at) => broadcast(at, 'n2', at)),
   })
   const countShown = (screen: string) => screen.match(/c1 broadcast \d+ to n2/g)?.length ?? 0
-  expect(draw()).toContain('n1 crashed')
-  expect(countShown(draw())).toBe(5)
+  expect(draw(36)).toContain('n1 crashed')
+  expect(countShown(draw(36))).toBe(5)
   const omitted = [...draw(15).matchAll(/[↑↓] (\d) request/g)].map(([, count]) => Number(count))
   expect(omitted).not.toEqual([])
   expect(omitted.reduce((sum, count) => sum + count, countShown(draw(15)))).toBe(5)
@@ -75,19 +75,19 @@ it('shows the lost ack, and the second delivery that it caused', async () => {
       send(7000, 'n2', { type: 'bench_report' }),
     ],
   })
-  expect(draw()).toMatch(/delta_ok \(lost\).*410 ms.*first arrived at 210 ms/s)
+  expect(draw(36)).toMatch(/delta_ok \(lost\).*410 ms.*first arrived at 210 ms/s)
   // The comparison is in a helper, behind the condition that let the duplicate through.
-  expect(draw()).toMatch(/─ n2 handles delta from n1 ─.*▌ const beats/s)
+  expect(draw(Infinity)).toMatch(/─ n2 handles delta from n1 at 410 ms.*▌ const beats/s)
 })
 
-it("follows a timer's variable to the call that set it", async () => {
+it('shows a timer inside the function that set its variable', async () => {
   const draw = await explain('3.2-waits-only-for-neighbors', {
     scenario: 'steady-load',
     nodes: ['n1', 'n2', 'n3'],
     faults: [{ kind: 'crash', node: 'n1', at: 1100 }],
     operations: [broadcast(1200, 'n3', 1111)],
   })
-  expect(draw()).toMatch(/─ n3's timer fires.*─ n3 handles broadcast from c1 at 1\.200 s.*▌ const pending/s)
+  expect(draw()).toMatch(/─ n3's timer fires.*const pending.*▌ +for/s)
 })
 
 it("shows the write that didn't change the variable that a timer tests", async () => {
@@ -95,17 +95,19 @@ it("shows the write that didn't change the variable that a timer tests", async (
     scenario: 'backlog',
     operations: [send(100, 'n1', { type: 'merge', elements: [1111, 1111] })],
   })
-  expect(draw()).toMatch(/─ n1's timer fires.*─ n1 handles merge from c1.*▌ +changed = !.*▌ if \(changed\)/s)
+  expect(draw(36)).toMatch(
+    /─ n1's timer fires.*─ n1 handles merge from c1.*▌ +changed = !.*▌ +if \(changed\)/s,
+  )
 })
 
-it('shows the whole reply that left a value out, rather than the timer that only asks', async () => {
+it('shows the whole reply that left a value out, below the timer that only asks', async () => {
   const draw = await explain('3.3-offset-skips-withheld', {
     scenario: 'long-partition',
     until: 20_000,
     deliveryDelays: { 'n1>n2#1': [] },
     operations: [broadcast(100, 'n1', 1111)],
   })
-  expect(draw()).toMatch(/─ n1 handles pull from n2.*▌ +next: arrivals\.length/s)
+  expect(draw(36)).toMatch(/─ n1 handles pull from n2.*▌ +next: arrivals\.length/s)
 })
 
 it("shows the round that left a key out, rather than the sender's merge of what it already had", async () => {

@@ -35,7 +35,7 @@ export function ExplanationView({ explanation, group }: { explanation: Explanati
                   <Call key={position} {...call} />
                 ))}
                 <p className="aside">
-                  {event.calls ? 'A bar marks the lines that ran.' : 'No code was recorded for this event.'}
+                  {event.calls ? 'A bar marks the lines that ran.' : 'No code for this event.'}
                 </p>
               </div>
             )}

@@ -77,7 +77,7 @@ export function layOutExplanation(
 
   function draw(top: number): string[] {
     // The second call's own title takes over once it has scrolled out of view.
-    const title = code[Math.max(0, top - 1)]?.title ?? (hasCode ? 'No code was recorded for this event' : '')
+    const title = code[Math.max(0, top - 1)]?.title ?? (hasCode ? 'No code for this event' : '')
     const lines = [...story.rows]
     if (title || corner) lines.push(renderRule(title && paint('strong', title), corner, style))
     lines.push(...code.slice(top, top + visibleRows).map(({ text }) => text))
