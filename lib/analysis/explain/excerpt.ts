@@ -26,15 +26,15 @@ const identify = ({ file, lines }: ExcerptFunction) => `${file}:${lines[0]?.line
 /** Returns undefined if the call ran none of the learner's lines. */
 function buildExcerpt(call: CodeStep, subject: Subject, calls: CallIndex): CallExcerpt | undefined {
   const { source, recording } = calls
-  const keyLine = findKeyLine(call, subject, calls)
+  const timer = calls.firedTimer(call)
+  const timerLine = timer?.line && source.get(timer.line)
+  const keyLine = subject.isLate && timerLine ? timerLine : findKeyLine(call, subject, calls)
   if (keyLine === undefined) return undefined
   const ran = source.expand(call.lines)
   const functions = source.listFunctions(call)
   const notes = annotateCall(call, calls, subject).filter(({ kind }) => kind !== 'value')
 
   // In `node.every(200, round)`, the interval is part of the handler, although it's outside the function.
-  const timer = calls.firedTimer(call)
-  const timerLine = timer?.line && source.get(timer.line)
   if (timer && timerLine && !ran.has(timerLine)) {
     if (!functions.flat().includes(timerLine)) functions.unshift([...source.expand([timerLine])])
     notes.push({ line: timerLine, text: describeTimer(timer, calls), kind: 'effect' })

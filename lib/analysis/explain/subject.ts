@@ -13,6 +13,8 @@ export type Subject = {
   /** When the run broke the rule, or the time of the last step if that's later. */
   endsAt: number
   value: Value | undefined
+  /** Whether the failure is about how fast the value spread. */
+  isLate: boolean
   /** The nodes of the steps, starting with the one at fault. */
   nodes: string[]
   /** Whether a recorded text has the value, or a store entry's key or value, as a whole word. */
@@ -45,6 +47,7 @@ export function findSubject(check: CheckResult, run: Run): Subject {
     cause,
     endsAt: Math.max(at, ...steps.map((step) => step.at)),
     value,
+    isLate: check.picture === 'spread',
     nodes: [...new Set(named)].filter((node): node is string => run.nodes.includes(node ?? '')),
     isMentionedIn: (text) =>
       listWords(text).some((word) => words.has(word)) || strings.some((string) => text.includes(string)),

@@ -182,6 +182,7 @@ it('opens a late value on its timer, and never draws the topology message', asyn
   const { explanation } = await explain('1.3-slow-interval')
   expect(explanation.picture.kind).toBe('spread')
   expect(listRanges(explanation)?.[0]).toEqual([[21, 25]])
+  expect(findOpeningLine(explanation)?.line).toBe(21)
   expect(explanation.events.filter(({ at }) => at <= 0)).toEqual([])
 })
 

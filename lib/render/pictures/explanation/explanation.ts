@@ -12,8 +12,9 @@ import { renderRule, toOneLine } from './row.ts'
 import { placeLifelines, renderEvent, renderLifelineHeader, renderOutcome } from './sequence.ts'
 import { renderSlip } from './slip.ts'
 
-/** The share of the rows that the code gets before the events get any. */
+/** The share of the rows that the code may take before the events get any. */
 const codeShare = 0.6
+const minCodeRows = 8
 /** The headline stands on its own, so a short view leaves out the check's name. */
 const minTitledRows = 24
 const maxPrintedFunctionLines = 40
@@ -139,7 +140,10 @@ function renderStory(
     ...renderLifelineHeader(lifelines, style),
   ]
   const tallest = Math.max(...blocks.map(({ full }) => full.length))
-  const codeRows = hasCode && height < Infinity ? Math.floor(height * codeShare) : 0
+  const openingCode = height < Infinity ? renderCalls(events[opensOn]?.calls ?? [], style) : []
+  const codeRows = hasCode
+    ? Math.min(Math.floor(height * codeShare), Math.max(minCodeRows, openingCode.length))
+    : 0
   const room = height - head.length - causeRows - 1 - codeRows
   const figure = cropFigure(renderFigure(picture, style), room - tallest + Math.ceil(codeRows / 2), style)
   const allRows = sum(blocks.map(({ full }) => full.length))
