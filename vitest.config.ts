@@ -17,7 +17,11 @@ const isolatedTests = ['test/runtime/sandbox/attacks.slow.test.ts']
  * These tests share a process to reuse the warm runners in test/cli/in-process.ts. Vitest runs a project's smallest file
  * last, so in the library, the repairs would keep one core busy after every other test has ended.
  */
-const harnessTests = ['test/{cli,tui}/**/*.test.{ts,tsx}', 'test/playground/repair/shipped-repairs.test.ts']
+const harnessTests = [
+  'test/{cli,tui}/**/*.test.{ts,tsx}',
+  'test/extras/*/commands/**/*.test.ts',
+  'test/playground/repair/shipped-repairs.test.ts',
+]
 
 /** Vitest can't see what dist/ and the harnesses import, so a change to any of these reruns every selected test. */
 const bundledFiles = [...sourceFiles, `{${sourceFolders}}/**`, 'test/**/!(*.test.ts|*.test.tsx)']

@@ -37,7 +37,7 @@ const runtimeTests = [
   'test/cli/node.',
   'test/cli/inspect.',
   'test/cli/doctor.',
-  'test/cli/class/class-unsupported.',
+  'test/extras/classroom/commands/class-unsupported.',
   'test/submission/name-slips.',
   'test/package/start-up.',
   'test/tui/app/terminal.',

@@ -43,7 +43,7 @@ export async function buildCommandLine({ sourcemap = false } = {}) {
     sourcemap,
     entryPoints: [
       { in: 'lib/cli/main.ts', out: 'cli' },
-      { in: 'lib/cli/commands/class/worker.ts', out: 'class-worker' },
+      { in: 'lib/extras/classroom/commands/class/worker.ts', out: 'class-worker' },
       { in: 'lib/demos/fanout/worker.ts', out: 'fanout-worker' },
       { in: 'lib/testing/main.ts', out: 'testing' },
       ...(await findExerciseEntryPoints()),

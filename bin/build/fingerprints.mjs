@@ -7,14 +7,14 @@ import { root } from './modules.mjs'
 export async function buildFingerprints() {
   // Node.js 20 can't import TypeScript.
   const { outputFiles } = await build({
-    entryPoints: [path.join(root, 'lib/classroom/copies/shipped-index.ts')],
+    entryPoints: [path.join(root, 'lib/extras/classroom/copies/shipped-index.ts')],
     bundle: true,
     write: false,
     platform: 'node',
     format: 'esm',
   })
   const url = `data:text/javascript,${encodeURIComponent(outputFiles[0]?.text ?? '')}`
-  /** @type {typeof import('../../lib/classroom/copies/shipped-index.ts')} */
+  /** @type {typeof import('../../lib/extras/classroom/copies/shipped-index.ts')} */
   const { buildShippedIndex, shippedIndexName } = await import(url)
   const index = buildShippedIndex(
     root,

@@ -96,7 +96,7 @@ const realmSources = new Map([
 async function bundlePlayer() {
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
-    entryPoints: ['lib/render/html/player/main.tsx'],
+    entryPoints: ['lib/extras/web/player/main.tsx'],
     bundle: true,
     minify: true,
     format: 'iife',

@@ -1,5 +1,8 @@
-import { autogradeCommand } from './commands/autograde/command.ts'
-import { classCommand } from './commands/class/command.ts'
+import { autogradeCommand } from '../extras/classroom/commands/autograde/command.ts'
+import { classCommand } from '../extras/classroom/commands/class/command.ts'
+import { nodeCommand } from '../extras/maelstrom/commands/node/command.ts'
+import { testCommand } from '../extras/maelstrom/commands/test/command.ts'
+import { reportCommand } from '../extras/web/commands/report/command.ts'
 import { compareCommand } from './commands/compare/command.ts'
 import { completionCommand } from './commands/completion/command.ts'
 import { conceptsCommand } from './commands/concepts/command.ts'
@@ -16,20 +19,17 @@ import { interviewCommand } from './commands/interview/command.ts'
 import { listCommand } from './commands/list/command.ts'
 import { lwwDemoCommand } from './commands/lww-demo/command.ts'
 import { mistakesCommand } from './commands/mistakes/command.ts'
-import { nodeCommand } from './commands/node/command.ts'
 import { playCommand } from './commands/play/command.ts'
 import { prerequisitesCommand } from './commands/prerequisites/command.ts'
 import { readingCommand } from './commands/reading/command.ts'
 import { repairCommand } from './commands/repair/command.ts'
 import { replayCommand } from './commands/replay/command.ts'
-import { reportCommand } from './commands/report/command.ts'
 import { resetCommand } from './commands/reset/command.ts'
 import { showCommand } from './commands/show/command.ts'
 import { solutionCommand } from './commands/solution/command.ts'
 import { startCommand } from './commands/start/command.ts'
 import { statusCommand } from './commands/status/command.ts'
 import { tableCommand } from './commands/table/command.ts'
-import { testCommand } from './commands/test/command.ts'
 import { withHandler } from './options/definition.ts'
 
 // Every start loads each command.ts, so those import only constants. A run.ts loads only when its command runs.
@@ -49,7 +49,7 @@ export const helpGroups = {
   ],
   Debug: [
     withHandler(replayCommand, () => import('./commands/replay/run.ts')),
-    withHandler(reportCommand, () => import('./commands/report/run.ts')),
+    withHandler(reportCommand, () => import('../extras/web/commands/report/run.ts')),
     withHandler(fuzzCommand, () => import('./commands/fuzz/run.ts')),
     withHandler(exploreCommand, () => import('./commands/explore/run.ts')),
   ],
@@ -68,12 +68,12 @@ export const helpGroups = {
     withHandler(prerequisitesCommand, () => import('./commands/prerequisites/run.ts')),
   ],
   Teach: [
-    withHandler(classCommand, () => import('./commands/class/run.ts')),
-    withHandler(autogradeCommand, () => import('./commands/autograde/run.ts')),
+    withHandler(classCommand, () => import('../extras/classroom/commands/class/run.ts')),
+    withHandler(autogradeCommand, () => import('../extras/classroom/commands/autograde/run.ts')),
   ],
   Maelstrom: [
-    withHandler(testCommand, () => import('./commands/test/run.ts')),
-    withHandler(nodeCommand, () => import('./commands/node/run.ts')),
+    withHandler(testCommand, () => import('../extras/maelstrom/commands/test/run.ts')),
+    withHandler(nodeCommand, () => import('../extras/maelstrom/commands/node/run.ts')),
   ],
   Setup: [
     withHandler(doctorCommand, () => import('./commands/doctor/run.ts')),

@@ -1,6 +1,6 @@
 import type { z } from 'zod'
 import { unusualDataTag, unusualDataTopic } from '../course/track/data-hint.ts'
-import type { UnsupportedFault } from '../runtime/process/unsupported-faults.ts'
+import type { UnsupportedFault } from '../extras/maelstrom/processes/unsupported-faults.ts'
 import type { DataRace } from '../simulator/trace/event.ts'
 import type { reportSchema } from './report-schema.ts'
 

@@ -2,16 +2,16 @@
 import path from 'node:path'
 import { UserError } from '../../lib/common/user-error.ts'
 import type { Task } from '../../lib/course/track/task.ts'
-import { gradeRuns } from '../../lib/grading/grade/grade.ts'
-import type { RunPlansInRealTime } from '../../lib/grading/real-time/confirm-failures.ts'
+import type { RunPlansInRealTime } from '../../lib/extras/maelstrom/grading/confirm-failures.ts'
 import {
   gradeInRealTime,
   planRealTimeRuns,
   toRealTimeGrader,
-} from '../../lib/grading/real-time/grade-in-real-time.ts'
+} from '../../lib/extras/maelstrom/grading/grade-in-real-time.ts'
+import { RealTimeRunner } from '../../lib/extras/maelstrom/processes/real-time-runner.ts'
+import { gradeRuns } from '../../lib/grading/grade/grade.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
-import { RealTimeRunner } from '../../lib/runtime/process/real-time-runner.ts'
 import type { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { realTime } from '../support/real-time.ts'

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { buildSync } from 'esbuild'
 import { expect, it } from 'vitest'
-import { readTree } from './class/class-fixtures.ts'
+import { readTree } from '../extras/classroom/commands/class-fixtures.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir, solutionPath, spawnWorkbench } from './workbench.ts'
 

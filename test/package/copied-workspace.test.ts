@@ -6,8 +6,8 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
-import { readTree } from '../cli/class/class-fixtures.ts'
 import { createTempDir, spawnWorkbench } from '../cli/workbench.ts'
+import { readTree } from '../extras/classroom/commands/class-fixtures.ts'
 import { createCleanEnv, repository } from './npm.ts'
 
 const folder = createTempDir()

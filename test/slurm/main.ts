@@ -15,9 +15,9 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import papaparse from 'papaparse'
-import { ReportFolder } from '../../lib/classroom/report-folder.ts'
 import { groupBy } from '../../lib/common/collections.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { ReportFolder } from '../../lib/extras/classroom/report-folder.ts'
 import { LocalCluster, waitUntil } from './local-cluster.ts'
 
 const root = findPackageRoot()

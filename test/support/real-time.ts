@@ -1,4 +1,4 @@
-import type { RealTimeHost } from '../../lib/runtime/process/real-time-run.ts'
+import type { RealTimeHost } from '../../lib/extras/maelstrom/processes/real-time-run.ts'
 
 export const realTime: RealTimeHost = {
   now: () => performance.now(),

@@ -1,5 +1,5 @@
-import { RealTimeRunner } from '../../runtime/process/real-time-runner.ts'
-import type { SpawnCommand } from '../../runtime/process/subprocess.ts'
+import { RealTimeRunner } from '../../extras/maelstrom/processes/real-time-runner.ts'
+import type { SpawnCommand } from '../../extras/maelstrom/processes/subprocess.ts'
 import { Reaper } from '../../runtime/sandbox/reaper.ts'
 import type { CliContext } from '../process/context.ts'
 

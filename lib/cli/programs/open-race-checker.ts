@@ -1,5 +1,5 @@
-import { prepareRaceCheck, type RaceChecker } from '../../maelstrom/race-check.ts'
-import type { TestProgram } from '../../maelstrom/run-test.ts'
+import { prepareRaceCheck, type RaceChecker } from '../../extras/maelstrom/workloads/race-check.ts'
+import type { TestProgram } from '../../extras/maelstrom/workloads/run-test.ts'
 import type { CliContext } from '../process/context.ts'
 import { openProcesses } from './open-processes.ts'
 

@@ -11,9 +11,9 @@ import {
 } from '../../course/workspace/file-format.ts'
 import { describeFolder } from '../../course/workspace/folder-advice.ts'
 import { checkProgramFile, resolveGoMainFile } from '../../course/workspace/program-file.ts'
-import type { TestProgram } from '../../maelstrom/run-test.ts'
-import { resolveCommand } from '../../runtime/process/resolve-command.ts'
-import type { SpawnCommand } from '../../runtime/process/subprocess.ts'
+import { resolveCommand } from '../../extras/maelstrom/processes/resolve-command.ts'
+import type { SpawnCommand } from '../../extras/maelstrom/processes/subprocess.ts'
+import type { TestProgram } from '../../extras/maelstrom/workloads/run-test.ts'
 
 type Shell = { cwd: string; env: NodeJS.ProcessEnv }
 

@@ -1,7 +1,7 @@
 // The stages for `grade --race`. The check comes before the simulation, so that no pass is announced and then withdrawn.
 
 import { UserError } from '../../common/user-error.ts'
-import { toTestSettings } from '../../maelstrom/settings.ts'
+import { toTestSettings } from '../../extras/maelstrom/workloads/settings.ts'
 import { describeRaceCheck, explainDataRace } from '../../report/data-race.ts'
 import type { RaceCheck } from '../../report/report.ts'
 import type { DataRace } from '../../simulator/trace/event.ts'
@@ -15,7 +15,7 @@ export async function checkRaces(job: GradingJob): Promise<RaceCheck | undefined
   if (raceChecker === undefined || bundled.kind !== 'built') return undefined
   onEvent({ kind: 'stage', stage: 'checking-races' })
   const plans = runs.map(({ plan }) => job.execution.adaptPlan(plan))
-  const { listRacePlans } = await import('../../maelstrom/race-check.ts')
+  const { listRacePlans } = await import('../../extras/maelstrom/workloads/race-check.ts')
   const original = grader.original && toTestSettings({ ...grader.original.test, seed })
   return raceChecker([plans, ...(original ? listRacePlans(original) : [])])
 }

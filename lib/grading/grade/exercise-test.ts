@@ -1,7 +1,7 @@
-import { isOverloaded } from '../../maelstrom/overload.ts'
-import { buildTestPlan } from '../../maelstrom/plan.ts'
-import { computeTestResults } from '../../maelstrom/results.ts'
-import { toTestSettings } from '../../maelstrom/settings.ts'
+import { isOverloaded } from '../../extras/maelstrom/workloads/overload.ts'
+import { buildTestPlan } from '../../extras/maelstrom/workloads/plan.ts'
+import { computeTestResults } from '../../extras/maelstrom/workloads/results.ts'
+import { toTestSettings } from '../../extras/maelstrom/workloads/settings.ts'
 import { getExitReason } from '../../report/exit-reason.ts'
 import { runBundle } from '../../rules/grader/run-plans.ts'
 import {

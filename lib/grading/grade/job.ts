@@ -1,6 +1,6 @@
 import type { Amount } from '../../course/track/limits.ts'
 import type { Task } from '../../course/track/task.ts'
-import type { RaceChecker } from '../../maelstrom/race-check.ts'
+import type { RaceChecker } from '../../extras/maelstrom/workloads/race-check.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import { type Execution, selectExecution } from '../../rules/grader/execution.ts'
 import type { Grader } from '../../rules/grader/grader.ts'

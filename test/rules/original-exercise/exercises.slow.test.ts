@@ -1,6 +1,10 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
+import {
+  gradeInRealTime,
+  planRealTimeRuns,
+} from '../../../lib/extras/maelstrom/grading/grade-in-real-time.ts'
 import { isExplorable } from '../../../lib/grading/explore/explore.ts'
 import { addDifferences, testOriginalExercise } from '../../../lib/grading/grade/amend-result.ts'
 import { exploreProgram } from '../../../lib/grading/grade/explore-program.ts'
@@ -9,7 +13,6 @@ import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { buildJob } from '../../../lib/grading/grade/job.ts'
 import { judgeRuns } from '../../../lib/grading/grade/judge.ts'
 import { buildGradeResult } from '../../../lib/grading/grade/result.ts'
-import { gradeInRealTime, planRealTimeRuns } from '../../../lib/grading/real-time/grade-in-real-time.ts'
 import { formatExerciseCommand } from '../../../lib/render/wording/commands.ts'
 import { describeExerciseResults, describeVerdict } from '../../../lib/render/wording/verdict-wording.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'

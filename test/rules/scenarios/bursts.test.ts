@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { groupBy } from '../../../lib/common/collections.ts'
-import { listRacePlans } from '../../../lib/maelstrom/race-check.ts'
-import { toTestSettings } from '../../../lib/maelstrom/settings.ts'
+import { listRacePlans } from '../../../lib/extras/maelstrom/workloads/race-check.ts'
+import { toTestSettings } from '../../../lib/extras/maelstrom/workloads/settings.ts'
 import { toBurstPlan } from '../../../lib/rules/scenarios/bursts.ts'
 import type { Plan, PlannedOperation } from '../../../lib/simulator/trace/plan.ts'
 

@@ -1,6 +1,6 @@
 import type { TaskSubmission } from '../../../course/workspace/submission.ts'
+import type { RaceChecker } from '../../../extras/maelstrom/workloads/race-check.ts'
 import type { GradeResult } from '../../../grading/grade/result.ts'
-import type { RaceChecker } from '../../../maelstrom/race-check.ts'
 import { uncheckedRacesNote } from '../../../report/data-race.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import type { GradeInvocation } from './command.ts'

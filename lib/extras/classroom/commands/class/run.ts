@@ -1,0 +1,89 @@
+import { join, resolve } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
+import type { CliContext } from '../../../../cli/process/context.ts'
+import { formatList } from '../../../../common/format.ts'
+import { UserError } from '../../../../common/user-error.ts'
+import { loadTrack } from '../../../../course/track/load.ts'
+import { requireTask } from '../../../../course/track/resolve-task.ts'
+import { formatPath, pluralize, sanitize } from '../../../../render/format/text.ts'
+import { parsePoints } from '../../gradebook/gradebook.ts'
+import { listPhantoms } from '../../intake/export-names.ts'
+import { listLookalikes } from '../../intake/lookalikes.ts'
+import { readWorksheets } from '../../intake/worksheet.ts'
+import { mergeShards } from '../../merge.ts'
+import type { ClassManifest } from '../../records/records.ts'
+import { ReportFolder } from '../../report-folder.ts'
+import { lockReport } from '../../report-lock.ts'
+import { renderClassOverview } from '../../text/class-text.ts'
+import type { ClassInvocation } from './command.ts'
+import { gradeIntoReport, resolveSymlinks } from './grade-folder.ts'
+import { writeClassReport } from './write-report.ts'
+
+export async function run(invocation: ClassInvocation): Promise<number> {
+  const [first, ...others] = invocation.args
+  if (first === 'merge') return merge({ ...invocation, args: others })
+  if (others.length > 0)
+    throw new UserError('one-folder', 'Specify one folder, with a subfolder or file for each learner.')
+  return gradeFolder(invocation)
+}
+
+async function merge({ args, options, context }: ClassInvocation): Promise<number> {
+  const { cwd, signal } = context
+  const { report: reportName, points: pointValues = [], worksheets = [], ...others } = options
+  if (Object.values(others).some((value) => value !== undefined))
+    throw new UserError(
+      'merge-options',
+      '`class merge` takes only --report, --points and --worksheet. Use the other options when you grade the shards.',
+    )
+  const track = loadTrack()
+  const points = parsePoints(pointValues, (name) => requireTask(track, name, cwd))
+  const shards = args.map((name) => new ReportFolder(resolveSymlinks(resolve(cwd, name))))
+  const emails = readWorksheets(worksheets.map((file) => resolve(cwd, file)))
+  const report = await openReport(context, reportName)
+  return publish(report, await mergeShards(shards, report, { points, emails, signal }), context)
+}
+
+async function gradeFolder(invocation: ClassInvocation): Promise<number> {
+  const { options, context } = invocation
+  const report = await openReport(context, options.report)
+  const { manifest, hasBroken } = await gradeIntoReport(invocation, report, 'class')
+  const exitCode = await publish(report, manifest, context)
+  // The recipes skip the merge if a shard fails, so a gap that an earlier run left doesn't fail one.
+  return manifest.shard && !hasBroken ? 0 : exitCode
+}
+
+function openReport(
+  { cwd, signal, notify, onExit }: CliContext,
+  name = 'class-report',
+): Promise<ReportFolder> {
+  const path = resolveSymlinks(resolve(cwd, name))
+  const onWait = () =>
+    notify(`Waiting for another run's lock on ${formatPath(path, cwd)}. Press Ctrl-C to cancel.`)
+  return lockReport(path, { signal, onWait, onExit })
+}
+
+/** Writes and prints the report, and returns the exit code. */
+async function publish(report: ReportFolder, manifest: ClassManifest, context: CliContext): Promise<number> {
+  // Each learner's pages become garbage at once, and V8 would let the heap grow to four times the live data.
+  setFlagsFromString('--heap-growing-percent=50')
+  const overview = await writeClassReport(report, manifest, context.signal)
+  // A large class can have more lines than a call can have arguments.
+  for (const line of renderClassOverview(overview, context.style)) context.print(line)
+  context.print('', `Report: ${formatPath(join(report.path, 'index.html'), context.cwd)}`)
+  const kinds = overview.learners.flatMap(({ standings }) => standings.map(({ kind }) => kind))
+  const goCount = kinds.filter((kind) => kind === 'needs-go').length
+  if (goCount > 0)
+    context.notify(
+      `Warning: the gradebook is blank for ${pluralize(goCount, 'Go submission')}, because the grading machine lacks a working Go (https://go.dev/dl) or a module. The report says which. Install it and grade again.`,
+    )
+  for (const name of listPhantoms(manifest.entries))
+    context.notify(
+      `Warning: "${name}" may not be a learner, because the report also has a row for each of that name's files. To remove the wrong rows, grade each export into a new report folder.`,
+    )
+  const lookalikes = listLookalikes(manifest).map(([a, b]) => `"${a}" / "${b}"`)
+  if (lookalikes.length > 0)
+    context.notify(
+      `Warning: two rows may be one person: ${sanitize(formatList(lookalikes, 20))}. They were graded separately. If they are one person, combine the rows in your copy of the gradebook.`,
+    )
+  return kinds.includes('broke') ? 3 : 0
+}

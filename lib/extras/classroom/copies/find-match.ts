@@ -1,0 +1,56 @@
+import path from 'node:path'
+import type { Task } from '../../../course/track/task.ts'
+import { fingerprintCode } from './fingerprint.ts'
+import type { TaskFingerprints } from './shipped-index.ts'
+import type { ShippedMatch } from './shipped-match.ts'
+
+/** Comparing a larger bundle could use enough of the learner's budget to cost them their grade. */
+const maxCodeLength = 512 * 2 ** 10
+
+/** In fingerprints. The hints spell out most of a program that is shorter than this. */
+const shortProgramSize = 100
+
+/**
+ * Finds the shipped program that a submission's bundled JavaScript matches best, if any is close. It measures the share
+ * of the shipped program, so padding a copy doesn't hide it. Other tasks' programs count too, because one program can
+ * pass several tasks. Returns undefined for code that can't be compared.
+ */
+export function findShippedMatch(
+  code: string,
+  task: Task,
+  index: TaskFingerprints[],
+): ShippedMatch | undefined {
+  const submitted = fingerprintSubmission(code)
+  const own = index.find(({ folder }) => task.folder.endsWith(path.join(path.sep, folder)))
+  const stub = new Set(own?.stub)
+  const matches = index.flatMap((entry) =>
+    entry.programs.flatMap(({ file, fingerprints }) => {
+      const distinctive = fingerprints.filter((hash) => !stub.has(hash))
+      const shared = distinctive.filter((hash) => submitted.has(hash)).length
+      const percent = Math.floor((100 * shared) / distinctive.length)
+      const size = distinctive.length
+      return isClose(percent, size, entry === own) ? [{ file, percent, size }] : []
+    }),
+  )
+  const [best] = matches.sort((a, b) => b.percent - a.percent || b.size - a.size)
+  return best && { file: best.file, percent: best.percent, isShort: best.size < shortProgramSize }
+}
+
+/** `size` counts fingerprints. The independently written programs that set these thresholds reached 60%. */
+function isClose(percent: number, size: number, isSameTask: boolean): boolean {
+  // There is only one way to write a few statements.
+  if (size < 30) return false
+  // Short programs resemble each other by chance, and longer programs for other tasks often contain them.
+  if (size < shortProgramSize) return isSameTask && percent >= 95
+  return percent >= 75
+}
+
+function fingerprintSubmission(code: string): Set<number> {
+  if (code.length > maxCodeLength) return new Set()
+  try {
+    return fingerprintCode(code)
+  } catch {
+    // V8 runs some programs that acorn can't parse, and those still get their grade.
+    return new Set()
+  }
+}

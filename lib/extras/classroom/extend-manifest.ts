@@ -1,0 +1,40 @@
+import { compareNaturally, groupBy } from '../../common/collections.ts'
+import { UserError } from '../../common/user-error.ts'
+import { checkIdentities } from './intake/learners.ts'
+import type { ClassManifest, ClassTask } from './records/records.ts'
+import { formatShard } from './records/shard.ts'
+
+/** Adds a run to the report that `previous` describes. Throws a UserError if they can't be combined. */
+export function extendManifest(previous: ClassManifest | undefined, run: ClassManifest): ClassManifest {
+  if (previous !== undefined && previous.shard?.part !== run.shard?.part) {
+    const contents = previous.shard ? `shard ${formatShard(previous.shard)}` : 'the report of a whole class'
+    throw new UserError(
+      'report-in-use',
+      `The report folder holds ${contents}, so this run doesn't belong in it. Choose another folder with --report.`,
+    )
+  }
+  const entries = groupBy([...(previous?.entries ?? []), ...run.entries], ({ id, name, source }) =>
+    JSON.stringify([id, name, source]),
+  )
+  const manifest: ClassManifest = {
+    ...run,
+    tasks: joinTasks([...(previous?.tasks ?? []), ...run.tasks]),
+    entries: [...entries.values()].map((same) => ({
+      ...same[0],
+      tasks: [...new Set(same.flatMap(({ tasks }) => tasks))],
+    })),
+    emails: { ...previous?.emails, ...run.emails },
+    assignments: [...new Set([...(previous?.assignments ?? []), ...(run.assignments ?? [])])],
+    attempts: previous?.attempts ?? {},
+  }
+  // A shard sees only some of the learners, so the merge checks them.
+  if (run.shard === undefined) checkIdentities(manifest)
+  return manifest
+}
+
+/** Lists each task once, with its last seed and the last points that were set. */
+export function joinTasks(tasks: ClassTask[]): ClassTask[] {
+  return [...groupBy(tasks, ({ task }) => task).values()]
+    .map((same) => same.reduce((earlier, later) => ({ ...later, points: later.points ?? earlier.points })))
+    .sort((a, b) => compareNaturally(a.task, b.task))
+}

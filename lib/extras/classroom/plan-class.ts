@@ -1,0 +1,232 @@
+import { createHash } from 'node:crypto'
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
+import { UserError } from '../../common/user-error.ts'
+import { allTasks, type Track } from '../../course/track/load.ts'
+import type { Task } from '../../course/track/task.ts'
+import { withDiskErrors } from '../../course/workspace/disk-error.ts'
+import { extendManifest } from './extend-manifest.ts'
+import { applyPoints, type TaskPoints } from './gradebook/gradebook.ts'
+import type { NamingChoice } from './intake/export-names.ts'
+import { LearnerOpener } from './intake/learner-files.ts'
+import { checkNewNames, listNewcomers } from './intake/learners.ts'
+import type { MappingRow } from './intake/mapping.ts'
+import { type FolderLayout, type Roster, readRoster } from './intake/roster.ts'
+import { findSubmittedTasks, type Intake, selectSubmissions } from './intake/submissions.ts'
+import { isWithin } from './isolation/files.ts'
+import { type ClassManifest, sectionFormat } from './records/records.ts'
+import { isInShard, type Shard } from './records/shard.ts'
+import { type ReportFolder, transientPrefix } from './report-folder.ts'
+
+export type ClassOptions = Pick<
+  ClassManifest,
+  'version' | 'seed' | 'isolation' | 'emails' | 'assignments'
+> & {
+  /** The real path of the class folder. */
+  folder: string
+  layout?: FolderLayout
+  naming?: NamingChoice | undefined
+  report: ReportFolder
+  tempFolder: string
+  track: Track
+  /** Defaults to the tasks that files are named after. */
+  tasks: Task[] | undefined
+  mapping: MappingRow[]
+  /** Whether the teacher left out `--seed`. */
+  isDefaultSeed?: boolean
+  points: TaskPoints
+  shard?: Shard | undefined
+  /** Recorded so that `class merge` can compare the shards' limits. */
+  cpuSeconds?: number | undefined
+}
+
+/** A learner whose files stay packed until `open` is called. It returns one submission for each task. */
+export type PlannedLearner = {
+  id: string
+  source: string
+  isLate: boolean
+  taskCount: number
+  open(): Promise<Intake>
+}
+
+/** Decides what to grade. Throws a UserError if the folders or options are unusable. */
+export async function planClass(
+  options: ClassOptions,
+): Promise<{ manifest: ClassManifest; learners: PlannedLearner[]; roster: Roster; newcomers: string[] }> {
+  const { folder, report, tempFolder, track, shard } = options
+  checkFolders(folder, report)
+  if (shard !== undefined) checkShardOptions(options)
+  const previous = report.readManifest()
+  const roster = readRoster(folder, report.path, options.layout, previous?.entries, options.naming)
+  addMappedLearners(roster, options.mapping)
+  const opener = new LearnerOpener(roster, options.mapping, folder, tempFolder)
+  if (roster.learners.length === 0)
+    throw new UserError(
+      'no-learners',
+      `${folder} has no submissions. Expected a folder, a program or a zip archive for each learner.`,
+    )
+  const requested = options.tasks ?? (await inferTasks(roster, opener, track))
+  const tasks = allTasks(track).filter((task) => requested.includes(task))
+  if (tasks.length === 0)
+    throw new UserError('no-task', "Can't infer the task from the file names. Specify it, as in --task 1.1.")
+  if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
+  const learners = roster.learners.filter(({ id }) => shard === undefined || isInShard(shard, id))
+  const manifest = extendManifest(previous, describeRun(roster, learners, tasks, options))
+  if (options.naming !== 'plain') {
+    const { entries } = describeRun(roster, roster.learners, tasks, options)
+    checkNewNames({ ...manifest, entries }, previous?.entries ?? [])
+  }
+  if (options.isDefaultSeed) checkSeed(tasks, previous, options.seed)
+  // Inferred tasks depend on classmates' files, so they must not decide which program is graded.
+  const acceptsAnyName = options.tasks !== undefined && tasks.length === 1
+  const reportTasks = manifest.tasks.map(({ task }) => task)
+  return {
+    roster,
+    newcomers: listNewcomers(manifest, previous?.entries ?? []),
+    manifest: applyPoints(manifest, options.points),
+    learners: learners.map((learner) => ({
+      id: learner.id,
+      source: basename(folder),
+      isLate: learner.uploads.some(({ isLate }) => isLate),
+      taskCount: tasks.length,
+      open: async () =>
+        selectSubmissions(await opener.open(learner), tasks, track, { acceptsAnyName, reportTasks }),
+    })),
+  }
+}
+
+function addMappedLearners({ learners }: Roster, mapping: MappingRow[]): void {
+  const known = new Set(learners.map(({ name }) => name))
+  const displayNames = new Map(learners.map(({ displayName, name }) => [displayName, name]))
+  for (const name of new Set(mapping.map(({ learner }) => learner))) {
+    if (known.has(name)) continue
+    if (displayNames.has(name))
+      throw new UserError(
+        'ambiguous-learner',
+        `Can't tell which ${name} --map means. Add the learner's ID, as in "${displayNames.get(name)}".`,
+      )
+    learners.push({ id: `name:${name}`, name, displayName: name, uploads: [] })
+  }
+}
+
+/** The tasks that any learner has a file for. */
+async function inferTasks({ learners }: Roster, opener: LearnerOpener, track: Track): Promise<Task[]> {
+  const submitted = new Set<Task>()
+  for (const learner of learners) {
+    const files = await opener.open(learner)
+    for (const task of findSubmittedTasks(files, track)) submitted.add(task)
+    await files.close()
+  }
+  return [...submitted]
+}
+
+/** `learners` are the part of the roster that this run grades. */
+function describeRun(
+  roster: Roster,
+  learners: Roster['learners'],
+  tasks: Task[],
+  options: ClassOptions,
+): ClassManifest {
+  const { folder, version, seed, isolation, shard, cpuSeconds, mapping, points, emails } = options
+  const source = basename(folder)
+  const settings = tasks.map(({ number, title }) => ({
+    task: number,
+    title,
+    seed,
+    points: points.get(number),
+  }))
+  const numbers = tasks.map(({ number }) => number)
+  // Only one shard lists the files that belong to no learner.
+  const unowned = shard === undefined || shard.part === 1 ? roster.skipped : []
+  return {
+    format: 'gossip-workbench-class/3',
+    version,
+    sectionFormat,
+    seed,
+    isolation,
+    shard: shard && {
+      ...shard,
+      classSize: roster.learners.length,
+      classHash: hashClass(roster, mapping),
+      cpuSeconds,
+      source,
+      tasks: settings,
+    },
+    tasks: settings,
+    entries: learners.map(({ id, displayName, account, prefix = '' }) => ({
+      id,
+      name: displayName,
+      account,
+      prefix,
+      source,
+      tasks: numbers,
+    })),
+    emails,
+    assignments: options.assignments,
+    attempts: {},
+    isFinished: false,
+    files: unowned,
+  }
+}
+
+function hashClass({ learners }: Roster, mapping: MappingRow[]): string {
+  const uploads = learners.map(({ name, uploads }) => [name, uploads.map(({ path }) => path)])
+  const rows = mapping.map(({ learner, task, file }) => [learner, task.number, file])
+  return createHash('sha256')
+    .update(JSON.stringify([uploads, rows]))
+    .digest('hex')
+    .slice(0, 12)
+}
+
+function checkShardOptions({ tasks, folder, report }: ClassOptions): void {
+  if (tasks === undefined)
+    throw new UserError(
+      'shard-without-task',
+      "A shard can't infer the tasks, because it reads only its own learners' files. Specify them, as in --task 1.1 1.2.",
+    )
+  if (isWithin(folder, report.path))
+    throw new UserError(
+      'report-in-class',
+      `The other shards would mistake ${report.path} for a submission. Choose a folder outside ${folder} with --report.`,
+    )
+}
+
+/** A file for last week's task may be late work or a leftover, and only the teacher knows whether it counts. */
+function checkInferredTasks(tasks: Task[], previous: ClassManifest | undefined, folder: string): void {
+  for (const { number } of tasks) {
+    const graded = previous?.entries.filter((entry) => entry.tasks.includes(number)) ?? []
+    if (graded[0] && graded.every(({ source }) => source !== basename(folder)))
+      throw new UserError(
+        'task-already-graded',
+        `${basename(folder)} has a file for task ${number}, but the report's grades for that task came from ${graded[0].source}. Specify the tasks with --task. If you include ${number}, its files count as new attempts.`,
+      )
+  }
+}
+
+/** Forgetting `--seed`, as when changing weights, must not regrade a task with the seed that learners practice with. */
+function checkSeed(tasks: Task[], previous: ClassManifest | undefined, defaultSeed: number): void {
+  for (const { task, seed } of previous?.tasks ?? [])
+    if (seed !== defaultSeed && tasks.some(({ number }) => number === task))
+      throw new UserError(
+        'seed-required',
+        `Task ${task} was graded with seed ${seed}. Pass --seed ${seed} to keep those results, or another seed to grade it again.`,
+      )
+}
+
+function checkFolders(folder: string, report: ReportFolder): void {
+  if (!existsSync(folder)) throw new UserError('no-folder', `There is no folder ${folder}.`)
+  if (!statSync(folder).isDirectory())
+    throw new UserError('no-folder', `${folder} isn't a folder. If it's a zip archive, unzip it first.`)
+  if (!isWithin(folder, report.path)) return
+  // The roster leaves out the report folder, so it mustn't be a learner's.
+  const isEmpty =
+    !existsSync(report.path) ||
+    withDiskErrors(report.path, () => readdirSync(report.path)).every((name) =>
+      name.startsWith(transientPrefix),
+    )
+  if (dirname(report.path) !== folder || !(isEmpty || report.listOwnedFiles().size > 0))
+    throw new UserError(
+      'report-in-class',
+      `The report folder ${report.path} overlaps the submissions folder. Choose a folder outside ${folder} with --report.`,
+    )
+}

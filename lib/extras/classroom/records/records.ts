@@ -1,0 +1,128 @@
+import { z } from 'zod'
+import { reportSchema } from '../../../report/report-schema.ts'
+import { taskNumberSchema } from '../../../report/schema-fields.ts'
+import { shippedMatchSchema } from '../copies/shipped-match.ts'
+import { skipReasons } from './skipped.ts'
+
+const outcomeSchema = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('graded'),
+    report: reportSchema,
+    match: shippedMatchSchema.optional(),
+    /** HTML for the learner's page, in the attempt's `sectionFormat`. */
+    section: z.string(),
+  }),
+  /** missing: not submitted. refused: not gradable. needs-go: the machine lacks Go or a module. broke: it failed. */
+  z.object({ kind: z.enum(['missing', 'refused', 'needs-go', 'broke']), why: z.string() }),
+])
+
+const isolationSchema = z.enum(['bubblewrap', 'processes'])
+
+export const attemptFileName = /^[\d.]+_[0-9a-f]{20}\.json$/
+
+export const attemptSchema = z.object({
+  /** The `id` of the learner's entry. */
+  learner: z.string().min(1),
+  task: taskNumberSchema,
+  title: z.string(),
+  /** The name of the class folder. */
+  source: z.string(),
+  /** A hash of the program's files; see `identifyFiles`. If there was no program to run, it's the kind of the outcome. */
+  filesHash: z.string(),
+  /** A hash of all submitted files. Version 1.0.0 saved it as `filesHash`. */
+  submissionHash: z.string().optional(),
+  /** The files that a successful build loaded, relative to the submission. */
+  loadedFiles: z.array(z.string()).optional(),
+  /** The sorted hashes of those files, which identify the program under any name. */
+  contentHashes: z.array(z.string()).optional(),
+  seed: z.int(),
+  /** Orders the attempts that have the same learner, task and source. */
+  revision: z.int(),
+  isLate: z.boolean(),
+  version: z.string(),
+  sectionFormat: z.int(),
+  isolation: isolationSchema,
+  /** The submitted files that were used, relative to the class folder. */
+  inputs: z.array(z.string()).optional(),
+  intake: z
+    .object({
+      /** Says why a failure may not be the learner's real result. See `withholdZero`. */
+      doubt: z.string().optional(),
+      /** The hash of the unplaced file that caused a refusal. */
+      unplaced: z.string().optional(),
+      /** If the task has no program, the hashes of the other tasks' programs and modules. */
+      placed: z.array(z.string()).optional(),
+    })
+    .optional(),
+  outcome: outcomeSchema,
+})
+
+/** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
+export const sectionFormat = 5
+
+const entrySchema = z.object({
+  /** Such as "canvas:11". See `identifyLearner`. */
+  id: z.string().min(1),
+  name: z.string().min(1),
+  account: z.object({ platform: z.enum(['moodle', 'canvas']), id: z.string() }).optional(),
+  /** The name of the class folder. */
+  source: z.string(),
+  /** The Classroom assignment that was removed from the start of `name`, or ''. Version 1.0.0 didn't record it. */
+  prefix: z.string().optional(),
+  /** The tasks that runs on that folder set out to grade. */
+  tasks: z.array(taskNumberSchema),
+})
+
+const taskSchema = z.object({
+  task: taskNumberSchema,
+  title: z.string(),
+  /** The seed of the task's latest run. */
+  seed: z.int(),
+  /** The points for a pass, if the teacher set them. */
+  points: z.number().min(0).optional(),
+})
+
+const shardSchema = z.object({
+  part: z.int().min(1),
+  of: z.int().min(1).max(9999),
+  /** The number of learners in all shards. */
+  classSize: z.int(),
+  /** A hash of the learners' top-level file names and the rows of `--map`. */
+  classHash: z.string(),
+  cpuSeconds: z.int().optional(),
+  source: z.string(),
+  tasks: z.array(taskSchema),
+})
+
+/** Describes a report folder. `tasks`, `entries`, `emails` and `attempts` include earlier runs, and the other fields describe the latest. */
+export const manifestSchema = z.object({
+  format: z.literal('gossip-workbench-class/3'),
+  version: z.string(),
+  sectionFormat: z.int(),
+  seed: z.int(),
+  isolation: isolationSchema,
+  /** Absent if the folder holds the whole class. */
+  shard: shardSchema.refine(({ part, of }) => part <= of).optional(),
+  tasks: z.array(taskSchema).min(1),
+  entries: z.array(entrySchema),
+  /** The email address for each Moodle `id`, from `--worksheet`. */
+  emails: z.record(z.string(), z.string()),
+  /** The Classroom assignments that any run named with `--assignment`. */
+  assignments: z.array(z.string()).optional(),
+  /** The files to report as skipped, unless a record lists them as an input. `learner` is an `id`. */
+  files: z.array(z.object({ path: z.string(), reason: z.enum(skipReasons), learner: z.string().optional() })),
+  /** The names of each `id`'s attempt files when a run last finished, so that a lost file is noticed. */
+  attempts: z.record(z.string(), z.array(z.string().regex(attemptFileName))),
+  isFinished: z.boolean(),
+})
+
+/** The result of grading one submission for one task. A report never deletes one. */
+export type ClassAttempt = z.infer<typeof attemptSchema>
+/** The result that counts for one learner and task. In the report's files, `learner` is a name. */
+export type ClassRecord = Pick<ClassAttempt, 'learner' | 'task' | 'title' | 'inputs' | 'outcome'> &
+  Partial<Pick<ClassAttempt, 'seed' | 'isLate' | 'isolation' | 'sectionFormat'>>
+export type ClassOutcome = ClassRecord['outcome']
+/** A learner's appearance in one class folder. */
+export type ClassEntry = z.infer<typeof entrySchema>
+export type ClassTask = z.infer<typeof taskSchema>
+export type ClassManifest = z.infer<typeof manifestSchema>

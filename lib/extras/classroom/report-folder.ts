@@ -1,0 +1,240 @@
+import { createHash } from 'node:crypto'
+import { appendFileSync, existsSync, lstatSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { UserError } from '../../common/user-error.ts'
+import { withDiskErrors } from '../../course/workspace/disk-error.ts'
+import { ensureFolder } from '../../course/workspace/paths.ts'
+import { type AttemptHistory, withholdZero } from './gradebook/policy.ts'
+import { type ClassLearner, listLearners } from './intake/learners.ts'
+import { readBounded } from './isolation/files.ts'
+import { hasSameContents } from './records/attempt-files.ts'
+import {
+  attemptFileName,
+  attemptSchema,
+  type ClassAttempt,
+  type ClassManifest,
+  manifestSchema,
+} from './records/records.ts'
+
+export const manifestFile = 'class.json'
+/** Starts the names of the lock and of unfinished files. */
+export const transientPrefix = '.workbench-'
+const summaryFiles = ['index.html', 'gradebook.csv', 'grades.csv', 'attempts.csv', 'skipped.csv', 'junit.xml']
+const maxJsonBytes = 256 * 2 ** 20
+
+/** A browser takes too long to lay out a results table with many more rows than this. */
+export const maxLearnersPerPage = 500
+
+/** A file that is written in pieces, and appears under its name only after `commit`. */
+type PendingFile = {
+  append(text: string): void
+  /** Replaces as many bytes as `text` has. */
+  overwriteStart(text: string): void
+  commit(): void
+}
+
+/** The folder that `--report` names. Each file is written atomically, so an interrupted run can resume. */
+export class ReportFolder {
+  readonly path: string
+  readonly #staging: string
+
+  /** Every change is a rename from or to `staging`. To write a folder that other runs can reach, use `lockReport`. */
+  constructor(path: string, staging = path) {
+    this.#staging = staging
+    this.path = path
+  }
+
+  /**
+   * Marks the folder as unfinished, and deletes the pages that `manifest` no longer has.
+   * Throws a UserError, before changing anything, if the run would overwrite a file that we didn't write.
+   */
+  begin(manifest: ClassManifest): void {
+    const owned = this.listOwnedFiles()
+    if (owned.size === 0 && existsSync(join(this.path, manifestFile)))
+      throw new UserError(
+        'unreadable-report',
+        `Can't add to ${this.path}: its ${manifestFile} is damaged, or from another version of the workbench. Its grades are unchanged. Choose another folder with --report, and grade each export into it.`,
+      )
+    const needed = listOutputs(manifest)
+    this.#change(this.path, () => {
+      for (const name of needed) {
+        const file = join(this.path, name)
+        if (owned.has(name) || lstatSync(file, { throwIfNoEntry: false }) === undefined) continue
+        throw new UserError(
+          'foreign-file',
+          `Can't write the report: ${file} exists, and isn't part of a class report that this version can read. Move it, or choose another folder with --report.`,
+        )
+      }
+      ensureFolder(this.path)
+      for (const name of owned)
+        if (!needed.has(name) && lstatSync(join(this.path, name), { throwIfNoEntry: false })?.isFile())
+          renameSync(join(this.path, name), this.#getStagingPath(name))
+    })
+    this.write(manifestFile, JSON.stringify(manifest))
+  }
+
+  finish(manifest: ClassManifest): void {
+    const attempts = Object.fromEntries(
+      manifest.entries.map(({ id }) => [id, this.listAttempts(id, manifest)]),
+    )
+    this.write(manifestFile, JSON.stringify({ ...manifest, attempts, isFinished: true }))
+  }
+
+  /** Returns undefined if the manifest is missing or invalid. */
+  readManifest(): ClassManifest | undefined {
+    try {
+      return manifestSchema.parse(JSON.parse(this.#readText(manifestFile)))
+    } catch {
+      return undefined
+    }
+  }
+
+  /** The files that an earlier run wrote here, relative to the folder. */
+  listOwnedFiles(): Set<string> {
+    const manifest = this.readManifest()
+    return manifest ? listOutputs(manifest) : new Set()
+  }
+
+  /** The names of a learner's attempt files, including any that `manifest` lists but that are lost. */
+  listAttempts(id: string, manifest?: ClassManifest): string[] {
+    const folder = join(this.path, getAttemptsFolder(id))
+    const saved = existsSync(folder) ? readdirSync(folder).filter((name) => attemptFileName.test(name)) : []
+    return [...new Set([...saved, ...(manifest?.attempts[id] ?? [])])].sort()
+  }
+
+  /** Returns undefined if the file is missing, edited or invalid. */
+  readAttempt(id: string, name: string): ClassAttempt | undefined {
+    try {
+      const text = this.#readText(join(getAttemptsFolder(id), name))
+      const json = text.slice(addChecksum('').length - 1, -1)
+      if (text !== addChecksum(json)) return undefined
+      const attempt = JSON.parse(json)
+      return attemptSchema.safeParse(attempt).success ? attempt : undefined
+    } catch {
+      return undefined
+    }
+  }
+
+  readHistory({ entries }: ClassLearner, manifest: ClassManifest): AttemptHistory {
+    const history: AttemptHistory = { attempts: [], damagedTasks: [] }
+    for (const id of new Set(entries.map((entry) => entry.id)))
+      for (const name of this.listAttempts(id, manifest)) {
+        const attempt = this.readAttempt(id, name)
+        if (attempt) history.attempts.push(withholdZero(attempt))
+        else history.damagedTasks.push(name.slice(0, name.indexOf('_')))
+      }
+    return history
+  }
+
+  /** A learner's intact attempts at one task. */
+  readAttempts({ learner, task }: Pick<ClassAttempt, 'learner' | 'task'>): ClassAttempt[] {
+    return this.listAttempts(learner)
+      .filter((name) => name.startsWith(`${task}_`))
+      .flatMap((name) => this.readAttempt(learner, name) ?? [])
+  }
+
+  /** Saves an attempt as the latest from its folder. A grade is never replaced by a failure to grade the same files. */
+  addAttempt(attempt: Omit<ClassAttempt, 'revision'>): void {
+    const { learner, source } = attempt
+    const name = getAttemptName(attempt)
+    const earlier = this.readAttempts(attempt)
+    const saved = earlier.find((other) => getAttemptName(other) === name)
+    const revisions = earlier
+      .filter((other) => other !== saved && other.source === source)
+      .map(({ revision }) => revision + 1)
+    // A late upload of another file, or of the same program, doesn't make the program late.
+    const wasOnTime = earlier.some((other) => hasSameContents(other, attempt) && !other.isLate)
+    const kept = saved?.outcome.kind === 'graded' && attempt.outcome.kind !== 'graded' ? saved : attempt
+    const json = JSON.stringify({
+      ...kept,
+      intake: attempt.intake,
+      isLate: kept.isLate && !wasOnTime,
+      revision: Math.max(0, ...revisions),
+    })
+    if (json === JSON.stringify(saved)) return
+    const file = this.startFile(join(getAttemptsFolder(learner), name), addChecksum(json))
+    withDiskErrors(this.path, () => ensureFolder(join(this.path, getAttemptsFolder(learner))))
+    file.commit()
+  }
+
+  #readText(name: string): string {
+    return readBounded(join(this.path, name), maxJsonBytes).toString()
+  }
+
+  write(name: string, contents: string): void {
+    this.startFile(name, contents).commit()
+  }
+
+  startFile(name: string, start: string): PendingFile {
+    const file = join(this.path, name)
+    const temporary = this.#getStagingPath(name)
+    this.#change(file, () => writeFileSync(temporary, start))
+    return {
+      append: (text) => this.#change(file, () => appendFileSync(temporary, text)),
+      overwriteStart: (text) => this.#change(file, () => writeFileSync(temporary, text, { flag: 'r+' })),
+      commit: () => this.#change(file, () => renameSync(temporary, file)),
+    }
+  }
+
+  #getStagingPath(name: string): string {
+    return join(this.#staging, `${transientPrefix}${sha256(name).slice(0, 16)}.tmp`)
+  }
+
+  #change(file: string, action: () => void): void {
+    try {
+      withDiskErrors(file, action)
+    } catch (error) {
+      if (existsSync(this.#staging)) throw error
+      throw new UserError(
+        'lock-lost',
+        `Can't write to ${this.path}: this run lost its lock, which happens if another run starts while it's suspended. Run the command again to resume.`,
+        3,
+      )
+    }
+  }
+}
+
+/** Splits a large class's results table into pages. Returns none if the table fits in index.html. */
+export function listResultsPages<Learner>(learners: Learner[]): { file: string; learners: Learner[] }[] {
+  if (learners.length <= maxLearnersPerPage) return []
+  return Array.from({ length: Math.ceil(learners.length / maxLearnersPerPage) }, (_, index) => ({
+    // No learner's page has an underscore in its name.
+    file: `results_${index + 1}.html`,
+    learners: learners.slice(index * maxLearnersPerPage, (index + 1) * maxLearnersPerPage),
+  }))
+}
+
+/** Grading the same files from the same folder with the same seed is the same attempt, so repeating a run adds none. */
+export function getAttemptName(key: Pick<ClassAttempt, 'task' | 'source' | 'filesHash' | 'seed'>): string {
+  return `${key.task}_${sha256(JSON.stringify([key.source, key.filesHash, key.seed])).slice(0, 20)}.json`
+}
+
+/** Each file carries its own checksum, so that the attempts of an interrupted run can be verified too. */
+const addChecksum = (json: string) => `{"sha256":"${sha256(json)}","attempt":${json}}`
+
+export const getAttemptsFolder = (id: string) => join('graded', toFileName(id))
+export const pageFile = (learner: string) => `${toFileName(learner)}.html`
+
+/** Distinct learners get distinct file names, on case-insensitive file systems too. */
+function toFileName(learner: string): string {
+  // Names that end in a hash are reserved too, so that a learner can't take another's file name.
+  const isReserved = /^(index|con|prn|aux|nul|com\d|lpt\d)$|-[0-9a-f]{20}$/.test(learner)
+  if (/^[a-z0-9][a-z0-9.-]{0,58}$/.test(learner) && !isReserved) return learner
+  const slug = learner
+    .toLowerCase()
+    .replace(/[^a-z0-9.-]+/g, '-')
+    .replace(/^[.-]+/, '')
+  // The hash is too long for a learner to find a display name that collides with a classmate's.
+  return `${slug.slice(0, 60) || 'learner'}-${sha256(learner).slice(0, 20)}`
+}
+
+function listOutputs(manifest: ClassManifest): Set<string> {
+  const learners = listLearners(manifest)
+  const pages = [
+    ...learners.map(({ name }) => pageFile(name)),
+    ...listResultsPages(learners).map(({ file }) => file),
+  ]
+  return new Set([manifestFile, ...summaryFiles, ...pages])
+}
+
+const sha256 = (data: string) => createHash('sha256').update(data).digest('hex')

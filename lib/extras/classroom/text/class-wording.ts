@@ -1,0 +1,75 @@
+import type { Tone } from '../../../render/format/paint.ts'
+import type { Symbols } from '../../../render/format/symbols.ts'
+import { formatVerdictLabel, getVerdictBadge } from '../../../render/wording/verdict-wording.ts'
+import type { ShippedMatch } from '../copies/shipped-match.ts'
+import type { ClassOverview, Standing } from '../gradebook/overview.ts'
+import type { NamingScheme } from '../intake/export-names.ts'
+import type { SkipReason } from '../records/skipped.ts'
+
+export function getStandingBadge(
+  standing: Standing,
+  { passed, failed, star, skipped }: Symbols,
+): { glyph: string; label: string; tone: Tone } {
+  switch (standing.kind) {
+    case 'graded': {
+      const { verdict, stars } = standing.report
+      const { glyph, tone } = getVerdictBadge(verdict, { passed, failed })
+      return {
+        glyph: verdict === 'passed' ? glyph + star.repeat(stars) : glyph,
+        label: formatVerdictLabel(verdict),
+        tone,
+      }
+    }
+    case 'missing':
+      return { glyph: skipped, label: 'not submitted', tone: 'quiet' }
+    case 'refused':
+    case 'needs-go':
+    case 'broke':
+      return { glyph: '?', label: 'not graded', tone: 'warn' }
+  }
+}
+
+export const mistakesTitle = 'Most common mistakes'
+export const stuckTitle = 'Where learners are stuck'
+export const isolationText: Record<ClassOverview['isolation'], string> = {
+  bubblewrap:
+    'Isolation: bubblewrap. Submissions had no network and no access to your files or to each other.',
+  processes:
+    'Isolation: separate processes only. A hostile submission could have used the network, read your files, or interfered with other grades.',
+}
+
+export const schemeText: Record<NamingScheme, string> = {
+  moodle: 'Moodle',
+  canvas: 'Canvas',
+  classroom: 'Classroom',
+  plain: 'one file or folder per learner',
+  mixed: 'mixed, as already in the report',
+}
+
+export const skipReasonText: Record<SkipReason, string> = {
+  'not-found': 'named by --map, but not a regular file in the class folder',
+  unplaced: "needs attention: may be a task's program, but wasn't graded",
+  unreadable: "can't be read",
+  'too-large': 'over the limit on file size, total size or number of files',
+  'bad-archive': 'the zip is corrupt, encrypted or too large, or has unsafe paths or too many entries',
+  symlink: 'a symbolic link',
+  'special-file': 'not a regular file',
+  'no-learner': 'not a program, and its name identifies no learner',
+  superseded: 'replaced by a later upload',
+  unused: 'not chosen for a graded task, and not imported',
+  unsupported: 'not a TypeScript, JavaScript or Go program',
+  'empty-folder': 'a folder or archive with no visible files',
+  stub: 'an unchanged stub',
+  hidden: 'hidden or operating system metadata',
+  packages: 'installed packages, read only if imported',
+  unlisted: 'too many skipped files to list for one learner',
+}
+
+export const matchesTitle = 'Close matches to shipped programs'
+export const matchesNote = "A match doesn't change a grade, and doesn't prove copying. Read both programs."
+export const copyDetectionNote =
+  "Copy detection can miss a copy with reordered statements, dead code or rewritten logic. It skips Go, and doesn't compare learners with each other."
+
+export function describeMatch({ file, isShort }: Pick<ShippedMatch, 'file' | 'isShort'>): string {
+  return isShort ? `${file} (short enough to match by chance)` : file
+}

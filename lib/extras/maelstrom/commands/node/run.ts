@@ -1,0 +1,97 @@
+import { Console } from 'node:console'
+import { createRequire } from 'node:module'
+import { basename, join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { Writable } from 'node:stream'
+import { quoteForShell } from '../../../../common/quote-for-shell.ts'
+import { UserError } from '../../../../common/user-error.ts'
+import { resolveTask } from '../../../../course/track/resolve-task.ts'
+import { findPackageRoot } from '../../../../course/track/root.ts'
+import { resolveSubmission } from '../../../../course/workspace/submission.ts'
+import { loadGrader } from '../../../../rules/grader/load-grader.ts'
+import { bundleProgram } from '../../../../runtime/build/bundle.ts'
+import { compileScript, nodeJsHeader } from '../../../../runtime/program/script.ts'
+import {
+  type Bundle,
+  formatLocation,
+  parseStackLocations,
+} from '../../../../runtime/program/source-location.ts'
+import type { ProgramFactory } from '../../../../runtime/realm/bridge.ts'
+import { resolveDefaultExport } from '../../../../runtime/realm/default-export.ts'
+import { describeError, getStack } from '../../../../runtime/realm/errors.ts'
+import { installStandaloneBuiltIns } from '../../processes/standalone-built-ins.ts'
+import { StandaloneNode } from '../../processes/standalone-node.ts'
+import type { NodeInvocation } from './command.ts'
+
+/** Runs until stdin closes or the program throws. */
+export async function run({ args: [name = ''], options, context }: NodeInvocation): Promise<number> {
+  const task = resolveTask(name, context)
+  const { file } = resolveSubmission(task, options.file, context)
+  const [{ contract }, bundle] = await Promise.all([loadGrader(findPackageRoot(), task), buildProgram(file)])
+  // Otherwise every node in a cluster would keep an idle esbuild process alive.
+  await (await import('esbuild')).stop()
+  context.releaseSignalHandlers()
+  installStandaloneBuiltIns(join(findPackageRoot(), 'dist'))
+  // stdout is reserved for protocol messages.
+  globalThis.console = new Console(
+    new Writable({
+      write(chunk, _encoding, done) {
+        context.notify(String(chunk).replace(/\n$/, ''))
+        done()
+      },
+    }),
+  )
+  const exitCode = await new Promise<number>((resolve) => {
+    const fail = (error: unknown, activity?: string, callSite?: Error) => {
+      context.notify(formatCrash(error, `${getStack(error)}\n${getStack(callSite)}`, activity, bundle))
+      resolve(1)
+    }
+    process.on('uncaughtException', (error) => fail(error)).on('unhandledRejection', (error) => fail(error))
+    let main: ReturnType<typeof resolveDefaultExport>
+    try {
+      main = resolveDefaultExport(
+        (compileScript(bundle.code).runInThisContext() as ProgramFactory)(createRequire(import.meta.url)),
+      )
+    } catch (error) {
+      fail(error, 'starting')
+      return
+    }
+    if (typeof main === 'string') throw new UserError('no-program', `${basename(file)} ${main}.`)
+    const node = new StandaloneNode(main, contract, {
+      write: context.printRaw,
+      log: context.notify,
+      now: Date.now,
+      random: Math.random,
+      after(ms, task) {
+        const timer = setTimeout(task, ms)
+        return () => clearTimeout(timer)
+      },
+      fail,
+    })
+    // One chunk can hold several lines. Drain microtasks between messages, as the simulator does.
+    createInterface(process.stdin)
+      .on('line', (line) => setImmediate(() => node.handleLine(line)))
+      .on('close', () => setImmediate(() => resolve(0)))
+  })
+  // The program's timers could keep the process alive forever.
+  process.stdout.write('', () => process.exit(exitCode))
+  return exitCode
+}
+
+async function buildProgram(file: string): Promise<Bundle> {
+  if (file.endsWith('.go')) throw alreadyStandaloneError(file, 'Build it with `go build`.')
+  const bundled = await bundleProgram(file)
+  if (bundled.kind === 'build-error') throw new UserError('build-error', bundled.error.message)
+  if (bundled.bundle.code.startsWith(nodeJsHeader))
+    throw alreadyStandaloneError(file, `Run it with \`node ${quoteForShell(file)}\`.`)
+  return bundled.bundle
+}
+
+function formatCrash(error: unknown, stack: string, activity: string | undefined, bundle: Bundle): string {
+  const [location] = parseStackLocations(stack, bundle)
+  const suffix = activity === undefined ? '' : `, in ${activity}`
+  return `${location === undefined ? basename(bundle.file) : formatLocation(location)}: ${describeError(error)}${suffix}. The node exited.`
+}
+
+const alreadyStandaloneError = (file: string, advice: string) =>
+  new UserError('is-a-node', `${basename(file)} reads stdin, so it's already a Maelstrom node. ${advice}`)

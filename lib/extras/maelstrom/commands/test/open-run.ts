@@ -1,0 +1,61 @@
+import type { CliContext } from '../../../../cli/process/context.ts'
+import { runTerminalUi } from '../../../../cli/tui-services/run.ts'
+import { createServices } from '../../../../cli/tui-services/services.ts'
+import { loadTrack } from '../../../../course/track/load.ts'
+import type { ExitReason } from '../../../../report/exit-reason.ts'
+import type { CheckResult, Report } from '../../../../report/report.ts'
+import type { Trace } from '../../../../simulator/trace/trace.ts'
+import type { TuiServices } from '../../../../tui/kit/store/services.ts'
+import type { TestResults } from '../../workloads/results.ts'
+import type { TestFailureReason } from '../../workloads/workload-result.ts'
+
+type CompletedTest = {
+  trace: Trace
+  results: TestResults
+  reason?: TestFailureReason
+  exitReason: ExitReason
+  /** The program, unless it ran in real time. */
+  file: string | undefined
+}
+
+/** Opens a Maelstrom test in the run screen. Resolves to the UI's exit code. */
+export function openTestRun(test: CompletedTest, context: CliContext): Promise<number> {
+  const shared = createServices(context, loadTrack(), { folder: context.cwd })
+  // Tests run outside any workspace, so there is no progress to watch.
+  const services: TuiServices = {
+    ...shared,
+    watchRecord: () => () => {},
+    recordCode: async (_file, trace, maxEvents) =>
+      test.file === undefined
+        ? { kind: 'unavailable', reason: 'unsupported-language' }
+        : shared.recordCode(test.file, trace, maxEvents),
+  }
+  return runTerminalUi(services, context, { only: { report: toReport(test), featuredRun: test.trace } })
+}
+
+function toReport({ trace, results, reason, exitReason }: CompletedTest): Report {
+  const { scenario, seed } = trace.plan
+  const isValid = results.valid === true
+  const name = exitReason ? 'The run completes' : 'The client history is valid'
+  const check: CheckResult = {
+    id: 'valid',
+    name,
+    required: true,
+    scenario,
+    seed,
+    status: isValid ? 'passed' : 'failed',
+    ...(reason ?? { message: 'The results are printed when you leave this screen.' }),
+  }
+  return {
+    task: scenario,
+    slug: scenario,
+    file: '',
+    programHash: '',
+    stars: 0,
+    durationMs: 0,
+    mistakes: [],
+    ...(exitReason ?? { verdict: isValid ? 'passed' : 'violated', fatalError: '' }),
+    checks: exitReason === undefined || reason !== undefined ? [check] : [],
+    metrics: { operations: results.ops.invoked, msgsPerOp: results.net.servers.msgsPerOp },
+  }
+}

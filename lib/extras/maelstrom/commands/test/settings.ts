@@ -1,0 +1,55 @@
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { readNumber } from '../../../../cli/options/numbers.ts'
+import { decodeText } from '../../../../common/decode-text.ts'
+import { UserError } from '../../../../common/user-error.ts'
+import { type TestSettings, toTestSettings } from '../../workloads/settings.ts'
+import { maxTestNodes, type TestInvocation } from './command.ts'
+
+export function parseAvailability(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined
+  const fraction = text === 'total' ? 1 : readNumber(text, { decimal: { min: 0, max: 1 } })
+  if (fraction !== undefined) return fraction
+  throw new UserError('bad-availability', `--availability must be "total" or from 0 to 1, but got "${text}".`)
+}
+
+export function parseSettings(options: TestInvocation['options'], cwd: string): TestSettings {
+  const { workload } = options
+  if (workload === undefined)
+    throw new UserError(
+      'no-workload',
+      options.bin?.some((word) => /^(-w|--workload)\b/.test(word))
+        ? "Everything after -- goes to your program. Move -w and the test's other options before --bin."
+        : "Specify a workload, such as -w broadcast. Maelstrom's default, lin-kv, isn't supported.",
+    )
+  // As in Maelstrom, --node-count overrides the other options.
+  const nodeIds = options.nodeCount === undefined ? parseNodeIds(options, cwd) : undefined
+  return nodeIds
+    ? { ...toTestSettings({ ...options, workload, nodeCount: nodeIds.length }), nodeIds }
+    : toTestSettings({ ...options, workload })
+}
+
+function parseNodeIds(
+  { nodesFile, nodeList, nodeId = [] }: TestInvocation['options'],
+  cwd: string,
+): string[] | undefined {
+  if (nodesFile === undefined && nodeList === undefined && nodeId.length === 0) return undefined
+  const listed = nodesFile === undefined ? '' : readNodesFile(resolve(cwd, nodesFile))
+  const ids = [listed, nodeList ?? '', ...nodeId].flatMap((text) => text.match(/[^\s,]+/g) ?? [])
+  const invalid = ids.find((id) => !/^n\d+$/.test(id))
+  if (invalid !== undefined) {
+    const tip = /^\d+$/.test(invalid) ? ` For ${invalid} nodes, use --node-count ${invalid}.` : ''
+    throw new UserError('bad-nodes', `Node IDs must look like n1, but got "${invalid}".${tip}`)
+  }
+  if (ids.length === 0 || ids.length > maxTestNodes || new Set(ids).size < ids.length)
+    throw new UserError('bad-nodes', `Specify 1 to ${maxTestNodes} different node IDs, as in --nodes n1,n2.`)
+  return ids
+}
+
+function readNodesFile(file: string): string {
+  try {
+    return decodeText(readFileSync(file))
+  } catch {
+    throw new UserError('no-file', `Can't read ${file}. Check the path after --nodes-file.`)
+  }
+}

@@ -1,0 +1,152 @@
+import { addDebrief, testOriginalExercise } from '../../../grading/grade/amend-result.ts'
+import { buildJob, type GradeOptions } from '../../../grading/grade/job.ts'
+import { judgeRuns } from '../../../grading/grade/judge.ts'
+import { reportJudgment } from '../../../grading/grade/report-judgment.ts'
+import { finishGrading, type GradeResult } from '../../../grading/grade/result.ts'
+import type { Grader } from '../../../rules/grader/grader.ts'
+import { toIntegerGrader } from '../../../rules/grader/integer-grader.ts'
+import { type PlannedRun, planRuns } from '../../../rules/grader/planned-runs.ts'
+import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
+import { getEpochMs } from '../../../simulator/trace/clock.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import type { TimedTrace, Trace } from '../../../simulator/trace/trace.ts'
+import {
+  hasFault,
+  listUnsupportedFaults,
+  removeUnsupportedFaults,
+  type UnsupportedFault,
+} from '../processes/unsupported-faults.ts'
+import { type RunPlansInRealTime, runAndConfirmFailures, skipUnconfirmedStar } from './confirm-failures.ts'
+import { addStackTrace, diagnoseStorms, type StormDiagnoser } from './diagnose-processes.ts'
+import { probeReads } from './probe-reads.ts'
+
+/** Grades a program that runs as real processes. Throws a UserError if there's no reliable verdict. */
+export async function gradeInRealTime(
+  options: Omit<GradeOptions, 'sandbox'> & {
+    commandLine: string[]
+    date(): number
+    diagnoseStorm: StormDiagnoser
+  },
+  run: RunPlansInRealTime,
+  runs = planRealTimeRuns(options.grader, options.seed),
+): Promise<GradeResult> {
+  const grader = toRealTimeGrader(toIntegerGrader(options.grader))
+  const shiftToNow = (plan: Plan): Plan => {
+    const date = options.date()
+    const operations = plan.operations.map((operation) => ({
+      ...operation,
+      body: grader.shiftTimestamps?.(operation.body, date - getEpochMs(plan)) ?? operation.body,
+    }))
+    return { ...plan, operations }
+  }
+  const runNow: RunPlansInRealTime = (plans, polling) => run(plans.map(shiftToNow), polling)
+  const lastRuns = new Map<string | undefined, TimedTrace>()
+  const runBatch: RunPlansInRealTime = async (plans, polling) => {
+    const batch = await runNow(plans, polling)
+    for (const timed of batch) lastRuns.set(timed.trace.plan.scenario, timed)
+    return diagnoseStorms(grader, batch, options.diagnoseStorm)
+  }
+  let runCount = 0
+  let runWithStackTrace: Trace | undefined
+  const sandbox: ProgramRunner = {
+    async run(_bundle, plans, onTrace) {
+      let index = 0
+      const failedProbe = runCount === 0 && (await probeReads(grader, plans, runNow))
+      const traces = failedProbe
+        ? [failedProbe]
+        : runAndConfirmFailures(grader, plans, runBatch, options.onEvent)
+      for await (const trace of traces) {
+        if (runs.some(({ plan }) => plan.scenario === trace.plan.scenario)) runCount++
+        if (trace.stackTrace) runWithStackTrace ??= trace
+        onTrace(trace, index++)
+      }
+    },
+  }
+  const job = await buildJob({ ...options, grader, sandbox, runInRealTime: run }, runs)
+  const judgment = await judgeRuns(job)
+  const tested = await testOriginalExercise(job, judgment, await reportJudgment(job, judgment))
+  const graded = finishGrading(job, await addDebrief(job, judgment, addStackTrace(tested, runWithStackTrace)))
+  const { endedIn, ...report } = graded.report
+  return {
+    ...graded,
+    report: {
+      ...report,
+      ...(endedIn && { endedIn: omitReplayId(endedIn) }),
+      checks: report.checks.map((check) => ({
+        ...omitReplayId(skipUnconfirmedStar(check, lastRuns.get(check.scenario))),
+        ...(options.grader.checks.every(
+          ({ id, modes }) => id !== check.id || modes.includes('exact-timing'),
+        ) && {
+          message: 'Only checked in simulated time, because it needs exact timing.',
+        }),
+      })),
+      realTime: {
+        scenarios: runCount,
+        of: grader.scenarios.filter(({ seeds, limit }) => seeds !== 0 && !limit).length,
+        uninjectedFaults: findUninjectedFaults(options.grader, options.seed),
+      },
+    },
+  }
+}
+
+function omitReplayId<Run extends { replay?: string | undefined }>({
+  replay: _,
+  ...run
+}: Run): Omit<Run, 'replay'> {
+  return run
+}
+
+/** Small scenarios always run. Running all the large ones would take minutes. */
+const small = { nodes: 10, ms: 35_000 }
+const large = { nodes: 25, ms: 60_000 }
+/** Polling node state is too slow under heavier load. Use `workbench test` for load tests. */
+const maxRequests = 700
+
+/** Disables everything that needs exact timing, and the coverage goals, which a nondeterministic run may miss. */
+export function toRealTimeGrader(grader: Grader): Grader {
+  return {
+    ...grader,
+    scenarios: grader.scenarios.map((scenario) => ({ ...scenario, coverageGoals: [] })),
+    checks: grader.checks.map((check) =>
+      check.modes.includes('exact-timing') ? { ...check, scenarios: [] } : check,
+    ),
+    mistakes: grader.mistakes.filter(({ needsExactTiming }) => !needsExactTiming),
+  }
+}
+
+/** One run of each small scenario, plus a large one for each required check that isn't covered yet. */
+export function planRealTimeRuns(grader: Grader, seed: number, platform = process.platform): PlannedRun[] {
+  const candidates = planRuns(grader, seed)
+    .filter(({ scenario }, index, all) => all.findIndex((run) => run.scenario === scenario) === index)
+    .filter(({ plan }) => !plan.limit && fits(plan, large) && !needsSimulation(plan, platform))
+    .map((run) => ({ ...run, plan: removeUnsupportedFaults(run.plan, platform) }))
+  const chosen = new Set(candidates.filter(({ plan }) => fits(plan, small)))
+  for (const { scenarios, isStar } of toRealTimeGrader(grader).checks) {
+    const applicable = candidates.filter(({ plan }) => scenarios.includes(plan.scenario))
+    const best = applicable.find(({ plan }) => plan.scenario === grader.featuredScenario) ?? applicable[0]
+    if (!isStar && best !== undefined && !applicable.some((run) => chosen.has(run))) chosen.add(best)
+  }
+  return candidates.filter((run) => chosen.has(run))
+}
+
+export function findUninjectedFaults(
+  grader: Grader,
+  seed: number,
+  platform = process.platform,
+): UnsupportedFault[] {
+  const runs = planRuns(grader, seed)
+  return listUnsupportedFaults(platform).filter((fault) => runs.some(({ plan }) => hasFault(plan, fault)))
+}
+
+/** A single-node run ends with its last reply, so its planned duration doesn't matter. */
+function fits({ nodes, until }: Plan, limits: typeof small): boolean {
+  return nodes.length === 1 || (nodes.length <= limits.nodes && until <= limits.ms)
+}
+
+/** A scenario still makes sense with synchronized clocks, but not without its pauses or crashes. */
+function needsSimulation(plan: Plan, platform: NodeJS.Platform): boolean {
+  return (
+    plan.operations.length > maxRequests ||
+    listUnsupportedFaults(platform).some((fault) => fault !== 'clock-skew' && hasFault(plan, fault))
+  )
+}

@@ -1,0 +1,103 @@
+import { format } from 'node:util'
+import type { Node } from '../../../simulator/node/api.ts'
+import type { NodePort } from '../../../simulator/node/port.ts'
+import { createRuntime, type NodeRuntime } from '../../../simulator/node/runtime.ts'
+import { type Contract, findContractViolation } from '../../../simulator/protocol/contract.ts'
+import { copyBody } from '../../../simulator/protocol/json-copy.ts'
+import { isClient, type Message } from '../../../simulator/protocol/message.ts'
+import { truncateLine } from '../../../simulator/protocol/parse-line.ts'
+import { defaultCaps } from '../../../simulator/trace/plan.ts'
+
+export type StandaloneHost = Pick<NodePort, 'now' | 'random' | 'log' | 'fail'> & {
+  /** Writes one serialized message. */
+  write(line: string): void
+  /** Starts a timer and returns a function that cancels it. */
+  after(ms: number, task: () => void): () => void
+}
+
+/** Adapts a learner's program to Maelstrom's JSON-lines protocol. The program starts when `init` arrives. */
+export class StandaloneNode {
+  readonly #main: (node: Node) => unknown
+  readonly #contract: Contract
+  readonly #host: StandaloneHost
+  #runtime: NodeRuntime | undefined
+
+  constructor(main: (node: Node) => unknown, contract: Contract, host: StandaloneHost) {
+    this.#main = main
+    this.#contract = contract
+    this.#host = host
+  }
+
+  handleLine(line: string): void {
+    const message = parseMessage(line)
+    if (message === undefined) {
+      if (line.trim() !== '')
+        this.#host.log(`Skipped a line that isn't a JSON message: ${truncateLine(line)}`)
+      return
+    }
+    const { src, dest, body } = message
+    if (body.type === 'init') {
+      this.#start(body.node_id as string, body.node_ids as string[])
+      this.#write(dest, src, { type: 'init_ok', in_reply_to: body.msg_id })
+      return
+    }
+    const isRequest = body.msg_id !== undefined && isClient(src)
+    this.#runtime?.receive(message, isRequest ? findContractViolation(this.#contract, body) : undefined)
+  }
+
+  #start(id: string, nodeIds: string[]): void {
+    const { after, now, random, log, fail } = this.#host
+    const timers = new Map<number, () => void>()
+    const runtime = createRuntime({
+      id,
+      nodeIds,
+      now,
+      random,
+      log,
+      print: (...parts) => log(format(...parts)),
+      fail,
+      send: (dest, body, msgId, inReplyTo) => {
+        const copied = copyBody(body, defaultCaps.messageBytes)
+        if (copied.kind !== 'copied')
+          throw new TypeError(
+            copied.kind === 'invalid'
+              ? copied.detail
+              : `the message exceeds ${defaultCaps.messageBytes} bytes`,
+          )
+        const { msg_id: _id, ...fields } = copied.body
+        const ids = {
+          ...(msgId !== undefined && { msg_id: msgId }),
+          ...(inReplyTo !== undefined && { in_reply_to: inReplyTo }),
+        }
+        this.#write(id, dest, { ...fields, ...ids })
+      },
+      setTimer(timer, ms) {
+        const fire = () => {
+          timers.delete(timer)
+          runtime.fireTimer(timer)
+        }
+        timers.set(timer, after(ms, fire))
+      },
+      clearTimer(timer) {
+        timers.get(timer)?.()
+        timers.delete(timer)
+      },
+      dropMessage() {},
+    })
+    this.#runtime = runtime
+    this.#main(runtime.node)
+  }
+
+  #write(src: string, dest: string, body: object): void {
+    this.#host.write(JSON.stringify({ src, dest, body }))
+  }
+}
+
+function parseMessage(line: string): Message | undefined {
+  try {
+    const message = JSON.parse(line) as Message
+    return typeof message.src === 'string' && typeof message.body.type === 'string' ? message : undefined
+  } catch {
+    return undefined
+  }
+}

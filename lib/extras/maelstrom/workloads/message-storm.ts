@@ -1,0 +1,128 @@
+import {
+  formatNumber,
+  formatOccurrences,
+  formatTime,
+  formatTimeClause,
+  formatValue,
+} from '../../../common/format.ts'
+import { describeMessageLoop } from '../../../report/exit-context.ts'
+import { fail, type Violation } from '../../../rules/checks/finding.ts'
+import { type Step, step } from '../../../rules/checks/steps.ts'
+import { isClient, withoutIds } from '../../../simulator/protocol/message.ts'
+import type { EventOf, RunEnd, TraceEvent } from '../../../simulator/trace/event.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+
+type Send = EventOf<'send'>
+
+/** The number of events between storm checks. */
+const checkInterval = 3000
+/** The number of events in which repeats are counted. Simulating that many takes Go nodes about three seconds. */
+const windowSize = 10 * checkInterval
+/** Real nodes couldn't fill a window this fast. */
+const minWindowMs = 200
+
+/**
+ * Finds where to truncate a run whose nodes trigger each other endlessly, scanning from event `from`. Real nodes would
+ * slow down, but simulated handlers take no time, so the clock would never reach the end of the test.
+ */
+export function findStormCutoff(
+  events: TraceEvent[],
+  from: number,
+  plan: Plan,
+): { length: number; end: RunEnd } | undefined {
+  const first = (Math.floor(from / checkInterval) + 1) * checkInterval
+  for (let length = first; length <= events.length; length += checkInterval) {
+    const at = events[length - 1]?.at ?? 0
+    const isDense = length % windowSize === 0 && at - (events[length - windowSize]?.at ?? 0) < minWindowMs
+    if ((isDense && isRepetitive(events, length)) || endsInLongChain(events, length, plan))
+      return {
+        length,
+        end: { kind: 'capped', cap: 'repeats', limit: length, at, node: '', while: '', stack: '' },
+      }
+  }
+  return undefined
+}
+
+/** Whether the last 500 ms contain a causal chain of messages far longer than a backlog of requests could explain. */
+function endsInLongChain(events: TraceEvent[], length: number, { operations }: Plan): boolean {
+  const last = events.slice(length - checkInterval, length).findLast((event) => event.kind === 'send')
+  if (last === undefined) return false
+  let hops = 0
+  for (let send: Send | undefined = last; send && send.at > last.at - 500; send = findTrigger(send, events))
+    hops++
+  return hops > 1000 + 10 * operations.filter(({ at }) => at <= last.at).length
+}
+
+/**
+ * Whether over 90% of the window's messages are repeats: the same response to the same message, which was itself
+ * triggered by a message. That excludes timer-driven retries and their acks.
+ */
+function isRepetitive(events: TraceEvent[], length: number): boolean {
+  const sends = getRecentSends(length, events)
+  const reactions = sends.flatMap((send) => {
+    const cause = findTrigger(send, events)
+    return cause && findTrigger(cause, events) ? getKey(send) + JSON.stringify(withoutIds(cause.body)) : []
+  })
+  return reactions.length - new Set(reactions).size > 0.9 * sends.length
+}
+
+/** Shows the message loop if the run has one, and otherwise the most frequent message. */
+export function explainMessageStorm({ events, end, messageLoop }: Trace): Violation {
+  if (messageLoop?.length)
+    return fail({ reason: 'message-loop', message: describeMessageLoop(messageLoop), at: end.at, steps: [] })
+  const sends = getRecentSends(events.length, events)
+  const time = formatTimeClause(end.at, `by ${formatTime(end.at)}`)
+  const total = `The nodes had sent ${formatNumber((sends.at(-1)?.message ?? 0) + 1)} messages ${time}.`
+  const loop = end.kind === 'capped' && end.cap === 'repeats' ? findLoop(sends, events) : []
+  if (loop.length === 0)
+    return fail({ reason: 'message-storm', message: total, at: end.at, steps: [describeMostFrequent(sends)] })
+  return fail({
+    reason: 'message-loop',
+    message: `${total} The messages form a loop, each causing the next:`,
+    at: loop[0]?.at,
+    steps: loop.map((send) => step.event(send, `${describeSend(send)}.`)),
+  })
+}
+
+function describeMostFrequent(sends: Send[]): Step | undefined {
+  const counts = new Map<string, { send: Send; count: number }>()
+  for (const send of sends.filter(({ body }) => body.in_reply_to === undefined))
+    counts.set(getKey(send), { send, count: (counts.get(getKey(send))?.count ?? 0) + 1 })
+  const [top] = [...counts.values()].sort((a, b) => b.count - a.count)
+  return (
+    top &&
+    step.event(
+      top.send,
+      `Among the last ${formatNumber(sends.length)}, ${describeSend(top.send)} ${formatOccurrences(top.count)}.`,
+    )
+  )
+}
+
+/** Finds a causal chain that leads a node to send the same message type again. */
+function findLoop(sends: Send[], events: TraceEvent[]): Send[] {
+  for (const last of sends.toReversed()) {
+    const path: Send[] = []
+    for (let send: Send | undefined = last; send !== undefined; send = findTrigger(send, events)) {
+      const loopStart = path.findIndex(({ src, body }) => src === send?.src && body.type === send.body.type)
+      path.push(send)
+      if (loopStart !== -1) return path.slice(loopStart).reverse()
+    }
+  }
+  return []
+}
+
+function getRecentSends(length: number, events: TraceEvent[]): Send[] {
+  return events.slice(Math.max(0, length - windowSize), length).filter((event) => event.kind === 'send')
+}
+
+/** The node-to-node message whose delivery triggered this one. */
+function findTrigger({ cause }: Send, events: TraceEvent[]): Send | undefined {
+  const delivery = events[cause ?? -1]
+  if (delivery?.kind !== 'deliver' || isClient(delivery.src)) return undefined
+  return events[delivery.cause ?? -1] as Send
+}
+
+const getKey = (send: Send) => JSON.stringify([send.src, send.dest, withoutIds(send.body)])
+
+const describeSend = (send: Send) => `${send.src} sent ${formatValue(withoutIds(send.body))} to ${send.dest}`

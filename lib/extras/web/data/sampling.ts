@@ -1,0 +1,42 @@
+import type { PropagatedValue } from '../../../analysis/propagation/propagation.ts'
+import { abbreviateValue } from '../../../common/abbreviate.ts'
+import { formatObserved } from '../../../common/format.ts'
+import { truncate } from '../../../render/format/text.ts'
+import type { TimeSeries } from '../player/run-data.ts'
+
+export function sortTimes(times: number[]): number[] {
+  return [...new Set(times)].filter(Number.isFinite).sort((a, b) => a - b)
+}
+
+/** At most `max` evenly spaced items, including the first and the last. */
+export function downsample<T>(items: T[], max: number): T[] {
+  if (items.length <= max) return items
+  return Array.from(
+    { length: max },
+    (_, index) => items[Math.round((index * (items.length - 1)) / (max - 1))] as T,
+  )
+}
+
+/** Does nothing if the series already has this value. */
+function appendChange<T>(series: TimeSeries<T>, at: number, value: T): void {
+  if (JSON.stringify(series.at(-1)?.[1]) !== JSON.stringify(value)) series.push([at, value])
+}
+
+/** Evaluates a view model at the start of the run and at each of `times`. */
+export function sampleSeries<T>(times: number[], evaluate: (at: number) => T): TimeSeries<T> {
+  const series: TimeSeries<T> = []
+  const sorted = sortTimes([0, ...times])
+  // The first sample also stands for all earlier times, and the clock can go back into startup.
+  if (times.some((at) => at <= 0)) sorted.unshift((sorted[0] ?? 0) - 1)
+  for (const at of sorted) appendChange(series, at, evaluate(at))
+  return series
+}
+
+/** A program controls the length of its values and logs. */
+export function clip(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : truncate(text.slice(0, maxLength * 2), maxLength, '…')
+}
+
+export function formatValueName(value: PropagatedValue): string {
+  return abbreviateValue(formatObserved(value), 40)
+}

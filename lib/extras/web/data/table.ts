@@ -1,0 +1,70 @@
+import { hasPropagation, hasReplicaState } from '../../../analysis/propagation/network-view.ts'
+import { buildTableFrame } from '../../../analysis/table/build-frame.ts'
+import type { FrameCell, FrameLine } from '../../../analysis/table/frame.ts'
+import { abbreviateLine, abbreviateValue } from '../../../common/abbreviate.ts'
+import { getFrameOptions } from '../../../render/viewer/table-view.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import type { PageTable } from '../player/run-data.ts'
+import { downsample, sampleSeries, sortTimes } from './sampling.ts'
+
+export const maxRows = 25
+/** Limits the number of samples times the number of replicas. */
+const maxEvaluations = 100_000
+const maxSamples = 400
+
+/** Records the table's frames. It's exact at `anchors`, and at every change of a replica if the run is small. */
+export function buildPageTable(
+  viewer: RunViewerState,
+  anchors: number[],
+  omit: (note: string) => void,
+): PageTable | undefined {
+  const { network, focus } = viewer
+  if (!(focus ? hasReplicaState(network) : hasPropagation(network))) return undefined
+  const { changeTimes, nodes, values } = network.propagation
+  const budget = Math.max(2, Math.min(maxSamples, Math.ceil(maxEvaluations / (nodes.length * values.length))))
+  const times = sortTimes([...anchors, ...downsample(changeTimes, budget)])
+  if (changeTimes.length > budget)
+    omit(`The table was sampled at ${times.length} times, and can lag between them.`)
+
+  const table: PageTable = { frames: [], columns: [], rows: [], cells: [] }
+  const [addColumns, addRow, addCell] = [
+    createPool(table.columns),
+    createPool(table.rows),
+    createPool(table.cells),
+  ]
+  table.frames = sampleSeries(times, (at) => {
+    const frame = buildTableFrame(network, at, { ...getFrameOptions(viewer), node: undefined, maxRows })
+    return {
+      ...frame,
+      headline: abbreviateLine(frame.headline, 120),
+      // The page only needs to know whether there are any.
+      marks: frame.marks.slice(0, 1).map(clipLabel),
+      columns: addColumns(frame.columns.map(clipLabel)),
+      rows: frame.rows.map((row) =>
+        addRow({ ...clipLabel(row), cells: row.cells.map(clipCell).map(addCell) }),
+      ),
+    }
+  })
+  return table
+}
+
+const clipLabel = <Line extends FrameLine>(line: Line): Line => ({
+  ...line,
+  label: abbreviateValue(line.label, 24),
+})
+
+const clipCell = (cell: FrameCell): FrameCell => ({
+  ...cell,
+  text: cell.text && abbreviateValue(cell.text, 48),
+})
+
+/** Returns a function that adds an item to `items`, unless an equal one is there, and returns its index. */
+function createPool<Item>(items: Item[]): (item: Item) => number {
+  const indexes = new Map<string, number>()
+  return (item) => {
+    const key = JSON.stringify(item)
+    const index = indexes.get(key) ?? items.push(item) - 1
+    indexes.set(key, index)
+    return index
+  }
+}

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest'
+import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader.ts'
+import treeFailure from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader.ts'
+import lww from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
+import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../../lib/course/track/root.ts'
+import {
+  findUninjectedFaults,
+  planRealTimeRuns,
+  toRealTimeGrader,
+} from '../../../../lib/extras/maelstrom/grading/grade-in-real-time.ts'
+import { loadGrader } from '../../../../lib/rules/grader/load-grader.ts'
+
+it('plans at least one real-time run for every task', async () => {
+  for (const task of allTasks(loadTrack(findPackageRoot())))
+    expect(planRealTimeRuns(await loadGrader(findPackageRoot(), task), 1), task.number).not.toEqual([])
+})
+
+it.each([
+  ['linux', true],
+  ['win32', false],
+] as const)('on %s, either runs the scenarios with pauses or reports them', (platform, canPause) => {
+  const faults = planRealTimeRuns(treeFailure, 1, platform).flatMap(({ plan }) => plan.faults)
+  expect(faults.some(({ kind }) => kind === 'pause')).toBe(canPause)
+  expect(findUninjectedFaults(treeFailure, 1, platform).includes('pause')).toBe(!canPause)
+})
+
+it('reports only the faults that a task uses', () => {
+  expect(findUninjectedFaults(lww, 1, 'linux')).toEqual(['clock-skew'])
+  expect(findUninjectedFaults(grader, 1, 'win32')).toEqual([])
+})
+
+it('disables diagnoses that need exact timing', () => {
+  const { mistakes } = toRealTimeGrader(grader)
+  const disabled = grader.mistakes.filter((mistake) => !mistakes.includes(mistake))
+  expect(disabled.map(({ slug }) => slug)).toEqual(['timer-reset-starvation'])
+})
