@@ -62,7 +62,8 @@ export function findLargestMessage(run: Run, from: number, to = Number.POSITIVE_
 export function findRemoves(run: Run) {
   if (run.events('unreadable').length > 0) return []
   return run.requests('remove').flatMap((operation) => {
-    const [value, arrival] = [operation.request.element as Value, operation.sent.deliveries[0]]
+    const value = operation.request.element as Value
+    const arrival = operation.sent.deliveries[0]
     if (!arrival) return []
     return { operation, value, arrival, wasPresent: run.replicas.has(operation.node, value, arrival) }
   })

@@ -44,7 +44,8 @@ export function quantile(samples: readonly number[], fraction: number): number |
 
 /** The length of the prefix of `items` that satisfies `isInPrefix`, by binary search. */
 export function countPrefix<Item>(items: readonly Item[], isInPrefix: (item: Item) => boolean): number {
-  let [low, high] = [0, items.length]
+  let low = 0
+  let high = items.length
   while (low < high) {
     const middle = (low + high) >>> 1
     if (isInPrefix(items[middle] as Item)) low = middle + 1

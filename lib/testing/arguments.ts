@@ -8,7 +8,8 @@ import type { Cluster, ClusterOptions } from './api.ts'
 
 type ClusterMethods = Omit<Cluster, 'nodes' | 'now' | 'trace' | 'replicas'>
 
-const [string, number] = [z.string(), z.number()]
+const string = z.string()
+const number = z.number()
 const node = string
 const nodes = z.array(node)
 const path = z.union(

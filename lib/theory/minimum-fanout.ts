@@ -81,7 +81,8 @@ export function listNearbyFanouts(fanout: number, maxFanout: number): number[] {
 
 /** Exponential search for the smallest integer in [min, max] that passes a monotonic test. Returns null if none does. */
 export function findSmallest(test: (value: number) => boolean, min: number, max: number): number | null {
-  let [low, high] = [min - 1, min]
+  let low = min - 1
+  let high = min
   while (!test(high)) {
     if (high === max) return null
     low = high

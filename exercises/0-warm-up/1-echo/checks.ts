@@ -7,7 +7,8 @@ export function* echoesEachValue(run: Run) {
   if (requests.every(({ reply }) => reply?.body.echo === undefined)) yield skip('no reply contained a value')
   for (const operation of requests) {
     const { node, request, reply } = operation
-    const [expected, actual] = [request.echo as Json, reply?.body.echo]
+    const expected = request.echo as Json
+    const actual = reply?.body.echo
     if (actual === undefined || isJsonEqual(expected, actual)) continue
     const source = requests.find((other) => other.node === node && isJsonEqual(other.request.echo, actual))
     const { reason, detail } = source ? describeMixUp(operation, source) : describeChange(expected, actual)

@@ -47,8 +47,10 @@ export const edgeCaseValues: Json[] = [
 /** In each round, all clients send a unique value at the same time, each to a random node. */
 function planConcurrentClients(rng: Rng, nodes: string[], clients: number, rounds: number) {
   const requests = times(clients * rounds, (index) => {
-    const [client, round] = [(index % clients) + 1, Math.floor(index / clients) + 1]
-    const [node, text] = [pickRandom(rng, nodes), `c${client}, ${round}`]
+    const client = (index % clients) + 1
+    const round = Math.floor(index / clients) + 1
+    const node = pickRandom(rng, nodes)
+    const text = `c${client}, ${round}`
     const echo = pickRandom<Json>(rng, [text, [text], { client, round }, 100 * client + round])
     return { at: 50 * round, client: `c${client}`, node, body: { type: 'echo', echo } }
   })

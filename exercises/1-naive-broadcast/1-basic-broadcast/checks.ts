@@ -12,7 +12,8 @@ export function limitsForwards(run: Run) {
 
 /** If nodes skip the sender, flooding takes 2E − (n − k) forwards, where k nodes got the value from a client. */
 export function skipsSender(run: Run) {
-  const [edges, nodes] = [countEdges(run.plan), run.nodes.length]
+  const edges = countEdges(run.plan)
+  const nodes = run.nodes.length
   const budget = (value: Value) => {
     const origins = [...run.replicas.learned(value).values()].filter(
       (event) => run.triggerOf(event).kind === 'client',
@@ -59,10 +60,8 @@ function explainRedundantForward(run: Run, forwards: SentMessage[], value: Value
     const { event } = forward
     const { src, dest, body } = event
     const payload = getContentKey(body)
-    const [previous, incoming] = [
-      seen.get(`${src}>${dest} ${payload}`),
-      seen.get(`${dest}>${src} ${payload}`),
-    ]
+    const previous = seen.get(`${src}>${dest} ${payload}`)
+    const incoming = seen.get(`${dest}>${src} ${payload}`)
     if (previous)
       return [step.sent(previous, value), step.event(event, `${src} sent it to ${dest} again.`, value)]
     if (incoming && incoming === run.triggerOf(event).message)

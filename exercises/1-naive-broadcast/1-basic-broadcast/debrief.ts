@@ -22,7 +22,8 @@ export const debrief: DebriefSpec = {
   async measure({ run }) {
     const measure = async (network: string, topology: Topology) => {
       const result = await run(() => plan({ topology }))
-      const [reached, sent] = [result.replicas.learned(42).size - 1, result.forwards({ since: 0 }).length]
+      const reached = result.replicas.learned(42).size - 1
+      const sent = result.forwards({ since: 0 }).length
       const redundant = sent > reached ? 1 - reached / sent : 0
       return { network, edges: countEdges(result.plan), reached, sent, redundant }
     }

@@ -21,7 +21,8 @@ export const debrief: DebriefSpec = {
   async measure({ run, runEarlier }) {
     const healthy = () => plan({ until: 4000 })
     const [floodRun, treeRun] = await Promise.all([runEarlier('1.1', healthy), run(healthy)])
-    const [flood, tree] = [summarize(floodRun.run), summarize(treeRun)]
+    const flood = summarize(floodRun.run)
+    const tree = summarize(treeRun)
     const relays = treeRun.nodes.filter((node) => node !== 'n1')
     const victim = maxBy(relays, (node) => treeRun.messages({ from: node, since: 0 }).length) as string
     const until = Math.max(beforeTimeoutMs, 101 + (tree.latencyMs ?? 0))

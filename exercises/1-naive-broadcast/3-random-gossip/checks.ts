@@ -64,7 +64,8 @@ function describeBurst(run: Run, burst: SentMessage[]): string {
   const rounds = [...groupBy(burst, ({ event }) => event.cause).values()]
   if (rounds.length === 1) return `${origins}, in one round`
   const gaps = pairwise(rounds).map(([[a], [b]]) => b.event.at - a.event.at)
-  const [min, max] = [format.time(Math.min(...gaps)), format.time(Math.max(...gaps))]
+  const min = format.time(Math.min(...gaps))
+  const max = format.time(Math.max(...gaps))
   return `${origins}, in ${rounds.length} rounds ${min === max ? min : `${min} to ${max}`} apart`
 }
 

@@ -85,7 +85,8 @@ function summarize(runs: Run[]) {
 /** Splits the messages at the last arrival, because the later ones mostly measure how long the run lasts. */
 function measureSpread(run: Run) {
   const arrivals = [...run.replicas.learned(42).values()].map(({ at }) => at)
-  const [first, last] = [Math.min(...arrivals), Math.max(...arrivals)]
+  const first = Math.min(...arrivals)
+  const last = Math.max(...arrivals)
   const sendTimes = run.messages({ since: first }).map(({ event }) => event.at)
   const spreading = sendTimes.filter((at) => at < last).length
   return {

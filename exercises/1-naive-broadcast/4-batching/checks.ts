@@ -136,7 +136,9 @@ function explainDelay(run: Run, learned: EventOf<'learn'>, { event: flush }: Sen
 
 /** Flooding takes 2E − (n − 1) forwards per value. A run with too few values to fill a batch always passes. */
 export const beatsFloodingBy = (factor: number) => (run: Run) => {
-  const [nodes, edges, values] = [run.nodes.length, countEdges(run.plan), findWrites(run, workload).size]
+  const nodes = run.nodes.length
+  const edges = countEdges(run.plan)
+  const values = findWrites(run, workload).size
   const floodingCost = values * (2 * edges - (nodes - 1))
   const limit = Math.floor(floodingCost / factor)
   const forwards = run.forwards({ since: 0 })
@@ -162,7 +164,8 @@ function describeBatchSizes(run: Run): string {
 /** Every live node must end up with every acknowledged value. Unacknowledged values may be lost. */
 export function* keepsAckedValues(run: Run) {
   const lost = [...findWrites(run, workload)].flatMap(([value, writes]) => {
-    const [write, missing] = [writes.find(isAcknowledged), run.replicas.nodesMissing(value)]
+    const write = writes.find(isAcknowledged)
+    const missing = run.replicas.nodesMissing(value)
     return write && missing.length > 0 ? { value, write, missing } : []
   })
   for (const { value, write, missing } of lost) {

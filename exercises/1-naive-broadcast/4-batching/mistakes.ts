@@ -131,7 +131,8 @@ export const mistakes: Mistake[] = [
       const observations = []
       for (const { node, value, learned, flush, maxDelayMs } of entries) {
         if (!flush || run.triggerOf(flush).kind !== 'timer') continue
-        const [from, to] = [learned.at, flush.event.at]
+        const from = learned.at
+        const to = flush.event.at
         if (to <= from + maxDelayMs + slackMs) continue
         const arrivalTimes = new Set(
           entries.flatMap((other) => (other.node === node ? other.learned.at : [])),

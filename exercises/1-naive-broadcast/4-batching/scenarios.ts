@@ -268,7 +268,9 @@ export const problem: Problem = {
     }),
   *evaluate(run) {
     const onLink = run.forwards({ from: 'n1', to: 'n2', since: 0 })
-    const [first, last, values] = [onLink[0], onLink.at(-1), run.replicas.stored.size]
+    const first = onLink[0]
+    const last = onLink.at(-1)
+    const values = run.replicas.stored.size
     if (first === undefined || last === undefined || onLink.length < values) return
     yield fail({
       reason: 'one-value-per-message',

@@ -89,7 +89,8 @@ function* readsDiverge(run: Run) {
     run.exchanges('broadcast').find((write) => returns(a, write) && !returns(b, write))
   for (const [index, second] of reads.entries())
     for (const first of reads.slice(0, index)) {
-      const [a, b] = [findOnlyIn(first, second), findOnlyIn(second, first)]
+      const a = findOnlyIn(first, second)
+      const b = findOnlyIn(second, first)
       if (!a || !b) continue
       const ageMs = first.at - Math.max(a.at, b.at)
       const message = `${first.node} returned ${format.value(first.reply.messages)}, and ${second.node} returned ${format.value(second.reply.messages)}`

@@ -54,7 +54,8 @@ export function* limitsPartitionTraffic(run: Run) {
         groupBy(busiest, ({ event }) => `${event.dest} ${event.body.type}`).values(),
         ({ length }) => length,
       )
-      const [at, last] = [busiest[0]?.event.at ?? 0, repeats?.at(-1)?.event]
+      const at = busiest[0]?.event.at ?? 0
+      const last = repeats?.at(-1)?.event
       if (busiest.length <= limit || !repeats || !last) continue
       const valueCount = writes.filter(([first]) => first && first.invokedAt < at).length
       yield fail({
@@ -87,7 +88,8 @@ function findQuietIntervals(run: Run) {
     const until = Math.min(partition.to, run.endsAt)
     const starts = [partition.from - settleMs, ...writeTimes.filter((at) => at < until)]
     return starts.flatMap((lastWriteAt, index) => {
-      const [from, to] = [Math.max(partition.from, lastWriteAt + settleMs), starts[index + 1] ?? until]
+      const from = Math.max(partition.from, lastWriteAt + settleMs)
+      const to = starts[index + 1] ?? until
       return from < to ? { partition, from, to } : []
     })
   })

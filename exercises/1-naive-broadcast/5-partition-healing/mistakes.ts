@@ -76,7 +76,8 @@ export const mistakes: Mistake[] = [
         const attempts = sends.flatMap(({ event, isReply, deliveries }) =>
           isReply || deliveries[0] ? [] : event,
         )
-        const [first, last] = [attempts[0], attempts.at(-1)]
+        const first = attempts[0]
+        const last = attempts.at(-1)
         if (!first || !last || last.at - first.at < minRetrySpanMs) continue
         const healedAt = run.partitionAt(last.at, last)?.to ?? Number.POSITIVE_INFINITY
         if (healedAt > run.trace.end.at || run.triggerOf(last).kind !== 'timer') continue

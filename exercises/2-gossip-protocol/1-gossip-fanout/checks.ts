@@ -117,7 +117,8 @@ export function* readsReceivedValues(run: Run) {
         steps: [receipt, step.replied(operation, isValue(value) ? value : undefined)],
       })
     const waves = getWaves(run).filter((wave) => wave.node === node && wave.receipt.id < arrival.id)
-    const [received, returned] = [new Set<Json>(waves.map(({ value }) => value)), new Set(messages)]
+    const received = new Set<Json>(waves.map(({ value }) => value))
+    const returned = new Set(messages)
     const missing = waves.find(({ value }) => !returned.has(value))
     yield blame(
       'missing-value',
@@ -271,7 +272,8 @@ export function countPeerSelections(run: Run) {
 /** Catches taking a contiguous slice of the peer list, which is uniform over peers but not over pairs. */
 export function* selectsPairsUniformly(run: Run) {
   const cells = countPairSelections(run)
-  const [counts, expected] = [cells.map(({ waves }) => waves.length), cells.map(({ expected }) => expected)]
+  const counts = cells.map(({ waves }) => waves.length)
+  const expected = cells.map(({ expected }) => expected)
   if (cells.length < 2 || Math.min(...expected) < minExpectedCount.pair) return
   const statistic = pearsonChiSquare(counts, expected)
   const bias = testChiSquare(statistic, cells.length - 1)
@@ -335,7 +337,9 @@ export function measureCoverage(run: Run) {
 export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, errorRate: number) {
   const { nodes, fanout, reached, broadcasts } = coverage
   const pmf = computeReachDistribution({ nodes, fanout, excludesSource: true })
-  const [n, ratePerTest, minReach] = [reached.length, errorRate / 3, Math.min(...reached)]
+  const n = reached.length
+  const ratePerTest = errorRate / 3
+  const minReach = Math.min(...reached)
   const worst = broadcasts[reached.indexOf(minReach)]
   const text = `The worst of ${format.count(n, 'broadcast')} started at ${worst?.node} and reached ${minReach} of ${nodes} nodes with fanout ${fanout}.`
   const blame = (reason: string, deviation: string, expected: Json, actual: number) => {
@@ -343,7 +347,8 @@ export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, erro
     return fail({ reason, message, expected, actual, steps: [worst && step.event(worst.sent.event, text)] })
   }
 
-  const [mean, expectedMean] = [sum(reached) / n, sum(pmf.map((p, reach) => p * reach))]
+  const mean = sum(reached) / n
+  const expectedMean = sum(pmf.map((p, reach) => p * reach))
   // Doubled because the test is two-sided.
   if (2 * chernoffBound(mean, n, pmf) < ratePerTest) {
     const message = `Values reached ${formatShare(mean / nodes)} of the nodes on average, but theory predicts ${formatShare(expectedMean / nodes)}.`

@@ -4,7 +4,8 @@ import { formatRate, formatSampledMean, formatSampledRate } from '../../shared/s
 import { measureCoverage } from './checks.ts'
 import { planCoverage } from './scenarios.ts'
 
-const [fanouts, values] = [[2, 3, 5], 100]
+const fanouts = [2, 3, 5]
+const values = 100
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {

@@ -120,7 +120,8 @@ export function* findsFanoutForAllNodes(run: Run) {
 function findSimulations(run: Run) {
   return run.exchanges('simulate_gossip').map(({ operation, request, reply }) => {
     const params = request as unknown as Simulation
-    const [rate, average] = [Number(reply.delivery_rate), reply.avg_rounds_to_all as number | null]
+    const rate = Number(reply.delivery_rate)
+    const average = reply.avg_rounds_to_all as number | null
     const successes = Math.round(rate * params.trials)
     const contradiction = findContradiction(params, rate, successes, average)
     return { operation, params, rate, successes, average: average ?? 0, contradiction }
@@ -168,7 +169,8 @@ export function predictTrial(params: Simulation) {
   const cdf = solveGossip(params).map(({ pAll }) => pAll)
   const pSuccess = cdf.at(-1) ?? 0
   const pmf = cdf.map((p, round) => (p - (cdf[round - 1] ?? 0)) / pSuccess)
-  const [min, max] = [pmf.findIndex((p) => p > 0), pmf.findLastIndex((p) => p > 0)]
+  const min = pmf.findIndex((p) => p > 0)
+  const max = pmf.findLastIndex((p) => p > 0)
   return { pSuccess, pmf, min, max, mean: sum(pmf.map((p, round) => p * round)) }
 }
 

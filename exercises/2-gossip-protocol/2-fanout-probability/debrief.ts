@@ -4,13 +4,16 @@ import { formatRate, formatSampledRate } from '../../shared/sampled-rates.ts'
 import { independentModel, poolSimulations } from './checks.ts'
 import { planScript, simulate } from './scenarios.ts'
 
-const [nodes, rounds, target] = [25, 5, 0.99]
+const nodes = 25
+const rounds = 5
+const target = 0.99
 
 /** The grader asks this question too, so every passing program gave this answer. */
 const bound = independentModel.findFanout({ nodes, rounds, target })
 
 /** Fanout 3 only just meets the target, so fewer trials would often fall short by chance. */
-const [batches, batchSize] = [20, 100]
+const batches = 20
+const batchSize = 100
 
 const requests = [2, 3, 4, bound].flatMap((fanout) =>
   simulate({ nodes, fanout, rounds, trials: batchSize }, batches),

@@ -73,7 +73,9 @@ const simulations = [
 
 /** Retries until success is likely enough for the average number of rounds to be defined. */
 function drawSimulation(rng: Rng): Body[] {
-  const [nodes, fanout, rounds] = [randInt(rng, 4, 15), randInt(rng, 1, 3), randInt(rng, 2, 6)]
+  const nodes = randInt(rng, 4, 15)
+  const fanout = randInt(rng, 1, 3)
+  const rounds = randInt(rng, 2, 6)
   const params = { nodes, fanout, rounds, trials: 100 }
   return predictTrial(params).pSuccess > 0.3 ? simulate(params) : drawSimulation(rng)
 }

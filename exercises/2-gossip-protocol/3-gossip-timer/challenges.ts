@@ -39,7 +39,8 @@ function* readsGoBack(run: Run) {
     const hasValue = ({ reply }: Exchange) => Array.isArray(reply.messages) && reply.messages.includes(value)
     for (const gap of reads.filter((other) => !hasValue(other))) {
       const others = reads.filter((other) => other.node === gap.node && hasValue(other))
-      const [before, after] = [others.findLast(({ at }) => at < gap.at), others.find(({ at }) => at > gap.at)]
+      const before = others.findLast(({ at }) => at < gap.at)
+      const after = others.find(({ at }) => at > gap.at)
       if (before === undefined) continue
       const summary = `${gap.node} returned value ${format.value(value)}, and left it out of a read ${format.time(gap.at - before.at)} later`
       if (after === undefined) yield notMet(`${summary}, but no later read at ${gap.node} has it again.`)

@@ -74,7 +74,8 @@ export const keepsInterval = (run: Run) => earliest(findMistimedRounds(run))
 
 function* findMistimedRounds(run: Run) {
   for (const { node, start, end, intervalMs, rounds, ticks } of getPeriods(run)) {
-    const [min, max] = [intervalMs * (1 - tolerance), intervalMs * (1 + tolerance)]
+    const min = intervalMs * (1 - tolerance)
+    const max = intervalMs * (1 + tolerance)
     const action = start.kind === 'start' ? 'started' : 'was configured'
     const began = step.note(start.at, `${node} ${action} with a ${intervalMs} ms interval.`, { node })
     const show = (round?: GossipRound) =>

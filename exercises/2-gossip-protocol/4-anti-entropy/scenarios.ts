@@ -215,7 +215,8 @@ export const scenarios: Scenario[] = [
       const nodes = nodeIds(3)
       const [restarted = '', ...others] = toShuffled(rng, nodes)
       // Late enough for every pair of nodes to have met, and too brief for a timeout to reveal the crash.
-      const [at, restartAt] = [8050, 8100]
+      const at = 8050
+      const restartAt = 8100
       const requests = [
         ...distribute(others, randomDistinctValues(rng, 6)),
         ...readDigestsAndValues(afterDeadline(restartAt), nodes),
@@ -252,7 +253,8 @@ export const scenarios: Scenario[] = [
       const nodes = nodeIds(2)
       const values = randomStrings(rng, 2003, 40)
       const [left = '', right = ''] = toShuffled(rng, nodes)
-      const [from, to] = [6000 + randInt(rng, 0, 499), 9000 + randInt(rng, 0, 499)]
+      const from = 6000 + randInt(rng, 0, 499)
+      const to = 9000 + randInt(rng, 0, 499)
       const requests = [
         ...distribute(nodes, values.slice(0, 2000)),
         ...values

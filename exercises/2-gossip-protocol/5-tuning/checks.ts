@@ -33,7 +33,8 @@ const statsFields = [
 /** `gossip_stats` must match the trace, either when the request arrived or when the node replied. */
 export function* reportsStats(run: Run) {
   for (const { operation, node, at, reply, arrival, replyEvent } of run.exchanges('gossip_stats')) {
-    const [before, after] = [countStats(run, node, arrival), countStats(run, node, replyEvent)]
+    const before = countStats(run, node, arrival)
+    const after = countStats(run, node, replyEvent)
     for (const { field, meaning } of statsFields) {
       const actual = reply[field]
       const roundingError = field === 'messages_per_op' ? 0.01 : 0
@@ -112,7 +113,8 @@ export const fullLoad = subjects.define('the run had too few requests', isUnderL
 /** Counts all planned requests, even if the run was stopped early. */
 export function measureCost(run: Run) {
   const times = run.plan.operations.filter(({ body }) => body.type !== 'configure').map(({ at }) => at)
-  const [from, last] = [Math.min(...times), Math.max(...times)]
+  const from = Math.min(...times)
+  const last = Math.max(...times)
   const drainMs = drainFraction * (last - from)
   const counted = run.messages().filter(({ event }) => event.at >= from && event.at < last + drainMs)
   return {
@@ -174,7 +176,8 @@ export function measureLatency(run: Run) {
     return { value, requestedAt, lastNode, latencyMs: storedAt(lastNode) - requestedAt }
   })
   const latencies = spreads.map(({ latencyMs }) => latencyMs).sort((a, b) => a - b)
-  const [medianMs, maxMs] = [latencies[Math.floor(latencies.length / 2)] ?? 0, latencies.at(-1) ?? 0]
+  const medianMs = latencies[Math.floor(latencies.length / 2)] ?? 0
+  const maxMs = latencies.at(-1) ?? 0
   const isFast = medianMs < limits.medianMs && maxMs < limits.maxMs
   return { medianMs, maxMs, isFast, spreads, slowest: maxBy(spreads, ({ latencyMs }) => latencyMs) }
 }

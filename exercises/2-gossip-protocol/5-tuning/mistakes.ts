@@ -29,7 +29,8 @@ export const mistakes: Mistake[] = [
         if (index - singles.length > 0.1 * forwards.length) return
       }
       const count = groupBy(singles, ({ key }) => key).size
-      const [values, treeEdges] = [run.replicas.stored.size, run.nodes.length - 1]
+      const values = run.replicas.stored.size
+      const treeEdges = run.nodes.length - 1
       if (count < 0.9 * forwards.length || count < 1.5 * treeEdges * values) return
       const text = `${format.count(values, 'value')} took ${format.count(count, 'single-value message')}. That's ${format.number(count / values)} per value, while a tree of ${run.nodes.length} nodes needs ${treeEdges}.`
       for (const { event } of singles) yield cite([event], text)

@@ -15,7 +15,8 @@ export function* followsConfiguration(run: Run) {
   if (periods.length === 0) yield skip('no node replied to "configure"')
   const jitter = measureJitter(periods.map(({ rounds }) => rounds.map(([{ event }]) => event.at)))
   for (const { operation, node, request, arrival, end, rounds } of periods) {
-    const [fanout, intervalMs] = [Number(request.fanout), Number(request.gossip_interval_ms)]
+    const fanout = Number(request.fanout)
+    const intervalMs = Number(request.gossip_interval_ms)
     const size = Math.min(fanout, run.nodes.length - 1)
     for (const round of rounds) {
       const peers = [...new Set(round.map(({ event }) => event.dest))].filter((peer) => peer !== node)

@@ -61,7 +61,8 @@ function drawLoad(rng: Rng, nodes: string[], from: number, to: number) {
   const values = randomDistinctValues(rng, Math.floor(count / 2))
   const valuesAndReads = times(count, (index) => values[index])
   return toShuffled(rng, valuesAndReads).map((value, index) => {
-    const [at, node] = [from + 10 * index, pickRandom(rng, nodes)]
+    const at = from + 10 * index
+    const node = pickRandom(rng, nodes)
     return value === undefined ? readRequest(at, node) : broadcastRequest(at, node, value)
   })
 }
@@ -87,7 +88,8 @@ export function planSweep(rng: Rng, settings: Settings | undefined, tailMs = swe
         isSetup: true,
       }))
     : []
-  const [from, to] = [100, 100 + sweepLoadMs]
+  const from = 100
+  const to = 100 + sweepLoadMs
   return plan({
     topology: grid,
     requests: [...setup, ...drawLoad(rng, nodes, from, to)],
@@ -226,7 +228,8 @@ export const problem: Problem = {
   plan: () => plan({ nodes: nodeIds(9), requests: [broadcastRequest(10, 'n1', 42)], until: 2000 }),
   *evaluate(run) {
     const learns = run.events('learn')
-    const [first, last] = [learns[0], learns[run.nodes.length - 1]]
+    const first = learns[0]
+    const last = learns[run.nodes.length - 1]
     if (first === undefined || last === undefined || last.at - first.at < limits.medianMs) return
     yield fail({
       reason: 'latency-too-high',

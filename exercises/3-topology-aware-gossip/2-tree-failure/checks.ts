@@ -226,7 +226,8 @@ function explainTreePath(run: Run, value: Value, missing: string[], write: Opera
   const path = findTreePath(run, write.node, target)
   const learned = run.replicas.learned(value)
   const upstream = path.slice(0, path.findLastIndex((node) => learned.has(node)) + 1)
-  const [lastLearn, nextHop] = [learned.get(upstream.at(-1) ?? ''), path[upstream.length]]
+  const lastLearn = learned.get(upstream.at(-1) ?? '')
+  const nextHop = path[upstream.length]
   if (lastLearn === undefined || nextHop === undefined || wasDelivered(run, value, target))
     return explainMissingValue(run, value, missing, write)
   const { node: lastHolder, at } = lastLearn

@@ -94,7 +94,8 @@ type IsolatedWrites = { size: number; crashCount: number; writers: number; count
 
 /** The worst case for gossip: whatever the tree's shape, each value starts with a single copy and no help from it. */
 function planIsolatedWrites(rng: Rng, { size, crashCount, writers, count }: IsolatedWrites) {
-  const [up, healAt] = [toShuffled(rng, nodeIds(size)), startAt + 500]
+  const up = toShuffled(rng, nodeIds(size))
+  const healAt = startAt + 500
   const faults = up.splice(0, crashCount).map((node): Fault => ({ kind: 'crash', node, at: startAt }))
   faults.push(isolateAll(up, startAt, healAt), { kind: 'loss', from: 0, to: 4000, probability: network.loss })
   const writes = randomDistinctValues(rng, count).map((value, index) =>
@@ -215,7 +216,8 @@ export const scenarios: Scenario[] = [
       const cutOff = toShuffled(rng, survivors).slice(0, 2)
       const connected = nodeIds(6).filter((node) => !cutOff.includes(node))
       // Even if the partition blocks all of an origin's tree edges, its gossip has 3 s to reach a survivor.
-      const [crashAt, healAt] = [startAt + 3000, startAt + 3500]
+      const crashAt = startAt + 3000
+      const healAt = startAt + 3500
       const faults = [
         partition('two cut off', startAt - 100, healAt, partitionBetween(connected, cutOff)),
         ...origins.map((node): Fault => ({ kind: 'crash', node, at: crashAt })),
@@ -269,7 +271,8 @@ export const scenarios: Scenario[] = [
       'Two nodes, partitioned for a minute. One gets a write at the start, and another just before the heal.',
     // Gossip about the second value shows that a node that omits the first one hasn't simply stopped.
     plan(rng) {
-      const [nodes, healAt] = [nodeIds(2), startAt + 60_000]
+      const nodes = nodeIds(2)
+      const healAt = startAt + 60_000
       const writes = [startAt, healAt - 100].flatMap((at) => drawBroadcast(rng, ['n1'], at))
       const requests = [...writes, ...finalReads(nodes, healAt)]
       return plan({
@@ -349,7 +352,8 @@ export const problem: Problem = {
     const missing = run.replicas.nodesMissing(42)
     const [target = ''] = missing
     const sends = run.messages({ to: target, carrying: 42 })
-    const [last, heal] = [sends.at(-1)?.event, run.events('heal')[0]]
+    const last = sends.at(-1)?.event
+    const heal = run.events('heal')[0]
     if (last === undefined) return
     const text = `No node sent 42 to ${target} again.`
     yield fail({

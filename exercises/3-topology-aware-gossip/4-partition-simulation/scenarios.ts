@@ -81,7 +81,8 @@ export const scenarios: Scenario[] = [
     title: 'Groups of two and three nodes block each other, and both accept writes.',
     plan(rng) {
       const shuffled = toShuffled(rng, nodes)
-      const [left, right] = [shuffled.slice(0, 2), shuffled.slice(2)]
+      const left = shuffled.slice(0, 2)
+      const right = shuffled.slice(2)
       const [first = 0, ...values] = randomDistinctValues(rng, 12)
       const [beforeHeal = 0, afterHeal = 0] = values.splice(-2)
       const from = randInt(rng, 1000, 1999)

@@ -14,7 +14,8 @@ const formatSet = (elements: Value[]) => `{${elements.toSorted().join()}}`
 export const debrief: DebriefSpec = {
   scenarios: ['merge-laws', 'lossy'],
   measure({ getGradedRuns }) {
-    const [[isolated], [lossy]] = [getGradedRuns('merge-laws'), getGradedRuns('lossy')]
+    const [isolated] = getGradedRuns('merge-laws')
+    const [lossy] = getGradedRuns('lossy')
     const { nodes, replicas } = lossy
     const lost = lossy.messages({ droppedBy: 'loss' }).length
     const duplicated = lossy.messages().filter(({ deliveries }) => deliveries.length > 1).length

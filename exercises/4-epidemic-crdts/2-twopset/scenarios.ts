@@ -147,7 +147,8 @@ export const scenarios: Scenario[] = [
     plan(rng) {
       const values = toShuffled(rng, sampleElements)
       const [removedBeforeAdd = 0, ...others] = randomDistinctValues(rng, 5)
-      const [removed, remaining] = [[...values.slice(0, 4), ...others.slice(0, 2)], others.slice(2)]
+      const removed = [...values.slice(0, 4), ...others.slice(0, 2)]
+      const remaining = others.slice(2)
       const [first = '', second = ''] = toShuffled(rng, nodes)
       const adds = drawAdds(rng, [...values, ...others], 50, 900)
       const removes = drawRemoves(rng, removed, replicatedAt, replicatedAt + 200)
@@ -179,9 +180,11 @@ export const scenarios: Scenario[] = [
       const from = replicatedAt + randInt(rng, 0, 299)
       const to = from + 8000
       const order = toShuffled(rng, nodes)
-      const [left, right] = [order.slice(0, 2), order.slice(2)]
+      const left = order.slice(0, 2)
+      const right = order.slice(2)
       const values = randomDistinctValues(rng, 20)
-      const [removedLeft, removedRight] = [values.slice(0, 5), values.slice(4, 9)]
+      const removedLeft = values.slice(0, 5)
+      const removedRight = values.slice(4, 9)
       const requests = [
         ...drawAdds(rng, values.slice(0, 16), 50, 900),
         ...drawRemoves(rng, removedLeft, from + 100, from + 2100, left),

@@ -18,7 +18,9 @@ const merge = (value: string, ts: number, node: string) => ({
   type: 'kv_merge',
   entries: { x: { value, ts, node } },
 })
-const [red, green, blue] = [merge('red', 100, 'n1'), merge('green', 200, 'n2'), merge('blue', 100, 'n3')]
+const red = merge('red', 100, 'n1')
+const green = merge('green', 200, 'n2')
+const blue = merge('blue', 100, 'n3')
 
 const minGapMs = 3000
 

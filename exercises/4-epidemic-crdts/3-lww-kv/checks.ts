@@ -166,7 +166,8 @@ export const matchesModel = (findMismatch: (result: ModelResult) => Mismatch) =>
 
 export function findWrongKeyStatus({ operation, expected }: ModelResult): Mismatch {
   if (operation.request.type !== 'kv_read' || isKeyNotFound(operation) === !expected) return undefined
-  const [key, actual] = [format.value(operation.request.key), operation.reply?.body]
+  const key = format.value(operation.request.key)
+  const actual = operation.reply?.body
   if (expected === undefined) {
     const message = `${key} was never written, so reading it should return error 20.`
     return { reason: 'unwritten-key-found', message, actual }
@@ -253,7 +254,8 @@ export function* neverRegresses(run: Run) {
     const isOwnLosingWrite =
       event.node === after.node && getLosingWrites(run).some(({ write }) => write === after)
     if (isOwnLosingWrite && run.trace.end.kind === 'finished') continue
-    const [had, has] = [[before.entry], [after.entry]]
+    const had = [before.entry]
+    const has = [after.entry]
     const states = { had, received: has, expected: had, has }
     const trigger = run.trace.events[event.cause ?? -1]
     const deviation = describeDeviation(run, trigger, before.key, states, before.entryId)

@@ -97,7 +97,8 @@ const emptyValues: Json[] = [null, false, 0, '', [], {}]
 const nested = { b: [1, { d: null, c: 'x' }], a: { '10': 1, '9': 2 } }
 
 /** Offsets in seconds that lie well outside the run. */
-const [past, future] = [-100, 100]
+const past = -100
+const future = 100
 
 /** The reference model in model.ts computes the expected replies. */
 const script: HistoryRequest[] = [

@@ -357,7 +357,8 @@ function explainSurvivors(run: Run, [winner, ...siblings]: Write[], read: Read):
 export function* returnsContext(run: Run) {
   for (const read of getReads(run)) {
     const { reply, versions = [] } = read
-    const [expected, actual] = [mergeVectors(versions.map(({ vc }) => vc)), reply.body.context]
+    const expected = mergeVectors(versions.map(({ vc }) => vc))
+    const actual = reply.body.context
     if (versions.length === 0 || (isVersionVector(actual) && areVectorsEqual(actual, expected))) continue
     const reason = actual === undefined ? 'missing-context' : 'wrong-context'
     const message = `The read's context should be ${formatVector(expected)}, the element-wise maximum of its vectors, but was ${formatVectorField(actual)}.`

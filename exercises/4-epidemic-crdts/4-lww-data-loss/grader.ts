@@ -29,7 +29,8 @@ import { mistakes } from './mistakes.ts'
 import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
 
 const lwwScenarios = scenarios.map(({ name }) => name).filter((name) => name.endsWith('-lww'))
-const [inVvMode, inLwwMode] = [{ except: lwwScenarios }, { only: lwwScenarios }]
+const inVvMode = { except: lwwScenarios }
+const inLwwMode = { only: lwwScenarios }
 
 /**
  * A store that keeps concurrent writes as siblings (vv mode), or picks one by timestamp and node ID (lww mode).

@@ -61,7 +61,8 @@ export const mistakes: Mistake[] = [
       const write = findWrongVector(run, finding)
       if (!write?.reportedVc) return
       const { client } = write.operation
-      const [counter, expected] = [getVectorEntry(write.reportedVc, client), getVectorEntry(write.vc, client)]
+      const counter = getVectorEntry(write.reportedVc, client)
+      const expected = getVectorEntry(write.vc, client)
       if (counter > 0 && counter < expected)
         yield citeWrite(write, `But ${client} had already written this key ${format.times(expected - 1)}.`)
     },
@@ -98,7 +99,8 @@ export const mistakes: Mistake[] = [
     *evidence(run, finding) {
       if (finding && finding.reason !== 'duplicate-version') return
       for (const event of run.events('repeat')) {
-        const [write, { kind, from }] = [findOnlyWrite(run, event.value), run.triggerOf(event)]
+        const write = findOnlyWrite(run, event.value)
+        const { kind, from } = run.triggerOf(event)
         if (!write || kind !== 'node') continue
         const text = `At ${format.time(event.at)}, after a message from ${from}, ${event.node} had several copies of ${formatVersion(write)} for ${format.value(write.key)}. It was written only once.`
         yield cite([event], text)
@@ -114,7 +116,8 @@ export const mistakes: Mistake[] = [
     *evidence(run, finding) {
       const failing = findFailingTransition(run, finding)
       if (!isLwwMode(run) || !failing?.isClientWrite) return
-      const [[write], [kept]] = [failing.incoming, failing.after]
+      const [write] = failing.incoming
+      const [kept] = failing.after
       if (!write || !kept || kept.clock <= write.clock) return
       const text = `${write.node} acknowledged ${formatVersion(write)} at ${format.clockReading(write.clock)} on its own clock, but kept ${formatVersion(kept)}, written at ${format.clockReading(kept.clock)} on ${kept.node}'s clock.`
       yield cite([write.operation], text)

@@ -28,7 +28,8 @@ export const getWritesUntil = (run: Run, key: string, { id }: TracePoint) =>
 export const getReads = memoizePerRun((run) => {
   const reads = run.requests('vv_read').flatMap((operation) => {
     const { request, node, reply, sent } = operation
-    const [key, received] = [request.key as string, sent.deliveries[0]]
+    const key = request.key as string
+    const received = sent.deliveries[0]
     if (!received || !reply) return []
     const versions = isKeyNotFound(operation) ? [] : parseReadVersions(reply.body)
     const earlierWrites = getWritesUntil(run, key, received)
@@ -90,7 +91,8 @@ export function findTransitions(run: Run, key: string, node: string) {
   return triggerIds.flatMap((id) => {
     const trigger = run.trace.events[id]
     if (trigger?.kind !== 'deliver' && trigger?.kind !== 'timer') return []
-    const [before, after] = [storedAfter(id - 1), storedAfter(id)]
+    const before = storedAfter(id - 1)
+    const after = storedAfter(id)
     const incoming = [...(ignored.get(id) ?? []), ...after].filter((write) => !before.includes(write))
     const isClientWrite = trigger.kind === 'deliver' && isClient(trigger.src) && incoming.length > 0
     const expected =
@@ -129,7 +131,8 @@ export function explainDeviation(run: Run, write: Write, node: string, until: nu
     return isClientWrite || isDecidedByClock ? { value, clock, node } : { value }
   }
   const reason = isClientWrite && isLwwMode(run) ? { reason: 'client-write' as const } : {}
-  const [had, has] = [before.map(toVersion), after.map(toVersion)]
+  const had = before.map(toVersion)
+  const has = after.map(toVersion)
   const received = incoming.map(toVersion).map((version) => ({ ...version, ...reason }))
   // A client's write may need a timestamp ahead of its clock.
   const toExpected = (write: Write) =>

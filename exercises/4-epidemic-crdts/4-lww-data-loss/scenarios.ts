@@ -124,7 +124,8 @@ function planRace(mode: ConflictMode, seed: number) {
   const rng = createRng(seed, 'race')
   const nodes = nodeIds(3)
   const [first = '', second = ''] = toShuffled(rng, nodes)
-  const [at, isTie] = [200 + randInt(rng, 0, 99), seed % 2 === 0]
+  const at = 200 + randInt(rng, 0, 99)
+  const isTie = seed % 2 === 0
   const drawSkew = (node: string) => (node === first ? randInt(rng, 400, maxSkewMs) : randInt(rng, 0, 300))
   const skew = isTie ? {} : Object.fromEntries(nodes.map((node) => [node, drawSkew(node)]))
   // The gap is shorter than the minimum latency, so neither node has seen the other's write.
@@ -152,7 +153,8 @@ function planRace(mode: ConflictMode, seed: number) {
 /** The slow node writes repeatedly, while its clock is still behind the timestamp of the fast node's write. */
 function planSlowClock(rng: Rng) {
   const [slow = '', fast = ''] = toShuffled(rng, nodeIds(2))
-  const [at, lagMs] = [200 + randInt(rng, 0, 99), 900]
+  const at = 200 + randInt(rng, 0, 99)
+  const lagMs = 900
   const workload = new VersionedWorkload(nodeIds(2))
   workload.setMode('lww')
   workload.write({ at, ...via(fast), key: 'x', value: 'ahead' })
@@ -334,7 +336,8 @@ function planReadsAfter(
   observedKeys: string[],
   faults: Fault[] = [],
 ) {
-  const [readAt, observe] = [lastAt + readDelayMs, observeVersions(observedKeys)]
+  const readAt = lastAt + readDelayMs
+  const observe = observeVersions(observedKeys)
   return readEveryKey(plan({ ...workload.setup, faults, observe, until: readAt + lingerMs }), readAt)
 }
 

@@ -55,7 +55,8 @@ export function* readsMatchStore(run: Run) {
   const history = getStoreHistory(run)
   for (const read of run.requests('bench_read')) {
     const { request, node, sent, reply } = read
-    const [key, arrival] = [String(request.key), sent.deliveries[0]]
+    const key = String(request.key)
+    const arrival = sent.deliveries[0]
     // Skip delayed replies, because the store may have changed in the meantime.
     if (!arrival || !reply || reply.at > arrival.at || !history.observedKeys.includes(key)) continue
     const stored = history.entryAt(node, key, arrival.id)
@@ -137,7 +138,8 @@ function checkAgreement(run: Run, { key, deadline, fromId }: SettledKey) {
   const divergence = findDivergence(run, key, fromId)
   if (divergence === undefined) return undefined
   const { newest, holders, node, stale } = divergence
-  const [write, staleWrite] = [findLastWrite(run, newest, fromId), findLastWrite(run, stale, fromId)]
+  const write = findLastWrite(run, newest, fromId)
+  const staleWrite = findLastWrite(run, stale, fromId)
   const steps = write
     ? explainWrite(run, write, node, deadline)
     : [describeStoreChange(run, newest.startEvent)]
@@ -223,7 +225,8 @@ export function* neverReverts(run: Run) {
     // A value may appear once for each time that a client wrote it.
     if (!original || earlier.length < listEntryWrites(run, span, id).length) continue
     const replacement = history.entryAt(node, span.key, id)
-    const [before, after] = [formatKeyValue(replacement), formatKeyValue(span)]
+    const before = formatKeyValue(replacement)
+    const after = formatKeyValue(span)
     const had = replacement && [{ value: replacement.value }]
     const states = { had, expected: had, has: [{ value: span.value }] }
     const [deviation] = describeDeviation(run, run.trace.events[cause], span.key, states)
@@ -318,17 +321,20 @@ function countUnobservedKeysRead(run: Run, node: string, until: TracePoint): num
 export function* reportsExactCounts(run: Run) {
   for (const { operation, node, reply, arrival, replyEvent } of run.exchanges('bench_report')) {
     const blame = (field: string, expected: number, explanation: string, steps: Step[] = []) => {
-      const [reason, actual] = [`wrong-${field.replaceAll('_', '-')}`, reply[field]]
+      const reason = `wrong-${field.replaceAll('_', '-')}`
+      const actual = reply[field]
       const message = `${node} reported ${field}: ${format.value(actual)}${typeof actual === 'string' ? ', which is a string' : ''}. Expected ${format.number(expected)}, ${explanation}.`
       return failRequest(operation, { reason, replyField: field, message, expected, actual, steps })
     }
-    const [before, after] = [listCounted(run, node, arrival), listCounted(run, node, replyEvent)]
+    const before = listCounted(run, node, arrival)
+    const after = listCounted(run, node, replyEvent)
     // A write that is still in progress doesn't have to count yet.
     const acked = before.total_writes.filter(
       ({ acknowledged }) => acknowledged && acknowledged.id < arrival.id,
     )
     for (const field of Object.keys(counters) as Counter[]) {
-      const [min, count] = [(field === 'total_writes' ? acked : before[field]).length, Number(reply[field])]
+      const min = (field === 'total_writes' ? acked : before[field]).length
+      const count = Number(reply[field])
       const unobserved = field === 'keys_stored' ? getUnobservedKeys(run).size : 0
       const lowest = min + (unobserved > 0 ? countUnobservedKeysRead(run, node, arrival) : 0)
       const highest = after[field].length + unobserved
@@ -342,7 +348,8 @@ export function* reportsExactCounts(run: Run) {
           lowest < highest ? `or up to ${format.number(highest)}, ${meaning}` : meaning,
         )
     }
-    const [writes, messages] = [Number(reply.total_writes), Number(reply.total_gossip_msgs)]
+    const writes = Number(reply.total_writes)
+    const messages = Number(reply.total_gossip_msgs)
     const ratio = writes === 0 ? 0 : messages / writes
     const tolerance = writes === 0 ? 0 : Math.max(ratioTolerance.relative * ratio, ratioTolerance.absolute)
     if (typeof reply.msgs_per_write === 'number' && Math.abs(reply.msgs_per_write - ratio) <= tolerance)

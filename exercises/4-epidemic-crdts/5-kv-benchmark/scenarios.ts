@@ -119,7 +119,8 @@ function planTiedWrites(rng: Rng) {
 
 /** Spreads reads and unique writes evenly over the load. One node gets no writes, so it depends entirely on gossip. */
 function drawLoad(rng: Rng, nodes: string[]): ClientRequest[] {
-  const [writeCount, readCount] = [10 + nodes.length, 20 + 4 * nodes.length]
+  const writeCount = 10 + nodes.length
+  const readCount = 20 + 4 * nodes.length
   const readOnlyNode = pickRandom(rng, nodes)
   const writers = nodes.filter((node) => node !== readOnlyNode)
   const drawTime = (index: number, count: number) =>
@@ -228,7 +229,8 @@ function planGenerated(rng: Rng, swarm: Swarm) {
   const followUpProbability = Math.min(1, 20 / slots.length)
   const requests = slots.flatMap(({ at, node, key, value }): ClientRequest[] => {
     const followUp = rng() < followUpProbability ? drawFollowUp() : 'none'
-    const [laterAt, target] = [at + pickRandom(rng, [0, randInt(rng, 1, 500)]), pickRandom(rng, nodes)]
+    const laterAt = at + pickRandom(rng, [0, randInt(rng, 1, 500)])
+    const target = pickRandom(rng, nodes)
     return [
       write(at, node, key, value),
       ...(followUp === 'read' ? [read(laterAt, target, key)] : []),

@@ -96,7 +96,8 @@ export function* keepsLiveNodes(run: Run) {
         entry.observer === observer && entry.event.id < drop.event.id && entry.at >= at - 1.5 * suspicionMs,
     )
     const suspicions = recent.filter(({ state }) => state === 'suspect')
-    const [suspicion, since] = [suspicions.at(-1), (suspicions[0]?.at ?? at) - suspicionMs / 2]
+    const suspicion = suspicions.at(-1)
+    const since = (suspicions[0]?.at ?? at) - suspicionMs / 2
     const pauses = run.events('pause', 'resume').filter(({ node }) => node === member)
     const refutation = suspicion && findRefutation(run, suspicion)
     yield fail({
@@ -144,7 +145,8 @@ export function* dropsCrashedNodes(run: Run) {
   // A node that never fully rejoined comes and goes after its next crash too, but the rejoin check explains why.
   if (applyRule(relistsRestartedNodes, run).kind === 'fails') return
   for (const crash of run.events('crash')) {
-    const [member, drops] = [crash.node, new Map<string, MembershipEntry>()]
+    const member = crash.node
+    const drops = new Map<string, MembershipEntry>()
     for (const entry of getMemberHistory(run, member).filter(({ event }) => event.id > crash.id)) {
       const { observer, state, incarnation, at } = entry
       if (findLastFault(run, member, at) !== crash) break
@@ -234,9 +236,11 @@ export function relistsRestartedNodes(run: Run) {
 function* checkListsAfter(run: Run, faults: EventOf<'crash' | 'start'>[], withinMs: number) {
   if (faults.length === 0) yield skip('no crashed node was dropped or restarted')
   for (const fault of faults) {
-    const [member, isDown] = [fault.node, fault.kind === 'crash']
+    const member = fault.node
+    const isDown = fault.kind === 'crash'
     const next = getStartsAndCrashes(run).find(({ node, id }) => node === member && id > fault.id)
-    const [from, to] = [fault.at + withinMs, next?.at ?? run.endsAt]
+    const from = fault.at + withinMs
+    const to = next?.at ?? run.endsAt
     // A node that is down has no list. When it restarts, it gets as long as the others had.
     const isExcused = (observer: string, at: number) => {
       const own = findLastFault(run, observer, at)

@@ -54,7 +54,8 @@ export function* hasValidEntries(run: Run) {
     }
     const table = parseTable(body)
     if (!table) yield blame('malformed-table', '"table" must map node IDs to [generation, version] pairs.')
-    const [entry, previous] = [table?.[src], lastSent.get(src)]
+    const entry = table?.[src]
+    const previous = lastSent.get(src)
     if (!entry) yield blame('own-entry-missing', `${src}'s table must include its own entry.`)
     else lastSent.set(src, { entry, id })
     if (entry && previous) {

@@ -68,7 +68,8 @@ function compareWithTimeout(runs: Run[], threshold: number): Comparison {
     mean(survivors.map((survivor) => Math.max(0, survivor.lastHeardMs + getWaitMs(survivor))))
   const detectionMs = measureDetectionMs(({ msPerPhi }) => threshold * msPerPhi)
   // Bisect: a longer timeout never detects sooner.
-  let [low, high] = [0, untilMs + detectionMs]
+  let low = 0
+  let high = untilMs + detectionMs
   while (high - low > 1) {
     const middle = (low + high) / 2
     if (measureDetectionMs(() => middle) < detectionMs) low = middle

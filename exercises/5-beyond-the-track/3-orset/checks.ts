@@ -22,13 +22,15 @@ export const orSet: RemovableSetSpec = {
   convergeWithinMs,
 }
 
-export const [earlyUntil, lateFrom] = [8000, 20_000]
+export const earlyUntil = 8000
+export const lateFrom = 20_000
 
 /** Limits the size of late messages relative to early ones. The slack allows counters to gain a digit. */
 const maxGrowth = 1.5
 
 export function measureMessageGrowth(run: Run) {
-  const [early, late] = [findLargestMessage(run, 0, earlyUntil), findLargestMessage(run, lateFrom)]
+  const early = findLargestMessage(run, 0, earlyUntil)
+  const late = findLargestMessage(run, lateFrom)
   return { early, late, isBounded: late.bytes <= maxGrowth * early.bytes }
 }
 

@@ -10,7 +10,8 @@ const nodes = ['n1', 'n2']
 const conflicts = ['n1 removes 1, then adds it again', 'n2 adds 2, then n1 removes it', 'n1 removes 3']
 
 function planConflicts() {
-  const [from, to] = [convergeWithinMs + 200, convergeWithinMs + 1200]
+  const from = convergeWithinMs + 200
+  const to = convergeWithinMs + 1200
   const requests = [
     ...[1, 2, 3].map((element) => ({ at: 100, node: 'n1', body: add(element) })),
     { at: from + 300, node: 'n1', body: remove(1) },

@@ -47,14 +47,17 @@ export const scenarios: Scenario[] = [
       "Five replicas, partitioned for 8 s. Both sides update the same elements, and one side's clocks are a minute ahead.",
     // Runs each conflict twice with the sides swapped, because one side's clocks are ahead.
     plan(rng) {
-      const [from, to] = [convergeWithinMs + 1100, convergeWithinMs + 9100]
+      const from = convergeWithinMs + 1100
+      const to = convergeWithinMs + 9100
       const order = toShuffled(rng, nodes)
-      const [left, right] = [order.slice(0, 2), order.slice(2)]
+      const left = order.slice(0, 2)
+      const right = order.slice(2)
       const values = randomDistinctValues(rng, 2 * conflicts.length)
       const requests = [...conflicts, ...conflicts].flatMap(({ startsPresent, updates }, index) => {
         const element = values[index] as number
         const isSwapped = index >= conflicts.length
-        const [a, b] = [pickRandom(rng, isSwapped ? right : left), pickRandom(rng, isSwapped ? left : right)]
+        const a = pickRandom(rng, isSwapped ? right : left)
+        const b = pickRandom(rng, isSwapped ? left : right)
         // Adding the element on both sides at once gives it two tags. On the second pass, uninvolved nodes add it.
         const addedAt = randInt(rng, 50, 900)
         const bystanders = [left, right].flatMap(

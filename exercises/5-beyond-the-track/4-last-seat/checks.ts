@@ -24,8 +24,10 @@ export function* neverOversells(run: Run) {
       actual: transfer.balance,
       steps: [describeChange(transfer)],
     })
-  const [seats, sales] = [countSeats(run), findSales(run)]
-  const [validSales, excessSale] = [sales.slice(0, seats), sales[seats]]
+  const seats = countSeats(run)
+  const sales = findSales(run)
+  const validSales = sales.slice(0, seats)
+  const excessSale = sales[seats]
   if (excessSale) {
     const split = describeWrongSplit(run)
     const counts = formatCounts(run, (seller) => validSales.filter(({ node }) => node === seller).length)
@@ -46,7 +48,9 @@ export function* neverOversells(run: Run) {
 }
 
 export function* servesLoneBuyers(run: Run) {
-  const [seats, buys, sales] = [countSeats(run), findBuys(run), findSales(run)]
+  const seats = countSeats(run)
+  const buys = findBuys(run)
+  const sales = findSales(run)
   for (const buy of findEarlyRejections(run)) {
     const { node, client, invokedAt, repliedAt, sent } = buy
     if (buys.some((other) => other !== buy && other.repliedAt > invokedAt && other.invokedAt < repliedAt))
@@ -76,7 +80,9 @@ export function* servesLoneBuyers(run: Run) {
 const stalledMs = 6000
 
 export function* sellsOut(run: Run) {
-  const [seats, buys, sales] = [countSeats(run), findBuys(run), findSales(run)]
+  const seats = countSeats(run)
+  const buys = findBuys(run)
+  const sales = findSales(run)
   if (sales.length >= Math.min(seats, buys.length)) return
   const lastSale = sales.at(-1)
   const at = lastSale?.repliedAt ?? 0
@@ -188,7 +194,8 @@ const findBalanceChanges = memoizePerRun((run) => {
     const balance = typeof reported === 'number' ? reported : before
     balances.set(node, balance)
     totalSold += sold
-    const [amount, claimed] = [balance - before + sold, totalSold + sum([...balances.values()])]
+    const amount = balance - before + sold
+    const claimed = totalSold + sum([...balances.values()])
     const trigger = run.triggerOf(events[0])
     const isPlainSale = amount === 0 && balance >= 0
     return isPlainSale ? [] : { node, at: cause.at, cause, trigger, before, balance, sold, amount, claimed }
@@ -238,7 +245,8 @@ function describeChange({ node, cause, trigger: { message }, before, balance, so
 /** Lists the initial shares, if they don't add up to the number of seats. */
 function describeWrongSplit(run: Run): Step | undefined {
   const shares = findInitialShares(run)
-  const [last, total] = [shares.at(-1), sum(shares.map(({ amount }) => amount))]
+  const last = shares.at(-1)
+  const total = sum(shares.map(({ amount }) => amount))
   if (last === undefined || total === countSeats(run)) return undefined
   const counts = format.list(
     shares.map(({ node, amount }) => `${amount} on ${node}`),

@@ -90,7 +90,8 @@ export const buysAt = (sellers: string[], from: number, to: number, everyMs: num
 
 /** Partitions two nodes from the other three. Buyers keep arriving until 4 s after the heal. */
 function planPartition(rng: Rng, seats: number, everyMs: number, maxSellersPerSide: number) {
-  const [from, to] = [1000, 11_000]
+  const from = 1000
+  const to = 11_000
   const order = toShuffled(rng, replicaIds)
   const buys = [order.slice(0, 2), order.slice(2)]
     .flatMap((side) => side.slice(0, maxSellersPerSide))
@@ -208,9 +209,11 @@ export const limitRuns: LimitRuns = {
   partition: {
     judgedAs: 'generated',
     plan(seconds) {
-      const [seats, from] = [40, 200]
+      const seats = 40
+      const from = 200
       const to = from + 1000 * seconds
-      const [secondFrom, secondTo] = [to + 2000, to + 3000]
+      const secondFrom = to + 2000
+      const secondTo = to + 3000
       const buys = [
         // n1's share, and two more.
         ...buysAt(['n1'], from + 10, from + 10 * (seats / 2), 10),
@@ -240,7 +243,8 @@ export const problem: Problem = {
       faults: [partition('halves', 200, 1200, partitionInHalf(nodeIds(3)))],
     }),
   *evaluate(run) {
-    const [seats, sales] = [countSeats(run), findSales(run)]
+    const seats = countSeats(run)
+    const sales = findSales(run)
     if (sales.length <= seats) return
     yield fail({
       reason: 'oversold',

@@ -29,7 +29,8 @@ export const getChanges = memoizePerRun((run) => {
   const latest = new Map<string, number>()
   return getStoreHistory(run).allSpans.map(({ value, startEvent: event, endEvent }) => {
     const { node, at } = event
-    const [before, after] = [latest.get(node) ?? 0, value as number]
+    const before = latest.get(node) ?? 0
+    const after = value as number
     latest.set(node, after)
     return { node, at, before, after, event, until: endEvent?.at ?? Infinity, trigger: run.triggerOf(event) }
   })

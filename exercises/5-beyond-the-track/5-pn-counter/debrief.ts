@@ -10,7 +10,8 @@ export const debrief: DebriefSpec = {
     const adds = findAddsUntil(run, endsAt)
     const readBefore = (id: string, time: number) =>
       getChanges(run).findLast(({ node, at }) => node === id && at < time)?.after ?? 0
-    const [left, right] = [readBefore('n1', healedAt), readBefore('n5', healedAt)]
+    const left = readBefore('n1', healedAt)
+    const right = readBefore('n5', healedAt)
     const earlier = findAddsUntil(run, run.partitions[0]?.from ?? 0)
     const during = adds.filter((add) => !earlier.includes(add))
     return {

@@ -7,7 +7,8 @@ import { listWinners } from './model.ts'
 const { send, wait, partition } = attack
 /** Two of these don't fit in one packet. */
 const writeLong = (key: string) => ({ type: 'write', key, value: `${'.'.repeat(700)}${key}` })
-const [longX, longY] = [writeLong('x'), writeLong('y')]
+const longX = writeLong('x')
+const longY = writeLong('y')
 const shortZ = { type: 'write', key: 'z' }
 
 export const challenges: Challenge[] = [

@@ -45,10 +45,8 @@ export const debrief: DebriefSpec = {
         return unlimited
       }),
     ])
-    const [ours, theirs] = [
-      measureStages(own, convergeWithinMs),
-      measureStages(earlier.run, earlierDeadlineMs),
-    ]
+    const ours = measureStages(own, convergeWithinMs)
+    const theirs = measureStages(earlier.run, earlierDeadlineMs)
     const { label } = earlier
     return {
       summary: `With 1,000 keys, each of your idle nodes sent ${format.bytes(ours.at(-1)?.idle ?? 0)}/s. Each node of ${label}, which had no packet limit, sent ${format.bytes(theirs.at(-1)?.idle ?? 0)}/s.`,

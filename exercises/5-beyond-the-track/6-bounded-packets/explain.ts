@@ -94,7 +94,8 @@ export function findGap(run: Run, missing: MissingWrite): Gap | undefined {
 export function explainMissing(run: Run, missing: MissingWrite): Step[] {
   const { write, node, deadline } = missing
   const written = describeWrite(write)
-  const [label, subject] = [formatKeyValue(write), { node, value: write.entryId }]
+  const label = formatKeyValue(write)
+  const subject = { node, value: write.entryId }
   const crash = run.events('crash').findLast((event) => event.node === node && event.at < deadline)
   const isStored = getStoreHistory(run)
     .spansOfEntry(node, write)

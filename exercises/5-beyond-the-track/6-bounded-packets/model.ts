@@ -30,7 +30,8 @@ export function listQuietIntervals(
   let [last] = disturbances
   for (const [index, disturbance] of disturbances.entries()) {
     if (last === undefined || disturbance.to >= last.to) last = disturbance
-    const [deadline, until] = [last.to + withinMs, disturbances[index + 1]?.from ?? Infinity]
+    const deadline = last.to + withinMs
+    const until = disturbances[index + 1]?.from ?? Infinity
     if (deadline < until) intervals.push({ deadline, until, cause: last.cause })
   }
   return intervals

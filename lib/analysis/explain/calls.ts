@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/collections.ts'
 import type { Run } from '../../rules/checks/run.ts'
-import type { CodeLine, CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
+import type { CodeLine, RecordedCall, RecordedCode } from '../../runtime/program/code-recording.ts'
 import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { type EventOf, startupLabel, type TraceEvent, timerLabel } from '../../simulator/trace/event.ts'
 import { SourceIndex } from './source-index.ts'
@@ -8,22 +8,22 @@ import { type RecordedEdit, replayVariables, type VariableState } from './variab
 
 /** One timer's life. It has no `line` if the runtime set it, as it does for an RPC's timeout. */
 export type CodeTimer = {
-  setBy: CodeStep
+  setBy: RecordedCall
   line: CodeLine | undefined
   delayMs: number
-  firings: CodeStep[]
-  canceled?: { call: CodeStep; line: CodeLine | undefined }
+  firings: RecordedCall[]
+  canceled?: { call: RecordedCall; line: CodeLine | undefined }
 }
 
-type NodeCalls = { states: Map<CodeStep, VariableState>; timers: CodeTimer[] }
+type NodeCalls = { states: Map<RecordedCall, VariableState>; timers: CodeTimer[] }
 
 /** The recorded calls into a program, with their variables and timers. A node's details are computed on first use. */
 export class CallIndex {
   readonly run: Run
   readonly recording: RecordedCode
   readonly source: SourceIndex
-  readonly #byNode: Map<string, CodeStep[]>
-  readonly #byEvent = new Map<number, CodeStep>()
+  readonly #byNode: Map<string, RecordedCall[]>
+  readonly #byEvent = new Map<number, RecordedCall>()
   readonly #details = new Map<string, NodeCalls>()
 
   constructor(run: Run, recording: RecordedCode) {
@@ -36,12 +36,12 @@ export class CallIndex {
         if (eventId !== undefined) this.#byEvent.set(eventId, call)
   }
 
-  callsOf(node: string): CodeStep[] {
+  callsOf(node: string): RecordedCall[] {
     return this.#byNode.get(node) ?? []
   }
 
   /** The call that sent a message, handled it or changed the state. A client has no code, so its request leads to the handler. */
-  callOf(event: TraceEvent | undefined): CodeStep | undefined {
+  callOf(event: TraceEvent | undefined): RecordedCall | undefined {
     if (event === undefined) return undefined
     if (!('message' in event)) return this.#byEvent.get(event.id) ?? this.#byEvent.get(event.cause ?? -1)
     const sent = this.run.index.sent[event.message]
@@ -52,31 +52,31 @@ export class CallIndex {
   }
 
   /** The message that a call handled. */
-  messageOf({ eventId = -1 }: CodeStep): EventOf<'send'> | undefined {
+  messageOf({ eventId = -1 }: RecordedCall): EventOf<'send'> | undefined {
     const trigger = this.run.trace.events[eventId]
     return trigger?.kind === 'deliver' ? this.run.messageOf(trigger).event : undefined
   }
 
   /** The call that sent the message that this one handled. */
-  senderOf(call: CodeStep): CodeStep | undefined {
+  senderOf(call: RecordedCall): RecordedCall | undefined {
     const sender = this.#byEvent.get(this.messageOf(call)?.id ?? -1)
     return sender?.lines.length ? sender : undefined
   }
 
   /** Whether a call is a node's startup, or handles a request that prepares the run, such as `topology`. */
-  isSetup(call: CodeStep): boolean {
+  isSetup(call: RecordedCall): boolean {
     return call.activity === startupLabel || this.messageOf(call)?.src === harnessClientId
   }
 
-  isIdleTimer({ activity, sends }: CodeStep): boolean {
+  isIdleTimer({ activity, sends }: RecordedCall): boolean {
     return activity === timerLabel && sends.length === 0
   }
 
-  stateOf(call: CodeStep): VariableState {
+  stateOf(call: RecordedCall): VariableState {
     return this.#getDetails(call.node).states.get(call) as VariableState
   }
 
-  editsOf(call: CodeStep): RecordedEdit[] {
+  editsOf(call: RecordedCall): RecordedEdit[] {
     return this.stateOf(call).edits
   }
 
@@ -85,20 +85,20 @@ export class CallIndex {
     return this.#getDetails(node).timers
   }
 
-  firedTimer(call: CodeStep): CodeTimer | undefined {
+  firedTimer(call: RecordedCall): CodeTimer | undefined {
     return call.timers?.some(({ kind }) => kind === 'fired')
       ? this.timersOf(call.node).find(({ firings }) => firings.includes(call))
       : undefined
   }
 
   /** For each variable or field that `reader` names, its last edits before that call, latest first. A restart ends the search. */
-  findInputs(reader: CodeStep): { call: CodeStep; edit: RecordedEdit }[] {
+  findInputs(reader: RecordedCall): { call: RecordedCall; edit: RecordedEdit }[] {
     const names = this.source.listNames(reader.lines)
     const calls = this.callsOf(reader.node)
-    const found = new Map<string, CodeStep>()
-    const inputs: { call: CodeStep; edit: RecordedEdit }[] = []
+    const found = new Map<string, RecordedCall>()
+    const inputs: { call: RecordedCall; edit: RecordedEdit }[] = []
     for (let index = calls.indexOf(reader) - 1; index >= 0; index--) {
-      const call = calls[index] as CodeStep
+      const call = calls[index] as RecordedCall
       if (call.activity === startupLabel) break
       for (const edit of this.editsOf(call)) {
         // A method reaches an instance's fields through `this`, without naming the variable.
@@ -123,7 +123,7 @@ export class CallIndex {
   }
 }
 
-function collectTimers(calls: CodeStep[]): CodeTimer[] {
+function collectTimers(calls: RecordedCall[]): CodeTimer[] {
   const timers: CodeTimer[] = []
   const byId = new Map<number, CodeTimer>()
   for (const call of calls) {

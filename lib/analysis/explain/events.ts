@@ -4,7 +4,7 @@ import { formatList, formatObserved, pluralize } from '../../common/format.ts'
 import type { Arrow, ExplainedEvent, NodeChange } from '../../report/explanation.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { type Step, step } from '../../rules/checks/steps.ts'
-import type { CodeStep } from '../../runtime/program/code-recording.ts'
+import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { type Body, isClient, type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { envelopeBytes } from '../../simulator/trace/metrics.ts'
@@ -113,7 +113,7 @@ export function describeTraceEvent(event: TraceEvent, run: Run, value?: Value): 
 }
 
 /** A call that no step cites: the message that it handled, or else its timer. */
-export function describeUncitedCall(call: CodeStep, calls: CallIndex, value?: Value): ExplainedEvent {
+export function describeUncitedCall(call: RecordedCall, calls: CallIndex, value?: Value): ExplainedEvent {
   const { at, node, eventId } = call
   const trigger = calls.run.trace.events[eventId ?? -1]
   return (

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { type CallExcerpt, type ExcerptFunction, shortenFunction } from '../../report/explanation.ts'
-import type { CodeLine, CodeStep } from '../../runtime/program/code-recording.ts'
+import type { CodeLine, RecordedCall } from '../../runtime/program/code-recording.ts'
 import type { CallIndex } from './calls.ts'
 import { type IndexedLine, maxLineLength } from './source-index.ts'
 import { removesSubject, type Subject } from './subject.ts'
@@ -11,7 +11,7 @@ const maxNotesPerLine = 4
 const maxFunctionLines = 300
 
 /** Each call, as the functions that ran in it. A function appears only once, under the first call that ran it. */
-export function buildExcerpts(shown: CodeStep[], subject: Subject, calls: CallIndex): CallExcerpt[] {
+export function buildExcerpts(shown: RecordedCall[], subject: Subject, calls: CallIndex): CallExcerpt[] {
   const seen = new Set<string>()
   return shown.flatMap((call) => {
     const excerpt = buildExcerpt(call, subject, calls)
@@ -24,7 +24,7 @@ export function buildExcerpts(shown: CodeStep[], subject: Subject, calls: CallIn
 const identify = ({ file, lines }: ExcerptFunction) => `${file}:${lines[0]?.line}+${lines.length}`
 
 /** Returns undefined if the call ran none of the learner's lines. */
-function buildExcerpt(call: CodeStep, subject: Subject, calls: CallIndex): CallExcerpt | undefined {
+function buildExcerpt(call: RecordedCall, subject: Subject, calls: CallIndex): CallExcerpt | undefined {
   const { source, recording } = calls
   const timer = calls.firedTimer(call)
   const timerLine = timer?.line && source.get(timer.line)
@@ -66,7 +66,7 @@ function buildExcerpt(call: CodeStep, subject: Subject, calls: CallIndex): CallE
 }
 
 /** The last line to compare something, drop the failure's value or send the blamed message. Without one, the last edit. */
-function findKeyLine(call: CodeStep, subject: Subject, calls: CallIndex): IndexedLine | undefined {
+function findKeyLine(call: RecordedCall, subject: Subject, calls: CallIndex): IndexedLine | undefined {
   const edits = calls.editsOf(call)
   const executed = calls.source.listInOrder(call.lines)
   const findLast = (actions: { line?: CodeLine | undefined }[]) => {

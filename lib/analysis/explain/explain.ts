@@ -3,7 +3,7 @@ import type { ExplainedEvent, Explanation, NodeChange } from '../../report/expla
 import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { addSlipToExplanation } from '../../report/slip.ts'
 import type { Run } from '../../rules/checks/run.ts'
-import type { CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
+import type { RecordedCall, RecordedCode } from '../../runtime/program/code-recording.ts'
 import { CallIndex } from './calls.ts'
 import { prioritizeEvent } from './event-priority.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
@@ -24,8 +24,8 @@ const maxChangesPerEvent = 2
 type Entry = {
   event: ExplainedEvent
   isCause?: boolean
-  own?: CodeStep | undefined
-  shown?: CodeStep | undefined
+  own?: RecordedCall | undefined
+  shown?: RecordedCall | undefined
 }
 
 /**
@@ -93,7 +93,7 @@ function addCode(
       shown: byStep[index],
     }),
   )
-  const addEvent = (call: CodeStep | undefined) => {
+  const addEvent = (call: RecordedCall | undefined) => {
     if (call && !calls.isSetup(call)) insertCall(entries, call, subject, calls)
   }
   // A partial recording can't tell which call last changed a variable.
@@ -119,7 +119,7 @@ function addCode(
 }
 
 /** Adds an event for a call that has none yet, in time order. */
-function insertCall(entries: Entry[], call: CodeStep, subject: Subject, calls: CallIndex): void {
+function insertCall(entries: Entry[], call: RecordedCall, subject: Subject, calls: CallIndex): void {
   if (entries.some(({ own }) => own === call)) return
   const order = calls.recording.steps
   const isLater = ({ event, own }: Entry) =>
@@ -130,7 +130,7 @@ function insertCall(entries: Entry[], call: CodeStep, subject: Subject, calls: C
 }
 
 /** The first timeout of a request that one of the events' calls sent to another node of the failure. */
-function findTimeout(entries: Entry[], subject: Subject, calls: CallIndex): CodeStep | undefined {
+function findTimeout(entries: Entry[], subject: Subject, calls: CallIndex): RecordedCall | undefined {
   for (const { own } of entries.toReversed()) {
     if (!own?.timers) continue
     const timeouts = calls
@@ -151,8 +151,8 @@ function findTimeout(entries: Entry[], subject: Subject, calls: CallIndex): Code
  * Storing the value is left out, because the events already say that.
  */
 function listVariableChanges(
-  call: CodeStep,
-  failing: CodeStep | undefined,
+  call: RecordedCall,
+  failing: RecordedCall | undefined,
   subject: Subject,
   calls: CallIndex,
 ): NodeChange[] {

@@ -1,4 +1,4 @@
-import type { CodeStep } from '../../runtime/program/code-recording.ts'
+import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { isClient, isHeader } from '../../simulator/protocol/message.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
@@ -10,7 +10,12 @@ const linesToStoreAndReply = 2
  * A call, and perhaps one that led to it, in the order to show them. `cited` are the calls in which the check's steps
  * happened. The pair is a guess, so no view states it as a cause.
  */
-export function pairCall(call: CodeStep, cited: CodeStep[], subject: Subject, calls: CallIndex): CodeStep[] {
+export function pairCall(
+  call: RecordedCall,
+  cited: RecordedCall[],
+  subject: Subject,
+  calls: CallIndex,
+): RecordedCall[] {
   const related = findRelatedCall(call, cited, subject, calls)
   if (related === undefined) return [call]
   // A read only reports the state, so the call that wrote it comes first.
@@ -20,11 +25,11 @@ export function pairCall(call: CodeStep, cited: CodeStep[], subject: Subject, ca
 
 /** The nearest call that led to `call`, and that runs other code. */
 function findRelatedCall(
-  call: CodeStep,
-  cited: CodeStep[],
+  call: RecordedCall,
+  cited: RecordedCall[],
   subject: Subject,
   calls: CallIndex,
-): CodeStep | undefined {
+): RecordedCall | undefined {
   const writers = calls.findInputs(call).map((input) => input.call)
   // A cited call may matter because of a write that it didn't make.
   const earlier = cited.filter(({ node, at }) => node === call.node && at <= call.at)
@@ -38,14 +43,15 @@ function findRelatedCall(
     ...cited.toReversed(),
   ].filter((other) => other !== undefined)
   const shown = new Set(calls.source.listFunctions(call).flat())
-  const addsCode = (other: CodeStep) => calls.source.listInOrder(other.lines).some((line) => !shown.has(line))
+  const addsCode = (other: RecordedCall) =>
+    calls.source.listInOrder(other.lines).some((line) => !shown.has(line))
   return (
     candidates.find((other) => !calls.isSetup(other) && addsCode(other)) ?? findSetup(call, writers, calls)
   )
 }
 
 /** The setup is worth showing only if it computed what the call read, and nothing has changed that since. */
-function findSetup(call: CodeStep, writers: CodeStep[], calls: CallIndex): CodeStep | undefined {
+function findSetup(call: RecordedCall, writers: RecordedCall[], calls: CallIndex): RecordedCall | undefined {
   if (!writers.every((writer) => calls.isSetup(writer))) return undefined
   if (writers.length > 0) return writers.find(({ lines }) => lines.length > linesToStoreAndReply)
   const startup = calls
@@ -55,8 +61,8 @@ function findSetup(call: CodeStep, writers: CodeStep[], calls: CallIndex): CodeS
 }
 
 /** The last call that took the failure's value out of one of a node's variables. */
-export function findRemoval(node: string, subject: Subject, calls: CallIndex): CodeStep | undefined {
-  const removesValue = (call: CodeStep) =>
+export function findRemoval(node: string, subject: Subject, calls: CallIndex): RecordedCall | undefined {
+  const removesValue = (call: RecordedCall) =>
     calls
       .editsOf(call)
       .some((edit) => removesSubject(edit, subject) && !editsOtherLink(edit, subject, calls.run))
@@ -64,14 +70,14 @@ export function findRemoval(node: string, subject: Subject, calls: CallIndex): C
 }
 
 /** A client's request for data, of a type that never changes the node's variables. */
-function isRead(call: CodeStep, calls: CallIndex): boolean {
+function isRead(call: RecordedCall, calls: CallIndex): boolean {
   const reply = calls.run.trace.events[call.sends[0]?.eventId ?? -1]
   if (reply?.kind !== 'send' || !isClient(reply.dest) || Object.keys(reply.body).every(isHeader)) return false
   const alike = calls.callsOf(call.node).filter(({ activity }) => activity === call.activity)
   return alike.every((other) => calls.editsOf(other).length === 0)
 }
 
-function readsStateOf(call: CodeStep, startup: CodeStep, calls: CallIndex): boolean {
+function readsStateOf(call: RecordedCall, startup: RecordedCall, calls: CallIndex): boolean {
   const { variables } = calls.stateOf(startup)
   return [...calls.source.listNames(call.lines)].some((name) => variables.parts.has(name))
 }

@@ -1,5 +1,5 @@
 import type { Step } from '../../rules/checks/steps.ts'
-import type { CodeStep } from '../../runtime/program/code-recording.ts'
+import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import type { CallIndex } from './calls.ts'
 import { findRemoval } from './related-call.ts'
 import { editsOtherLink, type Subject } from './subject.ts'
@@ -7,18 +7,18 @@ import { editsOtherLink, type Subject } from './subject.ts'
 /** Which calls an explanation shows. */
 export type CallSelection = {
   /** The call to show for each of the check's steps. */
-  byStep: (CodeStep | undefined)[]
+  byStep: (RecordedCall | undefined)[]
   /** The calls in which the steps happened. */
-  cited: CodeStep[]
+  cited: RecordedCall[]
   /** The call behind the step that the check blames. It went wrong, or should have acted. */
-  failing: CodeStep | undefined
+  failing: RecordedCall | undefined
 }
 
 export function selectCalls(subject: Subject, calls: CallIndex): CallSelection {
   const { steps, cause } = subject
   const { until = Infinity } = calls.recording
-  const byStep: (CodeStep | undefined)[] = []
-  const cited: CodeStep[] = []
+  const byStep: (RecordedCall | undefined)[] = []
+  const cited: RecordedCall[] = []
   for (const step of steps) {
     const call = calls.callOf(calls.run.trace.events[step.eventId ?? -1])
     const own = call?.lines.length ? call : undefined
@@ -39,10 +39,10 @@ export function selectCalls(subject: Subject, calls: CallIndex): CallSelection {
  */
 function findStandIn(
   step: Step,
-  earlier: (CodeStep | undefined)[],
+  earlier: (RecordedCall | undefined)[],
   subject: Subject,
   calls: CallIndex,
-): CodeStep | undefined {
+): RecordedCall | undefined {
   const node = step.node ?? earlier.findLast(Boolean)?.node
   if (node === undefined) return undefined
   const removal = step.kind === 'missing' ? findRemoval(node, subject, calls) : undefined
@@ -51,7 +51,7 @@ function findStandIn(
   const previous = earlier.findLast((call) => call?.node === node)
   // At the deadline, the timers have already had their chance.
   const from = step.at === subject.endsAt && step.link && previous ? previous.at : step.at
-  const servesOtherLink = (call: CodeStep) => {
+  const servesOtherLink = (call: RecordedCall) => {
     const edits = calls.editsOf(call)
     return (
       calls.firedTimer(call)?.firings.length === 1 &&

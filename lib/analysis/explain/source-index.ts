@@ -1,5 +1,5 @@
 import { groupBy, maxBy } from '../../common/collections.ts'
-import type { CodeLine, CodeStep, RecordedCode } from '../../runtime/program/code-recording.ts'
+import type { CodeLine, RecordedCall, RecordedCode } from '../../runtime/program/code-recording.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 
 /** `code` is the text without comments and strings. `words` are its identifiers. */
@@ -77,7 +77,7 @@ export class SourceIndex {
       this.lines.push(...lines)
     }
     this.#byStatement = groupBy(this.lines, ({ file, statement }) => this.get({ file, line: statement }))
-    const listRun = (calls: CodeStep[]) => this.listInOrder(calls.flatMap(({ lines }) => lines))
+    const listRun = (calls: RecordedCall[]) => this.listInOrder(calls.flatMap(({ lines }) => lines))
     this.#setup = new Set(listRun(steps.filter(({ activity }) => activity === startupLabel)))
     for (const line of listRun(steps.filter(({ activity }) => activity !== startupLabel)))
       this.#setup.delete(line)
@@ -100,7 +100,7 @@ export class SourceIndex {
   }
 
   /** The functions that ran in a call, in that order. Startup has its statements instead, without the handlers. */
-  listFunctions({ lines, activity }: CodeStep): IndexedLine[][] {
+  listFunctions({ lines, activity }: RecordedCall): IndexedLine[][] {
     if (activity === startupLabel) return this.#listSetup(lines)
     const all = [...new Set(this.listInOrder(lines).map((line) => this.#findFunction(line)))]
     const covered = new Set<IndexedLine>()

@@ -2,7 +2,7 @@ import { countPrefix } from '../../common/collections.ts'
 import type { ExplainedEvent } from '../../report/explanation.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { getSubject } from '../../rules/checks/steps.ts'
-import type { CodeStep } from '../../runtime/program/code-recording.ts'
+import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { type TraceEvent, timerLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
@@ -13,7 +13,7 @@ export type TimelineEntry = {
   at: number
   node: string | undefined
   event?: TraceEvent | undefined
-  call?: CodeStep | undefined
+  call?: RecordedCall | undefined
 }
 
 /**

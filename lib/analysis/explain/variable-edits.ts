@@ -1,5 +1,5 @@
 import { formatRecorded } from '../../common/format.ts'
-import type { CodeLine, CodeStep } from '../../runtime/program/code-recording.ts'
+import type { CodeLine, RecordedCall } from '../../runtime/program/code-recording.ts'
 import { maxVariableDepth } from '../../runtime/program/probe-api.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 
@@ -23,7 +23,7 @@ export type Snapshot = { text: string; depth: number; parts: Map<string, Snapsho
 const maxWholeLength = 24
 
 /** Turns the recorder's changes to one node, one per primitive, into edits as a programmer would describe them. */
-export function replayVariables(steps: CodeStep[]): Map<CodeStep, VariableState> {
+export function replayVariables(steps: RecordedCall[]): Map<RecordedCall, VariableState> {
   let variables: Snapshot = { text: 'Object', depth: 0, parts: new Map() }
   return new Map(
     steps.map((step) => {
@@ -45,7 +45,7 @@ export function listEditedTexts(edit: RecordedEdit): string[] {
   return [...edit.path.slice(1), ...(edit.kind === 'value' ? [edit.from ?? '', edit.to ?? ''] : edit.members)]
 }
 
-function applyChanges(before: Snapshot, { changes }: CodeStep): Snapshot {
+function applyChanges(before: Snapshot, { changes }: RecordedCall): Snapshot {
   const copies = new Set<Snapshot>()
   const apply = (value: Snapshot, [key, ...rest]: string[], to: string | undefined): Snapshot => {
     const copy = copies.has(value) ? value : { ...value, parts: new Map(value.parts) }
@@ -85,7 +85,8 @@ function compare(path: string[], before: Snapshot | undefined, after: Snapshot |
   const [old, current] = [before, after].map(({ parts }) =>
     changed.flatMap((key) => parts.get(key) ?? []).map(formatSnapshot),
   ) as [string[], string[]]
-  const [removed, added] = [subtract(old, current), subtract(current, old)]
+  const removed = subtract(old, current)
+  const added = subtract(current, old)
   // An array was edited in place, unless an old element turns up at another index.
   if (hasSameKeys && removed.length === old.length)
     return formatSnapshot(after).length <= maxWholeLength ? replace(path, before, after) : compareParts()
@@ -97,7 +98,8 @@ function compare(path: string[], before: Snapshot | undefined, after: Snapshot |
 }
 
 function replace(path: string[], before: Snapshot | undefined, after: Snapshot | undefined): VariableEdit[] {
-  const [from, to] = [before && formatSnapshot(before), after && formatSnapshot(after)]
+  const from = before && formatSnapshot(before)
+  const to = after && formatSnapshot(after)
   return from === to ? [] : [{ kind: 'value', path, ...(from && { from }), ...(to && { to }) }]
 }
 
@@ -122,7 +124,7 @@ export function formatSnapshot(value: Snapshot): string {
 }
 
 /** An edit has a line only if that line made every change that the edit stands for. */
-function findLine({ kind, path }: VariableEdit, { changes }: CodeStep): CodeLine | undefined {
+function findLine({ kind, path }: VariableEdit, { changes }: RecordedCall): CodeLine | undefined {
   // A collection's own change is only its size.
   const minDepth = kind === 'value' ? path.length : path.length + 1
   const parts = changes.filter(

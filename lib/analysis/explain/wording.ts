@@ -10,7 +10,7 @@ import {
   formatValue,
   pluralize,
 } from '../../common/format.ts'
-import type { CodeLine, CodeStep, LocalValue } from '../../runtime/program/code-recording.ts'
+import type { CodeLine, LocalValue, RecordedCall } from '../../runtime/program/code-recording.ts'
 import { type Body, isHeader, type Value } from '../../simulator/protocol/message.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
@@ -76,7 +76,7 @@ export function describeResult(
 }
 
 /** Why the code ran: "n2 handles sync [7] from n1". */
-export function describeCall(call: CodeStep, calls: CallIndex): string {
+export function describeCall(call: RecordedCall, calls: CallIndex): string {
   const { node, activity, eventId = -1 } = call
   const { run } = calls
   const event = run.trace.events[eventId]
@@ -94,7 +94,7 @@ export function describeCall(call: CodeStep, calls: CallIndex): string {
 }
 
 /** The requests that `sender` sent, and whose replies hadn't arrived by the call `until`. */
-export function listUnanswered(sender: CodeStep, until: CodeStep, { run }: CallIndex) {
+export function listUnanswered(sender: RecordedCall, until: RecordedCall, { run }: CallIndex) {
   return sender.sends.flatMap(({ eventId }) => {
     const event = run.trace.events[eventId]
     if (event?.kind !== 'send' || event.body.msg_id === undefined || event.body.in_reply_to !== undefined)
@@ -107,7 +107,7 @@ export function listUnanswered(sender: CodeStep, until: CodeStep, { run }: CallI
 export type LineNote = { line: CodeLine; text: string; kind: 'effect' | 'operand' | 'value' }
 
 /** What each line of a call did, and then the values that it used. */
-export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject): LineNote[] {
+export function annotateCall(call: RecordedCall, calls: CallIndex, subject?: Subject): LineNote[] {
   const effects = listEffects(call, calls, subject)
   const peers = subject?.nodes.slice(0, 2).filter((node) => node !== call.node) ?? []
   const isPeer = (value: string) => peers.some((peer) => value === formatJson(peer))
@@ -121,7 +121,7 @@ export function annotateCall(call: CodeStep, calls: CallIndex, subject?: Subject
 }
 
 /** A call's edits, sends, caught errors and timers. */
-function listEffects(call: CodeStep, calls: CallIndex, subject: Subject | undefined) {
+function listEffects(call: RecordedCall, calls: CallIndex, subject: Subject | undefined) {
   const edits = calls.editsOf(call)
   const sends = call.sends.flatMap(({ eventId, line }) => {
     const event = calls.run.trace.events[eventId]
@@ -147,7 +147,7 @@ function listEffects(call: CodeStep, calls: CallIndex, subject: Subject | undefi
   ]
 }
 
-function listValues(call: CodeStep, locals: LocalValue[], calls: CallIndex): LineNote[] {
+function listValues(call: RecordedCall, locals: LocalValue[], calls: CallIndex): LineNote[] {
   const { variables } = calls.stateOf(call)
   const isLong = ({ value = '' }: LocalValue) => value.length > maxLabelLength
   const operands = locals
@@ -188,7 +188,7 @@ export function describeTimer({ delayMs, firings, canceled }: CodeTimer, { recor
 }
 
 /** The variables that a call left unchanged, beside the first line that names them. */
-function listReads(call: CodeStep, calls: CallIndex): { name: string; line: CodeLine; text: string }[] {
+function listReads(call: RecordedCall, calls: CallIndex): { name: string; line: CodeLine; text: string }[] {
   const { edits, variables } = calls.stateOf(call)
   const lines = [...calls.source.expand(call.lines)]
   return [...variables.parts].flatMap(([name, value]) => {

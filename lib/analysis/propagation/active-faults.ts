@@ -11,10 +11,8 @@ export function listCutLinks({ partitions, propagation: { nodes } }: NetworkView
   if (active.length === 0) return []
   return nodes.flatMap((a, index) =>
     nodes.slice(index + 1).flatMap((b) => {
-      const [forward, backward] = [
-        findPartitionOnLink(active, a, b, at),
-        findPartitionOnLink(active, b, a, at),
-      ]
+      const forward = findPartitionOnLink(active, a, b, at)
+      const backward = findPartitionOnLink(active, b, a, at)
       if (forward) return { from: a, to: b, isOneWay: !backward }
       return backward ? { from: b, to: a, isOneWay: true } : []
     }),

@@ -17,7 +17,8 @@ export type ReachModel = Record<'nodes' | 'source' | 'fanout' | 'loss', number> 
 
 /** Keeps the sampling from stalling the UI. */
 const maxMessages = 150_000
-const [minTrials, maxTrials] = [50, 2000]
+const minTrials = 50
+const maxTrials = 2000
 
 /**
  * The mean number of nodes that have the value after 0, 1, … `rounds` hops or intervals, or undefined if that's too costly.

@@ -57,7 +57,8 @@ function compareCounter(moment: Moment): ReplicaItem {
     read(node) {
       const reading = readings.get(node)
       if (reading === undefined) return { state: 'absent', isExpected: false }
-      const [text, number] = [formatStored(reading), reading.record?.value]
+      const text = formatStored(reading)
+      const number = reading.record?.value
       if (number === total) return { state: 'present', isExpected: true, text }
       const isDue = at >= deadline || failure?.check.nodes?.some((named) => readings.get(named) === reading)
       if (!isDue) return { state: 'stale', isExpected: false, text }

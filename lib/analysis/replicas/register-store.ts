@@ -149,7 +149,8 @@ function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, m
   }
 
   function read(node: string): Replica {
-    const [held, error] = [listHeld(node), findError(node)]
+    const held = listHeld(node)
+    const error = findError(node)
     const [first] = held
     const loss =
       error ?? (discarded?.node === node ? ({ mark: 'lost', entry: discarded.entry } as const) : undefined)

@@ -115,7 +115,8 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
           message: unfair.message,
         }
       if (report.verdict === 'passed' && report.mistakes.length === 0) continue
-      const [diagnoses, message] = [getMistakeSlugs(report), getFailureMessage(report)]
+      const diagnoses = getMistakeSlugs(report)
+      const message = getFailureMessage(report)
       return { task: task.number, file, passed: false, seeds: seed, stars, diagnoses, message }
     }
     onProgram(`${task.number} ${path.basename(file)}`)
@@ -138,7 +139,8 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     // A detector needs neither shrinking nor reruns, which are slow.
     const hasDetector = grader.mistakes.some((mistake) => mistake.slug === slug)
     const { report } = await (hasDetector ? gradeRuns(gradeOptions, buggyRuns) : grade(gradeOptions))
-    const [failed, diagnoses] = [report.verdict !== 'passed', getMistakeSlugs(report)]
+    const failed = report.verdict !== 'passed'
+    const diagnoses = getMistakeSlugs(report)
     onProgram(`${task.number} ${slug}`)
     const stepsValid = stepDefects.size === 0
     const message = stepsValid ? getFailureMessage(report) : [...stepDefects].join(' ')

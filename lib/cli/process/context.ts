@@ -43,7 +43,9 @@ export function createContext(
   },
 ): CliContext {
   const { out, err, interruption, onExit } = io
-  const [stdinIsTty, stdoutIsTty, stderrIsTty] = [isatty(0), isatty(1), isatty(2)]
+  const stdinIsTty = isatty(0)
+  const stdoutIsTty = isatty(1)
+  const stderrIsTty = isatty(2)
   const terminalObstacles = findTerminalObstacles(env, { stdin: stdinIsTty, stdout: stdoutIsTty })
   return {
     cwd: cwd(),

@@ -54,7 +54,8 @@ function prune(folder: string, justSaved: string): void {
     if (!name.endsWith('.json') || !stats?.isFile()) return []
     return [{ name, size: stats.size, time: name === justSaved ? Number.MAX_VALUE : stats.mtimeMs }]
   })
-  let [count, bytes] = [0, 0]
+  let count = 0
+  let bytes = 0
   for (const { name, size } of files.sort((a, b) => b.time - a.time)) {
     if (name === justSaved || (count < maxRuns && bytes + size <= maxBytes)) {
       count++

@@ -27,7 +27,8 @@ export function findWinners<Entry extends { samples: Samples }>(
   const getMean = ({ samples }: Entry) => averageSamples(samples) ?? Number.MAX_VALUE
   const ranked = entries.toSorted((a, b) => getMean(a) - getMean(b))
   for (let count = 1; count < ranked.length; count++) {
-    const [leaders, others] = [ranked.slice(0, count), ranked.slice(count)]
+    const leaders = ranked.slice(0, count)
+    const others = ranked.slice(count)
     // Naming a leader that is far behind another one would suggest a tie.
     const means = leaders.map(getMean)
     if (Math.max(...means) > tieRatio * Math.min(...means)) break
@@ -39,7 +40,8 @@ export function findWinners<Entry extends { samples: Samples }>(
 
 /** Requires a margin, no loss on any seed, and a paired 95% interval that excludes a tie. */
 function clearlyBeats(winner: Samples, loser: Samples, minRatio: number): boolean {
-  const [winnerMean, loserMean] = [averageSamples(winner), averageSamples(loser)]
+  const winnerMean = averageSamples(winner)
+  const loserMean = averageSamples(loser)
   if (winnerMean === null) return false
   if (loserMean === null) return loser.every((sample) => sample === null)
   const leads = winner.map((sample, run) => Number(loser[run]) - Number(sample))

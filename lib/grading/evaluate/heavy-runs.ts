@@ -56,7 +56,7 @@ export function superviseHeavyRuns(grader: Grader, max = maxCaps): SandboxRunOpt
       if (outcome === 'over-budget') return raiseTo(defaultCaps)
       return outcome === 'inconclusive' ? raised : undefined
     },
-    onSlowStep(soFar) {
+    onSlowCall(soFar) {
       const run = new Run(soFar)
       if (!isHeavyTraffic(run)) return 'diagnose'
       // Large messages explain a slow handler. If the run has already failed, it's not worth waiting for.

@@ -33,7 +33,8 @@ export async function runExerciseTest(
   // A run takes half a minute in real time, and an exercise with a budget is a load test.
   const seeds = job.runInRealTime || budgets ? 1 : maxSeeds
   const eventLimit = job.execution.slowdown > 10 ? maxEvents.slow : maxEvents.usual
-  let [runs, events] = [0, 0]
+  let runs = 0
+  let events = 0
   let measured: Pick<TestedNode, 'cost'> = {}
   while (runs < seeds && events < eventLimit) {
     const seeded = { ...test, seed: ++runs }

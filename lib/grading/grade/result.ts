@@ -96,7 +96,8 @@ function listNotes(
       scenarios.length > 0 && `${pluralize(scenarios.length, noun)} (${formatList([...new Set(scenarios)])})`
     )
   }
-  const [stopped, abandoned] = [describe(false, 'other run'), describe(true, 'heavy run')]
+  const stopped = describe(false, 'other run')
+  const abandoned = describe(true, 'heavy run')
   const sentences = [
     stopped && `${stopped} also hit a limit.`,
     abandoned &&

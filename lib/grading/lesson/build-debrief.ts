@@ -47,7 +47,8 @@ function findNextTask(track: Track, current: Task, passed: PassedPrograms): Task
   const tasks = allTasks(track)
   const index = tasks.findIndex(({ number }) => number === current.number)
   const isOpen = ({ number }: Task) => !passed.has(number)
-  const [earlier, later] = [tasks.slice(0, index).filter(isOpen), tasks.slice(index + 1).filter(isOpen)]
+  const earlier = tasks.slice(0, index).filter(isOpen)
+  const later = tasks.slice(index + 1).filter(isOpen)
   const skipped = passed.size === 0 || isOptional(current) ? [] : earlier
   return [...later, ...skipped].find((task) => !isOptional(task)) ?? later[0]
 }

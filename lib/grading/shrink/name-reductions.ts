@@ -134,7 +134,9 @@ function shortenTimestamps(plan: Plan, { shiftTimestamps = (request) => request 
 
 /** The distinct IDs, keys and values in a plan's requests. */
 function listNames(plan: Plan): { ids: string[]; keys: string[]; values: Json[] } {
-  const [ids, keys, values] = [new Set<string>(), new Set<string>(), new Map<string, Json>()]
+  const ids = new Set<string>()
+  const keys = new Set<string>()
+  const values = new Map<string, Json>()
   const collect: NameMappers = {
     id: (id) => ids.add(id) && id,
     key: (key) => keys.add(key) && key,

@@ -38,7 +38,8 @@ export const nodeReduction: PlanReduction = {
       (result, node) => (kept.has(node) ? result : bypassNode(result, node)),
       plan,
     )
-    const [restricted, reconnected] = [restrictToNodes(plan, kept), restrictToNodes(bridged, kept)]
+    const restricted = restrictToNodes(plan, kept)
+    const reconnected = restrictToNodes(bridged, kept)
     const isSame = JSON.stringify(restricted?.topology) === JSON.stringify(reconnected?.topology)
     return [restricted, isSame ? undefined : reconnected].filter((smaller) => smaller !== undefined)
   },

@@ -14,7 +14,8 @@ export async function shrinkToThreshold(options: ShrinkOptions): Promise<Failing
   if (limit === undefined || withAmount === undefined) return undefined
   const shrunkFrom = getRunSize(failingRun.run)
   let best = failingRun
-  let [low, high] = [0, limit.amount]
+  let low = 0
+  let high = limit.amount
   onShrink(best)
   while (high - low > 1 && !shrinkSignal?.aborted) {
     const amount = low === 0 ? 1 : Math.floor((low + high) / 2)

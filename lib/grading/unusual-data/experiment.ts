@@ -46,7 +46,8 @@ export async function findDataCulprit(experiment: DataExperiment): Promise<DataC
 
 /** The suspect that brings the failure back when they are restored in order of first use. */
 async function bisect(suspects: DataSuspect[], reruns: Reruns): Promise<DataSuspect> {
-  let [low, high] = [0, suspects.length]
+  let low = 0
+  let high = suspects.length
   while (high - low > 1) {
     const middle = (low + high) >> 1
     if ((await reruns.tryPlain(suspects, suspects.slice(0, middle))) === 'fails') high = middle

@@ -6,7 +6,8 @@ import type { Fault, Plan } from '../../simulator/trace/plan.ts'
  * has moved on and each overdue timer fires once, so it outlasts any deadline that isn't a count of ticks.
  */
 export function pauseCluster(plan: Plan, ms: number): Plan {
-  const [from, to] = [plan.until, plan.until + ms]
+  const from = plan.until
+  const to = plan.until + ms
   // Leaves room for the rest of the run, so that its plan file stays valid.
   requireNumber('The end of the pause, in ms,', to, 0, maxMs / 2)
   const later = advancePlan(plan, ms + 1)

@@ -25,7 +25,8 @@ function renderArea(
 ): string[] {
   const limit = Math.max(...thresholds)
   const labelWidth = formatMetric(limit).length
-  const [rows, columns] = [Math.min(maxRows, height - 2), width - labelWidth - 2]
+  const rows = Math.min(maxRows, height - 2)
+  const columns = width - labelWidth - 2
   if (rows < 2 || columns < 20) return []
   const rowsToLimit = Math.max(1, Math.min(rows - 1, Math.floor((rows * limit) / maxValue)))
   const toRows = (value: number) => (value * rowsToLimit) / limit

@@ -157,7 +157,8 @@ export function describeTrials({ trials, method, reach: { pAll }, query }: Fanou
 export function describeAccuracy({ method, errorBounds, reach, rows, query }: FanoutResults): string {
   if (reach.interval) {
     const counts = [reach.interval.trials, ...rows.map((row) => row.delivery.reach.interval?.trials ?? 0)]
-    const [min, max] = [Math.min(...counts), Math.max(...counts)]
+    const min = Math.min(...counts)
+    const max = Math.max(...counts)
     return `Estimated from ${min < max ? `${formatMetric(min)} to ` : ''}${pluralize(max, 'simulated run')}${rows.length > 1 ? ' per fanout' : ''}.`
   }
   const hybrid = 'Computed exactly while few nodes are informed, then approximated by mean and variance.'

@@ -90,7 +90,8 @@ function describeLwwMerge(step: GossipStep, demo: LwwDemo): string {
 }
 
 function describeVectorMerge({ node, before, after }: GossipStep, { outcomes: { vv } }: LwwDemo): string {
-  const [previous, current] = [before.vv[node] ?? [], after.vv[node] ?? []]
+  const previous = before.vv[node] ?? []
+  const current = after.vv[node] ?? []
   const added = current.filter((cart) => !previous.includes(cart))
   const dropped = previous.filter((cart) => !current.includes(cart))
   if (added.length === 0) return describeNoChange(node)

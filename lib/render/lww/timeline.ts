@@ -87,7 +87,8 @@ export function renderRaceTimeline(
 function fitColumns(events: RaceStep[], position: number, width: number): Map<RaceStep, number> {
   const current = Math.max(0, Math.min(position, events.length - 1))
   const measure = (from: number, to: number) => sum(events.slice(from, to).map(measureColumn))
-  let [start, end] = [current, current + 1]
+  let start = current
+  let end = current + 1
   // The next event matters most, then the past, and then the rest of the future.
   if (measure(start, end + 1) <= width) end++
   while (start > 0 && measure(start - 1, end) <= width) start--

@@ -91,7 +91,8 @@ export function renderSittingStep(sitting: Sitting, style: StudyRenderOptions): 
 }
 
 export function describeRatings(sitting: Sitting): string {
-  const [rated, missed] = [sitting.results.size, listMissed(sitting).length]
+  const rated = sitting.results.size
+  const missed = listMissed(sitting).length
   if (rated === 0) return "You didn't rate any questions."
   return `You rated ${pluralize(rated, 'question')}: ${rated - missed} known, ${missed} missed.`
 }

@@ -26,7 +26,8 @@ export function findKeyframes(
   ]
   const finite = times.filter(Number.isFinite)
   if (finite.length === 0) return [propagation.end]
-  const [first, last] = [Math.min(...finite), Math.max(...finite)]
+  const first = Math.min(...finite)
+  const last = Math.max(...finite)
   const activeFaultStarts = [
     ...partitions.filter(({ from, to }) => from < first && first < to).map(({ from }) => from),
     ...[...propagation.health.values()].flatMap((changes) => {

@@ -42,7 +42,8 @@ function interpolate(
   value: number,
 ): number {
   const next = timeline.findIndex((keyframe) => keyframe[from] >= value)
-  const [before, after] = [timeline[next - 1], timeline[next] ?? timeline.at(-1)]
+  const before = timeline[next - 1]
+  const after = timeline[next] ?? timeline.at(-1)
   if (after === undefined) return 0
   // Return keyframes exactly, because a rounding error could hide their events.
   if (before === undefined || value >= after[from]) return after[to]

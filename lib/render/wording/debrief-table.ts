@@ -30,7 +30,8 @@ export function renderDebriefTable({ table, plot }: DebriefFindings, style: Rend
 
 /** Each limit falls between two cells, so a point is in the shaded area exactly if it's under both limits. */
 function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderOptions): string[] {
-  const [x, y] = [createScale(table, plot.x, plotColumns), createScale(table, plot.y, plotRows)]
+  const x = createScale(table, plot.x, plotColumns)
+  const y = createScale(table, plot.y, plotRows)
   const shade = symbols.shades[1] as string
   const cells = Array.from({ length: plotRows }, (_, row) =>
     Array.from({ length: plotColumns }, (_, column) =>
@@ -42,7 +43,8 @@ function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderO
   const hidden: string[] = []
   let offScale = 0
   for (const row of table.rows) {
-    const [column, line] = [x.locate(row), cells[y.locate(row) ?? -1]]
+    const column = x.locate(row)
+    const line = cells[y.locate(row) ?? -1]
     if (column === undefined || line === undefined) {
       offScale++
       continue

@@ -69,7 +69,8 @@ function listFaults(run: Run, { ids, messages, until }: CitedEvents): Step[] {
     return !(isImplied && run.partitions.length === 1 && run.plan.shrunkFrom)
   })
   function describe(event: FaultStart): Step {
-    const [fault, end] = [step.fault(event), findEnd(run, event)]
+    const fault = step.fault(event)
+    const end = findEnd(run, event)
     if (end && pausesEveryNode(run, event))
       return { ...fault, text: `Every node was paused for ${formatSkew(end.at - event.at)}.` }
     if (end === undefined || ids.has(end.id)) return fault

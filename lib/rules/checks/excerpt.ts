@@ -47,7 +47,8 @@ const formatFocus = (json: unknown) => abbreviateValue(formatJson(json), maxFocu
 function formatAround(text: string, offset: number): string {
   // Half of a surrogate pair would look like the program's mistake.
   const align = (index: number) => index + Number((text.codePointAt(index - 1) ?? 0) > 0xffff)
-  const [start, end] = [align(offset - leadLength), align(offset + leadLength)]
+  const start = align(offset - leadLength)
+  const end = align(offset + leadLength)
   const excerpt = `…${text.slice(start, end)}${end < text.length ? '…' : ''}`
   return escapeJson(JSON.stringify(excerpt)) + formatChecksum(text)
 }
@@ -60,7 +61,8 @@ function formatPath(json: unknown, [key, ...rest]: string[], formatLeaf: (leaf: 
   if (!keys.includes(key))
     return Array.isArray(json) ? formatPath(json, keys.slice(-1), formatFocus) : formatExcerpt(json)
   const item = formatPath(json[key], rest, formatLeaf)
-  const [before, after] = [key === keys[0] ? '' : '…,', key === keys.at(-1) ? '' : ',…']
+  const before = key === keys[0] ? '' : '…,'
+  const after = key === keys.at(-1) ? '' : ',…'
   return Array.isArray(json) ? `[${before}${item}${after}]` : `{${before}${formatValue(key)}:${item}${after}}`
 }
 

@@ -32,7 +32,8 @@ function listLosses(run: Run, drops: EventOf<'drop'>[], { messages }: CitedEvent
     [...new Set(drops.filter(({ reason }) => reason === cause).map((drop) => run.messageOf(drop)))].filter(
       (message) => !messages.includes(message),
     )
-  const [manual, lost] = [listUncited('manual'), listUncited('loss')]
+  const manual = listUncited('manual')
+  const lost = listUncited('loss')
   if (lost.length <= maxListed) return [...manual, ...lost].map((message) => step.sent(message))
   const hasCitedLoss = messages.some(({ drops }) => drops.some(({ reason }) => reason === 'loss'))
   const text = `The network lost ${pluralize(lost.length, hasCitedLoss ? 'other message' : 'message')}`

@@ -95,7 +95,8 @@ export class Run {
   exchanges(...types: string[]): Exchange[] {
     return this.requests(...types).flatMap((operation) => {
       const { node, request, reply, sent } = operation
-      const [arrival, replyEvent] = [sent.deliveries[0], sent.reply?.event]
+      const arrival = sent.deliveries[0]
+      const replyEvent = sent.reply?.event
       if (!isAcknowledged(operation) || !arrival || !reply || !replyEvent) return []
       return { operation, node, at: arrival.at, request, reply: reply.body, arrival, replyEvent }
     })

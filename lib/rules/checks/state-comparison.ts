@@ -61,7 +61,8 @@ function orderVersions(a: Version, b: Version): VersionOrder | undefined {
     if (dominates(a.vc, b.vc)) return 'dominates'
     return dominates(b.vc, a.vc) ? 'dominated' : 'concurrent'
   }
-  const [timeA, timeB] = [a.ts ?? a.clock, b.ts ?? b.clock]
+  const timeA = a.ts ?? a.clock
+  const timeB = b.ts ?? b.clock
   if (timeA === undefined || timeB === undefined) return undefined
   if (timeA !== timeB) return timeA > timeB ? 'later' : 'earlier'
   if (a.node === undefined || b.node === undefined) return undefined

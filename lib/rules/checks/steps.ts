@@ -260,7 +260,8 @@ function describeFault(event: FaultEvent): string {
       return `${event.node}'s clock jumped ${event.stepMs < 0 ? 'back' : 'forward'} ${formatSkew(Math.abs(event.stepMs))}.`
     case 'partition': {
       const [{ from, to } = { from: [], to: [] }, ...others] = event.links
-      const [senders, receivers] = [formatList(from), formatList(to)]
+      const senders = formatList(from)
+      const receivers = formatList(to)
       if (isDeepStrictEqual(others, [{ from: to, to: from }]))
         return `A partition separated ${senders} from ${receivers}.`
       // An example could mislead, because the failure may involve another of the links.

@@ -107,7 +107,10 @@ export const drawKeys = (rng: Rng, style: DataStyle): string[] => [
 /** Pairs of a value and the one that overwrites it. A program that merges the two, or skips an empty one, gets it wrong. */
 export function drawOverwrites(rng: Rng): [Json, Json][] {
   const fresh = () => randomDistinctValues(rng, 1)[0] as number
-  const [kept, nested, item, digits] = [fresh(), fresh(), fresh(), fresh()]
+  const kept = fresh()
+  const nested = fresh()
+  const item = fresh()
+  const digits = fresh()
   // The round trip replaces -0, which JSON can't carry.
   const arbitrary = JSON.parse(JSON.stringify(draw(rng, jsonValue({ maxDepth: 2 }), 2))) as Json[]
   const [original, ...twins] = pickRandom(rng, drawFamilies(rng))

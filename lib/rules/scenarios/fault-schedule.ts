@@ -195,7 +195,8 @@ function getDurationRange(model: FaultModel, kind: OutageKind | undefined): Rang
 function drawPartitionLinks(rng: Rng, nodes: string[], allowOneWay: boolean, selection: FaultSelection) {
   const order = toShuffled(rng, nodes)
   const size = randInt(rng, 1, nodes.length - 1)
-  const [left, right] = [order.slice(0, size), order.slice(size)]
+  const left = order.slice(0, size)
+  const right = order.slice(size)
   // Most of the other runs' partitions block both directions.
   if (allowOneWay && selection === 'all') return partitionOneWay(left, right)
   const split = partitionBetween(left, right)

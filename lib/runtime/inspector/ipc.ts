@@ -1,6 +1,6 @@
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Bundle } from '../program/source-location.ts'
-import type { RunnerStep } from '../sandbox/ipc.ts'
+import type { RunnerCall } from '../sandbox/ipc.ts'
 
 /** The input of the inspector process. */
 export type InspectorJob = {
@@ -15,12 +15,12 @@ export type InspectorJob = {
   /** Breakpoints apply from this simulated time on. */
   fromMs: number
   /** A step that is known never to return. */
-  endlessStep: RunnerStep | undefined
+  endlessStep: RunnerCall | undefined
 }
 
 /** Inspector process to parent, one JSON line each. */
 export type InspectorMessage =
-  | { kind: 'waiting'; url: string; step: RunnerStep }
+  | { kind: 'waiting'; url: string; step: RunnerCall }
   | { kind: 'attached' }
   | InspectorOutcome
 

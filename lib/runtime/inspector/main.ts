@@ -7,7 +7,7 @@ import type { Recorder } from '../../simulator/cluster/recorder.ts'
 import { simulate } from '../../simulator/cluster/simulate.ts'
 import { RealmPool } from '../runner/realm-pool.ts'
 import { RealmProgram } from '../runner/realm-program.ts'
-import type { RunnerStep } from '../sandbox/ipc.ts'
+import type { RunnerCall } from '../sandbox/ipc.ts'
 import { BreakpointControl } from './breakpoints.ts'
 import { toDebuggableBundle } from './debuggable-bundle.ts'
 import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
@@ -37,7 +37,7 @@ function finish(): never {
   exit({ kind: hasAttached ? 'finished' : 'no-such-step' })
 }
 
-function waitForDebugger(step: RunnerStep): void {
+function waitForDebugger(step: RunnerCall): void {
   inspector.open(job.port, '127.0.0.1')
   const url = inspector.url()
   if (url === undefined) exit({ kind: 'port-unavailable' })

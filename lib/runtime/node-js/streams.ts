@@ -89,7 +89,8 @@ export class WritableShim {
     this.#onLine = onLine
     // Synchronous, like a pipe on Linux.
     const write = (chunk: Chunk, ...args: unknown[]) => {
-      const [encoding, callback] = [args[0], args.at(-1)]
+      const encoding = args[0]
+      const callback = args.at(-1)
       this.write(typeof encoding === 'string' ? toBuffer(chunk, encoding as BufferEncoding) : chunk)
       if (typeof callback === 'function') packageProcess.nextTick(() => callback())
       return true

@@ -92,7 +92,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
 
   return {
     probe,
-    beginStep() {
+    beginCall() {
       for (let index = 0; index < siteCount; index++) counts[order[index] as number] = 0
       writes.reset()
       locals.reset()
@@ -102,7 +102,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
       caughtCount = 0
       lastSite = -1
     },
-    endStep() {
+    endCall() {
       probe.isStarting = false
       for (let index = 0; index < siteCount; index++) {
         const site = order[index] as number

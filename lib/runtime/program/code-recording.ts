@@ -9,7 +9,7 @@ export type ExecutedLine = CodeLine & {
 }
 
 /** One call into one node's code. A timer that sends nothing has a step, although it has no trace event. */
-export type CodeStep = {
+export type RecordedCall = {
   node: string
   /** In simulated ms. */
   at: number
@@ -75,7 +75,7 @@ export type RecordedCode = {
   sources: { [file: string]: string }
   outlines: { [file: string]: SourceOutline | undefined }
   /** In execution order. */
-  steps: CodeStep[]
+  steps: RecordedCall[]
   /** Set if only the start of the run was recorded, up to this simulated time in ms. */
   until?: number | undefined
 }

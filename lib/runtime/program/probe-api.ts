@@ -1,4 +1,4 @@
-import type { CodeStep, TimerAction } from './code-recording.ts'
+import type { RecordedCall, TimerAction } from './code-recording.ts'
 
 /** The variable through which instrumented code reaches its `Probe`. */
 export const probeName = '__workbenchProbe'
@@ -49,9 +49,9 @@ export type ProbeHost = {
 export type ProbeControl = {
   probe: Probe
   /** Discards the lines that ran since the last step, because they handled the observer's reads. */
-  beginStep(): void
+  beginCall(): void
   /** Reports the step to the host. Returns how many values it inspected. */
-  endStep(): number
+  endCall(): number
   /** The site that most recently passed or threw a message of this type in this step, or -1. */
   findMessageSite(type: string): number
   /** The site that ran last in this step, or -1. */
@@ -63,8 +63,8 @@ export type ProbeControl = {
 /** The exports of probe/main.ts. */
 export type ProbeModule = { createProbe(host: ProbeHost): ProbeControl }
 
-/** A `CodeStep` as the runner sends it. `lines` alternates sites and counts. */
-export type ProbedStep = Pick<CodeStep, 'node' | 'at' | 'activity' | 'eventId'> & {
+/** A `RecordedCall` as the runner sends it. `lines` alternates sites and counts. */
+export type ProbedCall = Pick<RecordedCall, 'node' | 'at' | 'activity' | 'eventId'> & {
   lines: number[]
   sends: [eventId: number, site: number][]
   changes: [path: string, value: string | null, site: number][]

@@ -5,12 +5,12 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import type {
   CodeLine,
   CodeRecording,
-  CodeStep,
   ExecutedLine,
+  RecordedCall,
   VariableChange,
 } from '../program/code-recording.ts'
 import { isGoProgram } from '../program/go-code.ts'
-import type { ProbedStep } from '../program/probe-api.ts'
+import type { ProbedCall } from '../program/probe-api.ts'
 import type { Bundle } from '../program/source-location.ts'
 import type { ProgramRunner } from '../sandbox/sandbox.ts'
 import { type InstrumentedProgram, instrument } from './instrument.ts'
@@ -55,7 +55,7 @@ export async function recordCode(
     (hasSameEnd || until !== undefined) &&
     trace.events.every((event, id) => event.at >= (until ?? Infinity) || isSameEvent(event, events[id]))
   if (!isSameRun) return { kind: 'unavailable', reason: 'program-changed' }
-  const steps = resolveSteps(attempt.codeSteps, instrumented).filter(({ at }) => at < (until ?? Infinity))
+  const steps = resolveSteps(attempt.probedCalls, instrumented).filter(({ at }) => at < (until ?? Infinity))
   const outlines = Object.fromEntries(
     Object.entries(sources).map(([file, text]) => [file, outlineSource(text)]),
   )
@@ -78,7 +78,7 @@ function isSameEvent(a: TraceEvent, b: TraceEvent | undefined): boolean {
   return a.node === b.node && a.at === b.at && a.text.split('\n', 1)[0] === b.text.split('\n', 1)[0]
 }
 
-function resolveSteps(steps: ProbedStep[], program: InstrumentedProgram): CodeStep[] {
+function resolveSteps(steps: ProbedCall[], program: InstrumentedProgram): RecordedCall[] {
   const { sites, localNames } = program
   const resolveLines = createLineResolver(program)
   const resolveLocal = ([site, value]: [number, string | null]) => {
@@ -115,7 +115,7 @@ function resolveSteps(steps: ProbedStep[], program: InstrumentedProgram): CodeSt
 function createLineResolver({ sites, counters }: InstrumentedProgram) {
   // The sites of one line share a `CodeLine` object.
   const countersByLine = groupBy(counters, ({ site }) => sites[site])
-  return (probed: ProbedStep['lines']): ExecutedLine[] => {
+  return (probed: ProbedCall['lines']): ExecutedLine[] => {
     const counts = new Map<CodeLine, number>()
     const ranSites = new Map<number, number>()
     for (let index = 0; index < probed.length; index += 2) {

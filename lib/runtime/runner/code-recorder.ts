@@ -5,7 +5,7 @@ import type { NewEvent, Recorder } from '../../simulator/cluster/recorder.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { TimerAction } from '../program/code-recording.ts'
-import type { Probe, ProbeControl, ProbedStep, ProbeHost, ProbeModule } from '../program/probe-api.ts'
+import type { Probe, ProbeControl, ProbedCall, ProbeHost, ProbeModule } from '../program/probe-api.ts'
 import { realmScriptName } from '../program/script-names.ts'
 import { sendToParent } from './streaming-recorder.ts'
 
@@ -26,9 +26,9 @@ export class CodeRecorder implements Recorder {
   readonly #next: Recorder
   readonly #usesStdio: boolean
   readonly #controls = new Map<string, ProbeControl>()
-  #batch: ProbedStep[] = []
+  #batch: ProbedCall[] = []
   /** The latest step. It's kept after its code returns, because the observer may be the first to record its timer event. */
-  #step: ProbedStep | undefined
+  #step: ProbedCall | undefined
   #isRunning = false
   #triggerId: number | undefined
   #size = 0
@@ -53,7 +53,7 @@ export class CodeRecorder implements Recorder {
   }
 
   heartbeat(node: string, activity: string, at: number): void {
-    this.endStep()
+    this.endCall()
     if (this.#batch.length >= stepsPerBatch) this.#flush()
     this.#next.heartbeat(node, activity, at)
     this.#step = { node, at, activity, lines: [], sends: [], changes: [], caught: [] }
@@ -62,15 +62,15 @@ export class CodeRecorder implements Recorder {
     this.#batch.push(this.#step)
     this.#size++
     this.#isRunning = true
-    this.#controls.get(node)?.beginStep()
+    this.#controls.get(node)?.beginCall()
   }
 
   /** Call after the step's microtasks, and before the observer reads the node's state. */
-  endStep(): void {
+  endCall(): void {
     if (!this.#isRunning || this.#step === undefined) return
     this.#isRunning = false
     try {
-      this.#inspected += this.#controls.get(this.#step.node)?.endStep() ?? 0
+      this.#inspected += this.#controls.get(this.#step.node)?.endCall() ?? 0
     } catch {
       // The program tampered with its probe, or the run ended with the stack almost full. Never read the error.
     }
@@ -106,7 +106,7 @@ export class CodeRecorder implements Recorder {
   }
 
   end(end: RunEnd): void {
-    this.endStep()
+    this.endCall()
     this.#flush()
     this.#next.end(end)
   }

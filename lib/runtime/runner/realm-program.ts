@@ -25,7 +25,7 @@ import type {
   ProgramFactory as Script,
 } from '../realm/bridge.ts'
 import { selectGoEnvironment } from '../realm/go-environment.ts'
-import type { ProgramSettings, StepLog, UnhandledRejection } from '../sandbox/ipc.ts'
+import type { CallLog, ProgramSettings, UnhandledRejection } from '../sandbox/ipc.ts'
 import { CodeRecorder } from './code-recorder.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
 import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
@@ -33,7 +33,7 @@ import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
 type Factories = [program: Script, nodeJs?: (host: NodeJsHost) => NodeJsModule]
 
 /** Gets log lines as they're written, including those that the trace has no room for. */
-type LogWatcher = { readonly watchesLogs: boolean; watchLog(log: StepLog): void }
+type LogWatcher = { readonly watchesLogs: boolean; watchLog(log: CallLog): void }
 
 /** A sentinel that unwinds the program after its run ends. It's a string because host errors can't enter a realm. */
 const runAbortedCode = 'ERR_RUN_ABORTED'
@@ -197,7 +197,7 @@ export class RealmProgram implements NodeProgram {
       captureStack: instance.captureStack,
       drainMicrotasks: () => {
         if (this.#usesPromises) emptyScript.runInContext(realm.context)
-        this.#codeRecorder?.endStep()
+        this.#codeRecorder?.endCall()
       },
     }
   }

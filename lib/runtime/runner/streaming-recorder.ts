@@ -7,16 +7,16 @@ import { BodyBlockWriter } from '../sandbox/body-blocks.ts'
 import { type PackedEvents, packEvent } from '../sandbox/event-packing.ts'
 import {
   answerFd,
+  type CallLog,
   type RunnerAnswer,
   type RunnerCommand,
   type RunnerMessage,
-  type StepLog,
 } from '../sandbox/ipc.ts'
-import { maxStepLogs } from '../sandbox/limits.ts'
+import { maxCallLogs } from '../sandbox/limits.ts'
 import { getMaxLogLineLength, truncateText } from './truncate.ts'
 
 const batchSize = 1500
-const maxStepLogLength = 2000
+const maxCallLogLength = 2000
 const heartbeatIntervalMs = 100
 /** Copying this many bytes of a body takes about as long as handling an event. */
 const bodyBytesPerEvent = 200
@@ -67,7 +67,7 @@ export class StreamingRecorder implements Recorder {
   #batch: PackedEvents = []
   #count = 0
   #loggedLength = 0
-  #stepLogCount = 0
+  #callLogCount = 0
   #lastSentAt: number
 
   /** In watch mode, each step is reported before it runs. */
@@ -136,7 +136,7 @@ export class StreamingRecorder implements Recorder {
   heartbeat(node: string, during: string, at: number): void {
     if (this.#reportsSteps) {
       this.flush()
-      this.#stepLogCount = 0
+      this.#callLogCount = 0
       this.#send({ kind: 'step', step: { node, during, at } })
       return
     }
@@ -146,19 +146,19 @@ export class StreamingRecorder implements Recorder {
   }
 
   get watchesLogs(): boolean {
-    return this.#reportsSteps && this.#stepLogCount < maxStepLogs
+    return this.#reportsSteps && this.#callLogCount < maxCallLogs
   }
 
   /** Bypasses `#send`, because a loop that logs is still stuck. */
-  watchLog(log: StepLog): void {
+  watchLog(log: CallLog): void {
     if (!this.watchesLogs) return
-    this.#stepLogCount++
-    this.#write({ kind: 'step-log', ...log, text: truncateText(log.text, maxStepLogLength) })
+    this.#callLogCount++
+    this.#write({ kind: 'step-log', ...log, text: truncateText(log.text, maxCallLogLength) })
   }
 
   flush(): void {
     if (this.#batch.length === 0) return
-    this.#stepLogCount = 0
+    this.#callLogCount = 0
     const events = this.#batch
     this.#batch = []
     this.#send({

@@ -4,10 +4,10 @@ import { createCutoffEnd, type RunEnd, type TraceEvent } from '../../simulator/t
 import { defaultCaps, type Plan, type ResourceCaps } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { describeExit } from '../process/describe-exit.ts'
-import type { ProbedStep } from '../program/probe-api.ts'
+import type { ProbedCall } from '../program/probe-api.ts'
 import { EventUnpacker } from './event-packing.ts'
-import type { RunnerMessage, RunnerStep, StepLog, UnhandledRejection, WatchMode } from './ipc.ts'
-import { maxStepLogs, memoryLimitBytes, stuckAfterMs } from './limits.ts'
+import type { CallLog, RunnerCall, RunnerMessage, UnhandledRejection, WatchMode } from './ipc.ts'
+import { maxCallLogs, memoryLimitBytes, stuckAfterMs } from './limits.ts'
 import { type RunnerExit, type RunnerProcess, wasKilled } from './runner-process.ts'
 
 const tickMs = 100
@@ -21,7 +21,7 @@ export const maxResidentBytes = 900 * 2 ** 20
 const bytesPerEvent = 100
 
 /** Only a runner that the program has taken over sends a longer `step-log` message. */
-const maxStepLogMessageLength = 20_000
+const maxCallLogMessageLength = 20_000
 
 /** Limits a trace whose bodies are compressed, whatever the plan's caps. */
 const maxCompressedTraceBytes = 400 * 2 ** 20
@@ -32,10 +32,10 @@ export type AttemptResult = {
   /** A deterministic estimate of the time that the run took, in events. It only grows as a run goes on. */
   work: number
   events: TraceEvent[]
-  codeSteps: ProbedStep[]
-  step?: RunnerStep
+  probedCalls: ProbedCall[]
+  step?: RunnerCall
   /** What `step` has logged since the last of `events`. */
-  stepLogs: StepLog[]
+  callLogs: CallLog[]
   stack?: string
 } & AttemptStatus
 
@@ -81,7 +81,7 @@ export type AttemptOptions = {
    * Called with the run so far when a step exceeds `heartbeatTimeoutMs`. `diagnose`, the default, ends the attempt as
    * unresponsive. `wait` allows each step `stuckAfterMs` from then on, and `stop` ends the run where it is.
    */
-  onSlowStep?: ((soFar: Trace) => 'diagnose' | 'wait' | 'stop') | undefined
+  onSlowCall?: ((soFar: Trace) => 'diagnose' | 'wait' | 'stop') | undefined
   /** Called periodically with the simulated time. */
   onProgress?: ((ms: number) => void) | undefined
   /** Called for each batch of events, which starts at `from`. A result ends the run after `length` events. */
@@ -109,9 +109,9 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
     let { plan } = options
     let work = 0
     let unpacker = new EventUnpacker(plan, live?.resume?.events)
-    let codeSteps: ProbedStep[] = []
-    let step: RunnerStep | undefined
-    let stepLogs: StepLog[] = []
+    let probedCalls: ProbedCall[] = []
+    let step: RunnerCall | undefined
+    let callLogs: CallLog[] = []
     let progressMessages = 0
     let stack: string | undefined
     let end: RunEnd | undefined
@@ -135,8 +135,8 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
         plan,
         work,
         events: unpacker.events,
-        codeSteps,
-        stepLogs,
+        probedCalls,
+        callLogs,
         ...(step && { step }),
         ...(stack && { stack }),
         ...finalStatus,
@@ -167,7 +167,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
           const { events } = unpacker
           const from = events.length
           unpacker.add(message.events, message.blocks)
-          stepLogs = []
+          callLogs = []
           work = message.work
           traceBytes += (events.length - from) * bytesPerEvent
           options.onProgress?.(events.at(-1)?.at ?? 0)
@@ -188,15 +188,15 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
           break
         case 'step':
           step = message.step
-          stepLogs = []
+          callLogs = []
           stack = undefined
           break
         case 'step-log':
-          if (stepLogs.length < maxStepLogs && length <= maxStepLogMessageLength)
-            stepLogs.push({ text: `${message.text}`, frame: `${message.frame}` })
+          if (callLogs.length < maxCallLogs && length <= maxCallLogMessageLength)
+            callLogs.push({ text: `${message.text}`, frame: `${message.frame}` })
           break
         case 'code':
-          codeSteps.push(...message.steps)
+          probedCalls.push(...message.steps)
           break
         case 'code-too-large':
           settle({ kind: 'out-of-memory' })
@@ -204,7 +204,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
         case 'restart':
           plan = options.plan
           traceBytes = 0
-          codeSteps = []
+          probedCalls = []
           unpacker = new EventUnpacker(plan)
           end = undefined
           break
@@ -251,7 +251,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       const mayBeLoop = timeoutMs >= stuckAfterMs && (firstSlowStep ?? lastProgress) === lastProgress
       // A reused runner may still hold the garbage of earlier runs, and a recording isn't repeated in a fresh one.
       const isFull = residentBytes > memoryLimitBytes && !isInstrumented
-      const choice = options.onSlowStep?.({ version: 1, plan, events, end: slowEnd }) ?? 'diagnose'
+      const choice = options.onSlowCall?.({ version: 1, plan, events, end: slowEnd }) ?? 'diagnose'
       if (choice === 'wait' && timeoutMs < stuckAfterMs) {
         timeoutMs = stuckAfterMs
         firstSlowStep = lastProgress

@@ -3,7 +3,7 @@ import type { CandidateSchedule, SearchStats } from '../../simulator/model-check
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
-import type { ProbedStep } from '../program/probe-api.ts'
+import type { ProbedCall } from '../program/probe-api.ts'
 import type { Environment } from '../realm/bridge.ts'
 import type { BodyBlock } from './body-blocks.ts'
 import type { PackedEvents } from './event-packing.ts'
@@ -58,13 +58,13 @@ export type RunnerMessage =
   /** The runner blocks for a `RunnerAnswer` here too. */
   | { kind: 'checkpoint' }
   /** Watch mode only: sent before each step. */
-  | { kind: 'step'; step: RunnerStep }
+  | { kind: 'step'; step: RunnerCall }
   /** Watch mode only: a line that the running step logged, in case it never returns. This doesn't count as progress. */
-  | ({ kind: 'step-log' } & StepLog)
+  | ({ kind: 'step-log' } & CallLog)
   /** Watch mode only: the location of an excessive allocation or an infinite promise loop. */
   | { kind: 'stack'; stack: string }
   /** Instrumented programs only: what their code did, or that the recording has exceeded its limits. */
-  | { kind: 'code'; steps: ProbedStep[] }
+  | { kind: 'code'; steps: ProbedCall[] }
   | { kind: 'code-too-large' }
   /** The trial is starting over, so the parent must discard its events. */
   | { kind: 'restart'; trial: number }
@@ -79,9 +79,9 @@ export type RunnerMessage =
   | { kind: 'internal-error'; detail: string }
 
 /** One call into the program. `during` names the handler or timer, and `at` is in simulated ms. */
-export type RunnerStep = { node: string; during: string; at: number }
+export type RunnerCall = { node: string; during: string; at: number }
 
 /** `frame` is the caller's position in the bundle, or empty. */
-export type StepLog = { text: string; frame: string }
+export type CallLog = { text: string; frame: string }
 
 export type UnhandledRejection = { node: string; error: string; stack: string }

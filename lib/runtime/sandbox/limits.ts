@@ -6,4 +6,4 @@ export const memoryLimitBytes = memoryLimitMb * 2 ** 20
 export const stuckAfterMs = 2000
 
 /** How many log lines of a step that never returns are kept, even if the run has no room for more logs. */
-export const maxStepLogs = 1000
+export const maxCallLogs = 1000

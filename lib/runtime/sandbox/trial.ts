@@ -12,7 +12,7 @@ import { locateLogs } from '../program/locate-logs.ts'
 import { type Bundle, resolveStack } from '../program/source-location.ts'
 import { explainUnsupportedEnd } from '../program/unsupported.ts'
 import { type AttemptOptions, type AttemptResult, maxResidentBytes, runAttempt } from './attempt.ts'
-import type { RunnerStep, WatchMode } from './ipc.ts'
+import type { RunnerCall, WatchMode } from './ipc.ts'
 import { memoryLimitBytes, memoryLimitMb, stuckAfterMs } from './limits.ts'
 import type { RunnerProcess } from './runner-process.ts'
 
@@ -34,7 +34,7 @@ export type RunListeners = Pick<
   | 'raiseCaps'
   | 'checkpoints'
   | 'isUnwanted'
-  | 'onSlowStep'
+  | 'onSlowCall'
 >
 
 type TrialOptions = {
@@ -84,13 +84,13 @@ async function resolveAttempt(
   const { bundle } = options
   const finish = (
     end: RunEnd,
-    { plan, events, work, stepLogs }: AttemptResult = attempt,
+    { plan, events, work, callLogs }: AttemptResult = attempt,
     keepRunner = false,
   ): TrialResult => {
     if (!keepRunner) runner.kill()
     // A step that never returned sent no events, and its logs may say why.
     if ((end.kind === 'stuck' || end.kind === 'out-of-memory') && end.node !== '')
-      for (const log of stepLogs)
+      for (const log of callLogs)
         events.push({ kind: 'log', node: end.node, ...log, at: end.at, id: events.length })
     // The events that a live run has kept already have source locations.
     const earlier = options.live?.resume?.events ?? []
@@ -159,7 +159,7 @@ async function locateAllocation(
 }
 
 /** Locates the infinite loop around a sampled stack. Falls back to the stack's own location. */
-async function locateInfiniteLoop(stack: string, step: RunnerStep, options: TrialOptions): Promise<ExitSite> {
+async function locateInfiniteLoop(stack: string, step: RunnerCall, options: TrialOptions): Promise<ExitSite> {
   const { bundle } = options
   const sampled = resolveStack(stack, bundle)
   const code = (await import('../program/loop-guards.ts')).insertLoopGuards(bundle.code, stack)
@@ -174,13 +174,13 @@ async function locateInfiniteLoop(stack: string, step: RunnerStep, options: Tria
   return loop.location ? loop : sampled
 }
 
-const isSameStep = (a: RunnerStep | undefined, b: RunnerStep) => JSON.stringify(a) === JSON.stringify(b)
+const isSameStep = (a: RunnerCall | undefined, b: RunnerCall) => JSON.stringify(a) === JSON.stringify(b)
 
-function createStuckEnd({ node, during, at }: RunnerStep, site: ExitSite): RunEnd {
+function createStuckEnd({ node, during, at }: RunnerCall, site: ExitSite): RunEnd {
   return { kind: 'stuck', at, node, while: during, ...site }
 }
 
-function createOutOfMemoryEnd({ node, during, at }: RunnerStep, site: ExitSite): RunEnd {
+function createOutOfMemoryEnd({ node, during, at }: RunnerCall, site: ExitSite): RunEnd {
   return { kind: 'out-of-memory', at, node, while: during, ...site, limitMb: memoryLimitMb }
 }
 

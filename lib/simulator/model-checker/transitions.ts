@@ -254,10 +254,8 @@ function enumeratePartitions(nodes: readonly string[], { partition }: NetworkMod
   if (partition === undefined || nodes.length < 2) return []
   return nodes.flatMap((isolated, index): PartitionLinks[] => {
     const others = nodes.filter((node) => node !== isolated)
-    const [outbound, inbound] = [
-      { from: [isolated], to: others },
-      { from: others, to: [isolated] },
-    ]
+    const outbound = { from: [isolated], to: others }
+    const inbound = { from: others, to: [isolated] }
     const isNew = nodes.length > 2 || index === 0
     return [
       ...(isNew ? [[outbound, inbound]] : []),

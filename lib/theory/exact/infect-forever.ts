@@ -43,10 +43,8 @@ export function iterateRounds(
   budget = Number.POSITIVE_INFINITY,
 ): ReachStats[] | undefined {
   return withAdaptivePrecision(alive, (pruneThreshold): PrunedResult<ReachStats[]> | undefined => {
-    let [current, next] = [
-      new UninformedDistribution(alive - 1, matrix, pruneThreshold),
-      new UninformedDistribution(alive - 1, matrix, pruneThreshold),
-    ]
+    let current = new UninformedDistribution(alive - 1, matrix, pruneThreshold)
+    let next = new UninformedDistribution(alive - 1, matrix, pruneThreshold)
     current.add(alive - 1, 1)
     const byRound = [summarizeReach(current.probabilities, current.low, current.high)]
     while (byRound.length <= rounds) {

@@ -108,7 +108,8 @@ export class UninformedDistribution {
 
 /** pmf[w] is the probability that w live nodes are uninformed. Misses are summed from `low` to `high`, inclusive. */
 export function summarizeReach(pmf: Float64Array, low = 1, high = pmf.length - 1): ReachStats {
-  let [pMiss, missed] = [0, 0]
+  let pMiss = 0
+  let missed = 0
   // Sum the smallest terms first to limit rounding error.
   for (let w = high; w >= low; w--) {
     pMiss += pmf[w] as number

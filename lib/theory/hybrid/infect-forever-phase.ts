@@ -39,7 +39,8 @@ export class InfectForeverPhase implements ExactPhase {
   }
 
   advanceRound(accumulator: MomentAccumulator): void {
-    const [current, next] = [this.#current, this.#next]
+    const current = this.#current
+    const next = this.#next
     const offset = this.#alive - this.#from
     for (let senders = offset - current.low; senders > 0; senders--) {
       const w = offset - senders

@@ -43,7 +43,8 @@ function getBucketIndex(count: number): number {
 function addToBucket(bucket: StateMoments, probability: number, uninformed: number, senders: number): void {
   const total = bucket.probability + probability
   const weight = probability / total
-  const [uninformedDelta, senderDelta] = [uninformed - bucket.uninformed, senders - bucket.senders]
+  const uninformedDelta = uninformed - bucket.uninformed
+  const senderDelta = senders - bucket.senders
   bucket.uninformedVariance =
     (1 - weight) * (bucket.uninformedVariance + weight * uninformedDelta * uninformedDelta)
   bucket.covariance = (1 - weight) * (bucket.covariance + weight * uninformedDelta * senderDelta)

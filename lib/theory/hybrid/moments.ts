@@ -26,7 +26,8 @@ export function advanceMoments(
 ): StateMoments {
   const { probability, uninformed, senders: s, uninformedVariance, covariance, senderVariance } = bucket
   const escaped = Math.exp(logSingle * s)
-  const [slopeW, slopeS] = [escaped, uninformed * logSingle * escaped]
+  const slopeW = escaped
+  const slopeS = uninformed * logSingle * escaped
   const mean =
     escaped * (uninformed + logSingle * covariance + 0.5 * uninformed * logSingle ** 2 * senderVariance)
   const bothEscaped =

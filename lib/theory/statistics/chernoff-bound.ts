@@ -14,11 +14,13 @@ export function chernoffBound(
   const sign = Math.sign(mean - expectation)
   const exponent = (theta: number) => logMoment(sign * theta, mean, probabilities, value)
   // The exponent is convex in θ, so bracket the minimum and then run a ternary search.
-  let [low, high] = [0, 1]
+  let low = 0
+  let high = 1
   while (exponent(2 * high) < exponent(high) && high < maxTheta) high *= 2
   high *= 2
   for (let step = 0; step < 60; step++) {
-    const [left, right] = [low + (high - low) / 3, high - (high - low) / 3]
+    const left = low + (high - low) / 3
+    const right = high - (high - low) / 3
     if (exponent(left) < exponent(right)) high = right
     else low = left
   }

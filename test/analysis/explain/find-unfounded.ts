@@ -1,7 +1,7 @@
 import { formatExactTime, formatValue } from '../../../lib/common/format.ts'
 import type { ExplainedEvent, Explanation, Picture } from '../../../lib/report/explanation.ts'
 import type { Run } from '../../../lib/rules/checks/run.ts'
-import type { CodeStep } from '../../../lib/runtime/program/code-recording.ts'
+import type { RecordedCall } from '../../../lib/runtime/program/code-recording.ts'
 import { getBodyBytes } from '../../../lib/simulator/trace/lazy-body.ts'
 
 /** Something that an explanation says, and whether its run bears it out. */
@@ -14,7 +14,7 @@ const stripOmissions = (text: string) =>
   text.replace(/and [\d,]+ (more|others?)|[\w.]*…[\w.]*|[\w.]*\.{3}[^"]*"#\w{4}|#\w{4}/g, '')
 
 /** The nodes, values and times in an explanation that don't occur in the run. `calls` is a recording of that run. */
-export function findUnfounded(explanation: Explanation, run: Run, calls: CodeStep[]): string[] {
+export function findUnfounded(explanation: Explanation, run: Run, calls: RecordedCall[]): string[] {
   const { headline, cause, events, picture, opensOn } = explanation
   const claims: Claim[] = [
     ['the opening event', events[opensOn] !== undefined],
@@ -40,7 +40,7 @@ function checkNames(text: string, run: Run): Claim[] {
   ])
 }
 
-function checkEvent(event: ExplainedEvent, run: Run, calls: CodeStep[]): Claim[] {
+function checkEvent(event: ExplainedEvent, run: Run, calls: RecordedCall[]): Claim[] {
   const { at, node, eventId, kind, text, arrow, changes, calls: shown = [], comparison } = event
   const traced = run.trace.events[eventId ?? -1]
   const hasCall = (node: string | undefined, at: number) =>

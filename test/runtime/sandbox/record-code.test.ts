@@ -5,7 +5,7 @@ import { listSkippedRanges } from '../../../lib/render/pictures/explanation/list
 import type { Verdict } from '../../../lib/report/report.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'
-import type { CodeStep } from '../../../lib/runtime/program/code-recording.ts'
+import type { RecordedCall } from '../../../lib/runtime/program/code-recording.ts'
 import { probeName } from '../../../lib/runtime/program/probe-api.ts'
 import { instrument } from '../../../lib/runtime/recording/instrument.ts'
 import { outlineSource } from '../../../lib/runtime/recording/outline-source.ts'
@@ -28,12 +28,12 @@ async function record(program: string, overrides: Partial<Plan> = {}, options = 
   if (recording.kind !== 'recorded') throw new Error(recording.reason)
   const handled = recording.steps.find(
     ({ activity }) => activity === getHandlerLabel('broadcast'),
-  ) as CodeStep
+  ) as RecordedCall
   return { ...recording, trace, handled }
 }
 
-const listLines = ({ lines }: CodeStep) => lines.map(({ line }) => line)
-const listSendLines = ({ sends }: CodeStep) => sends.map(({ line }) => line?.line)
+const listLines = ({ lines }: RecordedCall) => lines.map(({ line }) => line)
+const listSendLines = ({ sends }: RecordedCall) => sends.map(({ line }) => line?.line)
 
 describe('lines', () => {
   it("are counted in order of execution, without the observer's reads", async () => {
@@ -65,7 +65,7 @@ describe('lines', () => {
     "import { createHash } from 'node:crypto'",
   ])('leave out `%s` at startup', async (first) => {
     const { steps } = await record(`${first}\n${inHandler('if (message < 0) createHash("md5")')}`)
-    expect(listLines(steps[0] as CodeStep)).toEqual([3, 4, 5, 6])
+    expect(listLines(steps[0] as RecordedCall)).toEqual([3, 4, 5, 6])
   })
 
   it.each([

@@ -116,7 +116,8 @@ async function printSummary(
 }
 
 function describeChoices(sitting: Sitting, opensAnswer: boolean): string {
-  const [enter, others] = [`Enter: ${nameNextStep(sitting)}`, 's: skip, q: quit']
+  const enter = `Enter: ${nameNextStep(sitting)}`
+  const others = 's: skip, q: quit'
   switch (sitting.step.kind) {
     case 'question':
       return `Answer aloud. ${opensAnswer ? 'Enter: answer' : `${enter}, o: read without rating`}, ${others}`

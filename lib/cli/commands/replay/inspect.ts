@@ -5,7 +5,7 @@ import { findPackageRoot } from '../../../course/track/root.ts'
 import { defaultInspectorPort } from '../../../course/workspace/templates.ts'
 import { bundleProgram } from '../../../runtime/build/bundle.ts'
 import { inspectRun } from '../../../runtime/inspector/inspect-run.ts'
-import type { RunnerStep } from '../../../runtime/sandbox/ipc.ts'
+import type { RunnerCall } from '../../../runtime/sandbox/ipc.ts'
 import { getFirstStartMs } from '../../../simulator/trace/start-times.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { ReplayInvocation } from './command.ts'
@@ -69,7 +69,7 @@ function parseStartTime(text: string): number {
   return Number(number) * 1000 - (decimals.length > 2 ? 0.5 : 5)
 }
 
-function formatInstructions(url: string, { node, during, at }: RunnerStep): string {
+function formatInstructions(url: string, { node, during, at }: RunnerCall): string {
   const { port } = new URL(url)
   const [vsCodeSetup, chromeSetup] =
     Number(port) === defaultInspectorPort

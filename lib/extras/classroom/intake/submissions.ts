@@ -58,7 +58,8 @@ export function selectSubmissions(
     [...roles.keys()]
       .filter((file) => roles.get(file) === role)
       .map((file) => ({ ...file, named: listNamedTasks(file, track) }))
-  const [unplaced, stubs] = [listFiles('unplaced'), listFiles('stub')]
+  const unplaced = listFiles('unplaced')
+  const stubs = listFiles('stub')
   const placed = [...listFiles('placed'), ...listFiles('module')]
     .slice(0, maxRecordedHashes)
     .flatMap((file) => reader.inspect(file).hash ?? [])

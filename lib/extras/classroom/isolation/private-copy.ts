@@ -25,7 +25,8 @@ export async function copySubmission(root: string, copy: string): Promise<Submis
       return []
     }
   }
-  const [own, packages] = [[''], [] as string[]]
+  const own = ['']
+  const packages = [] as string[]
   // The learner's own files get the budget first.
   for (const folders of [own, packages])
     for (const folder of folders)

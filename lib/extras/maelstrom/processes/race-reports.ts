@@ -73,7 +73,8 @@ function toAccesses(stacks: Stack[]): RacingAccess[] | undefined {
   const accesses = stacks.flatMap(({ kind, frames }): RacingAccess[] => {
     const visible = frames.filter((frame) => !isRuntime(frame))
     const index = Math.max(0, visible.findIndex(isAuthored))
-    const [callee, frame] = [visible[index - 1], visible[index]]
+    const callee = visible[index - 1]
+    const frame = visible[index]
     if (frame === undefined) return []
     const access = { kind, file: frame.file, line: frame.line }
     if (!isAuthored(frame)) return [{ ...access, libraryFunction: getShortName(frame) }]

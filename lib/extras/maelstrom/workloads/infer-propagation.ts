@@ -28,7 +28,8 @@ export function inferPropagation(trace: Trace, { write, field, list }: SetReques
     } else if (event.kind === 'send') {
       const { src, dest, body, message } = event
       bodies.set(message, body)
-      const [state, values] = [nodes.get(src), body[list]]
+      const state = nodes.get(src)
+      const values = body[list]
       if (state === undefined || !isClient(dest) || !Array.isArray(values)) continue
       const lastRead = new Set(values.filter((value) => written.has(value)) as Value[])
       for (const value of lastRead)

@@ -16,11 +16,13 @@ export function placeNodes(shape: TopologyShape): Point[] {
     kind === 'tree'
       ? placeTree(shape)
       : order.map((id, index) => {
-          const [y, offset] = [Math.floor(index / columns), index % columns]
+          const y = Math.floor(index / columns)
+          const offset = index % columns
           // A line's odd rows run right to left, so that consecutive nodes stay adjacent.
           return { id, x: kind === 'line' && y % 2 === 1 ? columns - 1 - offset : offset, y }
         })
-  const [maxX, maxY] = [Math.max(...points.map(({ x }) => x)), Math.max(...points.map(({ y }) => y))]
+  const maxX = Math.max(...points.map(({ x }) => x))
+  const maxY = Math.max(...points.map(({ y }) => y))
   const spanX = Math.min(networkWidth - 2 * networkMargin, 200 * (order.length - 1))
   const spanY = Math.min(280, 100 * maxY)
   return points.map(({ id, x, y }) => ({

@@ -27,11 +27,9 @@ export function buildPageTable(
     omit(`The table was sampled at ${times.length} times, and can lag between them.`)
 
   const table: PageTable = { frames: [], columns: [], rows: [], cells: [] }
-  const [addColumns, addRow, addCell] = [
-    createPool(table.columns),
-    createPool(table.rows),
-    createPool(table.cells),
-  ]
+  const addColumns = createPool(table.columns)
+  const addRow = createPool(table.rows)
+  const addCell = createPool(table.cells)
   table.frames = sampleSeries(times, (at) => {
     const frame = buildTableFrame(network, at, { ...getFrameOptions(viewer), node: undefined, maxRows })
     return {

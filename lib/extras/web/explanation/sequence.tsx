@@ -84,7 +84,8 @@ export function EventRow({
 
 /** A screen reader gets `text` instead of the drawing. */
 function MessageArrow({ arrow, text, lifelines }: Lifelines & { arrow: Arrow; text: string }) {
-  const [from, to] = [lifelines.indexOf(arrow.from), lifelines.indexOf(arrow.to)]
+  const from = lifelines.indexOf(arrow.from)
+  const to = lifelines.indexOf(arrow.to)
   return (
     <span
       role="img"

@@ -20,7 +20,8 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
 
   /** A point on the link, from 0 at the edge of the sender's circle to 1 at the receiver's. */
   function locate(from: string, to: string, fraction: number) {
-    const [a, b] = [positions.get(from), positions.get(to)]
+    const a = positions.get(from)
+    const b = positions.get(to)
     if (a === undefined || b === undefined || a === b) return undefined
     const margin = (radius + 4) / Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2)
     const along = margin + fraction * (1 - 2 * margin)
@@ -28,7 +29,8 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
   }
 
   function drawLine(from: string, to: string, className: string, fraction = 1) {
-    const [start, end] = [locate(from, to, 0), locate(from, to, fraction)]
+    const start = locate(from, to, 0)
+    const end = locate(from, to, fraction)
     return start && end && <line className={className} x1={start.x} y1={start.y} x2={end.x} y2={end.y} />
   }
 
@@ -37,7 +39,8 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
   const path = sampleAt(positions.get(target ?? '')?.path ?? [], at) ?? []
 
   function drawArrow(from: string, to: string, className: string) {
-    const [start, end] = [locate(from, to, 0), locate(from, to, 1)]
+    const start = locate(from, to, 0)
+    const end = locate(from, to, 1)
     if (!start || !end) return null
     const degrees = Math.round((Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI)
     return (

@@ -45,7 +45,8 @@ export function renderCountChart(
       ? symbols.network.partition
       : symbols.axis.horizontal,
   )
-  const [start, end] = [formatDuration(0), formatDuration(until)]
+  const start = formatDuration(0)
+  const end = formatDuration(until)
   const legend = `${caption}${partitions.length === 0 ? '' : `; ${symbols.network.partition} partitioned`}`
   return [
     ...cells.map(

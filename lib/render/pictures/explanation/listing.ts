@@ -3,9 +3,9 @@ import type { CallIndex } from '../../../analysis/explain/calls.ts'
 import { annotateCall } from '../../../analysis/explain/wording.ts'
 import type {
   CodeLine,
-  CodeStep,
   ColumnRange,
   ExecutedLine,
+  RecordedCall,
   SourceOutline,
 } from '../../../runtime/program/code-recording.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
@@ -14,7 +14,7 @@ import { toOneLine } from './row.ts'
 
 /** The whole program, marked with what one call did. `focusRow` has the line `focus`. */
 export function renderCallListing(
-  call: CodeStep,
+  call: RecordedCall,
   focus: CodeLine | undefined,
   calls: CallIndex,
   style: RenderOptions,

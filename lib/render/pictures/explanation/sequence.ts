@@ -9,7 +9,8 @@ import { createRow, fitLine, toOneLine } from './row.ts'
 
 /** The pointer and the time. */
 const gutter = 12
-const [minColumnWidth, maxColumnWidth] = [11, 38]
+const minColumnWidth = 11
+const maxColumnWidth = 38
 /** Enough for most message types. */
 const minLabelWidth = 9
 

@@ -22,7 +22,8 @@ export function renderTimeline(
 
 /** `height` rows of whole blocks around the selected one. */
 export function scrollBlocks(blocks: string[][], selected: number, height: number) {
-  let [first, last] = [selected, selected]
+  let first = selected
+  let last = selected
   let used = blocks[selected]?.length ?? 0
   const fits = (index: number) => used + (blocks[index]?.length ?? Infinity) <= height
   // What led to an event says more than what followed it.

@@ -99,7 +99,8 @@ function addArm({ arms }: Cell, arm: number, isHeavy: boolean): void {
 
 /** The cells of a horizontal or vertical segment, including both ends. */
 function listCells(start: CellPosition, end: CellPosition): CellPosition[] {
-  const [dx, dy] = [end.x - start.x, end.y - start.y]
+  const dx = end.x - start.x
+  const dy = end.y - start.y
   return Array.from({ length: Math.abs(dx + dy) + 1 }, (_, step) => ({
     x: start.x + step * Math.sign(dx),
     y: start.y + step * Math.sign(dy),

@@ -25,7 +25,8 @@ export function layoutGrid(
   const skipped = isRing ? nodes.length % 2 : 0
   const positions = new Map(
     nodes.map(({ id }, index) => {
-      const [row, offset] = [Math.floor(index / columns), index % columns]
+      const row = Math.floor(index / columns)
+      const offset = index % columns
       const column = shape.kind !== 'grid' && row % 2 === 1 ? columns - 1 - skipped - offset : offset
       // A vertical link needs lines between the rows.
       return [id, { x: column * step, y: row * (rowHeight + 1) }]

@@ -58,7 +58,8 @@ function listEdges(nodes: string[], topology: Topology): [string, string][] {
   const edges = new Map<string, [string, string]>()
   for (const node of nodes) {
     for (const other of topology[node] ?? []) {
-      const [a, b] = [indexes.get(node) ?? 0, indexes.get(other) ?? -1]
+      const a = indexes.get(node) ?? 0
+      const b = indexes.get(other) ?? -1
       if (b === -1 || a === b) continue
       const edge: [string, string] = a < b ? [node, other] : [other, node]
       edges.set(edge.join(' '), edge)

@@ -15,13 +15,15 @@ const measure = (columns: FittedColumn[]) => sum(columns.map(({ gap, width }) =>
  */
 export function fitColumns(frame: TableFrame, width: number): FittedColumn[] {
   const bodyCount = frame.columns.filter(({ isSummary }) => !isSummary).length
-  const [wide, narrow] = [spaceColumns(frame, 1), spaceColumns(frame, 0)]
+  const wide = spaceColumns(frame, 1)
+  const narrow = spaceColumns(frame, 0)
   const fits = (layout: FittedColumn[], summaryCount: number) =>
     measure(layout.slice(0, bodyCount + summaryCount)) <= width
   const labeled = frame.isCompact ? listLabeledLayouts(wide).find((layout) => fits(layout, 2)) : undefined
   const isNarrow = !fits(wide, 2) && (frame.isCompact || fits(narrow, 0))
   const columns = labeled ?? (isNarrow ? narrow : wide)
-  const [body, summaries] = [columns.slice(0, bodyCount), columns.slice(bodyCount)]
+  const body = columns.slice(0, bodyCount)
+  const summaries = columns.slice(bodyCount)
   // If the columns have to scroll anyway, the total stays, as the only sign of the hidden ones.
   const keepsTotal = !fits(columns, 0) && measure([...body.slice(0, 1), ...summaries.slice(0, 1)]) <= width
   while (summaries.length > Number(keepsTotal) && !fits(columns, summaries.length)) summaries.pop()
@@ -57,7 +59,8 @@ function spaceColumns({ columns, isCompact }: TableFrame, padding: number): Fitt
 /** Keeps the columns before the selected one, because those after it may not be written yet. */
 function scroll(columns: FittedColumn[], width: number): FittedColumn[] {
   const selected = columns.findIndex(({ isSelected }) => isSelected)
-  let [first, last] = [0, columns.length - 1]
+  let first = 0
+  let last = columns.length - 1
   while (first < last && measure(columns.slice(first, last + 1)) > width) {
     if (last > selected) last--
     else first++

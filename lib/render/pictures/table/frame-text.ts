@@ -112,10 +112,8 @@ function renderRow(
 function formatCell(cell: FrameCell, width: number, isCompact: boolean, { symbols }: RenderOptions): string {
   const { text = '', detail, bar } = cell
   if (bar) {
-    const [filled, line] = [
-      ''.padEnd(Math.ceil(bar.length * width), symbols.span).padEnd(width),
-      Math.ceil((bar.line ?? 0) * width),
-    ]
+    const filled = ''.padEnd(Math.ceil(bar.length * width), symbols.span).padEnd(width)
+    const line = Math.ceil((bar.line ?? 0) * width)
     return line === 0 ? filled : filled.slice(0, line - 1) + symbols.axis.vertical + filled.slice(line)
   }
   const glyph = getGlyph(cell, symbols, isCompact)
@@ -157,7 +155,8 @@ function describeHiddenColumns(
   )
   const body = hidden.filter(([, { isSummary }]) => !isSummary)
   const before = body.filter(([index]) => index < (fitted[0]?.index ?? 0)).length
-  const [left, right] = [frame.omittedColumns[0] + before, frame.omittedColumns[1] + body.length - before]
+  const left = frame.omittedColumns[0] + before
+  const right = frame.omittedColumns[1] + body.length - before
   const counts = [left > 0 && `${arrows.left} ${left}`, right > 0 && `${arrows.right} ${right}`].filter(
     Boolean,
   )

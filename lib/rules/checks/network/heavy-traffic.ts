@@ -26,7 +26,8 @@ export const isHeavyTraffic = memoizePerRun((run): boolean => {
       // If one handler is to blame, the end names its node.
       return end.node === '' && !isStorm(run)
     case 'capped': {
-      const [middle, last] = [messages[messages.length >> 1]?.event, messages.at(-1)?.event]
+      const middle = messages[messages.length >> 1]?.event
+      const last = messages.at(-1)?.event
       const isOneHandler =
         last !== undefined &&
         middle?.at === last.at &&

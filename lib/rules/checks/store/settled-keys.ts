@@ -56,7 +56,8 @@ export function listSettledKeys<Write extends StoreWrite>(
       const next = keyWrites[index + 1]?.received
       const deadline = findKeyDeadline(received.at, faults, withinMs)
       if (next ? next.at <= deadline : run.endsAt < deadline) continue
-      const [fromId, toId] = [countPrefix(events, ({ at }) => at <= deadline), next?.id ?? events.length]
+      const fromId = countPrefix(events, ({ at }) => at <= deadline)
+      const toId = next?.id ?? events.length
       const reads = (readsByKey.get(key) ?? []).filter(
         ({ sent, reply }) => reply && sent.event.at >= deadline && (sent.reply?.event.id ?? toId) < toId,
       )

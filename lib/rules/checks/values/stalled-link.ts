@@ -140,7 +140,8 @@ function describeOutcome(run: Run, link: StalledLink, message: SentMessage): Ste
   const { from, to, value, until, reachableAt = 0 } = link
   const { event, deliveries, drops, isReply, reply } = message
   const sent = step.sent(message, value)
-  const [[drop], [delivery]] = [drops, deliveries]
+  const [drop] = drops
+  const [delivery] = deliveries
   if (drop?.reason === 'unhandled') return [step.cause({ ...sent, node: to })]
   if (drop?.reason === 'filter' && reachableAt > 0 && drop.at > reachableAt)
     return [step.cause({ ...sent, node: to })]

@@ -8,7 +8,8 @@ const columnGap = 2
 
 /** Puts the glyphs beside the keys if they fit, and otherwise below them. */
 export function renderHelp(keys: HelpRow[], glyphs: HelpRow[], width: number): string[] {
-  const [left, right] = [renderRows(keys, width), renderRows(glyphs, width)]
+  const left = renderRows(keys, width)
+  const right = renderRows(glyphs, width)
   const leftWidth = measureWidest(left) + columnGap
   if (leftWidth + measureWidest(right) > width) return [...left, '', ...right]
   return Array.from(

@@ -51,7 +51,8 @@ export type PlayAction =
 const skipMs = 1000
 const maxUndoSteps = 100
 /** The slowest speed stretches a 10 ms message over several frames. */
-const [minSpeed, maxSpeed] = [1 / 64, 8]
+const minSpeed = 1 / 64
+const maxSpeed = 8
 
 export const playSlot = createSlot('play', reducePlay)
 
@@ -154,7 +155,8 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
 
 export function listDefaultRequests(play: PlayState): Body[] {
   const { grader, challenge } = play
-  const [plan, node] = [getPlanSoFar(play), getSelectedNode(play)]
+  const plan = getPlanSoFar(play)
+  const node = getSelectedNode(play)
   return (
     challenge?.spec.requests.map((request) => completeRequest(grader, plan, node, request)) ??
     listRequests(grader, plan, node)

@@ -14,7 +14,8 @@ export function createWhyLoader({ services, dispatch, getState, events }: AppSto
     },
     async (check, signal) => {
       const run = getRun(getState())
-      const [file, trace] = [getReport(run)?.file, run?.viewer?.network.trace]
+      const file = getReport(run)?.file
+      const trace = run?.viewer?.network.trace
       if (file === undefined || trace === undefined) return
       // The explanation stands without its code, and the stepper reports the error.
       const recording = await services.recordCode(file, trace, maxRecordedEvents).catch(() => undefined)
@@ -40,7 +41,8 @@ export function createNameChecker({ services, dispatch, getState }: AppStore) {
       return isFailing && run.checks
     },
     async (_, signal) => {
-      const [task, file] = [getRun(getState())?.task, getFile()]
+      const task = getRun(getState())?.task
+      const file = getFile()
       const findings = task && file && (await services.checkNames({ task, file }, signal))
       if (findings && !signal.aborted) dispatch(sendToRun({ kind: 'compiled', findings }))
     },

@@ -25,7 +25,8 @@ export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap
   const { entries, index, variable, code } = stepper
   const goTo = (target: number, reason: string) =>
     target === -1 ? unavailable(reason) : send({ kind: 'stepper-go', index: target })
-  const [previous, next] = [findAtSameNode(stepper, -1), findAtSameNode(stepper, 1)]
+  const previous = findAtSameNode(stepper, -1)
+  const next = findAtSameNode(stepper, 1)
   const node = entries[index]?.node
   const withCode = (binding: KeyBinding) =>
     unless(code.kind !== 'recorded' && "This run's code isn't shown.", binding)
