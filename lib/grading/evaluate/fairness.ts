@@ -1,37 +1,68 @@
+// A generated or shrunk plan may ask for the impossible, so a failure on it counts only if our solution does better.
+
 import { HarnessFailure } from '../../common/harness-failure.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { skip } from '../../rules/checks/finding.ts'
-import type { GradingContext } from '../../rules/grader/restrict-grader.ts'
+import type { Check, Grader } from '../../rules/grader/grader.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
-import { isRequiredFailure, type RunEvaluation } from './evaluate.ts'
-import { evaluatePlan } from './evaluate-plans.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { evaluateCheck, type RunEvaluation } from './evaluate.ts'
+import { evaluatePlan, type ProgramUnderTest } from './evaluate-plans.ts'
 import { classifyRun } from './run-outcome.ts'
 
+export type GradingContext = { task: Task; grader: Grader; sandbox: ProgramRunner }
+
 /**
- * Runs our solution on the plan of a generated run that failed. Returns undefined if it breaks a required check too,
- * because the plan may then ask for the impossible. Otherwise, returns the evaluation without any star that our
- * solution also misses.
+ * Runs our solution on a plan. A check neither passes nor fails if the run only hit a limit, as it may on a busy machine.
+ * A check that had nothing to judge passes.
  */
+export async function trySolution(solution: ProgramUnderTest, plan: Plan) {
+  const { run, findings } = await evaluatePlan(solution, plan)
+  const findKind = (check: Check) => findings.find((other) => other.check === check)?.finding.kind
+  return {
+    fails: (check: Check) => findKind(check) === 'fails',
+    passes(check: Check): boolean {
+      const kind = findKind(check)
+      if (run.trace.end.kind !== 'finished' || kind === undefined || kind === 'fails') return false
+      return kind === 'holds' || evaluateCheck(check, run).kind === 'holds'
+    },
+  }
+}
+
+/** Returns undefined if our solution also fails a required check. Otherwise, skips any star that it also misses. */
 export async function keepIfFair(
   { task, grader, sandbox }: GradingContext,
   evaluation: RunEvaluation,
 ): Promise<RunEvaluation | undefined> {
   // A crash is a bug on any plan.
   if (classifyRun(evaluation) === 'fatal') return evaluation
-  const ours = await evaluatePlan(
+  const ours = await trySolution(
     { grader, sandbox, program: await bundleSolution(task) },
     evaluation.run.plan,
   )
-  // If our solution only hit a limit, as it may on a busy machine, that must not turn a failure into a pass.
-  if (ours.findings.some(isRequiredFailure)) return undefined
-  const missed = ours.findings.filter(({ finding }) => finding.kind === 'fails').map(({ check }) => check)
+  if (grader.checks.some((check) => !check.isStar && ours.fails(check))) return undefined
   const findings = evaluation.findings.map(({ check, finding }) => ({
     check,
-    finding: missed.includes(check) ? skip('our solution misses this star in the same run') : finding,
+    finding: ours.fails(check) ? skip('our solution misses this star in the same run') : finding,
   }))
   return { ...evaluation, findings }
+}
+
+/** For a shrunk plan, keeps only the checks that our solution passes, and drops the coverage goals. */
+export async function restrictGraderToPlan(
+  { task, grader, sandbox }: GradingContext,
+  plan: Plan,
+): Promise<Grader> {
+  if (plan.shrunkFrom === undefined) return grader
+  const ours = await trySolution({ grader, sandbox, program: await bundleSolution(task) }, plan)
+  return {
+    ...grader,
+    checks: grader.checks.map((check) => (ours.passes(check) ? check : { ...check, scenarios: [] })),
+    scenarios: grader.scenarios.map((scenario) => ({ ...scenario, coverageGoals: [] })),
+  }
 }
 
 export async function bundleSolution(task: Task): Promise<Bundle> {

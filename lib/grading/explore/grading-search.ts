@@ -1,8 +1,8 @@
 import type { GradeEvent } from '../../report/grade-event.ts'
 import type { SearchCoverage } from '../../report/report.ts'
-import type { GradingContext } from '../../rules/grader/restrict-grader.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { RunEvaluation } from '../evaluate/evaluate.ts'
+import type { GradingContext } from '../evaluate/fairness.ts'
 import { canSearch, exploreSchedules, isExplorable } from './explore.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { runIdForPlan } from '../../report/run-id.ts'
-import { restrictGraderToPlan } from '../../rules/grader/restrict-grader.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import { isRequiredFailure, listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { restrictGraderToPlan } from '../evaluate/fairness.ts'
 import { judgePlan } from '../evaluate/judge-plans.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import type { GradingJob } from './job.ts'

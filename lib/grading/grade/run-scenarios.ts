@@ -1,6 +1,6 @@
 import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import type { PlannedRun } from '../../rules/grader/planned-runs.ts'
-import { heavyWork } from '../../runtime/sandbox/run-batch.ts'
+import { heavyWork } from '../../runtime/sandbox/run-in-order.ts'
 import { listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { judgePlans, type PlanJudgment } from '../evaluate/judge-plans.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'

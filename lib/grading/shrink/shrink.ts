@@ -9,7 +9,8 @@ import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
 import { startsInLockstep } from '../../simulator/trace/start-times.ts'
 import { findEvidence } from '../evaluate/diagnose.ts'
 import { type FailingRun, getRunSize, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { evaluatePlans } from '../evaluate/evaluate-plans.ts'
+import { evaluatePlans, type ProgramUnderTest } from '../evaluate/evaluate-plans.ts'
+import { trySolution } from '../evaluate/fairness.ts'
 import { getPlanCaps } from '../evaluate/heavy-runs.ts'
 import { findUnobservedKey } from '../evaluate/unobserved-keys.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
@@ -172,10 +173,10 @@ class Shrinker {
       ...(grader.repairPlan?.(plan) ?? plan),
       shrunkFrom: this.#shrunkFrom,
     }))
-    const evaluations = await this.#evaluate(program, candidates)
+    const evaluations = await evaluatePlans(this.#toSubject(program), candidates)
     const traces = evaluations.map(({ run }) => run.trace)
     this.#eventsUsed += traces.reduce((sum, { events }) => sum + events.length + runOverhead, 0)
-    // Give up after a storm, hang or crash: further attempts would be slow and no easier to read.
+    // Give up after a storm, hang or crash: further runs would be slow and no easier to read.
     if (traces.some(({ end }) => end.kind !== 'finished')) this.#eventsUsed = this.#eventBudget
     for (const [index, evaluation] of evaluations.entries()) {
       const failingRun = await this.#confirmFailure(evaluation)
@@ -187,25 +188,23 @@ class Shrinker {
     return undefined
   }
 
-  /** Applies only the broken rule. Our solution satisfies it even in a run that gives it nothing to judge. */
-  #evaluate(program: Bundle, plans: Plan[]): Promise<RunEvaluation[]> {
-    const { judges: _, ...rule } = this.#options.check
-    const grader = { ...this.#options.grader, checks: [rule] }
-    return evaluatePlans({ ...this.#options, grader, program, caps: getPlanCaps(this.#plan) }, plans)
+  /** Applies only the check that failed. */
+  #toSubject(program: Bundle): ProgramUnderTest {
+    const { grader, check, sandbox } = this.#options
+    return { program, sandbox, grader: { ...grader, checks: [check] }, caps: getPlanCaps(this.#plan) }
   }
 
-  /** Stricter than `judgePlans`: it must be the same failure, and our solution must finish the run and pass. */
+  /** It must be the same failure, and our solution must finish the run and pass. */
   async #confirmFailure({ run, findings }: RunEvaluation): Promise<FailingRun | undefined> {
-    const { mistake, reference } = this.#options
+    const { check, mistake, reference } = this.#options
     const finding = findings[0]?.finding
     if (finding?.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
     // The table couldn't show a failure that has moved to an unobserved key.
     const wasObserved = findUnobservedKey(this.best.run, this.best.finding) === undefined
     if (wasObserved && findUnobservedKey(run, finding) !== undefined) return undefined
     if (mistake !== undefined && findEvidence(mistake, { run, finding }) === undefined) return undefined
-    const [ours] = await this.#evaluate(reference, [run.plan])
-    if (ours?.run.trace.end.kind !== 'finished') return undefined
-    return ours.findings[0]?.finding.kind === 'holds' ? { run, finding } : undefined
+    const ours = await trySolution(this.#toSubject(reference), run.plan)
+    return ours.passes(check) ? { run, finding } : undefined
   }
 }
 

@@ -9,8 +9,8 @@ import type { Probe, ProbeControl, ProbedCall, ProbeHost, ProbeModule } from '..
 import { realmScriptName } from '../program/script-names.ts'
 import { sendToParent } from './streaming-recorder.ts'
 
-const stepsPerBatch = 500
-/** Bounds the parent's memory. A step, line, send, timer or change counts as 1, plus 1 per 100 characters. */
+const callsPerBatch = 500
+/** Bounds the parent's memory. A call, line, send, timer or change counts as 1, plus 1 per 100 characters. */
 const maxSize = 1_500_000
 /** Bounds the time spent on comparing variables to a few seconds. */
 const maxInspected = 40_000_000
@@ -21,14 +21,14 @@ let probeScript: vm.Script | undefined
 /** Evaluated once per realm, before any instrumented program, so that it captures the original built-ins. */
 const modules = new WeakMap<vm.Context, ProbeModule>()
 
-/** Passes a run's events on to `next`, and sends the parent what the instrumented program did in each step. */
+/** Passes a run's events on to `next`, and sends the parent what the instrumented program did in each call. */
 export class CodeRecorder implements Recorder {
   readonly #next: Recorder
   readonly #usesStdio: boolean
   readonly #controls = new Map<string, ProbeControl>()
   #batch: ProbedCall[] = []
-  /** The latest step. It's kept after its code returns, because the observer may be the first to record its timer event. */
-  #step: ProbedCall | undefined
+  /** The latest call. It's kept after its code returns, because the observer may be the first to record its timer event. */
+  #call: ProbedCall | undefined
   #isRunning = false
   #triggerId: number | undefined
   #size = 0
@@ -54,55 +54,55 @@ export class CodeRecorder implements Recorder {
 
   heartbeat(node: string, activity: string, at: number): void {
     this.endCall()
-    if (this.#batch.length >= stepsPerBatch) this.#flush()
+    if (this.#batch.length >= callsPerBatch) this.#flush()
     this.#next.heartbeat(node, activity, at)
-    this.#step = { node, at, activity, lines: [], sends: [], changes: [], caught: [] }
-    if (this.#triggerId !== undefined) this.#step.eventId = this.#triggerId
+    this.#call = { node, at, activity, lines: [], sends: [], changes: [], caught: [] }
+    if (this.#triggerId !== undefined) this.#call.eventId = this.#triggerId
     this.#triggerId = undefined
-    this.#batch.push(this.#step)
+    this.#batch.push(this.#call)
     this.#size++
     this.#isRunning = true
     this.#controls.get(node)?.beginCall()
   }
 
-  /** Call after the step's microtasks, and before the observer reads the node's state. */
+  /** Use it after the call's microtasks, and before the observer reads the node's state. */
   endCall(): void {
-    if (!this.#isRunning || this.#step === undefined) return
+    if (!this.#isRunning || this.#call === undefined) return
     this.#isRunning = false
     try {
-      this.#inspected += this.#controls.get(this.#step.node)?.endCall() ?? 0
+      this.#inspected += this.#controls.get(this.#call.node)?.endCall() ?? 0
     } catch {
       // The program tampered with its probe, or the run ended with the stack almost full. Never read the error.
     }
   }
 
   record(event: NewEvent): number {
-    const step = this.#step
-    const isOwnSend = event.kind === 'send' && this.#isRunning && event.src === step?.node
+    const call = this.#call
+    const isOwnSend = event.kind === 'send' && this.#isRunning && event.src === call?.node
     const site = isOwnSend ? this.#findSendSite(event.src, event.body) : undefined
     const id = this.#next.record(event)
-    if (site !== undefined) step?.sends.push([id, site])
-    if (event.kind === 'timer' && step !== undefined) step.eventId = id
-    // A step that such an event triggers starts right after it.
+    if (site !== undefined) call?.sends.push([id, site])
+    if (event.kind === 'timer' && call !== undefined) call.eventId = id
+    // A call that such an event triggers starts right after it.
     const isTrigger = event.kind === 'start' || (event.kind === 'deliver' && this.#controls.has(event.dest))
     this.#triggerId = isTrigger ? id : undefined
     return id
   }
 
-  /** Ignores what the observer's reads do between steps. */
+  /** Ignores what the observer's reads do between calls. */
   recordTimer(action: TimerAction): void {
-    const step = this.#step
-    if (!this.#isRunning || step === undefined || this.#isTooLarge) return
-    step.timers ??= []
-    const control = this.#controls.get(step.node)
+    const call = this.#call
+    if (!this.#isRunning || call === undefined || this.#isTooLarge) return
+    call.timers ??= []
+    const control = this.#controls.get(call.node)
     let site: unknown
     if (action.kind === 'set') {
       // A repeating timer sets itself again each time that it fires.
-      if (step.timers[0]?.[0].id === action.id) return
+      if (call.timers[0]?.[0].id === action.id) return
       this.#size++
       site = control?.takeTimerSite()
     } else site = control?.getLastSite()
-    step.timers.push([action, typeof site === 'number' ? site : -1])
+    call.timers.push([action, typeof site === 'number' ? site : -1])
   }
 
   end(end: RunEnd): void {
@@ -126,7 +126,7 @@ export class CodeRecorder implements Recorder {
   }
 
   #flush(): void {
-    sendToParent(this.#isTooLarge ? { kind: 'code-too-large' } : { kind: 'code', steps: this.#batch })
+    sendToParent(this.#isTooLarge ? { kind: 'code-too-large' } : { kind: 'code', calls: this.#batch })
     this.#batch = []
   }
 
@@ -140,23 +140,23 @@ export class CodeRecorder implements Recorder {
     isProxy: types.isProxy,
     onLine: (site, count) => {
       if (typeof site === 'number' && typeof count === 'number' && this.#reserve(0))
-        this.#step?.lines.push(site, count)
+        this.#call?.lines.push(site, count)
     },
     onCaught: (site, error) => {
       if (typeof site === 'number' && typeof error === 'string' && this.#reserve(error.length))
-        this.#step?.caught.push([site, error])
+        this.#call?.caught.push([site, error])
     },
     onLocal: (site, value) => {
-      if (!this.#step || typeof site !== 'number') return
-      // Part of a loop's values would pass for all of them, so a step that has begun to report may finish.
-      if (++this.#localCount > (this.#step.locals ? 2 * maxLocals : maxLocals)) return
-      this.#step.locals ??= []
-      this.#step.locals.push([site, typeof value === 'string' ? value : null])
+      if (!this.#call || typeof site !== 'number') return
+      // Part of a loop's values would pass for all of them, so a call that has begun to report may finish.
+      if (++this.#localCount > (this.#call.locals ? 2 * maxLocals : maxLocals)) return
+      this.#call.locals ??= []
+      this.#call.locals.push([site, typeof value === 'string' ? value : null])
     },
     onChange: (path, value, site) => {
       const text = typeof value === 'string' ? value : null
       if (typeof path === 'string' && this.#reserve(path.length + (text?.length ?? 0)))
-        this.#step?.changes.push([path, text, typeof site === 'number' ? site : -1])
+        this.#call?.changes.push([path, text, typeof site === 'number' ? site : -1])
     },
   }
 }

@@ -9,10 +9,10 @@ import { watchPromiseLoops } from './promise-loops.ts'
 import { RealmPool } from './realm-pool.ts'
 import { RealmProgram } from './realm-program.ts'
 import { ScheduleSearch } from './schedule-search.ts'
-import { StreamingRecorder, sendToParent, type TrialCommand } from './streaming-recorder.ts'
+import { type RunPlanCommand, StreamingRecorder, sendToParent } from './streaming-recorder.ts'
 
 // Entry point of the runner process, which executes learners' programs. It exchanges JSON lines with its parent over
-// stdin and stdout; see ../ipc.ts.
+// stdin and stdout; see ../sandbox/ipc.ts.
 
 const realms = new RealmPool()
 /** Cached by code, because shrinking alternates between the learner's program and the reference solution. */
@@ -22,8 +22,8 @@ let code = ''
 let settings: ProgramSettings = {}
 let program: RealmProgram | undefined
 let rejection: UnhandledRejection | undefined
-/** The live trial that `extend` continues, with its whole plan so far. */
-let openTrial: { command: TrialCommand; program: RealmProgram } | undefined
+/** The live run that `extend` continues, with its whole plan so far. */
+let openRun: { command: RunPlanCommand; program: RealmProgram } | undefined
 
 async function handleCommand(command: RunnerCommand): Promise<void> {
   switch (command.kind) {
@@ -31,26 +31,27 @@ async function handleCommand(command: RunnerCommand): Promise<void> {
       code = command.code
       settings = command
       break
-    case 'trial':
-      closeOpenTrial({ reusable: true })
-      await runTrial(command)
+    case 'run':
+      closeOpenRun({ reusable: true })
+      await runPlan(command)
       break
     case 'extend':
-      await extendTrial(command.extension)
+      await extendRun(command.extension)
       break
     case 'search':
-      closeOpenTrial({ reusable: true })
+      closeOpenRun({ reusable: true })
       await runSearch(command)
       break
   }
 }
 
-async function runTrial(command: TrialCommand): Promise<void> {
-  const { trial, watch, isInstrumented } = command
+async function runPlan(command: RunPlanCommand): Promise<void> {
+  const { watch, isInstrumented } = command
   const canIsolate = !isLargeCluster(command.plan)
   // A program without any statement has the same code when it's instrumented. A cached program stays isolated, so
   // large clusters need an entry of their own.
-  const key = isInstrumented ? `instrumented ${code}` : canIsolate ? code : `large ${code}`
+  const plainKey = canIsolate ? code : `large ${code}`
+  const key = isInstrumented ? `instrumented ${code}` : plainKey
   program =
     programs.get(key) ??
     new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, {
@@ -63,12 +64,12 @@ async function runTrial(command: TrialCommand): Promise<void> {
   program.skipStackTraces = watch === undefined
   let end = await runOnce(program, command)
   const rerun = (target: RealmProgram) => {
-    sendToParent({ kind: 'restart', trial })
+    sendToParent({ kind: 'restart' })
     return runOnce(target, command)
   }
   if (program.isShared && program.hasModifiedRealm) {
     if (canIsolate) program.isolateRealms()
-    end = canIsolate ? await rerun(program) : discardRun(trial)
+    end = canIsolate ? await rerun(program) : discardRun()
   }
   if (program.skipStackTraces && (end.kind === 'threw' || rejection !== undefined)) {
     program.skipStackTraces = false
@@ -80,56 +81,55 @@ async function runTrial(command: TrialCommand): Promise<void> {
   if (rejection !== undefined && !canIsolate) rejection.node = ''
   sendToParent({
     kind: 'done',
-    trial,
     isOverBufferLimit: isOverBufferLimit(),
     ...(rejection === undefined ? {} : { rejection }),
   })
   const isClean = end.kind === 'finished' && rejection === undefined
-  if (isClean && command.isLive) openTrial = { command, program }
+  if (isClean && command.isLive) openRun = { command, program }
   // Clean up last, in parallel with the parent's checks.
   else program.release({ reusable: isClean })
 }
 
 /** Ends a large run without any events, because its nodes may have shared state through their realm. */
-function discardRun(trial: number): RunEnd {
+function discardRun(): RunEnd {
   const end = createCutoffEnd('realms', maxSmallClusterNodes, 0)
   rejection = undefined
-  sendToParent({ kind: 'restart', trial })
-  sendToParent({ kind: 'end', trial, end })
+  sendToParent({ kind: 'restart' })
+  sendToParent({ kind: 'end', end })
   return end
 }
 
-async function extendTrial(extension: PlanExtension): Promise<void> {
-  if (openTrial === undefined) throw new Error('There is no open trial to extend')
-  const { command, program } = openTrial
-  const { trial, plan } = command
+async function extendRun(extension: PlanExtension): Promise<void> {
+  if (openRun === undefined) throw new Error('There is no open run to extend')
+  const { command, program } = openRun
+  const { plan } = command
   command.plan = { ...plan, ...extension, operations: plan.operations.concat(extension.operations) }
   const end = program.extend(extension)
   await nextTurn()
   // A large cluster would take as long again to reach the same cap.
   const isFinal = end.kind === 'finished' || (end.kind === 'capped' && isLargeCluster(plan))
   if (isFinal && rejection === undefined && !(program.isShared && program.hasModifiedRealm)) {
-    sendToParent({ kind: 'done', trial, isOverBufferLimit: isOverBufferLimit() })
-    if (end.kind !== 'finished') closeOpenTrial({ reusable: false })
+    sendToParent({ kind: 'done', isOverBufferLimit: isOverBufferLimit() })
+    if (end.kind !== 'finished') closeOpenRun({ reusable: false })
     return
   }
-  // Starting over gives exactly the result of an ordinary trial, including its stack traces.
-  closeOpenTrial({ reusable: false })
-  sendToParent({ kind: 'restart', trial })
-  await runTrial(command)
+  // Starting over gives exactly the result of an ordinary run, including its stack traces.
+  closeOpenRun({ reusable: false })
+  sendToParent({ kind: 'restart' })
+  await runPlan(command)
 }
 
-function closeOpenTrial(options: { reusable: boolean }): void {
-  openTrial?.program.release(options)
-  openTrial = undefined
+function closeOpenRun(options: { reusable: boolean }): void {
+  openRun?.program.release(options)
+  openRun = undefined
 }
 
-async function runOnce(program: RealmProgram, command: TrialCommand): Promise<RunEnd> {
+async function runOnce(program: RealmProgram, command: RunPlanCommand): Promise<RunEnd> {
   const { plan, watch } = command
   const now = () => performance.now()
   const recorder = new StreamingRecorder(command, now)
   rejection = undefined
-  const stopWatching = watch === 'steps' ? watchPromiseLoops(() => recorder.lastSentAt, now) : () => {}
+  const stopWatching = watch === 'calls' ? watchPromiseLoops(() => recorder.lastSentAt, now) : () => {}
   const end = program.run(plan, recorder, watch && recorder)
   stopWatching()
   recorder.heartbeat('', unhandledRejectionLabel, end.at)

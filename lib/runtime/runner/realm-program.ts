@@ -155,7 +155,7 @@ export class RealmProgram implements NodeProgram {
     )
   }
 
-  /** Call after each run. Realms aren't `reusable` after an aborted step, which may have left microtasks queued. */
+  /** Call after each run. Realms aren't `reusable` after an aborted call, which may have left microtasks queued. */
   release({ reusable }: { reusable: boolean }): void {
     this.#simulation = undefined
     this.#logWatcher = undefined

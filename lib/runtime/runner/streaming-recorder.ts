@@ -49,14 +49,13 @@ function readAnswer(): RunnerAnswer {
   return JSON.parse(text) as RunnerAnswer
 }
 
-export type TrialCommand = RunnerCommand & { kind: 'trial' }
+export type RunPlanCommand = RunnerCommand & { kind: 'run' }
 
-/** Sends a trial's events to the parent in batches, or heartbeats if there are no events. */
+/** Sends a run's events to the parent in batches, or heartbeats if there are no events. */
 export class StreamingRecorder implements Recorder {
-  readonly #trial: number
   readonly #plan: Plan
   readonly #now: () => number
-  readonly #reportsSteps: boolean
+  readonly #reportsCalls: boolean
   readonly #write: typeof sendToParent
   readonly #compressAfterBytes: number
   readonly #asksAtCap: boolean
@@ -70,11 +69,10 @@ export class StreamingRecorder implements Recorder {
   #callLogCount = 0
   #lastSentAt: number
 
-  /** In watch mode, each step is reported before it runs. */
-  constructor(command: TrialCommand, now: () => number, write = sendToParent) {
+  /** In watch mode, each call is reported before it runs. */
+  constructor(command: RunPlanCommand, now: () => number, write = sendToParent) {
     this.#write = write
-    this.#reportsSteps = command.watch !== undefined
-    this.#trial = command.trial
+    this.#reportsCalls = command.watch !== undefined
     this.#plan = command.plan
     this.#compressAfterBytes = command.compressAfterBytes ?? Number.POSITIVE_INFINITY
     this.#asksAtCap = command.asksAtCap === true
@@ -130,30 +128,30 @@ export class StreamingRecorder implements Recorder {
 
   end(end: RunEnd): void {
     this.flush()
-    this.#write({ kind: 'end', trial: this.#trial, end })
+    this.#write({ kind: 'end', end })
   }
 
   heartbeat(node: string, during: string, at: number): void {
-    if (this.#reportsSteps) {
+    if (this.#reportsCalls) {
       this.flush()
       this.#callLogCount = 0
-      this.#send({ kind: 'step', step: { node, during, at } })
+      this.#send({ kind: 'call', call: { node, during, at } })
       return
     }
     if (this.#now() - this.#lastSentAt < heartbeatIntervalMs) return
     if (this.#batch.length > 0) this.flush()
-    else this.#send({ kind: 'heartbeat', trial: this.#trial })
+    else this.#send({ kind: 'heartbeat' })
   }
 
   get watchesLogs(): boolean {
-    return this.#reportsSteps && this.#callLogCount < maxCallLogs
+    return this.#reportsCalls && this.#callLogCount < maxCallLogs
   }
 
   /** Bypasses `#send`, because a loop that logs is still stuck. */
   watchLog(log: CallLog): void {
     if (!this.watchesLogs) return
     this.#callLogCount++
-    this.#write({ kind: 'step-log', ...log, text: truncateText(log.text, maxCallLogLength) })
+    this.#write({ kind: 'call-log', ...log, text: truncateText(log.text, maxCallLogLength) })
   }
 
   flush(): void {
@@ -163,7 +161,6 @@ export class StreamingRecorder implements Recorder {
     this.#batch = []
     this.#send({
       kind: 'events',
-      trial: this.#trial,
       events,
       blocks: this.#bodies.takeBlocks(),
       work: this.#work,

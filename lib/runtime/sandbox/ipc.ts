@@ -19,10 +19,9 @@ export type ProgramSettings = {
 /** Parent to runner, one JSON line each. `program` must come first. */
 export type RunnerCommand =
   | ({ kind: 'program'; code: string } & ProgramSettings)
-  /** With `isLive`, a run that finishes stays open until the next trial or search, so that `extend` can continue it. */
+  /** With `isLive`, a run that finishes stays open until the next run or search, so that `extend` can continue it. */
   | {
-      kind: 'trial'
-      trial: number
+      kind: 'run'
       plan: Plan
       watch?: WatchMode
       isInstrumented?: boolean
@@ -43,35 +42,35 @@ export const answerFd = 3
 /** To `at-cap`, the caps to continue with, and to `checkpoint`, true. False ends the run. */
 export type RunnerAnswer = ResourceCaps | boolean
 
-/** Diagnostic modes. Both report every step, and `memory` also locates excessive buffer allocations. */
-export type WatchMode = 'steps' | 'memory'
+/** Diagnostic modes. Both report every call, and `memory` also locates excessive buffer allocations. */
+export type WatchMode = 'calls' | 'memory'
 
 /** Runner to parent, one JSON line each. */
 export type RunnerMessage =
   | { kind: 'ready' }
-  /** Sent between steps after 100 ms without another message. */
-  | { kind: 'heartbeat'; trial: number }
-  /** `work` is the run's total so far; see `AttemptResult`. */
-  | { kind: 'events'; trial: number; events: PackedEvents; blocks?: BodyBlock[]; work: number }
+  /** Sent between calls after 100 ms without another message. */
+  | { kind: 'heartbeat' }
+  /** `work` is the run's total so far; see `RunnerOutput`. */
+  | { kind: 'events'; events: PackedEvents; blocks?: BodyBlock[]; work: number }
   /** The run would end like this. The runner blocks until it gets a `RunnerAnswer`. */
   | { kind: 'at-cap'; end: RunEnd }
   /** The runner blocks for a `RunnerAnswer` here too. */
   | { kind: 'checkpoint' }
-  /** Watch mode only: sent before each step. */
-  | { kind: 'step'; step: RunnerCall }
-  /** Watch mode only: a line that the running step logged, in case it never returns. This doesn't count as progress. */
-  | ({ kind: 'step-log' } & CallLog)
+  /** Watch mode only: sent before each call. */
+  | { kind: 'call'; call: RunnerCall }
+  /** Watch mode only: a line that the running call logged, in case it never returns. This doesn't count as progress. */
+  | ({ kind: 'call-log' } & CallLog)
   /** Watch mode only: the location of an excessive allocation or an infinite promise loop. */
   | { kind: 'stack'; stack: string }
   /** Instrumented programs only: what their code did, or that the recording has exceeded its limits. */
-  | { kind: 'code'; steps: ProbedCall[] }
+  | { kind: 'code'; calls: ProbedCall[] }
   | { kind: 'code-too-large' }
-  /** The trial is starting over, so the parent must discard its events. */
-  | { kind: 'restart'; trial: number }
+  /** The run is starting over, so the parent must discard its events. */
+  | { kind: 'restart' }
   /** The run's result. The program may still be executing. */
-  | { kind: 'end'; trial: number; end: RunEnd }
+  | { kind: 'end'; end: RunEnd }
   /** `isOverBufferLimit` also counts buffers that haven't been garbage collected yet. */
-  | { kind: 'done'; trial: number; isOverBufferLimit: boolean; rejection?: UnhandledRejection }
+  | { kind: 'done'; isOverBufferLimit: boolean; rejection?: UnhandledRejection }
   /** Sent about every 100 ms during a search. */
   | { kind: 'search-progress'; runs: number; histories: number }
   | { kind: 'candidate'; candidate: CandidateSchedule }

@@ -2,8 +2,11 @@
 export const memoryLimitMb = 256
 export const memoryLimitBytes = memoryLimitMb * 2 ** 20
 
-/** CPU time in a single step after which the program counts as stuck. */
+/** Limit on a runner's total memory, including typed arrays. */
+export const maxResidentBytes = 900 * 2 ** 20
+
+/** CPU time in a single call after which the program counts as stuck. */
 export const stuckAfterMs = 2000
 
-/** How many log lines of a step that never returns are kept, even if the run has no room for more logs. */
+/** How many log lines of a call that never returns are kept, even if the run has no room for more logs. */
 export const maxCallLogs = 1000

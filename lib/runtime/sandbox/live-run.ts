@@ -6,8 +6,8 @@ import { type Fault, faultTimeFields, type Plan } from '../../simulator/trace/pl
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Bundle } from '../program/source-location.ts'
 import type { WatchMode } from './ipc.ts'
+import { runWithRetry } from './run-with-retry.ts'
 import type { RunnerProcess } from './runner-process.ts'
-import { runTrial } from './trial.ts'
 
 /** A run whose plan keeps changing, as in the playground. */
 export type LiveRun = {
@@ -57,15 +57,7 @@ export function createLiveRun(bundle: Bundle, acquireRunner: (watch?: WatchMode)
     runner = undefined
     open = undefined
     try {
-      current.load(bundle.code)
-      const result = await runTrial({
-        runner: current,
-        createRunner,
-        bundle,
-        trial: 0,
-        plan,
-        live: { resume },
-      })
+      const result = await runWithRetry(bundle, { runner: current, plan, live: { resume } }, createRunner)
       requireOpen()
       if (result.runner === current) {
         runner = current

@@ -81,7 +81,7 @@ export class RunnerProcess {
     return this.#child.pid
   }
 
-  /** Sets the program for subsequent trials. */
+  /** Sets the program for subsequent runs. */
   load(code: string): void {
     if (code === this.#code) return
     this.#code = code

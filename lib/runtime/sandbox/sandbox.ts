@@ -4,15 +4,16 @@ import PQueue from 'p-queue'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Bundle } from '../program/source-location.ts'
-import { type AttemptResult, runAttempt } from './attempt.ts'
+import type { TracedRun } from './build-trace.ts'
 import type { ProgramSettings, WatchMode } from './ipc.ts'
 import { stuckAfterMs } from './limits.ts'
 import { createLiveRun, type LiveRun } from './live-run.ts'
+import type { RunnerResult } from './output-reader.ts'
 import { Reaper } from './reaper.ts'
-import { type BatchOptions, runBatch } from './run-batch.ts'
+import { type BatchOptions, runInOrder } from './run-in-order.ts'
+import { type RunListeners, runOnce, runWithRetry } from './run-with-retry.ts'
 import { RunnerProcess } from './runner-process.ts'
 import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } from './search-in-runner.ts'
-import { type RunListeners, runTrial, type TrialResult } from './trial.ts'
 
 export type SandboxRunOptions = BatchOptions & Omit<RunListeners, 'checkpoints' | 'isUnwanted'>
 
@@ -91,12 +92,12 @@ export class Sandbox {
     options: SandboxRunOptions = {},
   ): Promise<void> {
     try {
-      await runBatch({
+      await runInOrder({
         ...options,
         size: plans.length,
         schedule: (run) => this.#queue.add(run, { priority }),
-        runTrial: (index, listeners) =>
-          this.#runTrial(bundle, index, plans[index] as Plan, { ...options, ...listeners }),
+        runPlan: (index, listeners) =>
+          this.#runPlan(bundle, plans[index] as Plan, { ...options, ...listeners }),
         onTrace,
         signal,
         isClosed: () => this.#closed,
@@ -107,7 +108,7 @@ export class Sandbox {
     if (this.#closed) throw new Error(closedMessage)
   }
 
-  /** Opens a run that can be extended step by step. It has a dedicated runner until it's closed. */
+  /** Opens a run that can be extended call by call. It has a dedicated runner until it's closed. */
   openLiveRun(bundle: Bundle): LiveRun {
     return createLiveRun(
       bundle,
@@ -129,26 +130,22 @@ export class Sandbox {
   }
 
   /** Runs instrumented code once, ahead of all queued runs. See `recordCode`. */
-  record(code: string, plan: Plan): Promise<AttemptResult> {
+  record(code: string, plan: Plan): Promise<RunnerResult> {
     return this.#queue.add(() => this.#record(code, plan), { priority: 1 })
   }
 
-  async #record(code: string, plan: Plan): Promise<AttemptResult> {
+  async #record(code: string, plan: Plan): Promise<RunnerResult> {
     const runner = this.#idle.pop() ?? this.#createRunner()
-    runner.load(code)
-    const attempt = await runAttempt({
+    const result = await runOnce(code, {
       runner,
-      trial: 0,
       plan,
       isInstrumented: true,
       heartbeatTimeoutMs: stuckAfterMs,
     })
     if (this.#closed) throw new Error(closedMessage)
-    if (attempt.kind === 'ended' && attempt.isReusable) this.#idle.push(runner)
+    if (result.kind === 'ended' && result.isReusable) this.#idle.push(runner)
     else runner.kill()
-    return attempt.kind === 'ended' && attempt.isOverBufferLimit
-      ? { ...attempt, kind: 'out-of-memory' }
-      : attempt
+    return result.kind === 'ended' && result.isOverBufferLimit ? { ...result, kind: 'out-of-memory' } : result
   }
 
   /** Kills all runners. Pending calls reject. */
@@ -160,18 +157,10 @@ export class Sandbox {
     this.#reaper.close()
   }
 
-  async #runTrial(bundle: Bundle, trial: number, plan: Plan, listeners: RunListeners): Promise<TrialResult> {
+  async #runPlan(bundle: Bundle, plan: Plan, listeners: RunListeners): Promise<TracedRun> {
     const runner = this.#idle.pop() ?? this.#createRunner()
-    runner.load(bundle.code)
-    const result = await runTrial({
-      runner,
-      createRunner: (watch) => this.#createRunner(watch),
-      bundle,
-      trial,
-      plan,
-      compressAfterBytes,
-      ...listeners,
-    })
+    const request = { runner, plan, compressAfterBytes, ...listeners }
+    const result = await runWithRetry(bundle, request, (watch) => this.#createRunner(watch))
     if (result.runner !== undefined) this.#idle.push(result.runner)
     return result
   }

@@ -45,9 +45,10 @@ export function searchInRunner(
     const abort = () => settle({ kind: 'aborted' })
     const tick = async () => {
       const cpuMs = (await runner.readUsage())?.cpuMs ?? lastCpuMs + tickMs
-      if (runner.chunksReceived !== lastChunkCount)
-        [lastChunkCount, lastCpuMs] = [runner.chunksReceived, cpuMs]
-      else if (cpuMs - lastCpuMs >= stuckAfterMs)
+      if (runner.chunksReceived !== lastChunkCount) {
+        lastChunkCount = runner.chunksReceived
+        lastCpuMs = cpuMs
+      } else if (cpuMs - lastCpuMs >= stuckAfterMs)
         settle({ kind: 'error', detail: 'your program was unresponsive for 2 seconds' })
     }
     const watchdog = setInterval(tick, tickMs)

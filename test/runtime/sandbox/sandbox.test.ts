@@ -114,7 +114,7 @@ describe('a faulty runner', () => {
     expect(reported).toEqual([])
   })
 
-  const step = `fs.writeSync(1, '{"kind":"step","step":{"node":"n1","during":"starting","at":0}}\\n')`
+  const step = `fs.writeSync(1, '{"kind":"call","call":{"node":"n1","during":"starting","at":0}}\\n')`
   const runAfterStep = async (fault: string) => {
     const sandbox = createSandbox(
       `const fs = require('fs'); ${ready}; process.stdin.once('data', () => { ${step}; ${fault} })`,

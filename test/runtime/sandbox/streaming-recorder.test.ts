@@ -4,7 +4,7 @@ import { createPlan } from '../../support/run.ts'
 
 it('shortens log lines after 20 million characters', () => {
   const recorder = new StreamingRecorder(
-    { kind: 'trial', trial: 0, plan: createPlan({}) },
+    { kind: 'run', plan: createPlan({}) },
     () => 0,
     () => {},
   )
@@ -17,10 +17,10 @@ it('shortens log lines after 20 million characters', () => {
 })
 
 // Go nodes start slowly. Without heartbeats between them, the run would look stuck and be repeated.
-it('sends a heartbeat after a single slow step', () => {
+it('sends a heartbeat after a single slow call', () => {
   let now = 0
   const write = vi.fn()
-  const recorder = new StreamingRecorder({ kind: 'trial', trial: 0, plan: createPlan({}) }, () => now, write)
+  const recorder = new StreamingRecorder({ kind: 'run', plan: createPlan({}) }, () => now, write)
   recorder.heartbeat('n1', 'starting', 0)
   expect(write).not.toHaveBeenCalled()
   now = 150

@@ -1,7 +1,8 @@
 import { EventEmitter, once } from 'node:events'
 import { setImmediate } from 'node:timers/promises'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { RunListeners, TrialResult } from './trial.ts'
+import type { TracedRun } from './build-trace.ts'
+import type { RunListeners } from './run-with-retry.ts'
 
 export type BatchOptions = {
   /** Whether to skip the plans after this run. By default, they're skipped after an abnormal end. */
@@ -12,7 +13,7 @@ export type BatchOptions = {
   beforeTrace?: ((trace: Trace) => Promise<void>) | undefined
   /**
    * Once `isActive` returns true, which it must then keep doing, a run that takes more than `maxWork` is cut short, and
-   * `onAbandon` is called in place of `onTrace`. See `AttemptResult.work`.
+   * `onAbandon` is called in place of `onTrace`. See `RunnerOutput.work`.
    */
   abandonment?: { maxWork: number; isActive(): boolean; onAbandon(index: number): void }
 }
@@ -21,7 +22,7 @@ type Batch = BatchOptions & {
   size: number
   /** Calls `run` when a runner is free. */
   schedule(run: () => Promise<void>): Promise<void>
-  runTrial(index: number, listeners: RunListeners): Promise<TrialResult>
+  runPlan(index: number, listeners: RunListeners): Promise<TracedRun>
   onTrace(trace: Trace, index: number): void
   /** Ends the batch at once. Nothing is reported afterward. */
   signal: AbortSignal | undefined
@@ -40,10 +41,10 @@ const checkpointsUntilHeavy = 10
 const hasEndedAbnormally = ({ end }: Trace) => end.kind !== 'finished'
 
 /**
- * Runs trials concurrently, and reports them in order. Timing never affects which ones are reported. Trials that started
+ * Runs plans concurrently, and reports them in order. Timing never affects which ones are reported. Runs that started
  * but are no longer wanted may outlast the call.
  */
-export async function runBatch(batch: Batch): Promise<void> {
+export async function runInOrder(batch: Batch): Promise<void> {
   const {
     size,
     isFatal = hasEndedAbnormally,
@@ -54,7 +55,7 @@ export async function runBatch(batch: Batch): Promise<void> {
     isClosed,
   } = batch
   const isHeavy = (work: number) => abandonment !== undefined && work > abandonment.maxWork
-  const unreported = new Map<number, TrialResult>()
+  const unreported = new Map<number, TracedRun>()
   const progress = new EventEmitter().setMaxListeners(0)
   let next = 0
   let reported = 0
@@ -74,7 +75,7 @@ export async function runBatch(batch: Batch): Promise<void> {
       while (work > heavyWork && reported < index && isWanted()) await once(progress, 'progress')
       return isWanted()
     }
-    const result = await batch.runTrial(index, {
+    const result = await batch.runPlan(index, {
       checkpoints: abandonment && { everyWork: abandonment.maxWork / checkpointsUntilHeavy, shouldContinue },
       isUnwanted: () => index >= limit,
     })
@@ -100,7 +101,7 @@ export async function runBatch(batch: Batch): Promise<void> {
     }
   }
 
-  // Queue the trials up front, so that lower-priority callers can't get in between them.
+  // Queue the runs up front, so that lower-priority callers can't get in between them.
   const queued = Array.from({ length: size }, () => batch.schedule(runNext))
   let reporting = Promise.resolve()
   async function reportAfter(running: Promise<void>): Promise<void> {

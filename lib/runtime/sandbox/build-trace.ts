@@ -1,0 +1,147 @@
+import { HarnessFailure } from '../../common/harness-failure.ts'
+import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
+import {
+  createCutoffEnd,
+  type ExitSite,
+  type RunEnd,
+  type TraceEvent,
+  unhandledRejectionLabel,
+} from '../../simulator/trace/event.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { locateLogs } from '../program/locate-logs.ts'
+import { type Bundle, resolveStack } from '../program/source-location.ts'
+import { explainUnsupportedEnd } from '../program/unsupported.ts'
+import type { RunnerCall, WatchMode } from './ipc.ts'
+import { maxResidentBytes, memoryLimitBytes, memoryLimitMb } from './limits.ts'
+import type { RunnerResult } from './output-reader.ts'
+import type { RunnerProcess } from './runner-process.ts'
+
+/** Locating an allocation takes another copy of the trace, which a long run has no room for. */
+const maxEventsToLocate = 200_000
+
+/** `runner` is undefined if the process can't be reused. */
+export type TracedRun = { trace: Trace; work: number; runner: RunnerProcess | undefined }
+
+/** Repeats the run in a fresh runner, which the caller must kill or keep. `code` replaces the program. */
+export type WatchedRerun = (
+  watch: WatchMode,
+  changes?: { code?: string; maxBytes?: number },
+) => Promise<{ result: RunnerResult; runner: RunnerProcess }>
+
+/** `earlierEvents` are those that a live run had before it was resumed. */
+type TraceContext = { bundle: Bundle; rerun: WatchedRerun; earlierEvents: readonly TraceEvent[] }
+
+/** Turns a runner's result into a trace. For a hang or a full heap, it reruns the plan to find the learner's line. */
+export async function buildTrace(
+  result: RunnerResult,
+  runner: RunnerProcess,
+  context: TraceContext,
+): Promise<TracedRun> {
+  const { bundle, earlierEvents } = context
+  const finish = (
+    end: RunEnd,
+    { plan, events, work, callLogs }: RunnerResult = result,
+    keepRunner = false,
+  ): TracedRun => {
+    if (!keepRunner) runner.kill()
+    // A call that never returned sent no events, and its logs may say why.
+    if ((end.kind === 'stuck' || end.kind === 'out-of-memory') && end.node !== '')
+      for (const log of callLogs)
+        events.push({ kind: 'log', node: end.node, ...log, at: end.at, id: events.length })
+    // The events that a live run has kept already have source locations.
+    const wasResumed = earlierEvents.length > 0 && events[0] === earlierEvents[0]
+    locateLogs(wasResumed ? events.slice(earlierEvents.length) : events, bundle)
+    return { trace: { version: 1, plan, events, end }, work, runner: keepRunner ? runner : undefined }
+  }
+  switch (result.kind) {
+    case 'ended': {
+      const { end, rejection, isOverBufferLimit, isReusable } = result
+      if (isOverBufferLimit) {
+        const { rerun, stack } = await locateAllocation(context, maxResidentBytes)
+        // The rerun collects garbage, and reports a stack only if live buffers exceed the limit.
+        if (rerun.call !== undefined && rerun.stack)
+          return finish(createOutOfMemoryEnd(rerun.call, resolveStack(stack, bundle)), rerun)
+      }
+      if (rejection === undefined) return finish(applySourceMap(end, bundle), result, isReusable)
+      const { node, error, stack } = rejection
+      const threw = { kind: 'threw', at: end.at, node, while: unhandledRejectionLabel, error, stack } as const
+      // A handler that an unsupported feature stopped never replies, which may have ended the run.
+      const isCause = end.kind !== 'threw' || explainUnsupportedEnd(threw) !== undefined
+      return finish(applySourceMap(isCause ? threw : end, bundle), result, isReusable)
+    }
+    case 'abandoned':
+      return finish(createCutoffEnd('work', 0, result.events.at(-1)?.at ?? 0))
+    case 'out-of-memory': {
+      runner.kill()
+      if (!runner.isReady) throw createFailure(runner, 'it ran out of memory')
+      const gradualEnd = createOutOfMemoryEnd(
+        { node: '', during: '', at: result.call?.at ?? 0 },
+        { stack: '' },
+      )
+      if (result.call === undefined || result.events.length > maxEventsToLocate) return finish(gradualEnd)
+      const { rerun, stack } = await locateAllocation(context, 1.5 * memoryLimitBytes)
+      // If the rerun fails in a different call, memory grew gradually and no single call is to blame.
+      if (!isSameCall(rerun.call, result.call)) return finish(gradualEnd)
+      return finish(createOutOfMemoryEnd(result.call, await locateInfiniteLoop(stack, result.call, context)))
+    }
+    case 'unresponsive': {
+      const stack = await runner.interrupt()
+      if (result.call === undefined)
+        throw createFailure(runner, `it stopped responding${stack === '' ? '' : `:\n${stack.trim()}`}`)
+      const sampled = resolveStack(stack, bundle).location ? stack : (result.stack ?? '')
+      return finish(createStuckEnd(result.call, await locateInfiniteLoop(sampled, result.call, context)))
+    }
+    case 'runner-failed': {
+      runner.kill()
+      if (result.call === undefined || result.isExternal) throw createFailure(runner, result.detail)
+      const { node, at } = result.call
+      const error = `the program crashed its sandbox process twice: ${result.detail.split('\n', 1)[0]}`
+      return finish({ kind: 'threw', at, node, while: protocolViolation, error, stack: '' })
+    }
+  }
+}
+
+/** Reruns the plan with a larger heap to find where the program exceeds the memory limit. */
+async function locateAllocation(
+  context: TraceContext,
+  maxBytes: number,
+): Promise<{ rerun: RunnerResult; stack: string }> {
+  const { result: rerun, runner } = await context.rerun('memory', { maxBytes })
+  const stack = rerun.kind === 'out-of-memory' ? rerun.stack || (await runner.interrupt()) : ''
+  runner.kill()
+  return { rerun, stack }
+}
+
+/** Locates the infinite loop around a sampled stack. Falls back to the stack's own location. */
+async function locateInfiniteLoop(stack: string, call: RunnerCall, context: TraceContext): Promise<ExitSite> {
+  const { bundle } = context
+  const sampled = resolveStack(stack, bundle)
+  const code = (await import('../program/loop-guards.ts')).insertLoopGuards(bundle.code, stack)
+  if (code === undefined) return sampled
+  const { result: guarded, runner } = await context.rerun('calls', { code })
+  runner.kill()
+  if (guarded.kind !== 'ended') return sampled
+  const { end, rejection } = guarded
+  const error =
+    end.kind === 'threw' && end.node === call.node && end.at === call.at ? end.error : rejection?.error
+  const loop = resolveStack(error ?? '', bundle)
+  return loop.location ? loop : sampled
+}
+
+const isSameCall = (a: RunnerCall | undefined, b: RunnerCall) => JSON.stringify(a) === JSON.stringify(b)
+
+function createStuckEnd({ node, during, at }: RunnerCall, site: ExitSite): RunEnd {
+  return { kind: 'stuck', at, node, while: during, ...site }
+}
+
+function createOutOfMemoryEnd({ node, during, at }: RunnerCall, site: ExitSite): RunEnd {
+  return { kind: 'out-of-memory', at, node, while: during, ...site, limitMb: memoryLimitMb }
+}
+
+function applySourceMap(end: RunEnd, bundle: Bundle): RunEnd {
+  return 'stack' in end ? { ...end, ...resolveStack(end.stack, bundle) } : end
+}
+
+function createFailure({ isReady }: RunnerProcess, detail: string): HarnessFailure {
+  return new HarnessFailure(`The sandbox process failed ${isReady ? 'twice' : 'to start'}: ${detail}.`)
+}
