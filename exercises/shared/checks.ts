@@ -9,7 +9,7 @@ import {
   subjects,
 } from '#checks'
 import { checkNeighborsOnly, checkQuiescence } from '#gossip'
-import type { ReplySchemas, ScriptStep } from '#scenarios'
+import type { ReplySchemas, ScriptedRequest } from '#scenarios'
 import {
   checkAckedWritesVisible,
   checkNoLostValues,
@@ -69,7 +69,7 @@ export const repliesAsDocumented = (schemas: ReplySchemas, options?: CheckOption
     options,
   )
 
-export const keepsNumbersAndStringsApart = (script: ScriptStep[]) =>
+export const keepsNumbersAndStringsApart = (script: ScriptedRequest[]) =>
   protocolCheck(
     'A value is any JSON number or string, and 1 and "1" are different values.',
     (run) => checkScript(run, script),

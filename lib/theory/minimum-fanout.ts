@@ -20,6 +20,11 @@ export type MinFanoutResult = {
   methodAt(fanout: number): 'exact' | 'hybrid'
 }
 
+/** `none` means that no fanout is enough, and `unknown` that the solver couldn't compute one that the search needed. */
+type SearchResult = number | 'none' | 'unknown'
+
+const toFanout = (result: SearchResult) => (typeof result === 'number' ? result : null)
+
 /** pAll is monotonic in the fanout, so binary search a cheap estimate, then refine it with an accurate solver. */
 export function findMinFanout(goal: ReachGoal): MinFanoutResult {
   const max = getMaxFanout(goal)
@@ -37,17 +42,23 @@ export function findMinFanout(goal: ReachGoal): MinFanoutResult {
     }
     return findSmallestNear(guess, isEnough, min, max)
   }
-  const minFanout = search(exact)
+  const found = search(exact)
+  const minFanout = toFanout(found)
   // Reports show the answer and the fanout below it, so both must be exact.
   const reportedFanout = minFanout ?? max
-  if (minFanout !== undefined && exact(reportedFanout) && exact(Math.max(min, reportedFanout - 1)))
+  if (found !== 'unknown' && exact(reportedFanout) && exact(Math.max(min, reportedFanout - 1)))
     return {
       minFanout,
       method: 'exact',
       deliveryAt: (fanout) => exact(fanout) ?? hybrid(fanout),
       methodAt: (fanout) => (exact(fanout) ? 'exact' : 'hybrid'),
     }
-  return { minFanout: search(hybrid) ?? null, method: 'hybrid', deliveryAt: hybrid, methodAt: () => 'hybrid' }
+  return {
+    minFanout: toFanout(search(hybrid)),
+    method: 'hybrid',
+    deliveryAt: hybrid,
+    methodAt: () => 'hybrid',
+  }
 }
 
 /** Allows for rounding error, so that an exact tie meets the target. */
@@ -55,10 +66,10 @@ export function meetsTarget({ pMiss }: { pMiss: number }, target: number): boole
   return target === 1 ? pMiss === 0 : pMiss <= (1 - target) * (1 + 1e-12)
 }
 
-function findGuaranteedFanout(goal: ReachGoal): number | null {
+function findGuaranteedFanout(goal: ReachGoal): SearchResult {
   const max = getMaxFanout(goal)
   if (countLiveNodes({ ...goal, fanout: 0 }) === 1) return Math.min(1, max)
-  return isDeliveryCertain({ ...goal, fanout: max }) && goal.rounds !== 0 ? max : null
+  return isDeliveryCertain({ ...goal, fanout: max }) && goal.rounds !== 0 ? max : 'none'
 }
 
 function memoizeSolver(goal: ReachGoal, method: 'hybrid' | 'estimate'): (fanout: number) => DeliveryStats
@@ -96,21 +107,21 @@ export function findSmallest(test: (value: number) => boolean, min: number, max:
   return high
 }
 
-/** Like `findSmallest`, but searches linearly from a guess. Returns undefined as soon as `test` does. */
+/** Like `findSmallest`, but searches linearly from a guess. Gives up as soon as `test` returns undefined. */
 function findSmallestNear(
   guess: number,
   test: (value: number) => boolean | undefined,
   min: number,
   max: number,
-): number | null | undefined {
+): SearchResult {
   let candidate = guess
   for (let passes = test(candidate); passes !== true; passes = test(++candidate)) {
-    if (passes === undefined) return undefined
-    if (candidate === max) return null
+    if (passes === undefined) return 'unknown'
+    if (candidate === max) return 'none'
   }
   while (candidate > min) {
     const previousPasses = test(candidate - 1)
-    if (previousPasses === undefined) return undefined
+    if (previousPasses === undefined) return 'unknown'
     if (!previousPasses) break
     candidate--
   }

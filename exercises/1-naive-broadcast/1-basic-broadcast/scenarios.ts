@@ -15,9 +15,9 @@ import {
   randomBroadcasts,
   randomDistinctValues,
   readRequest,
-  readStep,
   ringTopology,
   type Scenario,
+  scriptRead,
   scriptSetup,
 } from '#scenarios'
 import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
@@ -36,7 +36,7 @@ import { floodSchedules, searchScenario } from '../../shared/schedules.ts'
 const plan = definePlans({ ...broadcastDefaults, caps: { messages: 20_000 } })
 
 /** Ends with a second read, which must return the same values. */
-export const script = [...buildStorageScript(1), readStep(edgeCaseValues)]
+export const script = [...buildStorageScript(1), scriptRead(edgeCaseValues)]
 
 export const scenarios: Scenario[] = [
   {

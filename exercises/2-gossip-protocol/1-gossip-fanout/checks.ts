@@ -50,7 +50,8 @@ export type Wave = ReturnType<typeof startWave>
 function startWave(receipt: EventOf<'deliver'>, value: Value, candidates: string[], fanout = defaultFanout) {
   const from = isClient(receipt.src) ? undefined : receipt.src
   const size = Math.min(fanout, candidates.length)
-  const [sends, targets]: [SentMessage[], string[]] = [[], []]
+  const sends: SentMessage[] = []
+  const targets: string[] = []
   return { node: receipt.dest, value, from, receipt, fanout, candidates, size, sends, targets }
 }
 

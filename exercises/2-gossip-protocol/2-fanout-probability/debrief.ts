@@ -11,7 +11,7 @@ const target = 0.99
 /** The grader asks this question too, so every passing program gave this answer. */
 const bound = independentModel.findFanout({ nodes, rounds, target })
 
-/** Fanout 3 only just meets the target, so fewer trials would often fall short by chance. */
+// Fanout 3 only just meets the target, so fewer trials would often fall short by chance.
 const batches = 20
 const batchSize = 100
 

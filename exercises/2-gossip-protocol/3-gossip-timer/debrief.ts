@@ -10,7 +10,8 @@ export const debrief: DebriefSpec = {
     const bytes = await Promise.all(
       idleSetSizes.map(async (size) => measureIdleBytes(await run((rng) => buildIdlePlan(rng, size)))),
     )
-    const [smallest = 0, largest = 0] = [bytes[0], bytes.at(-1)]
+    const smallest = bytes[0] ?? 0
+    const largest = bytes.at(-1) ?? 0
     return {
       summary: `Your 25 nodes converged ${format.durationRange(delays)} after the last write, in ${delays.length} runs with 30% loss. The price is that rounds continue when there's nothing new.`,
       table: {

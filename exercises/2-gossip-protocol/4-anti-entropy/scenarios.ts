@@ -214,8 +214,9 @@ export const scenarios: Scenario[] = [
     plan(rng) {
       const nodes = nodeIds(3)
       const [restarted = '', ...others] = toShuffled(rng, nodes)
-      // Late enough for every pair of nodes to have met, and too brief for a timeout to reveal the crash.
+      // Late enough for every pair of nodes to have met.
       const at = 8050
+      // Too soon for a timeout to reveal the crash.
       const restartAt = 8100
       const requests = [
         ...distribute(others, randomDistinctValues(rng, 6)),

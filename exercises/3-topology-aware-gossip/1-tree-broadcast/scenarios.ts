@@ -61,7 +61,8 @@ function planBroadcasts(rng: Rng, topology: Topology, maxOrigins: number) {
   const broadcasts = randomDistinctValues(rng, origins.length).map((value, index) =>
     broadcastRequest(treeReadyAt + 100 + 7 * index, origins[index] as string, value),
   )
-  const [first, last] = [broadcasts[0], broadcasts.at(-1)] as [ClientRequest, ClientRequest]
+  const first = broadcasts[0] as ClientRequest
+  const last = broadcasts.at(-1) as ClientRequest
   const duplicates = [
     { ...first, at: first.at + 3 }, // The value is still in flight.
     { ...first, at: last.at + 1000 },

@@ -96,7 +96,7 @@ const emptyValues: Json[] = [null, false, 0, '', [], {}]
 
 const nested = { b: [1, { d: null, c: 'x' }], a: { '10': 1, '9': 2 } }
 
-/** Offsets in seconds that lie well outside the run. */
+// Offsets in seconds that lie well outside the run.
 const past = -100
 const future = 100
 

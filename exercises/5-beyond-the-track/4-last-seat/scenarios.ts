@@ -19,7 +19,7 @@ import {
   randInt,
   replicaIds,
   type Scenario,
-  type ScriptStep,
+  type ScriptedRequest,
   type Swarm,
   scriptSetup,
   standardRuns,
@@ -42,13 +42,13 @@ const plan = definePlans({ contract, observe, lingerMs: buyerTimeoutMs + 500 })
 const expectLeft = (left: number) => ({ request: { type: 'left' }, expect: { type: 'left_ok', left } })
 const expectSale = { request: { type: 'buy' }, expect: { type: 'buy_ok' } }
 /** Checks only the error code; any error text is allowed. */
-const expectRejection: ScriptStep = {
+const expectRejection: ScriptedRequest = {
   request: { type: 'buy' },
   expect: ({ type, code }) =>
     type === 'error' && code === 22 ? undefined : 'expected error 22 because all three seats are sold',
 }
 
-export const script: ScriptStep[] = [
+export const script: ScriptedRequest[] = [
   { request: { type: 'open', seats: 3 }, expect: { type: 'open_ok' } },
   expectLeft(3),
   expectSale,

@@ -30,8 +30,8 @@ export class CallIndex {
     this.run = run
     this.recording = recording
     this.source = new SourceIndex(recording)
-    this.#byNode = groupBy(recording.steps, ({ node }) => node)
-    for (const call of recording.steps)
+    this.#byNode = groupBy(recording.calls, ({ node }) => node)
+    for (const call of recording.calls)
       for (const { eventId } of [call, ...call.sends])
         if (eventId !== undefined) this.#byEvent.set(eventId, call)
   }
@@ -46,9 +46,9 @@ export class CallIndex {
     if (!('message' in event)) return this.#byEvent.get(event.id) ?? this.#byEvent.get(event.cause ?? -1)
     const sent = this.run.index.sent[event.message]
     if (isClient(event.src)) return this.#byEvent.get(sent?.deliveries[0]?.id ?? -1)
-    return this.#byEvent.get(
-      event.kind === 'deliver' && !isClient(event.dest) ? event.id : (sent?.event.id ?? -1),
-    )
+    const isHandledByNode = event.kind === 'deliver' && !isClient(event.dest)
+    if (isHandledByNode) return this.#byEvent.get(event.id)
+    return this.#byEvent.get(sent?.event.id ?? -1)
   }
 
   /** The message that a call handled. */

@@ -12,17 +12,17 @@ export function prioritizeEvent(event: ExplainedEvent, { steps, cause }: Subject
     traced?.kind === 'send' && event.arrow?.outcome === 'delivered'
       ? run.index.sent[traced.message]?.deliveries[0]
       : undefined
-  const shown = steps.filter(({ eventId, at, text }) =>
-    eventId === undefined
-      ? at === event.at && text === event.text
-      : eventId === traced?.id || eventId === delivery?.id,
-  )
+  const shown = steps.filter(({ eventId, at, text }) => {
+    // A step about something that never happened has no event to match by.
+    if (eventId === undefined) return at === event.at && text === event.text
+    return eventId === traced?.id || eventId === delivery?.id
+  })
   const isRequest = traced?.kind === 'send' && isClient(traced.src)
   const isRecovery = ['heal', 'start', 'resume'].includes(traced?.kind ?? '')
   const isFault = (event.kind === 'fault' && !isRecovery) || event.arrow?.outcome === 'dropped'
-  const standsFor: Step['standsFor'] =
-    shown.find((step) => step.standsFor)?.standsFor ??
-    (isRequest || isFault ? { kind: isRequest ? 'request' : 'fault', count: 1 } : undefined)
+  let standsFor: Step['standsFor'] = shown.find((step) => step.standsFor)?.standsFor
+  if (isRequest) standsFor ??= { kind: 'request', count: 1 }
+  else if (isFault) standsFor ??= { kind: 'fault', count: 1 }
   const isRead = isRequest && traced.body.type === run.plan.observe?.request.type
   const isCited = shown.some(({ isContext }) => !isContext)
   // A learner may send any request, and random faults survive shrinking together with the one that the failure needs.

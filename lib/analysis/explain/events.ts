@@ -144,9 +144,10 @@ export function listReplicaChanges(delivery: TraceEvent, { trace }: Run, only?: 
   return (['learn', 'forget'] as const).flatMap((kind) => {
     const events = relevant.filter((event) => event.kind === kind)
     const [first] = events
+    if (first === undefined) return []
     // A new entry for a key implies that the old one is gone.
-    if (first === undefined || (kind === 'forget' && first.record && relevant.length > events.length))
-      return []
+    const isOverwritten = kind === 'forget' && first.record && relevant.length > events.length
+    if (isOverwritten) return []
     const values = formatList(events.map(formatObserved), 3)
     return { node: first.node, text: `${kind === 'learn' ? 'stores' : 'drops'} ${values}`, isVariable: false }
   })

@@ -4,6 +4,7 @@ import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { addSlipToExplanation } from '../../report/slip.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { RecordedCall, RecordedCode } from '../../runtime/program/code-recording.ts'
+import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { CallIndex } from './calls.ts'
 import { prioritizeEvent } from './event-priority.ts'
 import { describeStep, describeTraceEvent, describeUncitedCall, listReplicaChanges } from './events.ts'
@@ -121,7 +122,7 @@ function addCode(
 /** Adds an event for a call that has none yet, in time order. */
 function insertCall(entries: Entry[], call: RecordedCall, subject: Subject, calls: CallIndex): void {
   if (entries.some(({ own }) => own === call)) return
-  const order = calls.recording.steps
+  const order = calls.recording.calls
   const isLater = ({ event, own }: Entry) =>
     event.at === call.at ? !own || order.indexOf(own) > order.indexOf(call) : event.at > call.at
   const index = entries.findIndex(isLater)
@@ -189,59 +190,66 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
       joined.push({ event, parts: [entry] })
       continue
     }
-    const isBefore = ({ event: { at, eventId } }: Entry) =>
-      eventId === undefined ? at < delivery.at : eventId < delivery.id
-    const arrival = queue.find((other) => delivery !== traced && other.event.eventId === delivery.id)
-    const isRacing = queue.some(
-      (other) =>
-        isBefore(other) &&
-        other.event.eventId !== undefined &&
-        other.event.at > event.at &&
-        [arrow.from, arrow.to].includes(other.event.node ?? ''),
-    )
-    if (arrival ? arrival !== queue[0] || arrival.event.arrow?.remark : isRacing && !arrow.remark) {
-      const added = arrival
-        ? []
-        : [
-            {
-              event: {
-                ...(describeTraceEvent(delivery, run, subject.value) as ExplainedEvent),
-                calls: event.calls,
-              },
-            },
-          ]
-      queue.splice(queue.findLastIndex(isBefore) + 1, 0, ...added)
+    const arrival =
+      delivery === traced ? undefined : queue.find((other) => other.event.eventId === delivery.id)
+    if (arrival) {
+      const canJoin = arrival === queue[0] && !arrival.event.arrow?.remark
+      if (!canJoin) {
+        joined.push({ event, parts: [entry] })
+        continue
+      }
+      queue.shift()
+    } else if (!arrow.remark && queue.some((other) => racesWith(other.event, event, delivery))) {
+      // No step cites the delivery, so the race needs a new event for it.
+      const described = describeTraceEvent(delivery, run, subject.value) as ExplainedEvent
+      const position = queue.findLastIndex((other) => isBefore(other.event, delivery)) + 1
+      queue.splice(position, 0, { event: { ...described, calls: event.calls } })
       joined.push({ event, parts: [entry] })
       continue
     }
-    const parts = arrival ? [entry, ...queue.splice(0, 1)] : [entry]
+
     const comparison = event.comparison ?? arrival?.event.comparison
-    // A comparison, or a step about the change, shows the state itself.
-    const isShown =
-      comparison ||
-      subject.steps.some(
-        ({ kind, eventId = -1 }) => kind === 'learn' && run.trace.events[eventId]?.cause === delivery.id,
-      )
-    const stored = isShown ? [] : listReplicaChanges(delivery, run, subject.value)
-    const effects = [
-      ...stored,
-      ...parts.flatMap((part) => part.event.changes.filter(({ node }) => node !== arrow.from)),
-    ]
-    const changes = [
-      ...event.changes.filter(({ node }) => node === arrow.from),
-      ...effects.map((change, index) =>
-        index === 0 ? { ...change, text: addTime(change.text, delivery.at, event.at) } : change,
-      ),
-    ]
-    const sentAt = joined.find(
-      (earlier) =>
-        earlier.event.eventId === run.index.sent['message' in delivery ? delivery.message : -1]?.event.id,
-    )?.event.at
-    const calls = entry === opening ? event.calls : (arrival ?? entry).event.calls
+    const isStateShown = comparison !== undefined || citesChangeBy(delivery, subject, run)
+    const stored = isStateShown ? [] : listReplicaChanges(delivery, run, subject.value)
+    const changes = mergeChanges(event, arrival?.event, stored, delivery.at)
+    const send = 'message' in delivery ? run.index.sent[delivery.message]?.event : undefined
+    const sentAt = joined.find((earlier) => earlier.event.eventId === send?.id)?.event.at
+    const calls = arrival && entry !== opening ? arrival.event.calls : event.calls
     joined.push({
       event: { ...event, arrow: { ...arrow, outcome: 'delivered', sentAt }, comparison, changes, calls },
-      parts,
+      parts: arrival ? [entry, arrival] : [entry],
     })
   }
   return joined
+}
+
+function isBefore({ at, eventId }: ExplainedEvent, delivery: TraceEvent): boolean {
+  return eventId === undefined ? at < delivery.at : eventId < delivery.id
+}
+
+/** Whether `other` happens at either end of a message while that message is in flight. */
+function racesWith(other: ExplainedEvent, { at, arrow }: ExplainedEvent, delivery: TraceEvent): boolean {
+  const isDuringFlight = other.eventId !== undefined && other.at > at && isBefore(other, delivery)
+  return isDuringFlight && [arrow?.from, arrow?.to].includes(other.node ?? '')
+}
+
+function citesChangeBy(delivery: TraceEvent, { steps }: Subject, run: Run): boolean {
+  return steps.some(
+    ({ kind, eventId = -1 }) => kind === 'learn' && run.trace.events[eventId]?.cause === delivery.id,
+  )
+}
+
+/** The sender's changes, and then the receiver's, the first of which says when the message arrived. */
+function mergeChanges(
+  event: ExplainedEvent,
+  arrival: ExplainedEvent | undefined,
+  stored: NodeChange[],
+  deliveredAt: number,
+): NodeChange[] {
+  const isOnSender = ({ node }: NodeChange) => node === event.arrow?.from
+  const onReceiver = [...event.changes, ...(arrival?.changes ?? [])].filter((change) => !isOnSender(change))
+  const effects = [...stored, ...onReceiver].map((change, index) =>
+    index === 0 ? { ...change, text: addTime(change.text, deliveredAt, event.at) } : change,
+  )
+  return [...event.changes.filter(isOnSender), ...effects]
 }

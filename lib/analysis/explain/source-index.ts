@@ -33,7 +33,7 @@ export class SourceIndex {
   readonly #byStatement: Map<IndexedLine | undefined, IndexedLine[]>
   readonly #byFile = new Map<string, IndexedLine[]>()
 
-  constructor({ sources, outlines, steps }: RecordedCode) {
+  constructor({ sources, outlines, calls }: RecordedCode) {
     this.#outlines = outlines
     for (const [file, source] of Object.entries(sources)) {
       const { tokens = {}, functions = [], statements = [] } = outlines[file] ?? {}
@@ -78,8 +78,8 @@ export class SourceIndex {
     }
     this.#byStatement = groupBy(this.lines, ({ file, statement }) => this.get({ file, line: statement }))
     const listRun = (calls: RecordedCall[]) => this.listInOrder(calls.flatMap(({ lines }) => lines))
-    this.#setup = new Set(listRun(steps.filter(({ activity }) => activity === startupLabel)))
-    for (const line of listRun(steps.filter(({ activity }) => activity !== startupLabel)))
+    this.#setup = new Set(listRun(calls.filter(({ activity }) => activity === startupLabel)))
+    for (const line of listRun(calls.filter(({ activity }) => activity !== startupLabel)))
       this.#setup.delete(line)
   }
 

@@ -169,11 +169,10 @@ function findLostCopy(
     kind === 'unknown-node' || event.body.type !== messages[0].event.body.type
   if (run.index.serverMessages.some((other) => isToLacking(other) && isProper(other) && carries(other)))
     return undefined
+  if (copy) return copy
   // A digest doesn't carry the value, but it starts the exchange that would.
   const isOnlyTraffic = run.index.serverMessages.every((other) => other.isReply || !isProper(other))
-  return (
-    copy ?? (isMisspelled && isOnlyTraffic ? messages.find(({ event }) => !isClient(event.src)) : undefined)
-  )
+  return isMisspelled && isOnlyTraffic ? messages.find(({ event }) => !isClient(event.src)) : undefined
 }
 
 /** A forward has the type of the message that prompted it. Anything else may be an ack. */

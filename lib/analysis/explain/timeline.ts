@@ -25,7 +25,7 @@ export function listTimeline(run: Run, calls?: CallIndex): TimelineEntry[] {
     .filter((event) => isListed(event, run))
     .map((event) => toEntry(event, calls))
   const lastLines = new Map<string, string>()
-  const timers = (calls?.recording.steps ?? []).filter(
+  const timers = (calls?.recording.calls ?? []).filter(
     ({ node, activity, lines, changes, sends, caught }) => {
       const key =
         activity === timerLabel && changes.length + sends.length + caught.length === 0
@@ -47,8 +47,8 @@ export function describeEntry(
   run: Run,
   calls?: CallIndex,
 ): ExplainedEvent {
-  const described =
-    (event && describeTraceEvent(event, run)) ?? (call && calls && describeUncitedCall(call, calls))
+  let described = event && describeTraceEvent(event, run)
+  if (call && calls) described ??= describeUncitedCall(call, calls)
   if (described === undefined)
     throw new Error(`The timeline's entry at ${at} ms on ${node} has neither an event nor a call.`)
   return event?.kind === 'deliver' && described.arrow
@@ -78,12 +78,10 @@ export function listRecentEntries(run: Run, at: number, count: number): Timeline
   for (let id = countPrefix(events, (event) => event.at <= at) - 1; id >= 0 && entries.length < count; id--) {
     const event = events[id] as TraceEvent
     const isPoll = 'src' in event && [event.src, event.dest].includes(harnessClientId)
+    if (isPoll) continue
     // Whether a message in flight will arrive isn't known yet, so a loss appears when it happens.
-    if (
-      !isPoll &&
-      (event.kind === 'drop' || (isListed(event, run) && (event.kind !== 'send' || isClient(event.dest))))
-    )
-      entries.push(toEntry(event))
+    const isSendToNode = event.kind === 'send' && !isClient(event.dest)
+    if (event.kind === 'drop' || (!isSendToNode && isListed(event, run))) entries.push(toEntry(event))
   }
   return entries.reverse()
 }

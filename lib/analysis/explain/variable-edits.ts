@@ -16,22 +16,22 @@ export type RecordedEdit = VariableEdit & { line: CodeLine | undefined }
 /** A node's variables after one call, and what the call changed. */
 export type VariableState = { edits: RecordedEdit[]; variables: Snapshot }
 
-/** A value after some step. Steps share the parts that they didn't change. */
+/** A value after some call. Calls share the parts that they didn't change. */
 export type Snapshot = { text: string; depth: number; parts: Map<string, Snapshot> }
 
 /** An array this short is easier to read whole than by index. */
 const maxWholeLength = 24
 
 /** Turns the recorder's changes to one node, one per primitive, into edits as a programmer would describe them. */
-export function replayVariables(steps: RecordedCall[]): Map<RecordedCall, VariableState> {
+export function replayVariables(calls: RecordedCall[]): Map<RecordedCall, VariableState> {
   let variables: Snapshot = { text: 'Object', depth: 0, parts: new Map() }
   return new Map(
-    steps.map((step) => {
+    calls.map((call) => {
       const before = variables
-      variables = applyChanges(before, step)
+      variables = applyChanges(before, call)
       // Startup only declares the variables.
-      const edits = step.activity === startupLabel ? [] : compare([], before, variables)
-      return [step, { variables, edits: edits.map((edit) => ({ ...edit, line: findLine(edit, step) })) }]
+      const edits = call.activity === startupLabel ? [] : compare([], before, variables)
+      return [call, { variables, edits: edits.map((edit) => ({ ...edit, line: findLine(edit, call) })) }]
     }),
   )
 }
@@ -64,16 +64,17 @@ function applyChanges(before: Snapshot, { changes }: RecordedCall): Snapshot {
 /** `opaque` is a primitive, or a value that the recorder didn't read completely. */
 function classify({ text, depth, parts }: Snapshot): 'Set' | 'Array' | 'record' | 'opaque' {
   const [, type, size] = /^(Set|Array|Map)\((\d+)\)$/.exec(text) ?? []
-  if (type === undefined)
-    return parts.size > 0 || (text === 'Object' && depth < maxVariableDepth) ? 'record' : 'opaque'
+  const isInspectedObject = text === 'Object' && depth < maxVariableDepth
+  if (type === undefined) return parts.size > 0 || isInspectedObject ? 'record' : 'opaque'
   if (Number(size) !== parts.size) return 'opaque'
   return type === 'Set' || type === 'Array' ? type : 'record'
 }
 
 function compare(path: string[], before: Snapshot | undefined, after: Snapshot | undefined): VariableEdit[] {
   if (before === after) return []
-  const kind = before && after && classify(before) === classify(after) ? classify(after) : 'opaque'
-  if (before === undefined || after === undefined || kind === 'opaque') return replace(path, before, after)
+  if (before === undefined || after === undefined) return replace(path, before, after)
+  const kind = classify(after)
+  if (kind === 'opaque' || kind !== classify(before)) return replace(path, before, after)
   const newKeys = [...after.parts.keys()].filter((key) => !before.parts.has(key))
   const changed: string[] = []
   for (const [key, part] of before.parts) if (part !== after.parts.get(key)) changed.push(key)
@@ -82,9 +83,10 @@ function compare(path: string[], before: Snapshot | undefined, after: Snapshot |
     changed.flatMap((key) => compare([...path, key], before.parts.get(key), after.parts.get(key)))
   const hasSameKeys = newKeys.length === 0 && before.parts.size === after.parts.size
   if (kind === 'record' || (kind === 'Set' && hasSameKeys)) return compareParts()
-  const [old, current] = [before, after].map(({ parts }) =>
-    changed.flatMap((key) => parts.get(key) ?? []).map(formatSnapshot),
-  ) as [string[], string[]]
+  const formatChanged = ({ parts }: Snapshot) =>
+    changed.flatMap((key) => parts.get(key) ?? []).map(formatSnapshot)
+  const old = formatChanged(before)
+  const current = formatChanged(after)
   const removed = subtract(old, current)
   const added = subtract(current, old)
   // An array was edited in place, unless an old element turns up at another index.

@@ -183,8 +183,8 @@ function listValues(call: RecordedCall, locals: LocalValue[], calls: CallIndex):
 export function describeTimer({ delayMs, firings, canceled }: CodeTimer, { recording }: CallIndex): string {
   if (firings.length > 1) return `fires every ${formatTime(delayMs)}`
   if (recording.until !== undefined) return `timer of ${formatTime(delayMs)}`
-  const fate = firings.length === 1 ? 'fired once' : canceled ? 'canceled' : 'not fired yet'
-  return `timer of ${formatTime(delayMs)}, ${fate}`
+  if (firings.length === 1) return `timer of ${formatTime(delayMs)}, fired once`
+  return `timer of ${formatTime(delayMs)}, ${canceled ? 'canceled' : 'not fired yet'}`
 }
 
 /** The variables that a call left unchanged, beside the first line that names them. */

@@ -16,10 +16,10 @@ export function describeAbsence(
     return `${removal.isCrash ? 'lost in a crash at' : 'had it until'} ${formatExactTime(removal.at)}.`
   if (at < (value.written?.at ?? getOriginTime(value))) return 'not written yet.'
 
-  const attempts = listInbound(network, node, at, value.written?.at).filter((message) =>
+  const transmissions = listInbound(network, node, at, value.written?.at).filter((message) =>
     carriesValue(message, value),
   )
-  const last = attempts.at(-1)
+  const last = transmissions.at(-1)
   if (last === undefined) {
     if (value.written?.node === node)
       return `${value.written.client} sent it at ${formatExactTime(value.written.at)}. ${node} hasn't stored it.`
@@ -31,16 +31,19 @@ export function describeAbsence(
       ? `no node has sent it to ${node}.`
       : `no copy in the ${pluralize(others.length, 'message')} sent to ${node} since the write.`
   }
-  if (attempts.length > 1 && attempts.every((attempt) => deliveryStatusAt(attempt, at) === 'dropped'))
-    return `${attempts.length} of ${attempts.length} copies were dropped. ${last.event.src} sent the last at ${formatExactTime(last.event.at)}. ${dropExplanations[last.drops[0]?.reason ?? 'loss']}`
+  if (
+    transmissions.length > 1 &&
+    transmissions.every((transmission) => deliveryStatusAt(transmission, at) === 'dropped')
+  )
+    return `${transmissions.length} of ${transmissions.length} copies were dropped. ${last.event.src} sent the last at ${formatExactTime(last.event.at)}. ${dropExplanations[last.drops[0]?.reason ?? 'loss']}`
   const outcomes = {
     'in flight': "It's in flight.",
     delivered: `It arrived, but ${node} hasn't stored it.`,
     dropped: dropExplanations[last.drops[0]?.reason ?? 'loss'],
   }
-  const count = attempts.filter(({ event }) => event.src === last.event.src).length
-  const attempt = count > 1 ? ` (attempt ${count})` : ''
-  return `${last.event.src} sent it at ${formatExactTime(last.event.at)}${attempt}. ${outcomes[deliveryStatusAt(last, at)]}`
+  const count = transmissions.filter(({ event }) => event.src === last.event.src).length
+  const ordinal = count > 1 ? ` (attempt ${count})` : ''
+  return `${last.event.src} sent it at ${formatExactTime(last.event.at)}${ordinal}. ${outcomes[deliveryStatusAt(last, at)]}`
 }
 
 const dropExplanations: Record<DropReason, string> = {

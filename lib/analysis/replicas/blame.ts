@@ -13,7 +13,8 @@ export function findMissingValue(
   const { check, value, at } = failure
   const { steps = [] } = check
   const receiver = findCauseStep(steps)?.link?.to
-  const node = receiver && !isClient(receiver) && !value.presence.has(receiver) ? receiver : failure.node
+  const receiverNeverHadIt = receiver && !isClient(receiver) && !value.presence.has(receiver)
+  const node = receiverNeverHadIt ? receiver : failure.node
   // Otherwise, the value was only picked as something to follow.
   const isClaimed = [check, ...steps.filter(({ kind, isCause }) => kind === 'missing' || isCause)].some(
     (claim) => claim.value === value.value,

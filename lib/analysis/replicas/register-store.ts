@@ -88,7 +88,21 @@ type ExpectedKey = { entries: PropagatedValue[]; isUndecided: boolean }
 /** `entry` is the write that the mark is about. */
 type KeyError = { mark: Mark; entry: PropagatedValue }
 
-function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, moment: Moment): ReplicaItem {
+/** What is known about one key across the cluster, at one moment. */
+type KeyStatus = {
+  key: string
+  writes: RegisterWrite[]
+  /** The entries that some node holds. */
+  current: PropagatedValue[]
+  expected: ExpectedKey
+  /** The write and the node that the failed check names. */
+  blamed: PropagatedValue | undefined
+  blamedNode: string | undefined
+  /** The deadline has passed, or the failed check names several possible winners. */
+  isDueEverywhere: boolean
+}
+
+function assessKey({ key, entries }: Register, keepsSiblings: boolean, moment: Moment): KeyStatus {
   const { network, at, failure } = moment
   const writes = (getRegisterWrites(network).get(key) ?? []).filter(({ received }) => received.at <= at)
   const current = entries.filter((entry) => listHolders(entry, at).length > 0)
@@ -104,64 +118,70 @@ function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, m
       : pickWinner(winners.length > 0 ? winners : survivors, current, blamed)
   const getChangedAt = () => entries.reduce((last, entry) => Math.max(last, getLastChange(entry, at)), 0)
   const isOverdue = at >= createDeadline(network, at)(getChangedAt)
+  const isDueEverywhere = isOverdue || winners.length > 1
+  return { key, writes, current, expected, blamed, blamedNode, isDueEverywhere }
+}
+
+function listHeld(node: string, current: PropagatedValue[], at: number): PropagatedValue[] {
+  return current.filter((entry) => presenceAt(entry, node, at))
+}
+
+function isExpected(held: PropagatedValue[], { entries, isUndecided }: ExpectedKey): boolean {
+  return !isUndecided && held.length === entries.length && held.every((entry) => entries.includes(entry))
+}
+
+function findError(node: string, status: KeyStatus, moment: Moment): KeyError | undefined {
+  const { key, current, expected, blamed, blamedNode, isDueEverywhere } = status
+  const { network, at, failure } = moment
+  const held = listHeld(node, current, at)
+  const repeated = held.find(({ value }) => value === findRepeat(failure, node)?.value)
+  if (repeated) return { mark: 'duplicated', entry: repeated }
+  const lostSibling = node === blamedNode && failure?.check.reason === 'missing-sibling'
+  // Writes of equal values share one entry, so the node can appear to hold the write that it lost.
+  if (blamed && lostSibling && presenceAt(blamed, node, failure.at)) return { mark: 'lost', entry: blamed }
+  if (isExpected(held, expected)) return undefined
+  const wasDiscarded = (entry: PropagatedValue) =>
+    findRemoval(network.propagation, entry, node, at)?.isCrash === false
+  const missesBlamedWrite = blamed && (node === blamedNode || !blamed.presence.has(node))
+  const isDue = isDueEverywhere || missesBlamedWrite || contradictsCheck(node, key, held, moment)
+  const lacking = expected.isUndecided ? [] : expected.entries.filter((entry) => !held.includes(entry))
+  const isGone = (entry: PropagatedValue) => wasDiscarded(entry) || !current.includes(entry)
+  const lost = lacking.find((entry) => (isDue || entry === blamed) && isGone(entry))
+  if (lost) return { mark: 'lost', entry: lost }
+  if (!isDue) return undefined
+  const extras = held.filter((entry) => !expected.entries.includes(entry))
+  const resurrected = extras.find(wasDiscarded)
+  if (resurrected) return { mark: 'resurrected', entry: resurrected }
+  if (lacking[0]) return { mark: 'missing', entry: lacking[0] }
+  if (extras[0]) return { mark: 'wrong', entry: extras[0] }
+  // If replicas picked different winners, no single one is at fault, but none of them has converged.
+  if (held[0]) return { mark: 'diverged', entry: held[0] }
+  return expected.entries[0] && { mark: 'missing', entry: expected.entries[0] }
+}
+
+function compareKey(register: Register, keepsSiblings: boolean, moment: Moment): ReplicaItem {
+  const { key, entries, width } = register
+  const { network, at } = moment
+  const status = assessKey(register, keepsSiblings, moment)
+  const { writes, current, expected } = status
   // A graded run has a check to say which write was lost.
   const discarded = network.isLive ? findDiscardedWrite(writes, current, at) : undefined
-  const listHeld = (node: string) => current.filter((entry) => presenceAt(entry, node, at))
-  const isExpected = (held: PropagatedValue[]) =>
-    !expected.isUndecided &&
-    held.length === expected.entries.length &&
-    held.every((entry) => expected.entries.includes(entry))
-
-  function findError(node: string): KeyError | undefined {
-    const held = listHeld(node)
-    const repeated = held.find(({ value }) => value === findRepeat(failure, node)?.value)
-    if (repeated) return { mark: 'duplicated', entry: repeated }
-    // Writes of equal values share one entry, so the node can appear to hold the write that it lost.
-    if (
-      blamed &&
-      node === blamedNode &&
-      failure?.check.reason === 'missing-sibling' &&
-      presenceAt(blamed, node, failure.at)
-    )
-      return { mark: 'lost', entry: blamed }
-    if (isExpected(held)) return undefined
-    const wasDiscarded = (entry: PropagatedValue) =>
-      findRemoval(network.propagation, entry, node, at)?.isCrash === false
-    const isDue =
-      isOverdue ||
-      winners.length > 1 ||
-      (blamed && (node === blamedNode || !blamed.presence.has(node))) ||
-      contradictsCheck(node, key, held, moment)
-    const lacking = expected.isUndecided ? [] : expected.entries.filter((entry) => !held.includes(entry))
-    const lost = lacking.find(
-      (entry) => (isDue || entry === blamed) && (wasDiscarded(entry) || !current.includes(entry)),
-    )
-    if (lost) return { mark: 'lost', entry: lost }
-    if (!isDue) return undefined
-    const extras = held.filter((entry) => !expected.entries.includes(entry))
-    const resurrected = extras.find(wasDiscarded)
-    if (resurrected) return { mark: 'resurrected', entry: resurrected }
-    if (lacking[0]) return { mark: 'missing', entry: lacking[0] }
-    if (extras[0]) return { mark: 'wrong', entry: extras[0] }
-    // If replicas picked different winners, no single one is at fault, but none of them has converged.
-    if (held[0]) return { mark: 'diverged', entry: held[0] }
-    return expected.entries[0] && { mark: 'missing', entry: expected.entries[0] }
-  }
 
   function read(node: string): Replica {
-    const held = listHeld(node)
-    const error = findError(node)
+    const held = listHeld(node, current, at)
+    const error = findError(node, status, moment)
     const [first] = held
     const loss =
       error ?? (discarded?.node === node ? ({ mark: 'lost', entry: discarded.entry } as const) : undefined)
     const replica = {
-      isExpected: !error && isExpected(held),
+      isExpected: !error && isExpected(held, expected),
       mark: error?.mark,
       detail: loss && describeError(loss, held),
     }
     if (first === undefined) return { ...replica, state: 'absent' }
     const isOrigin = held.length === 1 && presenceAt(first, node, at)?.hops === 0
-    const state = !isExpected(held) ? 'stale' : isOrigin ? 'origin' : 'present'
+    const upToDateState = isOrigin ? 'origin' : 'present'
+    const state = isExpected(held, expected) ? upToDateState : 'stale'
     return { ...replica, state, text: held.map(formatStored).join(', ') }
   }
 
@@ -182,7 +202,9 @@ function compareKey({ key, entries, width }: Register, keepsSiblings: boolean, m
     width,
     read,
     describeMark(mark, where, nodes) {
-      const [entry, ...others] = new Set(nodes.flatMap((node) => findError(node)?.entry ?? []))
+      const [entry, ...others] = new Set(
+        nodes.flatMap((node) => findError(node, status, moment)?.entry ?? []),
+      )
       if (mark === 'diverged') return `Nodes picked different winners for ${label}`
       if (mark === 'wrong' && others.length > 0) return `The replicas of ${label} didn't converge on ${where}`
       const subject =

@@ -99,7 +99,9 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
     if (outcome === 'unwritten') return 'wrong'
     if (outcome === 'present') {
       const missedCheck = failure && isNamed(failure, value.value, node) && from > failure.at
-      return missedCheck || (from > deadline && !hasRemoves(element)) ? 'late' : undefined
+      if (missedCheck) return 'late'
+      const missedDeadline = from > deadline && !hasRemoves(element)
+      return missedDeadline ? 'late' : undefined
     }
     const deviation = findDeviation(node, 'absent', startId)
     if (deviation) return deviation.update || deviation.reason === 'not-added' ? 'wrong' : 'resurrected'
@@ -136,7 +138,8 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
       const interval = presenceAt(value, node, at)
       if (interval === undefined)
         return { state: 'absent', isExpected: isExpected(false), mark: markAbsent(node) }
-      const state = outcome === 'absent' ? 'stale' : interval.hops === 0 ? 'origin' : 'present'
+      const upToDateState = interval.hops === 0 ? 'origin' : 'present'
+      const state = outcome === 'absent' ? 'stale' : upToDateState
       return { state, isExpected: isExpected(true), mark: markPresent(node, interval) }
     },
   }

@@ -79,7 +79,8 @@ function judgeValue(
     const staysAbsent = arrival === undefined && network.index.liveNodes.has(node)
     if (isDue || (foreseesDeadline && staysAbsent)) return removal ? 'lost' : 'missing'
     // The check fails at the very instant of the limit.
-    return at > lateAt || (at >= lateAt && failure?.value === value) ? 'late' : undefined
+    const isFailingNow = at === lateAt && failure?.value === value
+    return at > lateAt || isFailingNow ? 'late' : undefined
   }
 
   return {

@@ -10,7 +10,7 @@ import { getReplicaModel } from '../replicas/models.ts'
 import { expectedColumn, listItemColumns, listNodeColumns, totalColumn } from './columns.ts'
 import { type FrameCell, type FrameColumn, type FrameRow, type TableFrame, toFrameCell } from './frame.ts'
 import { writeHeadline } from './headline.ts'
-import { getLatencyStep, measureLatency } from './latency.ts'
+import { getLatencyBucketMs, measureLatency } from './latency.ts'
 import { describePartition, listNodeLines } from './nodes.ts'
 import { describeOmittedItems, describeOmittedNodes, pickItems, sliceAround } from './window.ts'
 
@@ -89,7 +89,7 @@ function layOutByItem(comparison: ReplicaComparison, options: LayoutOptions): La
     : items.reduce((widest, item) => Math.max(widest, measureCell(comparison, item)), 2)
   const summaries = listItemColumns(comparison)
   const shown = pickItems(comparison, options)
-  const stepMs = getLatencyStep(comparison)
+  const bucketMs = getLatencyBucketMs(comparison)
   return {
     corner: model.noun,
     labelWidth: Math.min(
@@ -111,18 +111,15 @@ function layOutByItem(comparison: ReplicaComparison, options: LayoutOptions): La
     isCompact,
     omittedColumns: [0, 0],
     omittedRows: describeOmittedItems(comparison, shown),
-    caption: isCompact && stepMs ? `1-9 latency in ${formatDuration(stepMs)} steps` : undefined,
+    caption: isCompact && bucketMs ? `1-9 latency in ${formatDuration(bucketMs)} steps` : undefined,
   }
 }
 
 function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): Layout {
   const { network, at, items } = comparison
   const { maxRows, marked, isFollowing } = options
-  const focus =
-    (isFollowing ? marked[0] : undefined) ??
-    options.selected ??
-    marked[0] ??
-    items.findLast(({ exists }) => exists)
+  const followed = isFollowing ? marked[0] : undefined
+  const focus = followed ?? options.selected ?? marked[0] ?? items.findLast(({ exists }) => exists)
   const { before, visible, after } = sliceAround(items, focus ? items.indexOf(focus) : 0, maxLines)
   const summaries = listNodeColumns(comparison, options.rows === 'nodes')
   const allNodes = listNodeLines(network, at, options.node)
@@ -183,7 +180,7 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
 }
 
 function measureCell(comparison: ReplicaComparison, { width }: ComparedItem): number {
-  if (getLatencyStep(comparison)) return symbolWidth + '999 ms'.length
+  if (getLatencyBucketMs(comparison)) return symbolWidth + '999 ms'.length
   return comparison.model.hasText ? symbolWidth + Math.min(width, maxTextWidth) : 1
 }
 

@@ -11,7 +11,7 @@ import type { FrameCell } from './frame.ts'
 export const getLatencyLimit = ({ network }: ReplicaComparison) => network.trace.plan.expects?.latency
 
 /** A round number of ms, of which nine cover the limit. */
-export function getLatencyStep(comparison: ReplicaComparison): number | undefined {
+export function getLatencyBucketMs(comparison: ReplicaComparison): number | undefined {
   const limit = getLatencyLimit(comparison)
   if (limit === undefined) return undefined
   const ms = Math.max(1, limit.maxMs / 9)
@@ -21,11 +21,11 @@ export function getLatencyStep(comparison: ReplicaComparison): number | undefine
 
 /** The time from the write until the node first stored the value, if the task limits it. */
 export function measureLatency(comparison: ReplicaComparison, item: ComparedItem, node: string): FrameCell {
-  const stepMs = getLatencyStep(comparison)
-  if (stepMs === undefined) return {}
+  const bucketMs = getLatencyBucketMs(comparison)
+  if (bucketMs === undefined) return {}
   const ms = measureSpread({ ...comparison, running: [node] }, item)
-  const steps = Math.max(1, Math.ceil(ms / stepMs))
-  return { text: formatShortTime(ms), character: steps <= 9 ? String(steps) : undefined }
+  const bucket = Math.max(1, Math.ceil(ms / bucketMs))
+  return { text: formatShortTime(ms), character: bucket <= 9 ? String(bucket) : undefined }
 }
 
 /** The time from the write until the last running node stored the value. If one hasn't yet, it's the time so far. */

@@ -52,9 +52,8 @@ export function pickItems(
   const isTimed = isOnlyLate && marked.length === 0 && getLatencyLimit(comparison) !== undefined
   const worst = isTimed ? maxBy(all, (item) => measureSpread(comparison, item)) : marked[0]
   const listed = pick(maxRows)
-  return worst === undefined || listed.includes(worst) || maxRows < 3
-    ? listed
-    : inOrder([worst, ...pick(maxRows - 1)])
+  const isWorstHidden = worst !== undefined && !listed.includes(worst)
+  return isWorstHidden && maxRows >= 3 ? inOrder([worst, ...pick(maxRows - 1)]) : listed
 }
 
 /** For example, "6 more values, of which 1 is everywhere". */

@@ -1,16 +1,16 @@
 // `#scenarios`, an entry point for exercises: topologies, workloads, faults and seeded randomness.
 
 export type { ReplySchemas } from '../../rules/checks/requests/replies.ts'
-export type { ScriptStep } from '../../rules/checks/requests/script.ts'
+export type { ScriptedRequest } from '../../rules/checks/requests/script.ts'
 export type { CoverageGoal, Scenario, ScheduleSpace } from '../../rules/grader/grader.ts'
 export {
   broadcastContract,
   broadcastDefaults,
   broadcastObserver,
   broadcastReplySchemas,
-  broadcastStep,
   buildStorageScript,
-  readStep,
+  scriptBroadcast,
+  scriptRead,
 } from '../../rules/scenarios/broadcast.ts'
 export { drawOverwrites, drawValues, edgeCaseValues, originalCount } from '../../rules/scenarios/data.ts'
 export {

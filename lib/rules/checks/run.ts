@@ -104,14 +104,13 @@ export class Run {
 
   /** Node-to-node messages, including replies and those that were dropped. */
   messages({ from, to, type, carrying, droppedBy, since = -Infinity }: MessageFilter = {}): SentMessage[] {
-    return (from === undefined ? this.index.serverMessages : this.#listSentBy(from)).filter(
-      ({ event: { at, dest, body }, drops }) =>
-        at >= since &&
-        (to === undefined || dest === to) &&
-        (type === undefined || body.type === type) &&
-        (droppedBy === undefined || drops.some(({ reason }) => reason === droppedBy)) &&
-        (carrying === undefined || this.replicas.isCarriedBy(body, carrying)),
-    )
+    const sent = from === undefined ? this.index.serverMessages : this.#listSentBy(from)
+    return sent.filter(({ event: { at, dest, body }, drops }) => {
+      if (to !== undefined && dest !== to) return false
+      if (type !== undefined && body.type !== type) return false
+      if (droppedBy !== undefined && !drops.some(({ reason }) => reason === droppedBy)) return false
+      return at >= since && (carrying === undefined || this.replicas.isCarriedBy(body, carrying))
+    })
   }
 
   #listSentBy(node: string): SentMessage[] {

@@ -82,8 +82,9 @@ export type KeyStates = {
 /** Each incoming version is labeled with its order, if that's the same against everything that the replica had. */
 export function compareKey(node: string, key: string, states: KeyStates): StateComparison {
   const findReason = (role: StateRow['role'], version: Version) => {
+    const isIncoming = role === 'received' || role === 'assigned'
     const orders = new Set(states.had?.map((other) => orderVersions(version, other)))
-    return (role === 'received' || role === 'assigned') && orders.size === 1 ? [...orders][0] : undefined
+    return isIncoming && orders.size === 1 ? [...orders][0] : undefined
   }
   const rows = (['had', 'received', 'expected', 'has', 'assigned'] as const).flatMap((role): StateRow[] => {
     const versions = states[role]

@@ -116,7 +116,8 @@ export const step = {
       return step.event(unmatchedReply, `${node} ${detail}. ${inReplyToAdvice}.`, value)
     }
     const reply = sent.reply?.event
-    const focus = field === undefined ? (value === undefined ? undefined : { value }) : { field }
+    const valueFocus = value === undefined ? undefined : { value }
+    const focus = field === undefined ? valueFocus : { field }
     return reply === undefined
       ? step.missing(timedOutAt ?? invokedAt, `${node} never replied to ${client}.`, { node, value })
       : step.event(reply, `${node} replied ${formatReply(reply.body, focus)}.`, value)
@@ -140,8 +141,8 @@ export const step = {
     const { body } = message.event
     const payload = value === undefined ? formatBody(body, focus) : formatValue(value)
     // An arrow's label wouldn't show the part that `focus` brought into the quote.
-    const createStep =
-      value === undefined && focus && payload !== formatBody(body) ? step.event : restateMessage
+    const quotesHiddenPart = value === undefined && focus && payload !== formatBody(body)
+    const createStep = quotesHiddenPart ? step.event : restateMessage
     return createStep(delivery, `${delivery.dest} received ${payload} from ${delivery.src}.`, value)
   },
 

@@ -84,7 +84,7 @@ function findUnretriedSend(run: Run, node: string): Stall | undefined {
     const holders = run.replicas.learned(ignored.value)
     const sent = run
       .forwards({ from: node, carrying: ignored.value })
-      .findLast((attempt) => isLost(attempt) && !holders.has(attempt.event.dest))
+      .findLast((transmission) => isLost(transmission) && !holders.has(transmission.event.dest))
     if (!sent) continue
     const { at, dest } = sent.event
     // The node could have mistaken any message for an ack.

@@ -2,7 +2,7 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { ObserverConfig } from '../../simulator/trace/plan.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
-import type { ScriptStep } from '../checks/requests/script.ts'
+import type { ScriptedRequest } from '../checks/requests/script.ts'
 import { edgeCaseValues } from './data.ts'
 import type { PlanSetup } from './define-plans.ts'
 
@@ -32,26 +32,26 @@ export const broadcastDefaults = {
   settleMs: 1000,
 } satisfies PlanSetup
 
-export const broadcastStep = (message: Value): ScriptStep => ({
+export const scriptBroadcast = (message: Value): ScriptedRequest => ({
   request: { type: 'broadcast', message },
   expect: { type: 'broadcast_ok' },
 })
 
-export const readStep = (messages: Value[]): ScriptStep => ({
+export const scriptRead = (messages: Value[]): ScriptedRequest => ({
   request: { type: 'read' },
   expect: { type: 'read_ok', messages },
 })
 
 /** Broadcasts each edge-case value and reads back all values so far. */
-const edgeCaseScript: ScriptStep[] = edgeCaseValues.flatMap((message, index) => [
-  broadcastStep(message),
-  readStep(edgeCaseValues.slice(0, index + 1)),
+const edgeCaseScript: ScriptedRequest[] = edgeCaseValues.flatMap((message, index) => [
+  scriptBroadcast(message),
+  scriptRead(edgeCaseValues.slice(0, index + 1)),
 ])
 
 /** Checks that an empty node stores every edge-case value and ignores a duplicate. */
-export const buildStorageScript = (duplicate: Value): ScriptStep[] => [
-  readStep([]),
+export const buildStorageScript = (duplicate: Value): ScriptedRequest[] => [
+  scriptRead([]),
   ...edgeCaseScript,
-  broadcastStep(duplicate),
-  readStep(edgeCaseValues),
+  scriptBroadcast(duplicate),
+  scriptRead(edgeCaseValues),
 ]

@@ -87,7 +87,9 @@ function planBursts(requests: PlannedOperation[]): PlannedOperation[] {
     Array.from({ length: share === 0 ? 0 : requestsPerBurst }, (_, index): PlannedOperation => {
       const request = requests[(burst * share + (index % share)) % requests.length] as PlannedOperation
       const { client: planned, node, body, copies, appends } = request
-      const client = ((copies ?? appends) && lastClients.get(planned)) || `c${++clients}`
+      const needsLastReply = Boolean(copies ?? appends)
+      const reusedClient = needsLastReply ? lastClients.get(planned) : undefined
+      const client = reusedClient ?? `c${++clients}`
       lastClients.set(planned, client)
       return { at, client, node, body, ...(copies && { copies }), ...(appends && { appends }) }
     }),

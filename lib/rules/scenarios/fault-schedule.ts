@@ -128,8 +128,10 @@ function drawPhases(model: FaultModel, rng: Rng, nodes: string[], timing: FaultT
     const canCrash = crashCount < (model.crashes?.maxCount ?? 0) && upNodes.length > 2
     const available = kinds.filter((kind) => kind !== 'crashes' || canCrash)
     // A fault-free phase after a fault tests what the program does once it has recovered.
-    const isFaultFree = available.length === 0 || (index > 0 && rng() < (isAfterLongGap ? 0.7 : 0.15))
-    const kind = selection === 'all' ? kinds[index] : isFaultFree ? undefined : pickRandom(rng, available)
+    const faultFreeProbability = isAfterLongGap ? 0.7 : 0.15
+    const isFaultFree = available.length === 0 || (index > 0 && rng() < faultFreeProbability)
+    const drawKind = () => (isFaultFree ? undefined : pickRandom(rng, available))
+    const kind = selection === 'all' ? kinds[index] : drawKind()
     // A brief fault is over before a program's first retry, and so wouldn't test its repair.
     const isLong = selection !== 'random'
     const quantile = index === 0 && isLong ? 1 - rng() / 10 : rng()

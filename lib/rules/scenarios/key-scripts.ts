@@ -44,8 +44,8 @@ export function drawCompleteWrites(rng: Rng, swarm: Swarm): KeySlot[] {
   const overwrites = [writer, peer]
     .flatMap((node) => drawOverwrites(rng).map((values) => ({ node, values })))
     .flatMap(({ node, values }, index) =>
-      values.map((value, step) => ({
-        at: step === 0 ? early : drawTime(),
+      values.map((value, position) => ({
+        at: position === 0 ? early : drawTime(),
         node,
         key: `item ${index + 1}`,
         value,

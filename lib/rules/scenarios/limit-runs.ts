@@ -55,120 +55,127 @@ const heldBackMs = 2000
  * a program that has forgotten something: it repeats the oldest write, or heals the partition that held the writes back.
  */
 export function createLimitRuns(workload: LimitWorkload) {
-  const {
-    judgedAs,
-    restartsJudgedAs = judgedAs,
-    minNodes = 2,
-    hasPartitions,
-    canRemove,
-    canRunAlone,
-  } = workload
-  const spreadMs = (workload.spreadMs ?? 5000) + 100
-  const define = (
-    size: number,
-    fill: (script: ScriptBuilder, amount: number) => void,
-    checks = judgedAs,
-  ) => ({
+  const { judgedAs, restartsJudgedAs = judgedAs, minNodes = 2, hasPartitions, canRunAlone } = workload
+  const options = { ...workload, spreadMs: (workload.spreadMs ?? 5000) + 100 }
+  const define = (size: number, fill: ScriptFiller, checks = judgedAs) => ({
     judgedAs: checks,
     plan(amount: number, rng: Rng) {
       const script = new ScriptBuilder(size, workload.startAt ?? 100, rng)
-      fill(script, amount)
+      fill(script, amount, options)
       return workload.plan(script.build(), rng)
     },
   })
 
-  /** A partition makes a backlog of the values, so that a bounded outbox or message drops some. */
-  const backlog = define(minNodes, (script, amount) => {
-    const heal = hasPartitions ? script.partition() : undefined
-    const items = script.drawItems(amount)
-    for (const [index, item] of items.entries()) {
-      script.write('n1', item, 1)
-      if (canRemove && index % 2 === 0) script.remove('n1', item, 1)
-    }
-    script.wait(100)
-    heal?.()
-    script.wait(spreadMs)
-    for (const node of script.nodes) script.write(node, items[0] as Value, 100)
-  })
-
-  /** Writes on both sides of a long wait. `interrupt` starts a fault, and returns the function that ends it. */
-  const wait = (size: number, interrupt?: (script: ScriptBuilder) => () => void) =>
-    define(size, (script, seconds) => {
-      const [old, removed, first, second, fresh] = script.drawItems(5) as [Value, Value, Value, Value, Value]
-      const last = script.nodes.at(-1) as string
-      script.write('n1', old)
-      script.write('n1', removed)
-      script.wait(spreadMs)
-      const from = script.at
-      const end = interrupt?.(script)
-      script.write('n1', first)
-      script.write(last, second)
-      if (canRemove) script.remove('n1', removed)
-      script.at = Math.max(script.at, (end ? from : script.lastWriteAt) + 1000 * seconds)
-      end?.()
-      // The deadline passes first, so that these writes can't set off the repair, or hide that an element came back.
-      if (end) script.wait(spreadMs)
-      script.write(last, old)
-      script.write('n1', removed)
-      script.write('n1', fresh)
-    })
-
-  /** One long value takes the usual path. The others miss their first delivery, so they must go through repair together. */
-  const longValues = define(
-    minNodes,
-    (script, length) => {
-      const [first, second, third, short] = script.drawItems(4) as [Value, Value, Value, Value]
-      script.write('n1', first, 100, { length })
-      const canRestart = workload.restartsJudgedAs !== undefined
-      const end = hasPartitions ? script.partition() : canRestart ? script.crash('n2') : undefined
-      // It differs from the first only at its end.
-      script.write('n1', second, 100, { length })
-      // The backlog is larger than any one value, but the whole state still fits in a message several times.
-      // Cutting this value into frames splits a character, whether they count bytes or UTF-16 units.
-      script.write('n1', third, 100, { length: length / 3, filler: '🙂.' })
-      // A long value may block a queue. No write follows the fault, because it could set off the repair.
-      script.write('n1', short, heldBackMs)
-      end?.()
-    },
-    hasPartitions ? judgedAs : restartsJudgedAs,
-  )
-
+  const backlog = define(minNodes, writeBacklog)
   return {
     values: backlog,
     keys: backlog,
-    'value-size': longValues,
-    repeats: define(minNodes, (script, amount) => {
-      const [item] = script.drawItems(1) as [Value]
-      for (let count = 1; count < amount; count++)
-        if (canRemove && count % 2 === 0) script.remove('n1', item, 1)
-        else script.write('n1', item, 1)
-      script.wait(spreadMs)
-      script.write('n2', item)
-    }),
-    'idle-time': wait(canRunAlone ? 1 : minNodes),
-    partition: wait(minNodes, (script) => script.partition()),
-    // Exposes a backoff that never resets. At the limit, the link has also carried over 256 rounds of even slow gossip.
-    'partition-count': define(minNodes, (script, amount) => {
-      for (const item of script.drawItems(amount)) {
-        script.wait(26_000)
-        const heal = script.partition()
-        // New keys would make each round of a store's gossip several times as expensive.
-        script.write('n1', item, 3000, { key: 'x' })
-        heal()
-      }
-    }),
-    restarts: define(
-      Math.max(minNodes, 3),
-      (script, amount) => {
-        for (const item of script.drawItems(amount)) {
-          const restart = script.crash('n2')
-          restart()
-          script.write('n2', item, spreadMs)
-        }
-      },
-      restartsJudgedAs,
+    'value-size': define(minNodes, writeLongValues, hasPartitions ? judgedAs : restartsJudgedAs),
+    repeats: define(minNodes, repeatWrite),
+    'idle-time': define(canRunAlone ? 1 : minNodes, writeAroundWait),
+    partition: define(minNodes, (script, seconds) =>
+      writeAroundWait(script, seconds, options, () => script.partition()),
     ),
+    'partition-count': define(minNodes, repeatPartition),
+    restarts: define(Math.max(minNodes, 3), repeatRestart, restartsJudgedAs),
   } satisfies LimitRuns
+}
+
+type FillOptions = LimitWorkload & { spreadMs: number }
+type ScriptFiller = (script: ScriptBuilder, amount: number, options: FillOptions) => void
+
+/** A partition makes a backlog of the values, so that a bounded outbox or message drops some. */
+function writeBacklog(
+  script: ScriptBuilder,
+  amount: number,
+  { hasPartitions, canRemove, spreadMs }: FillOptions,
+): void {
+  const heal = hasPartitions ? script.partition() : undefined
+  const items = script.drawItems(amount)
+  for (const [index, item] of items.entries()) {
+    script.write('n1', item, 1)
+    if (canRemove && index % 2 === 0) script.remove('n1', item, 1)
+  }
+  script.wait(100)
+  heal?.()
+  script.wait(spreadMs)
+  for (const node of script.nodes) script.write(node, items[0] as Value, 100)
+}
+
+/** Writes on both sides of a long wait. `interrupt` starts a fault, and returns the function that ends it. */
+function writeAroundWait(
+  script: ScriptBuilder,
+  seconds: number,
+  { canRemove, spreadMs }: FillOptions,
+  interrupt?: () => () => void,
+): void {
+  const [old, removed, first, second, fresh] = script.drawItems(5) as [Value, Value, Value, Value, Value]
+  const last = script.nodes.at(-1) as string
+  script.write('n1', old)
+  script.write('n1', removed)
+  script.wait(spreadMs)
+  const from = script.at
+  const end = interrupt?.()
+  script.write('n1', first)
+  script.write(last, second)
+  if (canRemove) script.remove('n1', removed)
+  script.at = Math.max(script.at, (end ? from : script.lastWriteAt) + 1000 * seconds)
+  end?.()
+  // The deadline passes first, so that these writes can't set off the repair, or hide that an element came back.
+  if (end) script.wait(spreadMs)
+  script.write(last, old)
+  script.write('n1', removed)
+  script.write('n1', fresh)
+}
+
+/** One long value takes the usual path. The others miss their first delivery, so they must go through repair together. */
+function writeLongValues(script: ScriptBuilder, length: number, options: FillOptions): void {
+  const [first, second, third, short] = script.drawItems(4) as [Value, Value, Value, Value]
+  script.write('n1', first, 100, { length })
+  const end = blockDelivery(script, options)
+  // It differs from the first only at its end.
+  script.write('n1', second, 100, { length })
+  // The backlog is larger than any one value, but the whole state still fits in a message several times.
+  // Cutting this value into frames splits a character, whether they count bytes or UTF-16 units.
+  script.write('n1', third, 100, { length: length / 3, filler: '🙂.' })
+  // A long value may block a queue. No write follows the fault, because it could set off the repair.
+  script.write('n1', short, heldBackMs)
+  end?.()
+}
+
+/** Starts a fault that keeps n1's writes from n2, if the task allows one. Returns the function that ends it. */
+function blockDelivery(script: ScriptBuilder, { hasPartitions, restartsJudgedAs }: FillOptions) {
+  if (hasPartitions) return script.partition()
+  const canRestart = restartsJudgedAs !== undefined
+  return canRestart ? script.crash('n2') : undefined
+}
+
+function repeatWrite(script: ScriptBuilder, amount: number, { canRemove, spreadMs }: FillOptions): void {
+  const [item] = script.drawItems(1) as [Value]
+  for (let count = 1; count < amount; count++)
+    if (canRemove && count % 2 === 0) script.remove('n1', item, 1)
+    else script.write('n1', item, 1)
+  script.wait(spreadMs)
+  script.write('n2', item)
+}
+
+/** Exposes a backoff that never resets. At the limit, the link has also carried over 256 rounds of even slow gossip. */
+function repeatPartition(script: ScriptBuilder, amount: number): void {
+  for (const item of script.drawItems(amount)) {
+    script.wait(26_000)
+    const heal = script.partition()
+    // New keys would make each round of a store's gossip several times as expensive.
+    script.write('n1', item, 3000, { key: 'x' })
+    heal()
+  }
+}
+
+function repeatRestart(script: ScriptBuilder, amount: number, { spreadMs }: FillOptions): void {
+  for (const item of script.drawItems(amount)) {
+    const restart = script.crash('n2')
+    restart()
+    script.write('n2', item, spreadMs)
+  }
 }
 
 /** With `length`, the element and the value are strings that `filler` pads to that many UTF-16 units. */

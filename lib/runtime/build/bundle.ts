@@ -19,7 +19,6 @@ import {
 } from '../program/source-location.ts'
 import { describeUnsupported, findPackageName, newerRegExpFeature } from '../program/unsupported.ts'
 import { findEncodingError } from './encoding-error.ts'
-import { findNewerRegExp } from './newer-regexps.ts'
 
 /** Keeps a build to one folder: `plugin` loads every file, and an error may quote only the files that `mayQuote` accepts. */
 export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
@@ -275,3 +274,25 @@ const shimModules = (names: string[]): Plugin => ({
     }))
   },
 })
+
+/** Spares most programs the parser. */
+const mayHaveNewerRegExp = /\(\?[ims-]+:|(\(\?<[^=!>][^>\n]{0,99}>).*\1/
+
+/**
+ * Finds a regular expression literal with ES2025's modifiers or duplicate group names. Node.js 20 and 22 reject those,
+ * and esbuild can't translate them. The position is 1-based.
+ */
+async function findNewerRegExp(code: string): Promise<{ line: number; column: number } | undefined> {
+  if (!mayHaveNewerRegExp.test(code)) return undefined
+  const { parse } = await import('acorn')
+  const findError = (ecmaVersion: 2024 | 2025) => {
+    try {
+      parse(code, { ecmaVersion, allowAwaitOutsideFunction: true })
+      return undefined
+    } catch (error) {
+      return (error as { loc?: { line: number; column: number } }).loc
+    }
+  }
+  const position = findError(2024)
+  return position && !findError(2025) ? { line: position.line, column: position.column + 1 } : undefined
+}

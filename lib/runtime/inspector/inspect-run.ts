@@ -10,7 +10,7 @@ import { Reaper } from '../sandbox/reaper.ts'
 import { getRunnerEnvironment } from '../sandbox/runner-process.ts'
 import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
 
-export type InspectRunOptions = Omit<InspectorJob, 'plan' | 'incarnations' | 'endlessStep'> & {
+export type InspectRunOptions = Omit<InspectorJob, 'plan' | 'incarnations' | 'endlessCall'> & {
   /** Contains inspector.cjs. */
   distFolder: string
   onProgress(message: Exclude<InspectorMessage, InspectorOutcome>): void
@@ -28,7 +28,7 @@ export async function inspectRun(
 ): Promise<InspectorOutcome> {
   const { distFolder, onProgress, onExit, ...target } = options
   const isEndless = end.kind === 'stuck' || end.kind === 'out-of-memory'
-  const endlessStep = isEndless ? { node: end.node, during: end.while, at: end.at } : undefined
+  const endlessCall = isEndless ? { node: end.node, during: end.while, at: end.at } : undefined
   const incarnations = Math.max(plan.nodes.length, events.filter(({ kind }) => kind === 'start').length)
   const args = [`--max-old-space-size=${4 * memoryLimitMb}`, path.join(distFolder, 'inspector.cjs')]
   const child = spawn(process.execPath, args, { env: getRunnerEnvironment(), windowsHide: true })
@@ -52,7 +52,7 @@ export async function inspectRun(
   })
   // The exit status below reports the cause of a failed write.
   child.stdin.on('error', () => {})
-  child.stdin.end(JSON.stringify({ ...target, plan, incarnations, endlessStep } satisfies InspectorJob))
+  child.stdin.end(JSON.stringify({ ...target, plan, incarnations, endlessCall } satisfies InspectorJob))
   const [code, signal] = await once(child, 'close').finally(stop)
   if (outcome !== undefined) return outcome
   if (isEndless) return { kind: 'finished' }

@@ -14,14 +14,14 @@ export type InspectorJob = {
   node: string | undefined
   /** Breakpoints apply from this simulated time on. */
   fromMs: number
-  /** A step that is known never to return. */
-  endlessStep: RunnerCall | undefined
+  /** A call that is known never to return. */
+  endlessCall: RunnerCall | undefined
 }
 
 /** Inspector process to parent, one JSON line each. */
 export type InspectorMessage =
-  | { kind: 'waiting'; url: string; step: RunnerCall }
+  | { kind: 'waiting'; url: string; call: RunnerCall }
   | { kind: 'attached' }
   | InspectorOutcome
 
-export type InspectorOutcome = { kind: 'finished' } | { kind: 'port-unavailable' } | { kind: 'no-such-step' }
+export type InspectorOutcome = { kind: 'finished' } | { kind: 'port-unavailable' } | { kind: 'no-such-call' }

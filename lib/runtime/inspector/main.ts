@@ -1,15 +1,17 @@
-import { readFileSync, writeSync } from 'node:fs'
+import { existsSync, readFileSync, writeSync } from 'node:fs'
 import inspector from 'node:inspector'
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { isDeepStrictEqual } from 'node:util'
 import { formatFixedTime } from '../../common/format.ts'
 import type { NodeProgram } from '../../simulator/cluster/program.ts'
 import type { Recorder } from '../../simulator/cluster/recorder.ts'
 import { simulate } from '../../simulator/cluster/simulate.ts'
+import type { Bundle } from '../program/source-location.ts'
 import { RealmPool } from '../runner/realm-pool.ts'
 import { RealmProgram } from '../runner/realm-program.ts'
 import type { RunnerCall } from '../sandbox/ipc.ts'
 import { BreakpointControl } from './breakpoints.ts'
-import { toDebuggableBundle } from './debuggable-bundle.ts'
 import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
 
 // Entry point of the inspector process, which runs one plan under the user's debugger. It reads its job from stdin.
@@ -34,14 +36,14 @@ function exit(outcome: InspectorOutcome): never {
 }
 
 function finish(): never {
-  exit({ kind: hasAttached ? 'finished' : 'no-such-step' })
+  exit({ kind: hasAttached ? 'finished' : 'no-such-call' })
 }
 
-function waitForDebugger(step: RunnerCall): void {
+function waitForDebugger(call: RunnerCall): void {
   inspector.open(job.port, '127.0.0.1')
   const url = inspector.url()
   if (url === undefined) exit({ kind: 'port-unavailable' })
-  send({ kind: 'waiting', url, step })
+  send({ kind: 'waiting', url, call })
   inspector.waitForDebugger()
   send({ kind: 'attached' })
   hasAttached = true
@@ -59,8 +61,8 @@ const recorder: Recorder = {
   heartbeat(node, during, at) {
     isSelected = (job.node ?? node) === node && at >= job.fromMs
     if (isSelected && !hasAttached) waitForDebugger({ node, during, at })
-    // No watchdog would end this step, and the debugger couldn't pause it.
-    if (!isSelected && isDeepStrictEqual({ node, during, at }, job.endlessStep)) finish()
+    // No watchdog would end this call, and the debugger couldn't pause it.
+    if (!isSelected && isDeepStrictEqual({ node, during, at }, job.endlessCall)) finish()
   },
 }
 
@@ -77,7 +79,7 @@ const guardedProgram: NodeProgram = {
       fireTimer: (timer) => guard(() => instance.fireTimer(timer)),
       drainMicrotasks: () => guard(instance.drainMicrotasks),
       query(...args) {
-        // The observer's read ends a step. Its microtasks must stay hidden too, so only the next step resets this.
+        // The observer's read ends a call. Its microtasks must stay hidden too, so only the next call resets this.
         isSelected = false
         guard(() => instance.query(...args))
       },
@@ -95,3 +97,20 @@ breakpoints.run({ canPause: false }, () =>
   program.withPromiseTracking(() => simulate(job.plan, guardedProgram, recorder)),
 )
 finish()
+
+/** Embeds a source map that leads a debugger to the learner's files. Compile the result with no line offset. */
+function toDebuggableBundle({ file, code, sourceMap }: Bundle): Bundle {
+  const sources = sourceMap.sources.map((source) => {
+    const resolved = path.resolve(path.dirname(file), source)
+    // The bundler also generates modules, such as the entry point of a program that reads stdin.
+    return existsSync(resolved) ? pathToFileURL(resolved).href : `workbench:${source}`
+  })
+  // Skip the line of `compileScript`'s wrapper here, because debuggers apply a script's line offset inconsistently.
+  const map = { ...sourceMap, sources, mappings: `;${sourceMap.mappings}` }
+  const mapUrl = `data:application/json;base64,${Buffer.from(JSON.stringify(map)).toString('base64')}`
+  return {
+    file,
+    code: `${code}\n//# sourceMappingURL=${mapUrl}`,
+    sourceMap: map,
+  }
+}

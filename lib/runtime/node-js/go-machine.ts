@@ -74,14 +74,14 @@ export class GoMachine {
     this.#go._scheduledTimeouts.clear()
     this.#go.env = host.env
     this.#host = host
-    this.#step(() => {
+    this.#runUntilBlocked(() => {
       this.#go.run(this.#instance).catch((error) => host.onError(error))
     })
   }
 
   writeStdin(text: string): void {
     this.#unread = concatBytes(this.#unread, encoder.encode(text))
-    this.#step()
+    this.#runUntilBlocked()
   }
 
   /** Replaces the import from wasm_exec.js, which has only millisecond resolution. */
@@ -112,7 +112,7 @@ export class GoMachine {
    * Runs `action`, then completes reads and writes until all goroutines block. If nothing can wake the program
    * afterward, event 0 makes Go report the deadlock.
    */
-  #step(action?: () => void): void {
+  #runUntilBlocked(action?: () => void): void {
     const go = this.#go
     try {
       action?.()
@@ -201,7 +201,8 @@ export class GoMachine {
         },
       },
       console: { warn() {}, log() {} },
-      setTimeout: (task: () => void, ms: number) => this.#host?.setTimer(ms, () => this.#step(task)),
+      setTimeout: (task: () => void, ms: number) =>
+        this.#host?.setTimer(ms, () => this.#runUntilBlocked(task)),
     }
   }
 }

@@ -1,10 +1,32 @@
 import { formatParts, type Inspector } from '../realm/inspector.ts'
-import { createEventClasses } from './abort.ts'
+import { type AbortOptions, createEventClasses, rejectOnAbort } from './abort.ts'
 import { createBufferModule, createStringDecoderModule } from './buffer.ts'
 import { crypto } from './crypto.ts'
 import { EventEmitter } from './events.ts'
 import { host, loadPackage } from './host.ts'
-import { timers, timersPromises } from './timers.ts'
+
+const timers = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate }
+
+const sleep = (ms?: number, value?: unknown, options: AbortOptions = {}) =>
+  new Promise((resolve, reject) => {
+    const timer = timers.setTimeout(() => {
+      ignoreAbort()
+      resolve(value)
+    }, ms)
+    const ignoreAbort = rejectOnAbort(options, (error) => {
+      timers.clearTimeout(timer)
+      reject(error)
+    })
+  })
+
+const timersPromises = {
+  setTimeout: sleep,
+  setImmediate: (value?: unknown, options?: AbortOptions) => sleep(0, value, options),
+  async *setInterval(ms?: number, value?: unknown, options?: AbortOptions) {
+    for (;;) yield await sleep(ms, value, options)
+  },
+  scheduler: { wait: (ms?: number, options?: AbortOptions) => sleep(ms, undefined, options) },
+}
 
 /** The names that Node's own modules export, separated by spaces. The build supplies them. */
 declare const nodeJsExports: { [module: string]: { functions: string; values: string } }

@@ -6,20 +6,20 @@ import type { WriteLog } from './writes.ts'
 const { create, getOwnPropertyDescriptor, hasOwn, is, keys } = Object
 const { isArray } = Array
 
-/** A site whose value varies is left out of a step that reaches it more often than this. */
+/** A site whose value varies is left out of a call that reaches it more often than this. */
 const maxPasses = 12
 /** A longer object wouldn't fit on a row. This also ends a cycle. */
 const maxObjectLength = 100
 
 type SiteSummary = { first: unknown; count: number; varies: boolean }
 
-/** Collects the values of one step's bindings and operands, in order. */
+/** Collects the values of one call's bindings and operands, in order. */
 export function createLocalLog({ onLocal, isProxy }: ProbeHost, writes: WriteLog) {
   let sites: { [site: number]: SiteSummary } = create(null)
   let log: { [index: number]: { site: number; value: unknown; isFirst: boolean } } = create(null)
   let length = 0
 
-  /** Objects can be read only when the step ends, so one that the step wrote to may no longer be what the line saw. */
+  /** Objects can be read only when the call ends, so one that the call wrote to may no longer be what the line saw. */
   function format(value: unknown, room: number): string | undefined {
     if (!isObject(value)) return typeof value === 'function' ? undefined : formatPrimitive(value)
     if (room <= 0 || isProxy(value) || writes.mayHaveChanged(value)) return undefined

@@ -12,23 +12,17 @@ const { apply } = Reflect
 
 /** How many passed values are remembered. An async handler's reply is sent a few microtasks after its return. */
 const recentCount = 64
-const maxCaughtPerStep = 100
+const maxCaughtPerCall = 100
 
 type Table<T> = { [index: number]: T }
 
 export function createProbe(host: ProbeHost): ProbeControl {
-  const { isProxy, onLine, onCaught } = host
   const writes = createWriteLog()
   const locals = createLocalLog(host, writes)
   const tracker = createVariableTracker(host, writes)
-  const counts: Table<number> = create(null)
-  const order: Table<number> = create(null)
-  const recentSites: Table<number> = create(null)
-  const recentValues: Table<object> = create(null)
-  const caught: Table<{ site: number; error: unknown }> = create(null)
-  let siteCount = 0
-  let passedCount = 0
-  let caughtCount = 0
+  const lines = createLineCounter(host)
+  const passedValues = createPassedValueLog(host)
+  const caughtErrors = createCaughtErrorLog(host)
   let lastSite = -1
   let timerSite = -1
 
@@ -54,17 +48,9 @@ export function createProbe(host: ProbeHost): ProbeControl {
     ran(site) {
       lastSite = site
       timerSite = -1
-      const count = counts[site] ?? 0
-      if (count === 0) order[siteCount++] = site
-      counts[site] = count + 1
+      lines.count(site)
     },
-    passed(site, value) {
-      if (isObject(value)) {
-        recentSites[passedCount % recentCount] = site
-        recentValues[passedCount++ % recentCount] = value
-      }
-      return value
-    },
+    passed: passedValues.add,
     scheduling(site, value) {
       timerSite = site
       return value
@@ -74,9 +60,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
       probe.passed(site, { type: 'error' })
       return error
     },
-    caught(site, error) {
-      if (caughtCount < maxCaughtPerStep) caught[caughtCount++] = { site, error }
-    },
+    caught: caughtErrors.add,
     catching(site, handler) {
       if (typeof handler !== 'function') return handler
       return function (this: unknown, ...args: unknown[]) {
@@ -93,29 +77,69 @@ export function createProbe(host: ProbeHost): ProbeControl {
   return {
     probe,
     beginCall() {
-      for (let index = 0; index < siteCount; index++) counts[order[index] as number] = 0
+      lines.reset()
+      passedValues.reset()
+      caughtErrors.reset()
       writes.reset()
       locals.reset()
       timerSite = -1
-      siteCount = 0
-      passedCount = 0
-      caughtCount = 0
       lastSite = -1
     },
     endCall() {
       probe.isStarting = false
+      lines.report()
+      caughtErrors.report()
+      locals.report()
+      return tracker.reportChanges()
+    },
+    findMessageSite: passedValues.findMessageSite,
+    getLastSite: () => lastSite,
+    takeTimerSite() {
+      const site = timerSite
+      timerSite = -1
+      return site
+    },
+  }
+}
+
+/** Counts how often each site runs in one call, and reports the sites in the order that they first ran. */
+function createLineCounter({ onLine }: ProbeHost) {
+  const counts: Table<number> = create(null)
+  const order: Table<number> = create(null)
+  let siteCount = 0
+  return {
+    count(site: number) {
+      const count = counts[site] ?? 0
+      if (count === 0) order[siteCount++] = site
+      counts[site] = count + 1
+    },
+    report() {
       for (let index = 0; index < siteCount; index++) {
         const site = order[index] as number
         onLine(site, counts[site] as number)
       }
-      for (let index = 0; index < caughtCount; index++) {
-        const { site, error } = caught[index] as (typeof caught)[number]
-        onCaught(site, formatValue(error, isProxy))
-      }
-      locals.report()
-      return tracker.reportChanges()
     },
-    findMessageSite(type) {
+    reset() {
+      for (let index = 0; index < siteCount; index++) counts[order[index] as number] = 0
+      siteCount = 0
+    },
+  }
+}
+
+/** Remembers the objects that one call last passed or returned, to find the line that a message came from. */
+function createPassedValueLog({ isProxy }: ProbeHost) {
+  const recentSites: Table<number> = create(null)
+  const recentValues: Table<object> = create(null)
+  let passedCount = 0
+  return {
+    add<T>(site: number, value: T): T {
+      if (isObject(value)) {
+        recentSites[passedCount % recentCount] = site
+        recentValues[passedCount++ % recentCount] = value
+      }
+      return value
+    },
+    findMessageSite(type: string) {
       for (let index = passedCount - 1; index >= 0 && index >= passedCount - recentCount; index--) {
         const value = recentValues[index % recentCount] as object
         if (!isProxy(value) && readOwn(value, 'type') === type)
@@ -123,11 +147,27 @@ export function createProbe(host: ProbeHost): ProbeControl {
       }
       return -1
     },
-    getLastSite: () => lastSite,
-    takeTimerSite() {
-      const site = timerSite
-      timerSite = -1
-      return site
+    reset() {
+      passedCount = 0
+    },
+  }
+}
+
+function createCaughtErrorLog({ isProxy, onCaught }: ProbeHost) {
+  const caught: Table<{ site: number; error: unknown }> = create(null)
+  let caughtCount = 0
+  return {
+    add(site: number, error: unknown) {
+      if (caughtCount < maxCaughtPerCall) caught[caughtCount++] = { site, error }
+    },
+    report() {
+      for (let index = 0; index < caughtCount; index++) {
+        const { site, error } = caught[index] as (typeof caught)[number]
+        onCaught(site, formatValue(error, isProxy))
+      }
+    },
+    reset() {
+      caughtCount = 0
     },
   }
 }

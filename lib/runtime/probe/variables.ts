@@ -31,7 +31,7 @@ const getTime = uncurry<(date: object) => number>(Date.prototype.getTime)
 const maxVariables = 200
 /** Per collection. The displayed size still counts every entry. */
 const maxChildren = 2000
-/** Per step. Shared references can make a small object graph exponentially large as a tree. */
+/** Per call. Shared references can make a small object graph exponentially large as a tree. */
 const maxInspected = 200_000
 
 type Children = Map<unknown, Entry>
@@ -86,41 +86,15 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
     entry.scan = scan
     const isReplaced = entry.text === undefined || !is(entry.value, value)
     entry.replaced = isReplaced ? entry.value : undefined
-    if (isReplaced) classify(entry, value)
+    if (isReplaced) classify(entry, value, isProxy)
     else if (entry.kind === 'leaf') return
     const text = describe(entry)
-    entry.site = isReplaced ? findWriteSite(parent, key) : parent.site
+    entry.site = isReplaced ? findWriteSite(parent, key, writes) : parent.site
     if (text !== entry.text) onChange(`[${entry.path}]`, text, entry.site ?? -1)
     entry.text = text
     entry.found = 0
     if (entry.kind !== 'leaf' && entry.depth < maxVariableDepth) visitChildren(entry, value as object)
     removeMissing(entry)
-  }
-
-  function findWriteSite(parent: Entry, key: unknown): number | undefined {
-    if (parent.kind === 'leaf') return parent.site
-    const site = combineSites(parent.site, writes.findSite(parent.value, key))
-    return isObject(parent.replaced) ? combineSites(site, writes.findSite(parent.replaced, key)) : site
-  }
-
-  function classify(entry: Entry, value: unknown): void {
-    entry.value = value
-    entry.kind = 'leaf'
-    if (!isObject(value)) entry.name = formatPrimitive(value)
-    else if (isProxy(value)) entry.name = 'Proxy'
-    else if (isAncestor(entry.parent, value)) entry.name = '[Circular]'
-    else if (isNodeApi(value)) entry.name = 'Node'
-    else if (isArray(value)) entry.kind = 'Array'
-    else {
-      // The class name picks the brand check to try, because a failed check throws, which is slow.
-      const name = getClassName(value, isProxy)
-      entry.name = name === 'Object' ? name : formatValue(value, isProxy)
-      if (name === 'Object') entry.kind = 'object'
-      else if (name !== 'Set' && hasBrand(mapSize, value)) entry.kind = 'Map'
-      else if (hasBrand(setSize, value)) entry.kind = 'Set'
-      else if (name === 'Date' && hasBrand(getTime, value)) entry.name = `Date(${getTime(value)})`
-      else if (!isView(value)) entry.kind = 'object'
-    }
   }
 
   function visitChildren(entry: Entry, object: object): void {
@@ -146,7 +120,7 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
     mapForEach(children, (child: Entry, key) => {
       if (child.scan === scan) return
       child.found = 0
-      child.site = findWriteSite(entry, key)
+      child.site = findWriteSite(entry, key, writes)
       removeMissing(child)
       onChange(`[${child.path}]`, undefined, child.site ?? -1)
       mapDelete(children, key)
@@ -178,14 +152,40 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: 
         // The declaration hasn't run yet, because it follows an await.
         continue
       }
-      if (typeof value !== 'function' && !(isObject(value) && !isProxy(value) && isNodeApi(value)))
-        visit(root, name, value)
+      const isNode = isObject(value) && !isProxy(value) && isNodeApi(value)
+      if (typeof value !== 'function' && !isNode) visit(root, name, value)
     }
     removeMissing(root)
     return inspected
   }
 
   return { variable, privateField, reportChanges }
+}
+
+function findWriteSite(parent: Entry, key: unknown, writes: WriteLog): number | undefined {
+  if (parent.kind === 'leaf') return parent.site
+  const site = combineSites(parent.site, writes.findSite(parent.value, key))
+  return isObject(parent.replaced) ? combineSites(site, writes.findSite(parent.replaced, key)) : site
+}
+
+function classify(entry: Entry, value: unknown, isProxy: ProbeHost['isProxy']): void {
+  entry.value = value
+  entry.kind = 'leaf'
+  if (!isObject(value)) entry.name = formatPrimitive(value)
+  else if (isProxy(value)) entry.name = 'Proxy'
+  else if (isAncestor(entry.parent, value)) entry.name = '[Circular]'
+  else if (isNodeApi(value)) entry.name = 'Node'
+  else if (isArray(value)) entry.kind = 'Array'
+  else {
+    // The class name picks the brand check to try, because a failed check throws, which is slow.
+    const name = getClassName(value, isProxy)
+    entry.name = name === 'Object' ? name : formatValue(value, isProxy)
+    if (name === 'Object') entry.kind = 'object'
+    else if (name !== 'Set' && hasBrand(mapSize, value)) entry.kind = 'Map'
+    else if (hasBrand(setSize, value)) entry.kind = 'Set'
+    else if (name === 'Date' && hasBrand(getTime, value)) entry.name = `Date(${getTime(value)})`
+    else if (!isView(value)) entry.kind = 'object'
+  }
 }
 
 function createEntry(parent: Entry | undefined, label: string): Entry {
@@ -218,8 +218,9 @@ function formatKey(parent: Entry, key: unknown): string {
   if (typeof key !== 'string') return formatPrimitive(key)
   const isLiteral = `${+key}` === key || key === 'null' || key === 'true' || key === 'false'
   const isAmbiguous = (parent.kind === 'Map' || parent.kind === 'Set') && isLiteral
-  // The root's keys are the names of variables.
-  return parent.depth === 0 || (isPlainKey(key) && !isAmbiguous) ? key : formatPrimitive(key)
+  const isVariableName = parent.depth === 0
+  if (isVariableName) return key
+  return isPlainKey(key) && !isAmbiguous ? key : formatPrimitive(key)
 }
 
 function isAncestor(entry: Entry | undefined, value: object): boolean {

@@ -21,7 +21,7 @@ const anyKey = {}
 
 export type WriteLog = ReturnType<typeof createWriteLog>
 
-/** Remembers which line wrote to each variable, property and collection entry during one step. */
+/** Remembers which line wrote to each variable, property and collection entry during one call. */
 export function createWriteLog() {
   const variables = {}
   /** Objects whose key is still being evaluated, by the ID of the write expression. */
@@ -67,5 +67,7 @@ export function createWriteLog() {
 }
 
 export function combineSites(a: number | undefined, b: number | undefined): number | undefined {
-  return a === undefined || b === undefined || a === b ? (a ?? b) : ambiguous
+  if (a === undefined) return b
+  if (b === undefined) return a
+  return a === b ? a : ambiguous
 }

@@ -8,20 +8,20 @@ export type ExecutedLine = CodeLine & {
   statements?: { column: number; hasStarted: boolean; isOperand?: boolean }[]
 }
 
-/** One call into one node's code. A timer that sends nothing has a step, although it has no trace event. */
+/** One call into one node's code. A timer that sends nothing has a call, although it has no trace event. */
 export type RecordedCall = {
   node: string
   /** In simulated ms. */
   at: number
   /** What the node was running: a handler, a timer or its startup code. See the labels in trace/event.ts. */
   activity: string
-  /** The `start`, `deliver` or `timer` event that triggered the step, if the trace has one. */
+  /** The `start`, `deliver` or `timer` event that triggered the call, if the trace has one. */
   eventId?: number
   /** The lines that ran, in order of first execution. */
   lines: ExecutedLine[]
-  /** The step's `send` events. A reply that the runtime sent on its own has no line. */
+  /** The call's `send` events. A reply that the runtime sent on its own has no line. */
   sends: { eventId: number; line?: CodeLine }[]
-  /** Applying a node's changes in order gives its variables after any step. A restart removes them all. */
+  /** Applying a node's changes in order gives its variables after any call. A restart removes them all. */
   changes: VariableChange[]
   /** Exceptions that the program caught. `line` is where it caught them. */
   caught: { error: string; line: CodeLine }[]
@@ -33,7 +33,7 @@ export type RecordedCall = {
 
 /**
  * A parameter, declaration or assignment, or else an operand of a condition, whose `name` is its code. `value` is for
- * display, and is absent for an object that is too large or that the step changed.
+ * display, and is absent for an object that is too large or that the call changed.
  */
 export type LocalValue = { name: string; value: string | undefined; line: CodeLine; isOperand: boolean }
 
@@ -48,7 +48,7 @@ export type TimerAction = { id: number; line?: CodeLine } & (
 
 /**
  * A variable or a part of one, such as `["pending", "n2", "7"]`. Values are for display. `from` is absent if the entry is
- * new, and `to` is absent if it was removed. With `auditsWrites`, `line` is set if exactly one line wrote there in the step.
+ * new, and `to` is absent if it was removed. With `auditsWrites`, `line` is set if exactly one line wrote there in the call.
  */
 export type VariableChange = { path: string[]; from?: string; to?: string; line?: CodeLine }
 
@@ -75,7 +75,7 @@ export type RecordedCode = {
   sources: { [file: string]: string }
   outlines: { [file: string]: SourceOutline | undefined }
   /** In execution order. */
-  steps: RecordedCall[]
+  calls: RecordedCall[]
   /** Set if only the start of the run was recorded, up to this simulated time in ms. */
   until?: number | undefined
 }

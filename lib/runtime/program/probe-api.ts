@@ -8,7 +8,7 @@ export const maxVariableDepth = 8
 
 /** What instrumented code calls. A site is an index into the table of source lines that `instrument` returns. */
 export type Probe = {
-  /** True during an incarnation's first step. Only the variables declared then are tracked. */
+  /** True during an incarnation's first call. Only the variables declared then are tracked. */
   isStarting: boolean
   ran(site: number): void
   /** Notes a value that may be about to become a message: a returned value, or the second argument of a call. */
@@ -48,13 +48,13 @@ export type ProbeHost = {
 /** The host's handle to one incarnation's probe. */
 export type ProbeControl = {
   probe: Probe
-  /** Discards the lines that ran since the last step, because they handled the observer's reads. */
+  /** Discards the lines that ran since the last call, because they handled the observer's reads. */
   beginCall(): void
-  /** Reports the step to the host. Returns how many values it inspected. */
+  /** Reports the call to the host. Returns how many values it inspected. */
   endCall(): number
-  /** The site that most recently passed or threw a message of this type in this step, or -1. */
+  /** The site that most recently passed or threw a message of this type in this call, or -1. */
   findMessageSite(type: string): number
-  /** The site that ran last in this step, or -1. */
+  /** The site that ran last in this call, or -1. */
   getLastSite(): number
   /** The site of the call that is setting a timer, or -1 if the runtime is setting its own. Call it once per timer. */
   takeTimerSite(): number

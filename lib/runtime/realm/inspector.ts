@@ -41,14 +41,15 @@ export function formatParts(parts: unknown[], getInspector: () => Inspector): st
   let text = ''
   for (let index = 0; index < parts.length; index++) {
     const part = parts[index]
-    const isPlain =
-      typeof part === 'string'
-        ? index > 0 || parts.length === 1 || !part.includes('%')
-        : typeof part === 'number'
-          ? !isSameValue(part, -0)
-          : typeof part === 'boolean' || part === undefined || part === null
-    if (!isPlain) return getInspector().format(...parts)
+    const mayBeFormatString = index === 0 && parts.length > 1
+    if (!printsAsIs(part, mayBeFormatString)) return getInspector().format(...parts)
     text += index === 0 ? `${part}` : ` ${part}`
   }
   return text
+}
+
+function printsAsIs(part: unknown, mayBeFormatString: boolean): boolean {
+  if (typeof part === 'string') return !mayBeFormatString || !part.includes('%')
+  if (typeof part === 'number') return !isSameValue(part, -0)
+  return typeof part === 'boolean' || part === undefined || part === null
 }

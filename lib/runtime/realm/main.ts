@@ -1,8 +1,8 @@
 import type { NodePort } from '../../simulator/node/port.ts'
 import { createRuntime } from '../../simulator/node/runtime.ts'
 import { isThenable } from '../../simulator/node/timers.ts'
-import { copyBody, defineOwnProperty } from '../../simulator/protocol/json-copy.ts'
-import { type Body, isStartupTopology, type Json, type Message } from '../../simulator/protocol/message.ts'
+import { copyBody } from '../../simulator/protocol/json-copy.ts'
+import { isStartupTopology, type Json } from '../../simulator/protocol/message.ts'
 import { startupLabel, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
 import { maxSmallClusterNodes } from '../../simulator/trace/plan.ts'
 import type {
@@ -17,31 +17,26 @@ import type {
   RealmInstance,
   WasmContext,
 } from './bridge.ts'
-import { copyNodeIds, copyRecordLazily } from './cluster-copies.ts'
 import { type ConsoleStream, createConsole } from './console.ts'
+import { copyIn, tryCopyIn, tryCopyTopologyIn } from './copy-in.ts'
 import { resolveDefaultExport } from './default-export.ts'
 import { captureShortStack, describeError, getStack } from './errors.ts'
 import { type IncarnationContext, installGlobals } from './globals.ts'
 import { getHiddenIntrinsics } from './hidden-intrinsics.ts'
 import { type Inspector, loadInspector } from './inspector.ts'
 import { unloadPolyfills } from './newer-built-ins.ts'
+import { callHost, createPort } from './port.ts'
 import { createReplyCache } from './reply-cache.ts'
 import { Timeout } from './timers.ts'
 
 // Entry point of a realm. It's bundled into one script and evaluated in each new VM context before the learner's
 // program. Many node incarnations share a realm, so its globals delegate to the one that is executing.
-const { create, keys } = Object
+const { create } = Object
 const { WebAssembly } = globalThis as unknown as Pick<WasmContext, 'WebAssembly'>
-const { isArray } = Array
 const ErrorConstructor = Error
-const TypeErrorConstructor = TypeError
-const RangeErrorConstructor = RangeError
-// Avoids `instanceof`, which the program can override with Symbol.hasInstance.
-const isRealmObject = Object.prototype.isPrototypeOf.bind(Object.prototype)
 const isPromise = Object.prototype.isPrototypeOf.bind(Promise.prototype)
 /** Overwrites `RegExp.input`, `RegExp.$1` and the related statics, through which nodes could share state. */
 const clearRegExpStatics = RegExp.prototype.exec.bind(/(?:)/, '')
-const stackOverflowMessage = 'Maximum call stack size exceeded'
 
 let current: IncarnationContext | undefined
 /** Loaded once per run, because it holds on to built-ins that the program may have replaced temporarily. */
@@ -57,32 +52,111 @@ installGlobals(() => {
   return current
 })
 
-/** Creates a node incarnation in this realm. */
+/** Creates a node incarnation in this realm, and returns the methods through which the host calls its program. */
 export function boot(bridge: HostBridge): RealmInstance {
+  let isJavaScript = true
+  const incarnation = createIncarnation(bridge, () => isJavaScript)
+  const { port, runtime, clock, loadModule } = incarnation
+  let receiver: MessageReceiver = runtime
+  const copyReply = createReplyCache((body, previous) =>
+    copyBody(body, bridge.maxMessageBytes, bridge.jsonFactory, previous),
+  )
+
+  /** Points the realm's globals at this incarnation. Every call into the program starts with it. */
+  function resume(): void {
+    current = incarnation
+    clock.catchUp()
+    clearRegExpStatics()
+  }
+
+  function startProcess(
+    program: ProgramFactory,
+    nodeJs: (host: NodeJsHost) => NodeJsModule,
+    module?: object,
+  ): LoadedProgram {
+    const shim = incarnation.installShim(nodeJs)
+    const identity = { id: port.id, nodeIds: [...port.nodeIds], incarnation: bridge.incarnation }
+    clock.setHeadStart(chooseHeadStartMs(identity, port.random()))
+    incarnation.startedAt = clock.now()
+    const processInfo = { pid: assignPid(identity), env: copyIn(bridge.env as Json) as Environment }
+    return shim.run(program, port, runtime, module && createWasmContext(module), processInfo)
+  }
+
+  return {
+    start(program, nodeJs, module) {
+      resume()
+      isJavaScript = module === undefined
+      try {
+        const loaded: LoadedProgram =
+          nodeJs === undefined
+            ? { kind: 'exports', exported: program(loadModule) }
+            : startProcess(program, nodeJs, module)
+        if (loaded.kind === 'stdio') {
+          receiver = loaded.receiver
+          return undefined
+        }
+        clock.setHeadStart(0)
+        incarnation.startedAt = clock.now()
+        const main = resolveDefaultExport(loaded.exported)
+        if (typeof main === 'string') return main
+        const result: unknown = main(runtime.node)
+        if (isThenable(result)) void reportStartupRejection(result, port)
+      } catch (error) {
+        port.fail(error, startupLabel)
+      }
+      return undefined
+    },
+    receive(message, contractViolation) {
+      resume()
+      const hasLargeTopology = bridge.nodeIds.length > maxSmallClusterNodes && isStartupTopology(message)
+      const copy = hasLargeTopology ? tryCopyTopologyIn(message, port) : tryCopyIn(message, port)
+      if (copy !== undefined) receiver.receive(copy, contractViolation)
+    },
+    fireTimer(timer) {
+      resume()
+      runtime.fireTimer(timer)
+    },
+    query(requests, onReply) {
+      resume()
+      const copies = tryCopyIn(requests, port)
+      if (copies === undefined) return
+      receiver.query(copies, (index, body) =>
+        callHost(() => onReply(index, body === undefined ? undefined : copyReply(index, body))),
+      )
+    },
+    captureStack: () => getStack(new ErrorConstructor()),
+  }
+}
+
+async function reportStartupRejection(startup: PromiseLike<unknown>, port: NodePort): Promise<void> {
+  try {
+    await startup
+  } catch (error) {
+    port.fail(error, startupLabel)
+  }
+}
+
+/** Builds what the program sees: its `node`, console, clock and the shim that stands in for Node's modules. */
+function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
   const loadLibrary: LibraryLoader = (name) => callHost(() => bridge.loadLibrary(name))
   const getInspector = () => {
     inspector ??= loadInspector(loadLibrary('inspector'))
     return inspector
   }
-  /** The head start, once it has passed. Both clocks advance by it together. */
-  let waitedMs = 0
-  const uptime = () => callHost(bridge.uptime) + waitedMs
+  const clock = createClock(bridge)
+  const { now, uptime } = clock
   // A discarded line still counts toward the limit on logs.
   const write: ConsoleStream = (render) => port.log(callHost(bridge.keepsLogs) ? render() : '')
   const nodeConsole = createConsole({ stdout: write, stderr: write, getInspector, uptime })
-  let isJavaScript = true
   const port = createPort(bridge, nodeConsole.log, () =>
-    isJavaScript && bridge.keepsLogs() ? captureShortStack() : undefined,
+    isJavaScript() && bridge.keepsLogs() ? captureShortStack() : undefined,
   )
-  const runtime = createRuntime(port)
-  let receiver: MessageReceiver = runtime
-  const copyReply = createReplyCache((body, previous) =>
-    copyBody(body, bridge.maxMessageBytes, bridge.jsonFactory, previous),
-  )
-  /** Sets the wall clock back while a stdin/stdout program starts and handles `init`. */
-  let headStartMs = 0
-  const now = () => port.now() - headStartMs
+
   let shim: NodeJsModule | undefined
+  const installShim = (createShim: (host: NodeJsHost) => NodeJsModule) => {
+    shim = createShim(shimHost)
+    return shim
+  }
   const loadModule = (name: string) => {
     shim ??= loadLibrary('node-js')(shimHost) as NodeJsModule
     return shim.loadModule(name)
@@ -103,110 +177,40 @@ export function boot(bridge: HostBridge): RealmInstance {
     rejectFeature,
     watchesLogs: () => callHost(bridge.watchesLogs),
     watchLog: (text) =>
-      callHost(() => bridge.watchLog(`${text}`, isJavaScript ? captureShortStack() : undefined)),
+      callHost(() => bridge.watchLog(`${text}`, isJavaScript() ? captureShortStack() : undefined)),
   }
-  const incarnation = {
+
+  return {
     port,
-    runtime,
+    runtime: createRuntime(port),
     nodeConsole,
+    clock,
     now,
     uptime,
     timersByNumber: create(null),
     loadLibrary,
     loadModule,
+    installShim,
     rejectFeature,
     startedAt: port.now(),
   }
+}
 
-  function resume(): void {
-    current = incarnation
-    waitedMs += headStartMs
-    headStartMs = 0
-    clearRegExpStatics()
-  }
-
-  function startProcess(
-    program: ProgramFactory,
-    nodeJs: (host: NodeJsHost) => NodeJsModule,
-    module?: object,
-  ): LoadedProgram {
-    shim = nodeJs(shimHost)
-    const identity = { id: port.id, nodeIds: [...port.nodeIds], incarnation: bridge.incarnation }
-    headStartMs = chooseHeadStartMs(identity, port.random())
-    incarnation.startedAt = now()
-    const processInfo = { pid: assignPid(identity), env: copyIn(bridge.env as Json) as Environment }
-    return shim.run(program, port, runtime, module && createWasmContext(module), processInfo)
-  }
-
-  async function reportStartupRejection(startup: PromiseLike<unknown>): Promise<void> {
-    try {
-      await startup
-    } catch (error) {
-      port.fail(error, startupLabel)
-    }
-  }
-
-  /** Copying can throw if the program has defined setters on built-in prototypes. */
-  function tryCopyIn<T extends Message | readonly Body[]>(original: T): T | undefined {
-    try {
-      return copyIn(original as unknown as Json) as unknown as T
-    } catch (error) {
-      port.fail(error, 'receiving a message')
-      return undefined
-    }
-  }
-
-  /** Most nodes read only their own neighbors, so each entry is copied when it's first used. */
-  function tryCopyTopologyIn(message: Message): Message | undefined {
-    const topology = message.body.topology as { [node: string]: Json }
-    const copy = tryCopyIn<Message>({ ...message, body: { ...message.body, topology: null } })
-    if (copy !== undefined) copy.body.topology = copyRecordLazily(topology, copyIn)
-    return copy
-  }
-
+/** A stdin/stdout program gets a head start: its wall clock is set back while it starts and handles `init`. */
+function createClock(bridge: HostBridge) {
+  let headStartMs = 0
+  let waitedMs = 0
   return {
-    start(program, nodeJs, module) {
-      resume()
-      isJavaScript = module === undefined
-      try {
-        const loaded: LoadedProgram =
-          nodeJs === undefined
-            ? { kind: 'exports', exported: program(loadModule) }
-            : startProcess(program, nodeJs, module)
-        if (loaded.kind === 'stdio') {
-          receiver = loaded.receiver
-          return undefined
-        }
-        headStartMs = 0
-        incarnation.startedAt = now()
-        const main = resolveDefaultExport(loaded.exported)
-        if (typeof main === 'string') return main
-        const result: unknown = main(runtime.node)
-        if (isThenable(result)) void reportStartupRejection(result)
-      } catch (error) {
-        port.fail(error, startupLabel)
-      }
-      return undefined
+    now: () => callHost(bridge.now) - headStartMs,
+    uptime: () => callHost(bridge.uptime) + waitedMs,
+    setHeadStart(ms: number): void {
+      headStartMs = ms
     },
-    receive(message, contractViolation) {
-      resume()
-      const hasLargeTopology = bridge.nodeIds.length > maxSmallClusterNodes && isStartupTopology(message)
-      const copy = hasLargeTopology ? tryCopyTopologyIn(message) : tryCopyIn(message)
-      if (copy !== undefined) receiver.receive(copy, contractViolation)
+    /** Lets the head start pass, so the wall clock and the uptime advance by it together. */
+    catchUp(): void {
+      waitedMs += headStartMs
+      headStartMs = 0
     },
-    fireTimer(timer) {
-      resume()
-      runtime.fireTimer(timer)
-    },
-    query(requests, onReply) {
-      resume()
-      const copies = tryCopyIn(requests)
-      if (copies === undefined) return
-      receiver.query(copies, (index, body) =>
-        callHost(() => onReply(index, body === undefined ? undefined : copyReply(index, body))),
-      )
-    },
-    captureStack: () => getStack(new ErrorConstructor()),
   }
 }
 
@@ -245,104 +249,6 @@ export function describeRejection(reason: unknown): { error: string; stack: stri
 
 export function reportBuffers(report: (bytes: number, stack: string) => void): void {
   countBuffers((bytes, stack) => callHost(() => report(bytes, stack)))
-}
-
-function createPort(
-  bridge: HostBridge,
-  print: NodePort['print'],
-  captureLogSite: () => string | undefined,
-): NodePort {
-  const { send, reportOversizedMessage, setTimer, log, fail, jsonFactory, maxMessageBytes } = bridge
-  return {
-    skipStackTraces: bridge.skipStackTraces,
-    id: bridge.id,
-    ...copyNodeIds(bridge.nodeIds, bridge.id),
-    send(dest, body, msgId, inReplyTo) {
-      const rejection = callHost(() => {
-        const copied = copyBody(body, maxMessageBytes, jsonFactory)
-        switch (copied.kind) {
-          case 'copied':
-            // A stdin/stdout program's IDs can be any JSON, and the host must not hold the program's objects.
-            // That includes functions, which a parsed body can inherit and the host would pass on to another node.
-            return send(
-              dest,
-              copied.body,
-              copied.size,
-              isReference(msgId) ? copied.body.msg_id : msgId,
-              isReference(inReplyTo) ? copied.body.in_reply_to : inReplyTo,
-            )
-          case 'invalid':
-            return copied.detail
-          case 'too-large':
-            return reportOversizedMessage()
-        }
-      })
-      if (rejection !== undefined) throw new TypeErrorConstructor(rejection)
-    },
-    setTimer(timer, ms) {
-      const rejection = callHost(() => setTimer(timer, ms))
-      if (rejection !== undefined) throw new ErrorConstructor(rejection)
-    },
-    clearTimer: (timer) => callHost(() => bridge.clearTimer(timer)),
-    now: () => callHost(bridge.now),
-    random: () => callHost(bridge.random),
-    print,
-    log(text) {
-      // Formatting uses built-ins, so a program that replaces them can make `text` any value.
-      const rejection = callHost(() => log(`${text}`, captureLogSite()))
-      if (rejection !== undefined) throw new ErrorConstructor(rejection)
-    },
-    fail(error, activity, callSite) {
-      const stack = getStack(error)
-      callHost(() =>
-        fail(
-          activity,
-          describeError(error),
-          callSite === undefined ? stack : `${stack}\n${getStack(callSite)}`,
-        ),
-      )
-    },
-    dropMessage: (reason) => callHost(() => bridge.dropMessage(reason)),
-  }
-}
-
-function isReference(value: unknown): boolean {
-  return typeof value === 'function' || (typeof value === 'object' && value !== null)
-}
-
-/** Replaces host errors, such as a stack overflow, with realm errors, so that they can't leak host constructors. */
-function callHost<T>(call: () => T): T {
-  try {
-    return call()
-  } catch (error) {
-    throw typeof error !== 'object' || error === null || isRealmObject(error)
-      ? error
-      : new RangeErrorConstructor(stackOverflowMessage)
-  }
-}
-
-/** Deep-copies host JSON into objects with this realm's prototypes. */
-function copyIn(value: Json): Json {
-  if (typeof value !== 'object' || value === null) return value
-  if (isArray(value)) {
-    const array: Json[] = []
-    for (let index = 0; index < value.length; index++) {
-      const item = value[index] as Json
-      array[index] = typeof item === 'object' ? copyIn(item) : item
-    }
-    return array
-  }
-  const copy: { [key: string]: Json } = {}
-  const names = keys(value)
-  for (let index = 0; index < names.length; index++) {
-    const name = names[index] as string
-    const original = value[name] as Json
-    const item = typeof original === 'object' ? copyIn(original) : original
-    // An inherited property may be read-only or a setter, like "__proto__".
-    if (name in copy) defineOwnProperty(copy, name, item)
-    else copy[name] = item
-  }
-  return copy
 }
 
 /** Reports the size and stack trace of every buffer allocation, since the heap limit doesn't cover buffers. */

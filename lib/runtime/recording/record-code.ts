@@ -17,8 +17,8 @@ import { type InstrumentedProgram, instrument } from './instrument.ts'
 import { outlineSource } from './outline-source.ts'
 
 /**
- * Reruns a trace's plan with instrumentation, and returns what the program's code did in each step. A run that threw or
- * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` and `locals` to the steps, and `line` to their changes.
+ * Reruns a trace's plan with instrumentation, and returns what the program's code did in each call. A run that threw or
+ * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` and `locals` to the calls, and `line` to their changes.
  * With `maxEvents`, a longer run is recorded only up to the time of that event.
  */
 export async function recordCode(
@@ -32,7 +32,7 @@ export async function recordCode(
   if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
     return { kind: 'unavailable', reason: 'did-not-finish' }
   const until = trace.events[maxEvents]?.at
-  // The parent cuts off a message storm or a slow step, so the runner wouldn't stop at the same event.
+  // The parent cuts off a message storm or a slow call, so the runner wouldn't stop at the same event.
   if (
     until === undefined &&
     trace.end.kind === 'capped' &&
@@ -42,24 +42,24 @@ export async function recordCode(
   const instrumented = tryInstrument(bundle, auditsWrites)
   if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
   const { code, sources } = instrumented
-  const attempt = await sandbox.record(
+  const rerun = await sandbox.record(
     code,
     until === undefined ? trace.plan : { ...trace.plan, until, awaitsReplies: false },
   )
-  if (attempt.kind !== 'ended')
-    return { kind: 'unavailable', reason: attempt.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
-  const { events, end, rejection } = attempt
+  if (rerun.kind !== 'ended')
+    return { kind: 'unavailable', reason: rerun.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
+  const { events, end, rejection } = rerun
   const hasSameEnd =
     (rejection === undefined ? end.kind : 'threw') === trace.end.kind && events.length === trace.events.length
   const isSameRun =
     (hasSameEnd || until !== undefined) &&
     trace.events.every((event, id) => event.at >= (until ?? Infinity) || isSameEvent(event, events[id]))
   if (!isSameRun) return { kind: 'unavailable', reason: 'program-changed' }
-  const steps = resolveSteps(attempt.probedCalls, instrumented).filter(({ at }) => at < (until ?? Infinity))
+  const calls = resolveCalls(rerun.probedCalls, instrumented).filter(({ at }) => at < (until ?? Infinity))
   const outlines = Object.fromEntries(
     Object.entries(sources).map(([file, text]) => [file, outlineSource(text)]),
   )
-  return { kind: 'recorded', file: bundle.file, sources, outlines, steps, until }
+  return { kind: 'recorded', file: bundle.file, sources, outlines, calls, until }
 }
 
 /** V8 accepts some programs that acorn doesn't, because their syntax is newer or nested too deeply. */
@@ -78,7 +78,7 @@ function isSameEvent(a: TraceEvent, b: TraceEvent | undefined): boolean {
   return a.node === b.node && a.at === b.at && a.text.split('\n', 1)[0] === b.text.split('\n', 1)[0]
 }
 
-function resolveSteps(steps: ProbedCall[], program: InstrumentedProgram): RecordedCall[] {
+function resolveCalls(calls: ProbedCall[], program: InstrumentedProgram): RecordedCall[] {
   const { sites, localNames } = program
   const resolveLines = createLineResolver(program)
   const resolveLocal = ([site, value]: [number, string | null]) => {
@@ -86,19 +86,19 @@ function resolveSteps(steps: ProbedCall[], program: InstrumentedProgram): Record
     return local && sites[site] ? { ...local, value: value ?? undefined, line: sites[site] } : []
   }
   const valuesByNode = new Map<string, Map<string, string>>()
-  return steps.map(({ timers, locals, ...step }) => {
-    const values = valuesByNode.get(step.node) ?? new Map<string, string>()
-    valuesByNode.set(step.node, values)
-    const lost = step.activity === startupLabel ? [...values.keys()].reverse() : []
-    const changes = [...lost.map((path) => [path, null, -1] as const), ...step.changes]
+  return calls.map(({ timers, locals, ...call }) => {
+    const values = valuesByNode.get(call.node) ?? new Map<string, string>()
+    valuesByNode.set(call.node, values)
+    const lost = call.activity === startupLabel ? [...values.keys()].reverse() : []
+    const changes = [...lost.map((path) => [path, null, -1] as const), ...call.changes]
     return {
-      ...step,
+      ...call,
       ...(timers && {
         timers: timers.map(([action, site]) => (sites[site] ? { ...action, line: sites[site] } : action)),
       }),
       ...(locals && { locals: locals.flatMap(resolveLocal) }),
-      lines: resolveLines(step.lines),
-      sends: step.sends.map(([eventId, site]) =>
+      lines: resolveLines(call.lines),
+      sends: call.sends.map(([eventId, site]) =>
         sites[site] ? { eventId, line: sites[site] } : { eventId },
       ),
       changes: changes.map(([path, value, site]) => {
@@ -106,12 +106,12 @@ function resolveSteps(steps: ProbedCall[], program: InstrumentedProgram): Record
         if (sites[site]) change.line = sites[site]
         return change
       }),
-      caught: step.caught.flatMap(([site, error]) => (sites[site] ? [{ error, line: sites[site] }] : [])),
+      caught: call.caught.flatMap(([site, error]) => (sites[site] ? [{ error, line: sites[site] }] : [])),
     }
   })
 }
 
-/** Returns a function that turns a step's counters, as alternating sites and counts, into its lines. */
+/** Returns a function that turns a call's counters, as alternating sites and counts, into its lines. */
 function createLineResolver({ sites, counters }: InstrumentedProgram) {
   // The sites of one line share a `CodeLine` object.
   const countersByLine = groupBy(counters, ({ site }) => sites[site])

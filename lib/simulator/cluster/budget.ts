@@ -22,7 +22,7 @@ export class ResourceBudget {
   #events = 0
   #bytes = 0
   #logLines = 0
-  #logLinesBeforeStep = 0
+  #logLinesBeforeCall = 0
   #observedBytes = 0
 
   constructor({ caps }: Pick<Plan, 'caps'>) {
@@ -45,7 +45,7 @@ export class ResourceBudget {
   }
 
   countEvent(): ExceededCap | undefined {
-    this.#logLinesBeforeStep = this.#logLines
+    this.#logLinesBeforeCall = this.#logLines
     return checkCap('events', ++this.#events, this.#caps.events)
   }
 
@@ -57,7 +57,7 @@ export class ResourceBudget {
     )
   }
 
-  /** One step can change any number of values without sending a message, so no other cap limits these events. */
+  /** One call can change any number of values without sending a message, so no other cap limits these events. */
   countObservation(observation: Observation): ExceededCap | undefined {
     const text = observation.kind === 'unreadable' ? observation.detail : observation.value
     this.#observedBytes += bytesPerObservation + (typeof text === 'string' ? text.length : 0)
@@ -74,7 +74,7 @@ export class ResourceBudget {
     const lines = ++this.#logLines
     const { logLines, logFlood } = this.#caps
     const exceeded =
-      checkCap('log-loop', lines - this.#logLinesBeforeStep, Math.min(logFlood, defaultCaps.logFlood)) ??
+      checkCap('log-loop', lines - this.#logLinesBeforeCall, Math.min(logFlood, defaultCaps.logFlood)) ??
       checkCap('log-lines', lines, logFlood)
     return { kept: lines <= logLines, exceeded }
   }

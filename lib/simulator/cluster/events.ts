@@ -49,9 +49,8 @@ export function createObservationEvent(
   cause: Cause,
   at: number,
 ): NewEvent {
-  return observation.kind === 'unreadable' || cause === undefined
-    ? { ...observation, node, ...toCauseField(cause), at }
-    : observation.record !== undefined
-      ? { kind: observation.kind, value: observation.value, record: observation.record, node, cause, at }
-      : { kind: observation.kind, value: observation.value, node, cause, at }
+  if (observation.kind === 'unreadable' || cause === undefined)
+    return { ...observation, node, ...toCauseField(cause), at }
+  const { kind, value, record } = observation
+  return record === undefined ? { kind, value, node, cause, at } : { kind, value, record, node, cause, at }
 }

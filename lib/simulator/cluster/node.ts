@@ -38,7 +38,7 @@ export class SimNode {
   readonly #timers = new Map<number, EventCause | undefined>()
   /** The first side effect that the program attempted during an observation. */
   #sideEffect: string | undefined
-  #observing = false
+  #isObserving = false
   /** Work to run on resume. Undefined unless the node is paused. */
   #deferred: { run: () => void; onCrash: () => void }[] | undefined
   /** The event being handled. */
@@ -115,9 +115,13 @@ export class SimNode {
     this.#instance?.receive(message, violation)
   }
 
-  /** Returns undefined if the timer is no longer pending. */
-  findTimerCause(timer: number): { event: number | undefined } | undefined {
-    return this.#timers.has(timer) ? { event: this.#timers.get(timer)?.recordedId } : undefined
+  isTimerPending(timer: number): boolean {
+    return this.#timers.has(timer)
+  }
+
+  /** The ID of the event that set the timer, if the trace has that event. */
+  findTimerCause(timer: number): number | undefined {
+    return this.#timers.get(timer)?.recordedId
   }
 
   fireTimer(timer: number): void {
@@ -133,12 +137,13 @@ export class SimNode {
     return this.#instance?.captureStack() ?? ''
   }
 
+  /** Reads the node's state through its own handlers, and returns the changes. Meanwhile, it can't send, log or set timers. */
   observe(): ReturnType<StateObserver['observe']> {
     if (this.#instance === undefined || this.#observer === undefined) return []
-    this.#observing = true
+    this.#isObserving = true
     this.#sideEffect = undefined
     const observations = this.#observer.observe(this.#instance, () => this.#sideEffect)
-    this.#observing = false
+    this.#isObserving = false
     return observations
   }
 
@@ -154,22 +159,20 @@ export class SimNode {
       incarnation,
       maxMessageBytes: context.maxMessageBytes,
       send: (dest, body, size, msgId, inReplyTo) => {
-        if (this.#observing) this.#sideEffect ??= 'sent a message'
-        else if (this.#incarnation === incarnation) {
-          if (typeof dest !== 'string' || dest.length > maxIdLength)
-            throw new Error(describeInvalidDestination(dest))
-          if (msgId !== undefined) body.msg_id = msgId
-          else if (body.msg_id !== undefined) delete body.msg_id
-          if (inReplyTo !== undefined) body.in_reply_to = inReplyTo
-          // The trace is indexed by these IDs, and an object may have no string form.
-          if (isObject(body.msg_id) || isObject(body.in_reply_to))
-            throw new Error('"msg_id" and "in_reply_to" must be integers')
-          context.onSend(this, dest, body, size)
+        if (this.#isObserving) {
+          this.#sideEffect ??= 'sent a message'
+          return
         }
+        const hasRestarted = this.#incarnation !== incarnation
+        if (hasRestarted) return
+        if (typeof dest !== 'string' || dest.length > maxIdLength)
+          throw new Error(describeInvalidDestination(dest))
+        setMessageIds(body, msgId, inReplyTo)
+        context.onSend(this, dest, body, size)
       },
       reportOversizedMessage: () => context.onOversizedMessage(this),
       setTimer: (timer, ms) => {
-        if (this.#observing) {
+        if (this.#isObserving) {
           this.#sideEffect ??= 'set a timer'
           return
         }
@@ -188,13 +191,23 @@ export class SimNode {
       uptime: () => toMs(context.now() - createdAt),
       random,
       log: (text, frame) => {
-        if (!this.#observing) context.onLog(this, text, frame)
+        if (!this.#isObserving) context.onLog(this, text, frame)
       },
-      keepsLogs: () => !this.#observing && context.keepsLogs(),
+      keepsLogs: () => !this.#isObserving && context.keepsLogs(),
       fail: (failure) => context.onError(this, failure),
       dropMessage: (reason) => context.onDrop(reason),
     }
   }
+}
+
+function setMessageIds(body: Body, msgId: number | undefined, inReplyTo: number | undefined): void {
+  if (msgId !== undefined) body.msg_id = msgId
+  // A forwarded body still has the ID of the request that it came in.
+  else if (body.msg_id !== undefined) delete body.msg_id
+  if (inReplyTo !== undefined) body.in_reply_to = inReplyTo
+  // The trace is indexed by these IDs, and an object may have no string form.
+  if (isObject(body.msg_id) || isObject(body.in_reply_to))
+    throw new Error('"msg_id" and "in_reply_to" must be integers')
 }
 
 function describeInvalidDestination(dest: unknown): string {

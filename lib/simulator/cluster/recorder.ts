@@ -13,11 +13,11 @@ export type Recorder = {
   record(event: NewEvent, bodyBytes?: number): number
   /** Called when a cap is about to cause this end. The run continues if it fits the caps that this returns. */
   raiseCaps?(end: RunEnd): ResourceCaps | undefined
-  /** Called between steps. If it returns true, the run ends. */
+  /** Checked between calls into the program. If it returns true, the run ends. */
   shouldStop?(): boolean
   /** Called once per run, and again after each extension. */
   end(end: RunEnd): void
-  /** Called before each step, so that a watchdog can distinguish a hung program from a slow one. */
+  /** Precedes each call into the program, so that a watchdog can distinguish a hung program from a slow one. */
   heartbeat(node: string, activity: string, at: number): void
 }
 

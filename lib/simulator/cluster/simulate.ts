@@ -126,8 +126,8 @@ export class Simulation implements SimContext {
   }
 
   #startNode(node: SimNode, isRestart: boolean): void {
-    const id = this.#record({ kind: 'start', node: node.id, isRestart: isRestart })
-    this.#step(node, createRecordedCause(id), startupLabel, () => node.start())
+    const id = this.#record({ kind: 'start', node: node.id, isRestart })
+    this.#callProgram(node, createRecordedCause(id), startupLabel, () => node.start())
     if (isRestart) this.#scheduler.harness.sendTopology(node.id)
   }
 
@@ -157,26 +157,26 @@ export class Simulation implements SimContext {
     const { message, messageId } = inFlight
     const delivered = this.#recorder.record(events.createDeliverEvent(inFlight, this.#nowMs))
     this.#receiving = { message, messageId, causeId: delivered }
-    this.#step(node, createRecordedCause(delivered), getHandlerLabel(message.body.type), () =>
+    this.#callProgram(node, createRecordedCause(delivered), getHandlerLabel(message.body.type), () =>
       node.receive(message),
     )
     this.#receiving = undefined
   }
 
   #fireTimer(node: SimNode, incarnation: number, timer: number): void {
-    const setBy = node.incarnation === incarnation ? node.findTimerCause(timer) : undefined
-    if (setBy === undefined) return
+    // A timer stays in the queue after it is cleared or its node crashes.
+    if (node.incarnation !== incarnation || !node.isTimerPending(timer)) return
     if (node.isPaused) {
       node.deferUntilResume(() => this.#fireTimer(node, incarnation, timer))
       return
     }
-    const { event } = setBy
-    const record = () => this.#recorder.record(events.createTimerEvent(node.id, event, this.#nowMs))
-    this.#step(node, new TimerCause(event, record), timerLabel, () => node.fireTimer(timer))
+    const setBy = node.findTimerCause(timer)
+    const record = () => this.#recorder.record(events.createTimerEvent(node.id, setBy, this.#nowMs))
+    this.#callProgram(node, new TimerCause(setBy, record), timerLabel, () => node.fireTimer(timer))
   }
 
   /** Runs program code, drains its microtasks, and records any change in the node's state. */
-  #step(node: SimNode, cause: EventCause, activity: string, run: () => void): void {
+  #callProgram(node: SimNode, cause: EventCause, activity: string, run: () => void): void {
     if (this.#end !== undefined) return
     this.#activity = activity
     this.#recorder.heartbeat(node.id, activity, this.#nowMs)

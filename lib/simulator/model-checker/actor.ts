@@ -1,8 +1,27 @@
 import type { Micros } from '../cluster/event-queue.ts'
 import { type SimContext, SimNode } from '../cluster/node.ts'
 import { type NodeHost, type NodeProgram, RunAborted } from '../cluster/program.ts'
+import type { Message } from '../protocol/message.ts'
 import { defaultCaps as caps, type Plan } from '../trace/plan.ts'
-import type { ActorEffects, ActorInput } from './actor-step.ts'
+
+export type ActorInput =
+  | { kind: 'start' }
+  | { kind: 'message'; message: Message }
+  | { kind: 'timer'; timer: number }
+
+/** The result of one node handling one input. */
+export type ActorEffects = {
+  sent: Message[]
+  /** Excludes timers that were cleared in the same call. */
+  timersSet: { timer: number; delay: Micros }[]
+  timersCleared: number[]
+  /** State changes and failures, as opaque strings that are only compared for equality. */
+  observations: string[]
+  /** An order-independent fingerprint of the node's observed values. */
+  visibleState: string
+  /** True if the program threw or exceeded a resource cap. */
+  hasFailed: boolean
+}
 
 /** Runs a program on a single node with no network. The caller supplies every input and its time. */
 export class Actor {
@@ -11,7 +30,7 @@ export class Actor {
   #visibleState = ''
   #now: Micros = 0
   #effects: ActorEffects = createEmptyEffects()
-  /** True if the last step read the clock, so that its effects may depend on the time. */
+  /** True if the last call read the clock, so that its effects may depend on the time. */
   didReadClock = false
 
   constructor(id: string, plan: Plan, program: NodeProgram) {
@@ -19,7 +38,7 @@ export class Actor {
       this.#effects.hasFailed = true
       this.#effects.observations.push(reason)
     }
-    // Applying the per-run cap to a single step stops infinite loops.
+    // Applying the per-run cap to a single call stops infinite loops.
     const pushCapped = <Item>(list: Item[], item: Item, limit: number, reason: string) => {
       if (list.push(item) <= limit) return
       fail(reason)
@@ -50,7 +69,7 @@ export class Actor {
   }
 
   /** Handles one input. `now` must not decrease between calls. */
-  step(input: ActorInput, now: Micros): ActorEffects {
+  handle(input: ActorInput, now: Micros): ActorEffects {
     this.replay(input, now)
     const effects = this.#effects
     const { didReadClock } = this
@@ -63,13 +82,11 @@ export class Actor {
     this.didReadClock = didReadClock
     if (effects.observations.length > 0) this.#visibleState = [...this.#values].sort().join()
     effects.visibleState = this.#visibleState
-    effects.timersSet = effects.timersSet.filter(
-      ({ timer }) => this.#node.findTimerCause(timer) !== undefined,
-    )
+    effects.timersSet = effects.timersSet.filter(({ timer }) => this.#node.isTimerPending(timer))
     return effects
   }
 
-  /** Like `step`, but skips the observation. Use it when the effects are already known. */
+  /** Like `handle`, but skips the observation. Use it when the effects are already known. */
   replay(input: ActorInput, now: Micros): void {
     this.#now = now
     this.didReadClock = false

@@ -2,8 +2,7 @@ import type { Micros } from '../cluster/event-queue.ts'
 import type { NodeProgram } from '../cluster/program.ts'
 import { harnessClientId, isClient } from '../protocol/message.ts'
 import type { Plan } from '../trace/plan.ts'
-import { Actor } from './actor.ts'
-import type { ActorEffects, ActorInput } from './actor-step.ts'
+import { Actor, type ActorEffects, type ActorInput } from './actor.ts'
 
 /**
  * The sequence of inputs that one node has handled, as a path in a trie. Nodes are deterministic, so a history
@@ -22,7 +21,7 @@ export type NodeHistory = {
   observationId: number
   /** Distinguishes `input` from sibling inputs of the same kind. */
   key: number
-  /** If true, the cached step is valid only for the same millisecond. */
+  /** If true, the cached call is valid only for the same millisecond. */
   didReadClock: boolean
   /** Children form a linked list through `sibling`, because most histories have only one. */
   child: NodeHistory | undefined
@@ -41,7 +40,7 @@ const maxCachedHistories = 100_000
 export type IncarnationOptions = { onEnd(node: string): void; startCost: number }
 
 /**
- * Memoizes node steps. A running program can't be cloned, so branching from an earlier state starts a new
+ * Memoizes calls into a node. A running program can't be cloned, so branching from an earlier state starts a new
  * actor and replays the inputs up to that point.
  */
 export class HistoryCache {
@@ -117,7 +116,7 @@ export class HistoryCache {
     // Reuse the running actor if it is at an ancestor of this history.
     const actor = ancestor !== undefined && live !== undefined ? live.actor : this.#createActor(history.node)
     for (const { input, at } of past.reverse()) actor.replay(input, at)
-    actor.step(history.input, history.at)
+    actor.handle(history.input, history.at)
     this.calls += past.length + 1
     return actor
   }
@@ -141,7 +140,7 @@ export class HistoryCache {
     at: Micros,
   ): NodeHistory {
     this.calls++
-    const effects = actor.step(input, at)
+    const effects = actor.handle(input, at)
     const observations = effects.observations.slice()
     const sentIds: number[] = []
     for (const { dest, body } of effects.sent) {

@@ -80,8 +80,8 @@ export class StateSpace {
       )
     const allRequestsSent = requestTimes.every((at) => at !== undefined)
     const hasRaces = network.maxExtraDelayMs === undefined && histories.length > 2
-    if (allRequestsSent && delayed.length === 0 && ((faultsLeft === 0 && !hasRaces) || pending.length === 0))
-      return true
+    const canAlterPending = pending.length > 0 && (faultsLeft !== 0 || hasRaces)
+    if (allRequestsSent && delayed.length === 0 && !canAlterPending) return true
     return floorToMs(now) > floorToMs(Math.max(0, ...requestTimes.map((at) => at ?? 0))) + settleMs
   }
 

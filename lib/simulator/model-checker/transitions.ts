@@ -1,7 +1,7 @@
 import { type Micros, toMicros } from '../cluster/event-queue.ts'
 import { type Body, harnessClientId, initMsgId, isClient, type Message } from '../protocol/message.ts'
 import type { PartitionLinks } from '../trace/event.ts'
-import type { ActorInput } from './actor-step.ts'
+import type { ActorInput } from './actor.ts'
 import { type ClusterState, cloneState, type Envelope, type PendingTimer } from './cluster-state.ts'
 import type { HistoryCache, NodeHistory } from './history-cache.ts'
 import type { NetworkModel } from './schedule.ts'

@@ -21,11 +21,8 @@ export function hasValueFields(contract: Contract): boolean {
  */
 function toIntegerValue(value: Json): Json {
   if (Array.isArray(value)) return value.map(toIntegerValue)
-  if (
-    value === null ||
-    (typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 2 ** 31)
-  )
-    return value
+  const isSmallInteger = typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 2 ** 31
+  if (value === null || isSmallInteger) return value
   const { min, max } = substitutes
   const hash = createHash('sha256').update(JSON.stringify(value)).digest().readUInt32BE()
   return min + (hash % (max - min + 1))

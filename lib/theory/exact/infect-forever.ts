@@ -34,11 +34,11 @@ export function solveInfectForever(
 }
 
 /** In each round, `matrix` is applied `picks` times per sender. */
-type SenderStep = { matrix: TransitionMatrix; picks: number }
+type SenderTransition = { matrix: TransitionMatrix; picks: number }
 
 export function iterateRounds(
   alive: number,
-  { matrix, picks }: SenderStep,
+  { matrix, picks }: SenderTransition,
   rounds: number,
   budget = Number.POSITIVE_INFINITY,
 ): ReachStats[] | undefined {

@@ -94,7 +94,7 @@ function solveFinalMissed(
   { logSingle }: EscapeProbabilities,
 ): number {
   let w = 0
-  for (let step = 0; step < 100; step++) {
+  for (let iteration = 0; iteration < 100; iteration++) {
     const value = start * Math.exp(logSingle * (remaining - w))
     const next = w + (value - w) / (1 + logSingle * value)
     if (!(next > w) || next >= remaining) break

@@ -18,7 +18,7 @@ export function chernoffBound(
   let high = 1
   while (exponent(2 * high) < exponent(high) && high < maxTheta) high *= 2
   high *= 2
-  for (let step = 0; step < 60; step++) {
+  for (let iteration = 0; iteration < 60; iteration++) {
     const left = low + (high - low) / 3
     const right = high - (high - low) / 3
     if (exponent(left) < exponent(right)) high = right

@@ -91,13 +91,13 @@ describe('an ack that clears the whole outbox', async () => {
     expect(times).not.toEqual([])
     expect(Math.max(...times)).toBeLessThan(Number(recording.until))
     expect(partial.events[partial.opensOn]).toMatchObject({ kind: 'missing', calls: undefined })
-    expect(findUnfounded(partial, run, recording.steps)).toEqual([])
+    expect(findUnfounded(partial, run, recording.calls)).toEqual([])
   })
 
   it("is rejected by the sweep's check if a node, value or time is changed", async () => {
-    const { steps } = await record()
+    const { calls } = await record()
     const json = JSON.stringify(explanation)
-    const check = (text: string) => findUnfounded(JSON.parse(text), run, steps)
+    const check = (text: string) => findUnfounded(JSON.parse(text), run, calls)
     expect(check(json)).toEqual([])
     for (const [from, to] of [
       ['"headline":"', '"headline":"n4 '],

@@ -64,7 +64,7 @@ it.for(mistakes)('the explanations of $name refer only to their own runs', async
       auditsWrites: true,
       maxEvents: maxRecordedEvents,
     })
-    const calls = recording.kind === 'recorded' ? recording.steps : []
+    const calls = recording.kind === 'recorded' ? recording.calls : []
     const unfounded = findUnfounded(report.explanation, new Run(featuredRun), calls)
     expect.soft(unfounded, `${command}: ${unfounded[0]}`).toEqual([])
   }

@@ -26,7 +26,7 @@ async function record(program: string, overrides: Partial<Plan> = {}, options = 
   const [trace] = (await runBundle(harness.sandbox, bundle, [createOneNodePlan(overrides)])) as [Trace]
   const recording = await recordCode(harness.sandbox, bundle, trace, options)
   if (recording.kind !== 'recorded') throw new Error(recording.reason)
-  const handled = recording.steps.find(
+  const handled = recording.calls.find(
     ({ activity }) => activity === getHandlerLabel('broadcast'),
   ) as RecordedCall
   return { ...recording, trace, handled }
@@ -64,8 +64,8 @@ describe('lines', () => {
     "import type { Node } from 'gossip-workbench'",
     "import { createHash } from 'node:crypto'",
   ])('leave out `%s` at startup', async (first) => {
-    const { steps } = await record(`${first}\n${inHandler('if (message < 0) createHash("md5")')}`)
-    expect(listLines(steps[0] as RecordedCall)).toEqual([3, 4, 5, 6])
+    const { calls } = await record(`${first}\n${inHandler('if (message < 0) createHash("md5")')}`)
+    expect(listLines(calls[0] as RecordedCall)).toEqual([3, 4, 5, 6])
   })
 
   it.each([
@@ -80,8 +80,8 @@ describe('lines', () => {
     ],
   ])('know which statements of `%s` were skipped when it last ran', async (snippet, expected) => {
     const program = inHandler(snippet)
-    const { steps } = await record(program)
-    const ran = steps.flatMap(({ lines }) => lines).findLast(({ line }) => line === 7)
+    const { calls } = await record(program)
+    const ran = calls.flatMap(({ lines }) => lines).findLast(({ line }) => line === 7)
     const ranges = ran && listSkippedRanges(ran, outlineSource(program))
     expect(ranges?.map(({ from, to }) => program.split('\n')[6]?.slice(from, to))).toEqual(expected)
   })
@@ -103,17 +103,17 @@ describe('lines', () => {
   })
 
   it('end at the throw of a run that threw', async () => {
-    const { handled, steps } = await record(inHandler('throw new Error("no")'))
-    expect(steps.at(-1)).toBe(handled)
+    const { handled, calls } = await record(inHandler('throw new Error("no")'))
+    expect(calls.at(-1)).toBe(handled)
     expect(listLines(handled)).toEqual([6, 7])
     expect(handled.changes).toContainEqual({ path: ['seen', '7'], to: '7' })
   })
 
   it('are recorded for timers, whether or not the trace has their event', async () => {
-    const { steps, trace } = await record(
+    const { calls, trace } = await record(
       inHandler('node.after(1, () => 0)\nnode.after(2, () => seen.add(8))'),
     )
-    const ticks = steps.filter(({ activity }) => activity === timerLabel)
+    const ticks = calls.filter(({ activity }) => activity === timerLabel)
     expect(ticks.map(listLines)).toEqual([[7], [8]])
     expect(ticks.map(({ eventId = -1 }) => trace.events[eventId]?.kind)).toEqual([undefined, 'timer'])
   })
@@ -134,8 +134,8 @@ describe('sends', () => {
 
   it("have the line of a thrown error, and none for the runtime's own reply", async () => {
     const operations = [broadcast(0, 'n1', 7), request(1, 'n1', 'unknown')]
-    const { steps } = await record(inHandler('throw node.error(11)'), { operations })
-    expect(steps.flatMap(listSendLines)).toEqual([7, undefined])
+    const { calls } = await record(inHandler('throw node.error(11)'), { operations })
+    expect(calls.flatMap(listSendLines)).toEqual([7, undefined])
   })
 
   it('are recorded for a program that reads stdin', async () => {
@@ -171,10 +171,10 @@ describe('variables', () => {
   })
 
   it('are removed by a restart', async () => {
-    const { steps } = await record(inHandler(''), {
+    const { calls } = await record(inHandler(''), {
       faults: [{ kind: 'crash', node: 'n1', at: 5, restartAt: 9 }],
     })
-    expect(steps.at(-1)?.changes).toEqual([
+    expect(calls.at(-1)?.changes).toEqual([
       { path: ['seen', '7'], from: '7' },
       { path: ['seen'], from: 'Set(1)' },
       { path: ['seen'], to: 'Set(0)' },

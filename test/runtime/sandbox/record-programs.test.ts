@@ -36,8 +36,8 @@ it.each(programs)('$name has the same trace with instrumentation', async ({ task
   // `recordCode` compares the traces.
   const recording = await recordCode(sandbox, bundle, trace, { auditsWrites: true })
   if (recording.kind !== 'recorded') throw new Error(`${recording.reason}, after the end "${trace.end.kind}"`)
-  const recordedSends = recording.steps.flatMap(({ sends }) => sends.map(({ eventId }) => eventId))
+  const recordedSends = recording.calls.flatMap(({ sends }) => sends.map(({ eventId }) => eventId))
   const nodeSends = trace.events.filter((event) => event.kind === 'send' && plan.nodes.includes(event.src))
   expect(recordedSends).toEqual(nodeSends.map(({ id }) => id))
-  expect(recording.steps.some(({ lines }) => lines.length > 0)).toBe(true)
+  expect(recording.calls.some(({ lines }) => lines.length > 0)).toBe(true)
 })

@@ -111,7 +111,7 @@ describe("an explanation's variable changes", () => {
 describe('an executed line', () => {
   async function recordLine(statement: string) {
     const { recording } = await record('const s = [1, 2, 3]', [statement])
-    return recording.steps.flatMap(({ lines }) => lines).find(({ line }) => line === 3)
+    return recording.calls.flatMap(({ lines }) => lines).find(({ line }) => line === 3)
   }
 
   it("doesn't count the calls of its callback", async () => {

@@ -40,7 +40,7 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
     onExit: context.onExit,
     onProgress: (message) =>
       context.notify(
-        message.kind === 'waiting' ? formatInstructions(message.url, message.step) : 'Debugger attached.\n',
+        message.kind === 'waiting' ? formatInstructions(message.url, message.call) : 'Debugger attached.\n',
       ),
   })
   switch (outcome.kind) {
@@ -51,7 +51,7 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
         'port-unavailable',
         `Can't listen on port ${port}: it's in use or reserved. Stop the other debugging session, or choose a port with --port.`,
       )
-    case 'no-such-step':
+    case 'no-such-call':
       throw new UserError(
         'no-such-step',
         `${node === undefined ? 'No node runs any' : `${node} runs no`} code from ${at} on. The run's last event is at ${formatTime(trace.events.at(-1)?.at ?? 0)}. Choose an earlier --at or another --node.`,

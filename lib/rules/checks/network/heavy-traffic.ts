@@ -28,14 +28,13 @@ export const isHeavyTraffic = memoizePerRun((run): boolean => {
     case 'capped': {
       const middle = messages[messages.length >> 1]?.event
       const last = messages.at(-1)?.event
+      const endsInBurst =
+        last !== undefined && middle?.at === last.at && middle.src === last.src && last.at === end.at
+      // A burst of requests or messages runs many handlers in the same instant.
       const isOneHandler =
-        last !== undefined &&
-        middle?.at === last.at &&
-        middle.src === last.src &&
-        last.at === end.at &&
-        // A burst of requests or messages runs many handlers in the same instant.
-        (middle.cause === last.cause || run.triggerOf(last).kind === 'timer')
-      return isCapFromTraffic(run, end) && (!isOneHandler || end.cap === 'message-bytes') && !isStorm(run)
+        endsInBurst && (middle.cause === last.cause || run.triggerOf(last).kind === 'timer')
+      const isSendLoop = isOneHandler && end.cap !== 'message-bytes'
+      return isCapFromTraffic(run, end) && !isSendLoop && !isStorm(run)
     }
   }
 })

@@ -24,11 +24,8 @@ export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: num
     const deadline = getTimerStartMs(run.plan, node, invokedAt) + withinMs
     if (reply !== undefined && hasExpectedType(schema, reply.body) && reply.at <= deadline) continue
     // A missing reply proves nothing if the run was stopped early or the node was down.
-    if (
-      reply === undefined &&
-      ((end.kind !== 'finished' && end.at < deadline) || !couldReply(run, operation))
-    )
-      continue
+    const wasStoppedEarly = end.kind !== 'finished' && end.at < deadline
+    if (reply === undefined && (wasStoppedEarly || !couldReply(run, operation))) continue
     if (operation.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
     const { reason, outcome } = classifyReply(operation, deadline)
     const start = run.trace.events.find(

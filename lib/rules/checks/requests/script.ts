@@ -11,7 +11,7 @@ import { type Step, step } from '../steps.ts'
 import { explainUnmatchedReply } from './replies.ts'
 
 /** `expect` has the fields that the reply must have, or a function that returns a description of what is wrong with the reply. */
-export type ScriptStep = { request: Body; expect: Body | ((reply: Body) => string | undefined) }
+export type ScriptedRequest = { request: Body; expect: Body | ((reply: Body) => string | undefined) }
 
 type Mismatch = { reason: string; detail: string; field?: string }
 
@@ -19,8 +19,8 @@ type Mismatch = { reason: string; detail: string; field?: string }
 const contextSize = 3
 
 /** Compares a client's replies with the script, ignoring the order of array elements. */
-export function checkScript({ index, trace }: Run, steps: ScriptStep[], client = 'c1'): Finding {
-  const script = adoptPlanValues(steps, trace.plan, client)
+export function checkScript({ index, trace }: Run, requests: ScriptedRequest[], client = 'c1'): Finding {
+  const script = adoptPlanValues(requests, trace.plan, client)
   const operations = index.operations.filter((operation) => operation.client === client)
   for (const [i, { request, expect }] of script.entries()) {
     const operation = operations[i]
@@ -72,7 +72,7 @@ function describeExchange(
   )
 }
 
-function findMismatch(expected: ScriptStep['expect'], actual: Body): Mismatch | undefined {
+function findMismatch(expected: ScriptedRequest['expect'], actual: Body): Mismatch | undefined {
   if (typeof expected === 'function') {
     const detail = expected(actual)
     return detail === undefined ? undefined : { reason: 'wrong-reply', detail }
@@ -119,7 +119,11 @@ function toSortedJson(value: Json): string {
 }
 
 /** A plan may replace the script's values: with integers for a stdin/stdout node, or with plain values in a rerun. */
-function adoptPlanValues(script: ScriptStep[], { contract, operations }: Plan, client: string): ScriptStep[] {
+function adoptPlanValues(
+  script: ScriptedRequest[],
+  { contract, operations }: Plan,
+  client: string,
+): ScriptedRequest[] {
   const planned = operations.filter((operation) => operation.client === client)
   const listValues = (request: Body) =>
     listValueFields(contract, request).flatMap((field) => request[field] as Json)

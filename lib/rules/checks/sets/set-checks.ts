@@ -103,13 +103,12 @@ function checkAgreement(run: Run, elements: ElementVerdict[], deadline: number):
     }
     const holders = plan.nodes.filter((node) => hasBeen(node, 'learn'))
     const others = plan.nodes.filter((node) => hasBeen(node, 'forget'))
-    const hasWrongHolders = holders.length > 0 && outcome !== 'present'
-    const hasMissingCopies = others.length > 0 && outcome !== 'absent'
-    if (
-      outcome === undefined ? !(hasWrongHolders && hasMissingCopies) : !hasWrongHolders && !hasMissingCopies
-    )
-      return []
-    const wrongNodes = outcome === undefined ? plan.nodes : outcome === 'absent' ? holders : others
+    // If either outcome is allowed, the nodes only have to agree.
+    const nodesAgree = holders.length === 0 || others.length === 0
+    if (outcome === undefined && nodesAgree) return []
+    const dissenters = outcome === 'absent' ? holders : others
+    const wrongNodes = outcome === undefined ? plan.nodes : dissenters
+    if (wrongNodes.length === 0) return []
     const candidates = deviations.filter(({ expected }) => expected === (outcome ?? expected))
     // A node that has recovered by the deadline isn't the one that the failure names.
     const deviation = candidates.find(({ node }) => wrongNodes.includes(node)) ?? candidates[0]

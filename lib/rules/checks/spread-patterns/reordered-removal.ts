@@ -24,10 +24,12 @@ export function findReorderedRemoval(
   const history = run.replicas
   const senderHadValue = ({ event }: SentMessage) => history.has(event.src, value, findHandlerEnd(run, event))
   if (!senderHadValue(sent)) return undefined
+  const senderOnceHadValue = ({ event }: SentMessage) =>
+    history.spansOf(event.src, value).some(({ startEvent }) => startEvent.id < event.id)
+  const followsRemoveRequest = ({ event }: SentMessage) =>
+    event.src === removal.node && event.id > removeRequest.id
   const isRemoval = (message: SentMessage) =>
-    !senderHadValue(message) &&
-    (history.spansOf(message.event.src, value).some(({ startEvent }) => startEvent.id < message.event.id) ||
-      (message.event.src === removal.node && message.event.id > removeRequest.id))
+    !senderHadValue(message) && (senderOnceHadValue(message) || followsRemoveRequest(message))
   for (const message of index.serverMessages) {
     const [arrival] = message.deliveries
     if (message.event.dest !== node || arrival === undefined || arrival.id >= delivery.id) continue

@@ -31,8 +31,9 @@ export function findWaitChain(
     const { dest } = request.event
     const isCycle = nodes.includes(dest)
     nodes.push(dest)
-    end =
-      request.reply === undefined && request.deliveries.length > 0 ? 'no-reply' : isCycle ? 'cycle' : 'open'
+    const isUnanswered = request.reply === undefined && request.deliveries.length > 0
+    if (isUnanswered) end = 'no-reply'
+    else end = isCycle ? 'cycle' : 'open'
     if (isCycle) break
   }
   return nodes.length > 2 ? { nodes, end } : undefined

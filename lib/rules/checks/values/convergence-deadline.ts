@@ -94,7 +94,8 @@ function checkPart(run: Run, workload: SetWorkload, withinMs: number, part: RunP
   if (first === undefined) return holds
   const { value, nodes, deadline } = first
   const [node = ''] = nodes
-  const start = deadline === lastAckAt + withinMs ? 'write' : wasUpInitially(run, node) ? 'restart' : 'join'
+  const nodeStart = wasUpInitially(run, node) ? 'restart' : 'join'
+  const start = deadline === lastAckAt + withinMs ? 'write' : nodeStart
   const since = start === 'write' ? 'the last acknowledged write' : `${node} ${start}ed`
   return fail({
     reason: `not-converged-after-${start}`,

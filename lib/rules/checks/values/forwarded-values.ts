@@ -17,7 +17,7 @@ export function getWrittenValues(run: Run, workload: SetWorkload): Set<Value> {
 export function findValueForwards(run: Run, workload: SetWorkload): ValueForward[] {
   const values = getWrittenValues(run, workload)
   const findValues = memoizePerContent((body) => findPayloadValues(body, values))
-  return findFirstAttempts(run).map((forward) => ({
+  return findFirstSends(run).map((forward) => ({
     forward,
     values: findValues(forward.event.body),
   }))
@@ -26,15 +26,15 @@ export function findValueForwards(run: Run, workload: SetWorkload): ValueForward
 const minRetryDelayMs = 250
 
 /** A retry repeats a request to the same node after at least `minRetryDelayMs` without a reply. */
-function findFirstAttempts({ index }: Run): SentMessage[] {
-  const lastAttempts = new Map<string, SentMessage>()
+function findFirstSends({ index }: Run): SentMessage[] {
+  const lastSends = new Map<string, SentMessage>()
   return index.serverMessages.filter(isForward).filter((forward) => {
     const { src, dest, at, body } = forward.event
     // A one-way message expects no reply, so repeating it isn't a retry.
     if (body.msg_id === undefined) return true
     const requestKey = `${src}>${dest} ${getContentKey(body)}`
-    const previous = lastAttempts.get(requestKey)
-    lastAttempts.set(requestKey, forward)
+    const previous = lastSends.get(requestKey)
+    lastSends.set(requestKey, forward)
     if (previous === undefined || at - previous.event.at < minRetryDelayMs) return true
     return (previous.reply?.deliveries[0]?.at ?? Number.POSITIVE_INFINITY) <= at
   })

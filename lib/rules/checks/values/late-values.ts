@@ -16,8 +16,8 @@ export function explainLateValue(
   const [learn] = arrivals.toSorted((a, b) => a.id - b.id)
   if (learn === undefined) return [step.requested(write)]
   const { node, value } = learn
-  const attempts = run.messages({ to: node, carrying: value }).filter(({ event }) => event.at < deadline)
-  const dropped = attempts.filter(({ deliveries }) => deliveries.length === 0).length
+  const transmissions = run.messages({ to: node, carrying: value }).filter(({ event }) => event.at < deadline)
+  const dropped = transmissions.filter(({ deliveries }) => deliveries.length === 0).length
   const heal = run.trace.events.findLast(
     (event): event is EventOf<'heal'> =>
       event.kind === 'heal' && event.at > write.invokedAt && event.at < deadline,
@@ -25,13 +25,13 @@ export function explainLateValue(
   const arrival = describeArrival(run, learn)
   const { link } = arrival
   const summary =
-    attempts.length === 0
+    transmissions.length === 0
       ? `No node had sent ${formatValue(value)} to ${node} yet.`
-      : `${formatNumber(dropped)} of ${pluralize(attempts.length, 'attempt')} to reach ${node} had been dropped.`
+      : `${formatNumber(dropped)} of ${pluralize(transmissions.length, 'attempt')} to reach ${node} had been dropped.`
   const text = `The deadline passed. ${usesCustomEncoding(run) ? customEncodingNote : summary}`
   return [
     step.requested(write, value),
-    ...attempts.slice(-1).map((last) => step.sent(last, value)),
+    ...transmissions.slice(-1).map((last) => step.sent(last, value)),
     ...(heal ? [step.fault(heal)] : []),
     step.missing(deadline, text, { node: link?.from ?? node, link, value }),
     arrival,

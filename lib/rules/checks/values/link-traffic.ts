@@ -95,7 +95,7 @@ export function findNextExchange(
   run: Run,
   link: StalledLink,
   afterId: number,
-  attempt: SentMessage | undefined,
+  transmission: SentMessage | undefined,
 ): SentMessage[] {
   const { from, to, until, reachableAt = 0 } = link
   const findArrivals = (src: string, dest: string) =>
@@ -105,7 +105,7 @@ export function findNextExchange(
   const getArrivalId = ({ deliveries }: SentMessage) => deliveries.find(({ id }) => id > afterId)?.id ?? 0
   const outgoing = findArrivals(from, to).filter(({ event }) => event.id > afterId)
   // Prefer a message that had room for the value. If nodes pull, the sender's own requests say nothing about what it offered.
-  const isPulled = attempt?.isReply ?? !pushesValues(run)
+  const isPulled = transmission?.isReply ?? !pushesValues(run)
   const next =
     outgoing.find((message) => carriesValues(run, message)) ??
     outgoing.find(({ event }) =>
@@ -116,7 +116,8 @@ export function findNextExchange(
   const incoming = findArrivals(to, from).filter((message) => getArrivalId(message) > afterId)
   const [heard] = incoming
   const isUnanswered = heard?.event.body.msg_id !== undefined && heard.reply === undefined
-  const isRelevant = heard && (attempt || isUnanswered) && getArrivalId(heard) < (next?.event.id ?? Infinity)
+  const isRelevant =
+    heard && (transmission || isUnanswered) && getArrivalId(heard) < (next?.event.id ?? Infinity)
   const before = isRelevant ? [heard] : []
   if (next === undefined) return before
   const trigger = run.triggerOf(next)
@@ -141,7 +142,7 @@ export function findPendingRequest(
 export function findSilence(
   run: Run,
   link: StalledLink,
-  attempt: SentMessage | undefined,
+  transmission: SentMessage | undefined,
 ): SentMessage | undefined {
   const { from, to, since, until } = link
   const findLast = (src: string, dest: string) => {
@@ -152,7 +153,7 @@ export function findSilence(
     const rounds = initiated.filter((message) => run.triggerOf(message).kind === 'timer').length
     return rounds >= minRounds && !isAfter(last.event, since) ? last : undefined
   }
-  if (attempt) return attempt.isReply ? findLast(to, from) : undefined
+  if (transmission) return transmission.isReply ? findLast(to, from) : undefined
   const pull = pushesValues(run) ? undefined : findLast(to, from)
   return pull?.event.body.msg_id === undefined ? findLast(from, to) : pull
 }

@@ -97,14 +97,14 @@ export function findStalledLink(run: Run, value: Value, holders: EventOf<'learn'
   const links = missing
     .flatMap((to) => holders.map((since) => ({ from: since.node, to, since })))
     .filter(({ from, to }) => topology?.[to]?.includes(from) ?? true)
-  const attempt = run
+  const transmission = run
     .messages()
     .findLast(({ event }) => missing.includes(event.dest) && containsValue(event.body, value))?.event
   // Prefer a link that carried traffic in either direction, because a spanning tree leaves most links unused on purpose.
   const used = new Set(run.index.serverMessages.map(({ event }) => `${event.src} ${event.dest}`))
   const live = links.filter(({ from }) => run.index.liveNodes.has(from))
   return (
-    links.find(({ from, to }) => from === attempt?.src && to === attempt.dest) ??
+    links.find(({ from, to }) => from === transmission?.src && to === transmission.dest) ??
     [...live, ...links].find(({ from, to }) => used.has(`${from} ${to}`)) ??
     [...live, ...links].find(({ from, to }) => used.has(`${to} ${from}`)) ??
     live[0] ??

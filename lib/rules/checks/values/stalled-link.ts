@@ -21,22 +21,22 @@ import {
 } from './link-traffic.ts'
 
 /**
- * Tells what happened on the link: the last attempt to send the value, the other messages that were lost for good, and
+ * Tells what happened on the link: the last transmission of the value, the other messages that were lost for good, and
  * the next exchange between the two nodes. It quotes the program's messages, and doesn't guess what they mean.
  */
 export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const { from, to, value, since, until, reachableAt = 0 } = link
-  const attempts = findMessages(run, from, to, until).filter(
+  const transmissions = findMessages(run, from, to, until).filter(
     ({ event }) => isAfter(event, since) && containsValue(event.body, value),
   )
   // If a copy arrived, the receiver's first chance to store it says more than the sender's last try.
-  const attempt =
-    attempts.find((other) => hasArrived(other) && other.event.at >= reachableAt) ?? attempts.at(-1)
-  const lost = findUnrepeatedDrops(run, link, attempt?.drops[0]?.by)
-  const outcome = attempt && describeOutcome(run, link, attempt)
+  const transmission =
+    transmissions.find((other) => hasArrived(other) && other.event.at >= reachableAt) ?? transmissions.at(-1)
+  const lost = findUnrepeatedDrops(run, link, transmission?.drops[0]?.by)
+  const outcome = transmission && describeOutcome(run, link, transmission)
   const steps = lost.map((message) => step.sent(message))
   if (outcome) return [...steps, ...outcome]
-  if (attempt) steps.unshift(describeLastAttempt(attempts, value))
+  if (transmission) steps.unshift(describeLastTransmission(transmissions, value))
 
   const subject = { node: from, link: { from, to }, value }
   const label = formatValue(value)
@@ -44,30 +44,30 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const loss = run.replicas.spansOf(from, value).at(-1)?.endEvent
   if (loss?.kind === 'forget' && loss.at <= until) return [...steps, step.cause(step.stateChanged(loss))]
   if (loss?.kind === 'crash' && loss.at <= until) {
-    if (!attempt && !link.isEncoded && !limit)
+    if (!transmission && !link.isEncoded && !limit)
       return [...steps, step.neverSent(since.at, from, to, value), step.fault(loss)]
     const text = `${to} didn't get ${label} from another node${limit}.`
     return [...steps, step.fault(loss), step.missing(loss.at, text, { node: to, value })]
   }
 
-  const drop = attempt?.drops[0]
+  const drop = transmission?.drops[0]
   const recovery = drop && findRecovery(run, drop, until)
-  const silence = findSilence(run, link, attempt)
-  const lastId = Math.max(attempt?.event.id ?? since.id, ...lost.map(({ event }) => event.id))
-  const exchange = findNextExchange(run, link, lastId, attempt)
-  const pending = attempt ? undefined : findPendingRequest(run, link)
+  const silence = findSilence(run, link, transmission)
+  const lastId = Math.max(transmission?.event.id ?? since.id, ...lost.map(({ event }) => event.id))
+  const exchange = findNextExchange(run, link, lastId, transmission)
+  const pending = transmission ? undefined : findPendingRequest(run, link)
   if (pending?.reply) steps.push(step.sent(pending), step.received(pending.reply))
-  const at = Math.max(reachableAt, (recovery ?? drop ?? attempt?.deliveries[0] ?? since).at)
-  if (attempt && !attempt.isReply && !link.isEncoded && lost.length + exchange.length === 0) {
+  const at = Math.max(reachableAt, (recovery ?? drop ?? transmission?.deliveries[0] ?? since).at)
+  if (transmission && !transmission.isReply && !link.isEncoded && lost.length + exchange.length === 0) {
     const prefix = recovery ? `${describeRecovery(run, recovery).text} ` : ''
-    const text = `${prefix}${from} didn't resend ${label} to ${to} between ${formatTime(attempt.event.at)} and ${formatTime(until)}.`
+    const text = `${prefix}${from} didn't resend ${label} to ${to} between ${formatTime(transmission.event.at)} and ${formatTime(until)}.`
     return [...steps, step.missing(at, text + describeLaterSend(run, link), subject)]
   }
 
   if (recovery) steps.push(describeRecovery(run, recovery))
   if (silence) {
     const { src, dest, body, at: sentAt } = silence.event
-    const shown = [attempt, pending, ...lost]
+    const shown = [transmission, pending, ...lost]
     const last = silence.reply && isLost(silence.reply) ? silence.reply : silence
     if (!shown.includes(last)) steps.push(step.sent(last))
     const text = `${src} sent ${dest} no further "${body.type}" between ${formatTime(sentAt)} and ${formatTime(until)}.`
@@ -92,9 +92,9 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
     const text = `No ${sends.length > 0 ? 'later ' : ''}message to ${to} carried ${label}${limit}.`
     return [...steps, step.missing(endAt, text + describeBatches(run, link, lastId), { node: to, value })]
   }
-  const when = attempt ? ' again' : since.kind === 'crash' ? ' after the crash' : ''
+  const when = transmission ? ' again' : since.kind === 'crash' ? ' after the crash' : ''
   const text = `${from} didn't send ${label} to ${to}${when} by ${formatTime(until)}.${describeLaterSend(run, link)}`
-  const isUnused = !attempt && !silence && !pending && exchange.length === 0
+  const isUnused = !transmission && !silence && !pending && exchange.length === 0
   return [
     ...steps,
     step.missing(endAt, `${text}${describeBatches(run, link, lastId)}`, subject),
@@ -135,7 +135,7 @@ export function summarizeSends(run: Run, value: Value, node: string, at: number,
   )
 }
 
-/** Ends the story if the last attempt was still in flight, or if the receiver could have stored the value. */
+/** Ends the story if the last transmission was still in flight, or if the receiver could have stored the value. */
 function describeOutcome(run: Run, link: StalledLink, message: SentMessage): Step[] | undefined {
   const { from, to, value, until, reachableAt = 0 } = link
   const { event, deliveries, drops, isReply, reply } = message
@@ -174,15 +174,15 @@ function describeReceipt(message: SentMessage, afterId: number): Step {
   )
 }
 
-function describeLastAttempt(attempts: SentMessage[], value: Value): Step {
-  const last = step.sent(attempts.at(-1) as SentMessage, value)
-  const [first] = attempts
-  if (first === undefined || attempts.length === 1 || !attempts.every(isLost)) return last
-  const earlier = pluralize(attempts.length - 1, 'earlier copy', 'earlier copies')
+function describeLastTransmission(transmissions: SentMessage[], value: Value): Step {
+  const last = step.sent(transmissions.at(-1) as SentMessage, value)
+  const [first] = transmissions
+  if (first === undefined || transmissions.length === 1 || !transmissions.every(isLost)) return last
+  const earlier = pluralize(transmissions.length - 1, 'earlier copy', 'earlier copies')
   return {
     ...last,
     restatesMessage: undefined,
-    text: `${last.text} ${earlier}, ${attempts.length > 2 ? 'the first ' : ''}sent at ${formatTime(first.event.at)}, didn't get through either.`,
+    text: `${last.text} ${earlier}, ${transmissions.length > 2 ? 'the first ' : ''}sent at ${formatTime(first.event.at)}, didn't get through either.`,
   }
 }
 

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest'
-import { checkScript, type ScriptStep } from '../../../../lib/rules/checks/requests/script.ts'
-import { broadcastStep, readStep } from '../../../../lib/rules/scenarios/broadcast.ts'
+import { checkScript, type ScriptedRequest } from '../../../../lib/rules/checks/requests/script.ts'
+import { scriptBroadcast, scriptRead } from '../../../../lib/rules/scenarios/broadcast.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { ignoresBroadcasts, storeOnlyProgram } from '../../../support/programs.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
-const writeOne = broadcastStep(1)
-const expectRead = (...messages: (number | string)[]) => readStep(messages)
+const writeOne = scriptBroadcast(1)
+const expectRead = (...messages: (number | string)[]) => scriptRead(messages)
 
-function check(steps: ScriptStep[], main: (node: Node) => void = storeOnlyProgram, client = 'c1') {
+function check(steps: ScriptedRequest[], main: (node: Node) => void = storeOnlyProgram, client = 'c1') {
   const operations = steps.map(({ request }) => ({ at: 0, client, node: 'n1', body: request }))
   return checkScript(simulateProgram(main, { nodes: ['n1'], operations }), steps, client)
 }
 
 describe('checkScript passes', () => {
-  it.each<[string, ScriptStep[]]>([
+  it.each<[string, ScriptedRequest[]]>([
     ['when every reply matches', [expectRead(), writeOne, expectRead(1)]],
-    ['regardless of array order', [writeOne, broadcastStep('a'), expectRead('a', 1)]],
+    ['regardless of array order', [writeOne, scriptBroadcast('a'), expectRead('a', 1)]],
     [
       'when a validator reports no mismatch',
       [{ request: { type: 'read' }, expect: ({ type }) => (type === 'read_ok' ? undefined : 'no') }],
@@ -47,7 +47,10 @@ describe('checkScript fails', () => {
     [{ type: 'count_ok', peers: 2 }, 'missing-field'],
     [{ type: 'counted', sent: 2, peers: 2 }, 'wrong-reply-type'],
   ])('when the reply is %j', (reply, reason) => {
-    const step: ScriptStep = { request: { type: 'count' }, expect: { type: 'count_ok', sent: 2, peers: 2 } }
+    const step: ScriptedRequest = {
+      request: { type: 'count' },
+      expect: { type: 'count_ok', sent: 2, peers: 2 },
+    }
     const main = (node: Node) => node.on('count', () => reply)
     expect(check([step], main)).toMatchObject({ reason, actual: reply })
   })
@@ -95,7 +98,7 @@ describe('checkScript fails', () => {
   })
 
   it('when a validator reports a problem, and quotes it', () => {
-    const step: ScriptStep = { request: { type: 'read' }, expect: () => 'custom mismatch' }
+    const step: ScriptedRequest = { request: { type: 'read' }, expect: () => 'custom mismatch' }
     expect(check([step])).toMatchObject({
       reason: 'wrong-reply',
       message: expect.stringContaining('custom mismatch'),

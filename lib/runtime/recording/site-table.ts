@@ -1,0 +1,85 @@
+import { SourceMap } from 'node:module'
+import path from 'node:path'
+import type { AnyNode, Identifier } from 'acorn'
+import type { CodeLine } from '../program/code-recording.ts'
+import { probeName as probe } from '../program/probe-api.ts'
+import type { Bundle } from '../program/source-location.ts'
+
+/** A `callback` is an arrow function's expression, and an `operand` is a call that `&&`, `||` or `??` may skip. */
+type CounterKind = 'statement' | 'callback' | 'operand'
+
+export type ProgramSites = {
+  /** Each probe's line. A line can have several entries, because each `ran` call has its own counter. */
+  sites: CodeLine[]
+  /** For each site that is a counter, the column where its statement starts. */
+  counters: { site: number; column: number; kind: CounterKind }[]
+  /** For each site that is a binding or an operand of a condition, its name. */
+  localNames: Map<number, { name: string; isOperand: boolean }>
+  sources: { [file: string]: string }
+}
+
+export type SiteTable = ReturnType<typeof createSiteTable>
+
+/** Numbers the sites: the places in the learner's files that instrumented code reports from. */
+export function createSiteTable({ file: entryFile, sourceMap }: Bundle, auditsWrites: boolean) {
+  const map = new SourceMap(sourceMap)
+  const files = new Map<string, string>()
+  const sources: ProgramSites['sources'] = {}
+  for (const [index, source] of sourceMap.sources.entries()) {
+    const file = path.resolve(path.dirname(entryFile), source)
+    const text = sourceMap.sourcesContent[index] ?? ''
+    const isGenerated = /^[\w-]{2,}:/.test(source) || (source === 'entry.js' && text.includes('__exported('))
+    if (isGenerated || /(^|\/)node_modules\//.test(source)) continue
+    files.set(source, file)
+    sources[file] = text
+  }
+  const sites: CodeLine[] = []
+  const indexes = new Map<string, number>()
+
+  function findOrigin({ loc }: AnyNode) {
+    if (!loc) return undefined
+    const entry = map.findEntry(loc.start.line - 1, loc.start.column)
+    // For the bundler's own code, the map returns the last entry before it.
+    return 'originalLine' in entry && entry.generatedLine === loc.start.line - 1 ? entry : undefined
+  }
+
+  function findSite(node: AnyNode): number | undefined {
+    const origin = findOrigin(node)
+    const file = origin && files.get(origin.originalSource)
+    if (origin === undefined || file === undefined) return undefined
+    const line = origin.originalLine + 1
+    const key = `${line}:${file}`
+    if (!indexes.has(key)) indexes.set(key, sites.push({ file, line }) - 1)
+    return indexes.get(key)
+  }
+
+  /** The bundler renames variables that shadow others. */
+  function findName(id: Identifier): string {
+    const { name } = (findOrigin(id) ?? {}) as { name?: string }
+    return name !== undefined && id.name.includes(name) ? name : id.name
+  }
+
+  const counters: ProgramSites['counters'] = []
+  /** Adds a counter, and returns the code that increments it. */
+  const countRun = (lineSite: number, part: AnyNode, kind: CounterKind = 'statement') => {
+    const site = sites.push(sites[lineSite] as CodeLine) - 1
+    const origin = findOrigin(part)
+    if (origin) counters.push({ site, column: origin.originalColumn, kind })
+    return `${probe}.ran(${site})`
+  }
+
+  const localNames: ProgramSites['localNames'] = new Map()
+  const addLocal = (part: AnyNode, name: string, isOperand: boolean) => {
+    const line = sites[findSite(part) ?? -1]
+    if (!auditsWrites || line === undefined) return undefined
+    localNames.set(sites.length, { name, isOperand })
+    return sites.push(line) - 1
+  }
+  /** Returns the code that reports a variable's value. */
+  const reportBinding = (id: Identifier) => {
+    const site = addLocal(id, findName(id), false)
+    return site === undefined ? '' : `;${probe}.bound(${site},${id.name});`
+  }
+
+  return { sites, counters, localNames, sources, findSite, findName, countRun, addLocal, reportBinding }
+}
