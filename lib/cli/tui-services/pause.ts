@@ -11,8 +11,8 @@ const maxWaits = 4
 let startedAt: number | undefined
 
 /**
- * Call between the steps of a long computation. Answering a key takes several turns of the event loop, so yielding only
- * one would put a step between each of them. This waits until the thread has nothing else to do.
+ * Call between the slices of a long computation. Answering a key takes several turns of the event loop, so yielding only
+ * one would put a slice between each of them. This waits until the thread has nothing else to do.
  */
 export async function pauseForInput(): Promise<void> {
   if (startedAt !== undefined && performance.now() - startedAt >= maxWorkMs) await waitUntilQuiet()

@@ -15,17 +15,17 @@ export type Sitting = {
   /** As it was at the start, so that a new rating doesn't replace what was missed last time. */
   history: PracticeHistory
   index: number
-  step: SittingStep
+  stage: SittingStage
   /** The indexes of the key points that the learner has ticked. */
   ticks: ReadonlyMap<InterviewQuestion, readonly number[]>
   /** The questions that this sitting has rated, and the key points that the learner missed in each. */
   results: ReadonlyMap<InterviewQuestion, readonly string[]>
 }
 
-export type SittingStep =
+export type SittingStage =
   | { kind: 'question' | 'key-points' | 'summary' }
   | { kind: 'follow-up' | 'follow-up-answer'; index: number; followUp: FollowUp }
-  | { kind: 'full-answer'; openedFrom: SittingStep }
+  | { kind: 'full-answer'; openedFrom: SittingStage }
 
 export type SittingAction =
   | { kind: 'continue' | 'toggle-answer' | 'finish' }
@@ -39,7 +39,7 @@ export function startSitting(questions: readonly InterviewQuestion[], history: P
     upcoming: questions.slice(questionsPerSitting),
     history,
     index: 0,
-    step: { kind: 'question' },
+    stage: { kind: 'question' },
     ticks: new Map(),
     results: new Map(),
   }
@@ -73,40 +73,40 @@ export function advanceSitting(
 }
 
 function reduceSitting(sitting: Sitting, action: SittingAction): Sitting {
-  const { step } = sitting
+  const { stage } = sitting
   switch (action.kind) {
     case 'continue':
-      return takeNextStep(sitting)
+      return goToNextStage(sitting)
     case 'tick':
       return setTicks(sitting, action.points)
     case 'toggle-answer':
       return {
         ...sitting,
-        step: step.kind === 'full-answer' ? step.openedFrom : { kind: 'full-answer', openedFrom: step },
+        stage: stage.kind === 'full-answer' ? stage.openedFrom : { kind: 'full-answer', openedFrom: stage },
       }
     case 'skip':
       return askQuestion(rateIfTicked(sitting), Math.max(0, sitting.index + action.by))
     case 'finish':
-      return { ...rateIfTicked(sitting), upcoming: [], step: { kind: 'summary' } }
+      return { ...rateIfTicked(sitting), upcoming: [], stage: { kind: 'summary' } }
   }
 }
 
-function takeNextStep(sitting: Sitting): Sitting {
-  const { step } = sitting
-  switch (step.kind) {
+function goToNextStage(sitting: Sitting): Sitting {
+  const { stage } = sitting
+  switch (stage.kind) {
     case 'question':
-      return { ...sitting, step: { kind: 'key-points' } }
+      return { ...sitting, stage: { kind: 'key-points' } }
     case 'key-points':
       return askFollowUp(rate(sitting), 0)
     case 'full-answer':
       // A learner who goes straight to the answer is only reading, and isn't asked for a rating.
-      return step.openedFrom.kind === 'question'
+      return stage.openedFrom.kind === 'question'
         ? askFollowUp(sitting, 0)
-        : { ...sitting, step: step.openedFrom }
+        : { ...sitting, stage: stage.openedFrom }
     case 'follow-up':
-      return { ...sitting, step: { ...step, kind: 'follow-up-answer' } }
+      return { ...sitting, stage: { ...stage, kind: 'follow-up-answer' } }
     case 'follow-up-answer':
-      return askFollowUp(sitting, step.index + 1)
+      return askFollowUp(sitting, stage.index + 1)
     case 'summary':
       return sitting
   }
@@ -131,12 +131,12 @@ const listUnticked = (sitting: Sitting) =>
 function askFollowUp(sitting: Sitting, index: number): Sitting {
   const followUp = getQuestion(sitting).followUps[index]
   if (followUp === undefined) return askQuestion(sitting, sitting.index + 1)
-  return { ...sitting, step: { kind: 'follow-up', index, followUp } }
+  return { ...sitting, stage: { kind: 'follow-up', index, followUp } }
 }
 
 function askQuestion(sitting: Sitting, index: number): Sitting {
-  if (index === sitting.questions.length) return { ...sitting, step: { kind: 'summary' } }
-  return { ...sitting, index, step: { kind: 'question' } }
+  if (index === sitting.questions.length) return { ...sitting, stage: { kind: 'summary' } }
+  return { ...sitting, index, stage: { kind: 'question' } }
 }
 
 export function listMissed(sitting: Sitting): InterviewQuestion[] {

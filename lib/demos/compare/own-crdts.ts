@@ -126,8 +126,8 @@ async function measureConflicts(program: CrdtProgram, seed: number) {
 async function countReAdds(program: CrdtProgram, seed: number): Promise<number | null> {
   const values = randomDistinctValues(createRng(seed, 're-adds'), crdtLoad.reAdds)
   const requests = values.flatMap((element, index) =>
-    ['add', 'remove', 'add'].map((type, step) => ({
-      at: getUpdateTime(3 * step),
+    ['add', 'remove', 'add'].map((type, phase) => ({
+      at: getUpdateTime(3 * phase),
       node: nodes[index % nodes.length] as string,
       body: { type, element },
     })),

@@ -57,7 +57,7 @@ export function buildLostWritePlan(
   const planned = planWrites({ clients, writes, replicas }, lossWorkload, (slot) => slot + 0.8 * rng())
   workload.operations.push(...planned.flatMap((write) => planCartUpdate(write, [write.name])))
   for (const node of nodes) workload.read(finalReadAt, node, raceKey)
-  // Only the final reads matter, and observing every step would double the run time.
+  // Only the final reads matter, and observing every call would double the run time.
   const draft = plan({ nodes, requests: workload.operations, skew, until: finalReadAt + 200 })
   return toSeededPlan(`losses-${mode}`, seed, draft)
 }

@@ -5,7 +5,7 @@ import { type Step, step } from '../../rules/checks/steps.ts'
 import { explainMissingValue } from '../../rules/checks/values/missing-values.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 
-/** Says, in a sentence, why an attempt falls short of the goal. The first one that a rule yields is shown. */
+/** Says, in a sentence, why an attack falls short of the goal. The first one that a rule yields is shown. */
 export const notMet = (sentence: string): Finding => ({ kind: 'skipped', skipReason: sentence })
 
 /** An acknowledged broadcast that some live nodes lack at the end of the run. `holders` are the other live nodes. */

@@ -1,7 +1,7 @@
 import { HarnessFailure } from '../../common/harness-failure.ts'
 import type { CheckResult } from '../../report/report.ts'
 import { Run } from '../../rules/checks/run.ts'
-import type { Attack, AttackStep, Challenge, MoveKind } from '../../rules/grader/challenge.ts'
+import type { Attack, AttackAction, Challenge, MoveKind } from '../../rules/grader/challenge.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { runBundle } from '../../rules/grader/run-plans.ts'
 import { advancePlan, applyAction } from '../../rules/scenarios/live-plan.ts'
@@ -100,10 +100,10 @@ export async function searchChallenge(
     }
   }
   // Waits make the solution easier to watch. Without a heal, partitions could overlap, which the learner's can't.
-  for (const step of best.attack
+  for (const action of best.attack
     .filter(({ kind }) => kind !== 'wait' && kind !== 'wait-for-send' && kind !== 'heal')
     .toReversed()) {
-    const attack: Attack = best.attack.filter((other) => other !== step)
+    const attack: Attack = best.attack.filter((other) => other !== action)
     const { plan, verdict } = await playAttack(target, attack)
     if (verdict.kind === 'won' && verdict.moves <= countMoves(best.plan))
       best = { attack, plan, symptom: verdict.symptom }
@@ -112,10 +112,10 @@ export async function searchChallenge(
 }
 
 function isAsLarge(attack: Attack, other: Attack): boolean {
-  const measure = (steps: Attack, kind: AttackStep['kind']) =>
-    steps
-      .filter((step) => step.kind === kind)
-      .reduce((total, step) => total + ('ms' in step ? step.ms : 1), 0)
+  const measure = (actions: Attack, kind: AttackAction['kind']) =>
+    actions
+      .filter((action) => action.kind === kind)
+      .reduce((total, action) => total + ('ms' in action ? action.ms : 1), 0)
   return (['send', 'wait', 'pause'] as const).every((kind) => measure(attack, kind) >= measure(other, kind))
 }
 
@@ -123,7 +123,7 @@ function isAsLarge(attack: Attack, other: Attack): boolean {
 export async function playAttack(target: ChallengeTarget, attack: Attack): Promise<PlayedAttack> {
   const { grader, challenge } = target
   let plan = createChallengePlan(grader, challenge)
-  for (const step of attack) plan = await applyStep(target, plan, step)
+  for (const action of attack) plan = await applyAttackAction(target, plan, action)
   return finishAttack(target, plan)
 }
 
@@ -158,31 +158,31 @@ export async function replayAttack(target: ChallengeTarget, saved: Plan): Promis
   return finishAttack(target, plan)
 }
 
-function applyStep(target: ChallengeTarget, plan: Plan, step: AttackStep): Plan | Promise<Plan> {
-  switch (step.kind) {
+function applyAttackAction(target: ChallengeTarget, plan: Plan, action: AttackAction): Plan | Promise<Plan> {
+  switch (action.kind) {
     case 'send':
       return sendRequest(
         target.grader,
         plan,
-        step.node,
-        completeRequest(target.grader, plan, step.node, step.request),
+        action.node,
+        completeRequest(target.grader, plan, action.node, action.request),
       )
     case 'wait':
-      return advancePlan(plan, step.ms)
+      return advancePlan(plan, action.ms)
     case 'pause':
-      return pauseCluster(plan, step.ms)
+      return pauseCluster(plan, action.ms)
     case 'wait-for-send':
-      return waitForSend(target, plan, step.node)
+      return waitForSend(target, plan, action.node)
     case 'crash':
     case 'restart':
     case 'heal':
-      return applyAction(plan, step)
+      return applyAction(plan, action)
     case 'partition':
-      return applyAction(plan, { kind: 'partition', from: step.side })
+      return applyAction(plan, { kind: 'partition', from: action.side })
     case 'skew':
-      return applyAction(plan, { kind: 'clock-step', node: step.node, stepMs: step.ms })
+      return applyAction(plan, { kind: 'clock-step', node: action.node, stepMs: action.ms })
     case 'drop':
-      return dropNextDelivery(target, plan, step.to)
+      return dropNextDelivery(target, plan, action.to)
   }
 }
 

@@ -18,7 +18,7 @@ import {
 import type { Repair, RepairVerdict } from './open-repair.ts'
 import { listRepairAttacks } from './repair-attacks.ts'
 
-/** A step that is absent hasn't finished yet. `replay` is the learner's attack that the copy did worst against. */
+/** A stage that is absent hasn't finished yet. `replay` is the learner's attack that the copy did worst against. */
 export type RepairResult =
   | { kind: 'build-error'; grading: GradeResult }
   | { kind: 'built'; bundle: Bundle; replay: PlayedAttack; grading?: GradeResult; search?: ChallengeSearch }
@@ -27,7 +27,7 @@ export type RepairOptions = {
   sandbox: ProgramRunner
   now(): number
   signal: AbortSignal
-  /** Called after each step but the last. */
+  /** Called after each stage but the last. */
   onProgress?(result: RepairResult): void
   pause?(): Promise<void>
 }

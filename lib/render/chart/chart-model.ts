@@ -38,9 +38,9 @@ export type AreaSeries = { label: string; valueAt(at: number): number }
 /** Each node's view of `subject` between two times. */
 export type LaneChart = { kind: 'lanes'; subject: string; from: number; to: number; listLanes(): Lane[] }
 
-const liveAxisStepMs = 10_000
+const liveAxisIncrementMs = 10_000
 
-/** A live chart's time axis grows in steps, so that the plot doesn't rescale on every frame. */
+/** A live chart's time axis grows in increments, so that the plot doesn't rescale on every frame. */
 export function getChartEnd({ propagation: { end }, isLive }: NetworkView): number {
-  return isLive ? Math.max(1, Math.ceil(end / liveAxisStepMs)) * liveAxisStepMs : end
+  return isLive ? Math.max(1, Math.ceil(end / liveAxisIncrementMs)) * liveAxisIncrementMs : end
 }

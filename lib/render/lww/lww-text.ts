@@ -3,20 +3,20 @@ import type { Cart } from '../../demos/lww/cart.ts'
 import { fastClockNode } from '../../demos/lww/config.ts'
 import type { LwwDemo } from '../../demos/lww/demo.ts'
 import { type LostWriteStats, lossWorkload, referenceGossipMs } from '../../demos/lww/lost-writes.ts'
-import { buildRaceSteps, type RaceStep } from '../../demos/lww/steps.ts'
+import { buildRaceScenes, type RaceScene } from '../../demos/lww/scenes.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { wrapSimple } from '../format/simple-line.ts'
 import { renderTable } from '../format/simple-table.ts'
 import { renderBar } from '../pictures/comparison/bar-table.ts'
 import { formatCarts, formatReplicaStates, modes, strategyNames } from './format.ts'
-import { describeRaceStep } from './steps.ts'
+import { describeRaceScene } from './scenes.ts'
 import { renderRaceResult } from './summary.ts'
 
 /** Shows the same race under last writer wins and version vectors, side by side. */
 export function renderLwwDemo(demo: LwwDemo, style: RenderOptions): string[] {
   const head = ['time', '', strategyNames.lww, strategyNames.vv]
-  const rows = buildRaceSteps(demo).flatMap((step, index, steps) =>
-    buildRow(step, steps[index - 1]?.at ?? 0, demo),
+  const rows = buildRaceScenes(demo).flatMap((scene, index, scenes) =>
+    buildRow(scene, scenes[index - 1]?.at ?? 0, demo),
   )
   return [
     ...wrapSimple(describeConfig(demo) + describeStores(demo), style.width),
@@ -108,10 +108,10 @@ function describeStores({ stores: { lww, vv } }: LwwDemo): string {
     : ' The last-writer-wins store is yours, and the other is ours.'
 }
 
-/** The gossip steps before the clients read are collapsed into one row. */
-function buildRow(step: RaceStep, previousAt: number, demo: LwwDemo): string[][] {
-  const label = [formatTimestamp(step.at), describeRaceStep(step, demo).event]
-  switch (step.kind) {
+/** The gossip scenes before the clients read are collapsed into one row. */
+function buildRow(scene: RaceScene, previousAt: number, demo: LwwDemo): string[][] {
+  const label = [formatTimestamp(scene.at), describeRaceScene(scene, demo).event]
+  switch (scene.kind) {
     case 'begin':
     case 'gossip':
     case 'resolve':
@@ -121,11 +121,11 @@ function buildRow(step: RaceStep, previousAt: number, demo: LwwDemo): string[][]
     case 'heal':
       return [label]
     case 'write': {
-      const { node } = step.write.lww
-      return [[...label, ...modes.map((mode) => abbreviate(step.after[mode][node] ?? [], `${node}: `))]]
+      const { node } = scene.write.lww
+      return [[...label, ...modes.map((mode) => abbreviate(scene.after[mode][node] ?? [], `${node}: `))]]
     }
     case 'read': {
-      const states = modes.map((mode) => formatReplicaStates(step.after[mode], abbreviate))
+      const states = modes.map((mode) => formatReplicaStates(scene.after[mode], abbreviate))
       return [[formatTimestamp(previousAt), 'the replicas merge', ...states]]
     }
   }

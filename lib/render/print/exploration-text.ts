@@ -101,9 +101,9 @@ function describeModel({ network, maxMessagesPerLink }: Exploration['model']): s
   return `Schedules differ in the order in which events reach a node. Each value is one client request. A message takes ${formatDuration(latencyMs)}, timers are on time, and random numbers come from one seed. ${faultText} The search covers the first ${pluralize(maxMessagesPerLink, 'message')} on a link; later ones are fault-free.`
 }
 
-function renderSchedule(steps: string[], width: number): string[] {
+function renderSchedule(events: string[], width: number): string[] {
   return [
-    ...steps.flatMap((step, index) => wrapIndented(`  ${index + 1}. `, sanitize(step), width)),
+    ...steps.flatMap((event, index) => wrapIndented(`  ${index + 1}. `, sanitize(event), width)),
     ...wrapIndented('  ', 'Every other message arrives on time.', width),
   ]
 }

@@ -13,9 +13,9 @@ import { renderFatalError } from './report-text.ts'
 
 const limitAdvice = 'Your copy does more work than we can simulate. Send fewer or smaller messages.'
 
-type StepLine = { status: 'passed' | 'failed' | 'unknown' | 'pending'; title: string; detail?: string }
+type StageLine = { status: 'passed' | 'failed' | 'unknown' | 'pending'; title: string; detail?: string }
 
-/** The three steps of a repair, or else its build error. Without a `result`, no step has finished. */
+/** The three stages of a repair, or else its build error. Without a `result`, no stage has finished. */
 export function renderRepair(
   { task, spec, attacks }: Repair,
   result: RepairResult | undefined,
@@ -35,7 +35,7 @@ export function renderRepair(
     pending: paint('quiet', symbols.empty),
   }
   const showsCheck = showsFix || !mayHaveFlaw(result)
-  const steps = [
+  const stages = [
     describeReplay(result?.replay.verdict, attacks.length),
     describeGrading(task.number, result?.grading?.report, showsCheck),
     describeSearch(result?.search),
@@ -43,7 +43,7 @@ export function renderRepair(
   const { lesson, source } = spec
   const flaw = source ? `${lesson} ${paint('accent', source.url)}` : lesson
   return [
-    ...steps.flatMap(({ status, title, detail }) => [
+    ...stages.flatMap(({ status, title, detail }) => [
       ...wrapIndented(`${glyphs[status]} `, paint(status === 'pending' ? 'quiet' : 'strong', title), width),
       ...(detail ? wrapIndented('  ', sanitize(detail), width) : []),
     ]),
@@ -57,7 +57,7 @@ export function renderRepair(
 export const renderFixes = ({ spec }: Repair, { paint, width }: RenderOptions) =>
   wrap(`${paint('warn', 'The fix:')} ${describeFixes(spec)}`, width)
 
-function describeReplay(verdict: ChallengeVerdict | undefined, count: number): StepLine {
+function describeReplay(verdict: ChallengeVerdict | undefined, count: number): StageLine {
   const attacks = count === 1 ? 'your attack' : `your ${count} attacks`
   if (verdict === undefined) return { status: 'pending', title: `Replay ${attacks}` }
   if (verdict.kind === 'survived') return { status: 'passed', title: `Your copy survives ${attacks}` }
@@ -75,7 +75,7 @@ function describeReplay(verdict: ChallengeVerdict | undefined, count: number): S
   }
 }
 
-function describeGrading(task: string, report: Report | undefined, showsCheck: boolean): StepLine {
+function describeGrading(task: string, report: Report | undefined, showsCheck: boolean): StageLine {
   if (report === undefined) return { status: 'pending', title: `Grade it on task ${task}` }
   if (report.verdict === 'passed') return { status: 'passed', title: `It passes task ${task}` }
   const check = findLeadingCheck(report)
@@ -93,7 +93,7 @@ const faultNames: Record<MoveKind, string> = {
   skew: 'clock changes',
 }
 
-function describeSearch(search: ChallengeSearch | undefined): StepLine {
+function describeSearch(search: ChallengeSearch | undefined): StageLine {
   if (search === undefined) return { status: 'pending', title: 'Search for a new attack' }
   switch (search.kind) {
     case 'found':

@@ -65,11 +65,11 @@ export function renderFollowUp(
   return renderSection(`Follow-up${position}`, followUp.question, style)
 }
 
-/** What the current step adds to the ones before it. */
-export function renderSittingStep(sitting: Sitting, style: StudyRenderOptions): string[] {
-  const { step } = sitting
+/** What the current stage adds to the ones before it. */
+export function renderSittingStage(sitting: Sitting, style: StudyRenderOptions): string[] {
+  const { stage } = sitting
   const question = getQuestion(sitting)
-  switch (step.kind) {
+  switch (stage.kind) {
     case 'question':
       return renderQuestion(question, style)
     case 'key-points':
@@ -82,9 +82,9 @@ export function renderSittingStep(sitting: Sitting, style: StudyRenderOptions): 
     case 'full-answer':
       return renderFullAnswer(question, style)
     case 'follow-up':
-      return renderFollowUp(question, step.followUp, style)
+      return renderFollowUp(question, stage.followUp, style)
     case 'follow-up-answer':
-      return renderSection('Answer', step.followUp.answer, style)
+      return renderSection('Answer', stage.followUp.answer, style)
     case 'summary':
       return wrap(describeRatings(sitting), style.width)
   }
@@ -102,13 +102,13 @@ function renderChecklist(sitting: Sitting, { width, paint, symbols }: StudyRende
   const tick = paint('good', symbols.passed || 'made')
   return getQuestion(sitting).keyPoints.flatMap((point, index) => {
     const box = `  ${index + 1} [${getTicks(sitting).includes(index) ? tick : ' '}] `
-    // The reminder waits for this step, because any earlier it would give away part of the answer.
+    // The reminder waits for this stage, because any earlier it would give away part of the answer.
     const reminder = wasMissedLastTime(sitting, point) ? `${paint('warn', 'Missed last time:')} ` : ''
     return wrapIndented(box, reminder + point, width)
   })
 }
 
-const stepNames = {
+const stageNames = {
   question: 'next question',
   'key-points': 'key points',
   'full-answer': 'full answer',
@@ -118,8 +118,8 @@ const stepNames = {
 }
 
 /** Where Enter leads. */
-export function nameNextStep(sitting: Sitting): string {
-  return stepNames[advanceSitting(sitting, { kind: 'continue' }).sitting.step.kind]
+export function nameNextStage(sitting: Sitting): string {
+  return stageNames[advanceSitting(sitting, { kind: 'continue' }).sitting.stage.kind]
 }
 
 export const nameNextSitting = ({ questions }: Sitting) => pluralize(questions.length, 'more question')

@@ -34,7 +34,7 @@ export type Challenge = {
   /** For a real kind of outage, something to read. */
   source?: { title: string; url: string }
   /**
-   * The attacks that the search tries, in order. They may have more steps than they need, because a winner is shrunk.
+   * The attacks that the search tries, in order. They may have more actions than they need, because a winner is shrunk.
    * They set the par and prove that a win is possible, so cover the trees and timers that a learner might choose.
    */
   attacks(nodes: string[]): Attack[]
@@ -53,9 +53,9 @@ export type Challenge = {
 /** A crashed node stays down, while a restarted one comes back empty. Healing and starting a node again are free. */
 export type MoveKind = 'crash' | 'restart' | 'partition' | 'drop' | 'skew'
 
-export type Attack = AttackStep[]
+export type Attack = AttackAction[]
 
-export type AttackStep =
+export type AttackAction =
   /** `request` is one of the challenge's requests. */
   | { kind: 'send'; node: string; request: Body }
   | { kind: 'wait'; ms: number }

@@ -66,7 +66,7 @@ export function createSession(
     services,
     dispatch,
     notify,
-    attempt,
+    tryOrNotify,
     events,
     getState: () => state,
     open: (notice, load) => opener.open(notice, load),
@@ -83,17 +83,19 @@ export function createSession(
     const knownAttempts = countAttempts()
     refreshProgress(store)
     // This session's own attempt is already counted, and a large result takes long enough to load to delay a key.
-    if (countAttempts() !== knownAttempts && attempt(() => loadSavedResult(store)))
+    if (countAttempts() !== knownAttempts && tryOrNotify(() => loadSavedResult(store)))
       notify('Your program was graded in another terminal.')
   })
   if (only) dispatch(runSlot.push({ run: restoreRun(only, 0), title: `Test of ${only.report.task}` }))
   else if (table) dispatch(runSlot.push({ run: startTableRun(table), title: table.title }))
   else if (playground) dispatch(showPlayground(playground, state))
   else
-    dispatch(trackSlot.push(openTrack(services.track.subtracks, attempt(() => loadEntries(services)) ?? [])))
-  if (task) attempt(() => handleIntent({ kind: 'open-task', task }))
+    dispatch(
+      trackSlot.push(openTrack(services.track.subtracks, tryOrNotify(() => loadEntries(services)) ?? [])),
+    )
+  if (task) tryOrNotify(() => handleIntent({ kind: 'open-task', task }))
 
-  function attempt<Result>(run: () => Result): Result | undefined {
+  function tryOrNotify<Result>(run: () => Result): Result | undefined {
     try {
       return run()
     } catch (error) {
@@ -149,7 +151,7 @@ export function createSession(
   }
 
   function trigger({ intent }: KeyBinding, key: KeyName): void {
-    attempt(() => handleIntent(typeof intent === 'function' ? intent(key) : intent))
+    tryOrNotify(() => handleIntent(typeof intent === 'function' ? intent(key) : intent))
   }
 
   function press(key: KeyName): unknown {
@@ -178,9 +180,9 @@ export function createSession(
     /** The newest report for the task last graded here, even if another terminal has graded it since. */
     get lastReport() {
       const report = grading.lastReport
-      return report && (attempt(() => services.lastResult({ number: report.task }))?.report ?? report)
+      return report && (tryOrNotify(() => services.lastResult({ number: report.task }))?.report ?? report)
     },
-    previewTask: (task: Task) => attempt(() => services.readTask(task)),
+    previewTask: (task: Task) => tryOrNotify(() => services.readTask(task)),
     press,
     /** Types into the focused text field. Pasted text never triggers key bindings. */
     paste(text: string) {

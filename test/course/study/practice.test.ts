@@ -30,14 +30,14 @@ function play(actions: SittingAction[], questions = [createQuestion('a')]) {
   })
   return {
     sitting,
-    steps: results.map((result) => result.sitting.step.kind),
+    stages: results.map((result) => result.sitting.stage.kind),
     ratings: results.flatMap(({ rating }) => rating ?? []),
     saved: results.flatMap(({ rating }) => rating?.isKnown ?? []),
   }
 }
 
-it('goes from the key points through each follow-up, with a step before each answer', () => {
-  expect(play(Array(6).fill(next)).steps).toEqual([
+it('goes from the key points through each follow-up, with a stage before each answer', () => {
+  expect(play(Array(6).fill(next)).stages).toEqual([
     'key-points',
     'follow-up',
     'follow-up-answer',
@@ -65,8 +65,8 @@ it.each([
 
 it('asks five questions, and offers the rest unless the learner ended the sitting', () => {
   const questions = [...'abcdefg'].map((id) => createQuestion(id))
-  const { sitting, steps } = play(Array(5).fill(skip), questions)
-  expect(steps.indexOf('summary')).toBe(4)
+  const { sitting, stages } = play(Array(5).fill(skip), questions)
+  expect(stages.indexOf('summary')).toBe(4)
   expect(findNextSitting(sitting)).toMatchObject({ questions: questions.slice(5), upcoming: [] })
   expect(findNextSitting(play([{ kind: 'finish' }], questions).sitting)).toBeUndefined()
 })

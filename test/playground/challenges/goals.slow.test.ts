@@ -2,7 +2,7 @@ import path from 'node:path'
 import { afterAll, assert, describe, expect, it } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../../lib/course/track/solutions.ts'
-import { attack } from '../../../lib/playground/challenges/attack-steps.ts'
+import { attack } from '../../../lib/playground/challenges/attack-actions.ts'
 import { judgeChallenge } from '../../../lib/playground/challenges/judge.ts'
 import { getChallengeProgram, prepareChallenge } from '../../../lib/playground/challenges/prepare.ts'
 import { createChallengePlan, findBrokenRule } from '../../../lib/playground/challenges/rules.ts'
@@ -39,14 +39,15 @@ const harmlessFaults: Record<MoveKind, Attack> = {
 
 describe.each(shippedChallenges)('$name', ({ task, grader, challenge }) => {
   const file = getChallengeProgram(task, challenge)
-  const play = (steps: Attack) =>
-    playAttack({ grader, challenge, simulate: (plan) => simulate(file, plan) }, steps)
+  const play = (actions: Attack) =>
+    playAttack({ grader, challenge, simulate: (plan) => simulate(file, plan) }, actions)
   const prepare = (ownFile?: string) => prepareChallenge(challenge, { task, grader, ownFile, sandbox })
   const [request] = challenge.requests
   assert(request)
 
   it("isn't won by doing nothing, or by the first request", async () => {
-    for (const steps of [[], [send('n1', request)]]) expect((await play(steps)).verdict.kind).toBe('survived')
+    for (const actions of [[], [send('n1', request)]])
+      expect((await play(actions)).verdict.kind).toBe('survived')
   })
 
   it("isn't won by a fault that the program recovers from", async () => {

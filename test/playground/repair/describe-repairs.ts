@@ -23,7 +23,7 @@ function summarize(result: RepairResult) {
   return [result.replay.verdict.kind, result.grading?.report.verdict, result.search?.kind]
 }
 
-/** The outcomes of the replay, the grading and the search. Between them, the half-repairs need each step. */
+/** The outcomes of the replay, the grading and the search. Between them, the half-repairs need each stage. */
 export const halfRepairs: Record<string, string[]> = {
   'no-dedup': ['survived', 'budget-exceeded', 'found'],
   'fire-and-forget': ['survived', 'violated', 'found'],

@@ -64,7 +64,7 @@ export function observePractice(session: TuiSession) {
   return (
     practice && {
       question: getQuestion(practice.sitting),
-      step: practice.sitting.step.kind,
+      stage: practice.sitting.stage.kind,
       isOnTop: screen === 'practice',
     }
   )

@@ -16,9 +16,9 @@ import { listChallenges } from '../../../playground/challenges/list.ts'
 import { wrap } from '../../../render/format/text.ts'
 import {
   nameNextSitting,
-  nameNextStep,
+  nameNextStage,
   nameRevisit,
-  renderSittingStep,
+  renderSittingStage,
 } from '../../../render/study/interview-text.ts'
 import type { StudyRenderOptions } from '../../../render/study/study-entries.ts'
 import { loadStudyStyle } from '../../printing/study.ts'
@@ -55,7 +55,7 @@ export async function runSittings(
   }
 
   function readActions(sitting: Sitting): Promise<SittingAction[]> {
-    const opensAnswer = onRating === undefined && sitting.step.kind === 'question'
+    const opensAnswer = onRating === undefined && sitting.stage.kind === 'question'
     return ask(describeChoices(sitting, opensAnswer), (line) =>
       parseChoice(opensAnswer && line === '' ? 'o' : line, sitting),
     )
@@ -63,12 +63,12 @@ export async function runSittings(
 
   async function runToSummary(start: Sitting): Promise<Sitting> {
     let sitting = start
-    while (sitting.step.kind !== 'summary') {
-      if (sitting.step.kind === 'question' && sitting.questions.length > 1)
+    while (sitting.stage.kind !== 'summary') {
+      if (sitting.stage.kind === 'question' && sitting.questions.length > 1)
         context.print(
           style.paint('quiet', `${sitting.index + 1} of ${sitting.questions.length} in this sitting`),
         )
-      context.print(...renderSittingStep(sitting, style), '')
+      context.print(...renderSittingStage(sitting, style), '')
       for (const action of await readActions(sitting)) {
         const next = advanceSitting(sitting, action)
         if (next.rating) onRating?.(next.rating)
@@ -102,7 +102,7 @@ async function printSummary(
   style: StudyRenderOptions,
   context: CliContext,
 ): Promise<void> {
-  context.print(...renderSittingStep(sitting, style))
+  context.print(...renderSittingStage(sitting, style))
   const revisits = listRevisits(sitting, allTasks(track), await listChallenges(track))
   if (revisits.length > 0) context.print('', style.paint('strong', 'To revisit'))
   for (const revisit of revisits) {
@@ -116,9 +116,9 @@ async function printSummary(
 }
 
 function describeChoices(sitting: Sitting, opensAnswer: boolean): string {
-  const enter = `Enter: ${nameNextStep(sitting)}`
+  const enter = `Enter: ${nameNextStage(sitting)}`
   const others = 's: skip, q: quit'
-  switch (sitting.step.kind) {
+  switch (sitting.stage.kind) {
     case 'question':
       return `Answer aloud. ${opensAnswer ? 'Enter: answer' : `${enter}, o: read without rating`}, ${others}`
     case 'key-points':
@@ -139,7 +139,7 @@ function parseChoice(line: string, sitting: Sitting): SittingAction[] | undefine
   if (line === 's') return [{ kind: 'skip', by: 1 }]
   if (line === 'q') return [{ kind: 'finish' }]
   const points = line.match(/[^\s,]/g)?.map((digit) => Number(digit) - 1)
-  if (sitting.step.kind !== 'key-points' || !points?.every((index) => getQuestion(sitting).keyPoints[index]))
+  if (sitting.stage.kind !== 'key-points' || !points?.every((index) => getQuestion(sitting).keyPoints[index]))
     return undefined
   return [{ kind: 'tick', points }, { kind: 'continue' }]
 }

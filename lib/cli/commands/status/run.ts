@@ -32,7 +32,7 @@ export async function run({ context }: Invocation): Promise<number> {
   const next = entries.find(({ status }) => status !== 'passed')
   if (next === undefined)
     await (await import('../../printing/print-ending.ts')).printEnding(learner.workspace, context)
-  else print('', ...wrapIndented('Next: ', suggestNextStep(next, learner), style.width))
+  else print('', ...wrapIndented('Next: ', suggestNextAction(next, learner), style.width))
   return 0
 }
 
@@ -46,7 +46,7 @@ function describeProgress(task: Task, { workspace, progress }: Learner, { cwd }:
   ]
 }
 
-function suggestNextStep({ task: { number }, status }: TrackEntry, { workspace }: Learner): string {
+function suggestNextAction({ task: { number }, status }: TrackEntry, { workspace }: Learner): string {
   const program = readAttempts(workspace, number).at(-1)?.program
   if (program !== undefined) return `grade ${number} again, with ${sanitize(program)}.`
   return formatInlineCommand(`npx workbench ${status === 'new' ? 'show' : 'grade'} ${number}`)

@@ -263,6 +263,6 @@ function createLogScale(values: number[], maxCell: number) {
   const span = Math.max(1, Math.ceil(Math.max(...values.map(getPower))) - min)
   return {
     locate: (value: number) => Math.round(((getPower(value) - min) / span) * maxCell),
-    ticks: Array.from({ length: span + 1 }, (_, step) => 10 ** (min + step)),
+    ticks: Array.from({ length: span + 1 }, (_, index) => 10 ** (min + index)),
   }
 }

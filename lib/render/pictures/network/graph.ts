@@ -101,9 +101,9 @@ function addArm({ arms }: Cell, arm: number, isHeavy: boolean): void {
 function listCells(start: CellPosition, end: CellPosition): CellPosition[] {
   const dx = end.x - start.x
   const dy = end.y - start.y
-  return Array.from({ length: Math.abs(dx + dy) + 1 }, (_, step) => ({
-    x: start.x + step * Math.sign(dx),
-    y: start.y + step * Math.sign(dy),
+  return Array.from({ length: Math.abs(dx + dy) + 1 }, (_, distance) => ({
+    x: start.x + distance * Math.sign(dx),
+    y: start.y + distance * Math.sign(dy),
   }))
 }
 

@@ -17,9 +17,11 @@ export function layoutGrid(
   { labelWidth, gap, rowHeight }: NodeSpacing,
   width: number,
 ): NetworkLayout {
-  const step = labelWidth + gap
+  const columnWidth = labelWidth + gap
   const isRing = shape.kind === 'ring'
-  const maxColumns = isRing ? Math.ceil(nodes.length / 2) : Math.max(1, Math.floor((width + gap) / step))
+  const maxColumns = isRing
+    ? Math.ceil(nodes.length / 2)
+    : Math.max(1, Math.floor((width + gap) / columnWidth))
   const columns = shape.kind === 'grid' ? shape.columns : maxColumns
   // An odd ring has a shorter second row, which must still end below the first node.
   const skipped = isRing ? nodes.length % 2 : 0
@@ -29,7 +31,7 @@ export function layoutGrid(
       const offset = index % columns
       const column = shape.kind !== 'grid' && row % 2 === 1 ? columns - 1 - skipped - offset : offset
       // A vertical link needs lines between the rows.
-      return [id, { x: column * step, y: row * (rowHeight + 1) }]
+      return [id, { x: column * columnWidth, y: row * (rowHeight + 1) }]
     }),
   )
 

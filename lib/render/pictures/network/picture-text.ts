@@ -50,9 +50,9 @@ function center(lines: string[], { width, height }: Canvas): string[] {
 /** The nodes in rows, for a canvas that is too small for their links. */
 export function renderNodesOnly(picture: NetworkPicture, canvas: Canvas): string[] {
   const labels = picture.nodes.map((node) => formatNodeLabel(node, '', canvas))
-  const step = Math.max(...labels.map(({ text }) => text.length)) + 1
-  const columns = Math.max(1, Math.floor((canvas.width + 1) / step))
-  const cells = labels.map(({ text, tone }) => padEnd(canvas.paint(tone, text), step))
+  const columnWidth = Math.max(...labels.map(({ text }) => text.length)) + 1
+  const columns = Math.max(1, Math.floor((canvas.width + 1) / columnWidth))
+  const cells = labels.map(({ text, tone }) => padEnd(canvas.paint(tone, text), columnWidth))
   const rows = Array.from({ length: Math.ceil(cells.length / columns) }, (_, row) =>
     cells
       .slice(row * columns, (row + 1) * columns)

@@ -89,7 +89,7 @@ export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
  */
 function chooseShape(
   network: NetworkView,
-  { value, links: attempts }: ValueFlow,
+  { value, links: sendsByLink }: ValueFlow,
 ): { shape: NetworkPicture['shape']; order: string[]; links: DirectedLink[] } {
   const { nodes } = network.propagation
   const topology = getRunShape(network)
@@ -102,7 +102,7 @@ function chooseShape(
     return { shape: kind === 'grid' ? { kind, columns } : { kind }, order, links: edges }
   }
   // A node that the value never reaches hangs from a node that tried to send it, or else from a neighbor.
-  const candidates = [...deliveries, ...[...attempts.values()].flatMap(([first]) => first ?? []), ...edges]
+  const candidates = [...deliveries, ...[...sendsByLink.values()].flatMap(([first]) => first ?? []), ...edges]
   const forest = new Forest()
   const links = candidates.filter(({ from, to }) => {
     if (!nodes.includes(from) || !nodes.includes(to) || forest.findPath(from, to)) return false

@@ -15,7 +15,7 @@ export type AppStore = {
   dispatch(...actions: AppAction[]): void
   notify(text: string): void
   /** Shows a service's error as a notice instead of crashing the UI. */
-  attempt<Result>(run: () => Result): Result | undefined
+  tryOrNotify<Result>(run: () => Result): Result | undefined
   /** Shows `notice` while a screen loads. See `createOpener`. */
   open(notice: string, load: (signal: AbortSignal) => Promise<AppAction>): Promise<void>
   /** `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text. */

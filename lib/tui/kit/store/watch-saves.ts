@@ -12,7 +12,7 @@ type SaveListener = {
 
 /** Reports each save of a program or its imports, and the pause after the last one, until the returned function is called. */
 export function watchSaves(
-  { services, attempt }: AppStore,
+  { services, tryOrNotify }: AppStore,
   file: string,
   { onSave, onPause, isUrgent }: SaveListener,
 ): () => void {
@@ -27,7 +27,7 @@ export function watchSaves(
     })
     onSave(isTyping)
   }
-  const stopWatching = attempt(() => services.watch(file, handleSave, isUrgent))
+  const stopWatching = tryOrNotify(() => services.watch(file, handleSave, isUrgent))
   return () => {
     stopWatching?.()
     cancelPause?.()

@@ -19,7 +19,7 @@ export type FanoutSettings = Record<NumberField, number> & {
 }
 export type FanoutField = keyof FanoutSettings
 
-/** Zero can be typed, and is only a few steps from the usual values. */
+/** Zero can be typed, and is only a few key presses from the usual values. */
 export const unset = 0
 
 export const fieldLabels: Record<FanoutField, string> = {
@@ -45,7 +45,7 @@ const unsetLabels: Partial<Record<NumberField, string>> = {
 const counts = Array.from({ length: 30 }, (_, index) => index + 1)
 
 /** The values that the arrow keys step through. The first and the last also limit typed numbers. */
-const steps: Record<NumberField, number[]> = {
+const presets: Record<NumberField, number[]> = {
   target: [0.5, 0.9, 0.95, 0.99, 0.999, 0.9999, 0.99999, 0.999999],
   nodes: [2, 3, 4, 5, 7, 10, 15, 25, 50, 100, 200, 500, 1000],
   rounds: [unset, ...counts],
@@ -57,7 +57,7 @@ const steps: Record<NumberField, number[]> = {
   latencyMs: [unset, 1, 5, 10, 20, 50, 100, 200, 500, 1000, 5000, 60_000],
 }
 
-export function stepSetting(settings: FanoutSettings, field: FanoutField, by: 1 | -1): FanoutSettings {
+export function adjustSetting(settings: FanoutSettings, field: FanoutField, by: 1 | -1): FanoutSettings {
   if (field === 'model') return { ...settings, model: settings.model === 'once' ? 'forever' : 'once' }
   if (field === 'preset')
     return settings.preset
@@ -72,8 +72,8 @@ export function stepSetting(settings: FanoutSettings, field: FanoutField, by: 1 
   const current = settings[field]
   const next =
     by === 1
-      ? steps[field].find((value) => value > current)
-      : steps[field].findLast((value) => value < current)
+      ? presets[field].find((value) => value > current)
+      : presets[field].findLast((value) => value < current)
   return next === undefined ? settings : changeSetting(settings, field, next)
 }
 
@@ -96,8 +96,8 @@ type ParsedInput = { kind: 'valid'; value: number } | { kind: 'invalid'; message
 
 /** A probability may be typed as 0.999 or as 99.9%, and a count as 1000 or as 1,000. */
 export function parseInput(field: NumberField, text: string): ParsedInput {
-  const min = Math.min(...steps[field])
-  const max = Math.max(...steps[field])
+  const min = Math.min(...presets[field])
+  const max = Math.max(...presets[field])
   const isProbability = field === 'target' || field === 'loss'
   const pattern = isProbability ? /^\d*\.?\d+%?$/ : /^\d+(,\d{3})*$/
   // Dividing by 100 would turn 99.9% into 0.9990000000000001.

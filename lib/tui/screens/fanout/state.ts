@@ -7,11 +7,11 @@ import {
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 import {
+  adjustSetting,
   changeSetting,
   type FanoutField,
   type FanoutSettings,
   type NumberField,
-  stepSetting,
   unset,
 } from './inputs.ts'
 
@@ -84,7 +84,7 @@ export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutSt
       return { ...state, field: fields[fields.indexOf(field) + action.by] ?? field }
     }
     case 'fanout-adjust':
-      return applySettings(state, stepSetting(settings, field, action.by))
+      return applySettings(state, adjustSetting(settings, field, action.by))
     case 'fanout-draft':
       return { ...state, draft: action.draft }
     case 'fanout-apply':

@@ -2,12 +2,12 @@ import { isDeepStrictEqual } from 'node:util'
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { capitalize, formatDuration, formatTimestamp } from '../../../common/format.ts'
 import { fastClockNode } from '../../../demos/lww/config.ts'
-import { findDroppedItems } from '../../../demos/lww/steps.ts'
+import { findDroppedItems } from '../../../demos/lww/scenes.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import { formatCarts, formatReplicaStates, modes, strategyNames } from '../../../render/lww/format.ts'
 import { renderReplicas } from '../../../render/lww/replicas.ts'
-import { describeRaceStep } from '../../../render/lww/steps.ts'
+import { describeRaceScene } from '../../../render/lww/scenes.ts'
 import { renderRaceResult } from '../../../render/lww/summary.ts'
 import { renderRaceTimeline } from '../../../render/lww/timeline.ts'
 import { Pane } from '../../kit/components/pane.tsx'
@@ -28,13 +28,13 @@ export const lwwScreen = defineScreen(lwwSlot, {
   effects: [createRaceTicker, createRaceLoader],
 })
 
-type StepProps = { race: LoadedRace; stepIndex: number }
+type SceneProps = { race: LoadedRace; sceneIndex: number }
 
 /** Steps through the same concurrent writes under last writer wins and version vectors. */
 function LwwScreen({ screen: lww }: ScreenProps<LwwState>) {
   const { paint, symbols } = useTheme()
   const { columns } = useWindowSize()
-  const { config, race, error, stepIndex } = lww
+  const { config, race, error, sceneIndex } = lww
   const skew = formatDuration(config.skewMs)
   const clock = columns < 60 ? `skew ${skew}` : `${fastClockNode(config)}'s clock is ${skew} ahead`
   const status = isLoading(lww)
@@ -43,7 +43,7 @@ function LwwScreen({ screen: lww }: ScreenProps<LwwState>) {
   return (
     <Screen title="The lost write" status={status}>
       {race && !error ? (
-        <Step race={race} stepIndex={stepIndex} />
+        <Scene race={race} sceneIndex={sceneIndex} />
       ) : (
         <Pane>
           <ScrollView>
@@ -55,15 +55,15 @@ function LwwScreen({ screen: lww }: ScreenProps<LwwState>) {
   )
 }
 
-function Step({ race, stepIndex }: StepProps) {
+function Scene({ race, sceneIndex }: SceneProps) {
   const { paint } = useTheme()
   const { columns, rows } = useWindowSize()
   const isScreenReader = useIsScreenReaderEnabled()
-  const { demo, steps } = race
-  const step = steps[stepIndex]
-  if (step === undefined) return null
-  const event = sanitize(describeRaceStep(step, demo).event)
-  const isEnd = step.kind === 'end'
+  const { demo, scenes } = race
+  const scene = scenes[sceneIndex]
+  if (scene === undefined) return null
+  const event = sanitize(describeRaceScene(scene, demo).event)
+  const isEnd = scene.kind === 'end'
   const hasTimeline = rows >= 22 && !isScreenReader
   const isLarge = hasTimeline && columns >= 100 && rows >= 38
   const renderOutcome = (style: RenderOptions) =>
@@ -71,17 +71,17 @@ function Step({ race, stepIndex }: StepProps) {
   const renderBothStores = (style: RenderOptions) =>
     modes.flatMap((mode) => [
       paint('title', capitalize(strategyNames[mode])),
-      ...renderReplicas(demo, step, mode, style),
+      ...renderReplicas(demo, scene, mode, style),
     ])
   return (
     <>
-      <StatusLine left={paint('strong', `Step ${stepIndex + 1}/${steps.length}: ${event}`)} />
+      <StatusLine left={paint('strong', `Step ${sceneIndex + 1}/${scenes.length}: ${event}`)} />
       {hasTimeline && (
         <Pane title="Timeline" height={columns < 80 ? 11 : 9} isFocused>
-          <Plot draw={(canvas) => renderRaceTimeline(race, step, canvas)} />
+          <Plot draw={(canvas) => renderRaceTimeline(race, scene, canvas)} />
         </Pane>
       )}
-      <Box key={stepIndex} flexGrow={1} flexBasis={0}>
+      <Box key={sceneIndex} flexGrow={1} flexBasis={0}>
         {isEnd || columns < 72 || isScreenReader ? (
           <Pane title={isEnd ? 'Outcome' : 'Replicas'}>
             <ScrollText render={isEnd ? renderOutcome : renderBothStores} />
@@ -89,37 +89,37 @@ function Step({ race, stepIndex }: StepProps) {
         ) : (
           modes.map((mode) => (
             <Pane key={mode} title={capitalize(strategyNames[mode])}>
-              <ScrollText render={(style) => renderReplicas(demo, step, mode, style)} />
+              <ScrollText render={(style) => renderReplicas(demo, scene, mode, style)} />
             </Pane>
           ))
         )}
       </Box>
-      {isLarge && <HistoryPane race={race} stepIndex={stepIndex} />}
+      {isLarge && <HistoryPane race={race} sceneIndex={sceneIndex} />}
     </>
   )
 }
 
 /** Lists every event, but hides the effects of those still to come. */
-function HistoryPane({ race: { demo, steps }, stepIndex }: StepProps) {
+function HistoryPane({ race: { demo, scenes }, sceneIndex }: SceneProps) {
   const { paint, symbols } = useTheme()
-  const rows = steps.slice(0, -1).map((step, index) => {
+  const rows = scenes.slice(0, -1).map((scene, index) => {
     const states = modes.map((mode) => {
-      const { length } = findDroppedItems(demo, step, mode)
-      // There's only room for the replica that the step changes.
-      const changed = Object.entries(step.after[mode]).filter(
-        ([node, carts]) => !isDeepStrictEqual(carts, step.before[mode][node]),
+      const { length } = findDroppedItems(demo, scene, mode)
+      // There's only room for the replica that the scene changes.
+      const changed = Object.entries(scene.after[mode]).filter(
+        ([node, carts]) => !isDeepStrictEqual(carts, scene.before[mode][node]),
       )
       const state =
-        step.kind === 'read'
-          ? formatReplicaStates(step.after[mode])
+        scene.kind === 'read'
+          ? formatReplicaStates(scene.after[mode])
           : changed.map(([node, carts]) => `${node}: ${formatCarts(carts)}`).join(', ')
       return length === 0 ? state : `${state}  ${symbols.failed} ${length} lost`
     })
-    const time = `${index === stepIndex ? symbols.pointer : ' '} ${formatTimestamp(step.at)}`
-    const event = sanitize(describeRaceStep(step, demo).event)
-    if (index > stepIndex) return [paint('quiet', time), paint('quiet', event)]
+    const time = `${index === sceneIndex ? symbols.pointer : ' '} ${formatTimestamp(scene.at)}`
+    const event = sanitize(describeRaceScene(scene, demo).event)
+    if (index > sceneIndex) return [paint('quiet', time), paint('quiet', event)]
     const cells = [time, event, ...states.map(sanitize)]
-    return index === stepIndex ? cells.map((cell) => paint('title', cell)) : cells
+    return index === sceneIndex ? cells.map((cell) => paint('title', cell)) : cells
   })
   return (
     <Pane title="History" fitsContent>

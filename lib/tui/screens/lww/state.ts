@@ -1,17 +1,17 @@
 import { defaultRaceConfig, type RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
-import { buildRaceSteps, type RaceStep } from '../../../demos/lww/steps.ts'
+import { buildRaceScenes, type RaceScene } from '../../../demos/lww/scenes.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 
-export type LoadedRace = { demo: LwwDemo; steps: RaceStep[] }
+export type LoadedRace = { demo: LwwDemo; scenes: RaceScene[] }
 
 export type LwwState = {
   config: RaceConfig
   /** After `config` changes, the previous race stays on display until the new one has loaded. */
   race?: LoadedRace
   error?: string | undefined
-  stepIndex: number
-  /** The real time at which playback reached this step. Undefined while paused. */
+  sceneIndex: number
+  /** The real time at which playback reached this scene. Undefined while paused. */
   shownSince?: number | undefined
 }
 
@@ -24,32 +24,32 @@ export type LwwAction =
   | { kind: 'lww-seed' }
 
 /** Long enough to read both explanations. */
-export const stepDurationMs = 6000
+export const sceneDurationMs = 6000
 
-/** Resumes at the same step. Clearing the error retries a race that failed to load. */
+/** Resumes at the same scene. Clearing the error retries a race that failed to load. */
 export function openLww(previous: LwwState | undefined): LwwState {
-  return { config: defaultRaceConfig, stepIndex: 0, ...previous, error: undefined, shownSince: undefined }
+  return { config: defaultRaceConfig, sceneIndex: 0, ...previous, error: undefined, shownSince: undefined }
 }
 
 export const lwwSlot = createSlot('lww', reduceLww)
 
 function reduceLww(state: LwwState, action: LwwAction | { kind: 'tick'; now: number }): LwwState {
-  const { config, stepIndex, shownSince } = state
+  const { config, sceneIndex, shownSince } = state
   switch (action.kind) {
     case 'lww-loaded': {
-      const loaded = { ...state, race: { demo: action.demo, steps: buildRaceSteps(action.demo) } }
-      return goToStep(loaded, isAtEnd(state) ? Infinity : stepIndex)
+      const loaded = { ...state, race: { demo: action.demo, scenes: buildRaceScenes(action.demo) } }
+      return goToScene(loaded, isAtEnd(state) ? Infinity : sceneIndex)
     }
     case 'lww-failed':
       return { ...state, error: action.error }
     case 'lww-step':
-      return pauseLww(goToStep(state, stepIndex + action.by))
+      return pauseLww(goToScene(state, sceneIndex + action.by))
     case 'lww-play':
       if (shownSince !== undefined) return pauseLww(state)
-      return { ...state, stepIndex: isAtEnd(state) ? 0 : stepIndex, shownSince: action.now }
+      return { ...state, sceneIndex: isAtEnd(state) ? 0 : sceneIndex, shownSince: action.now }
     case 'tick': {
-      if (shownSince === undefined || !state.race || action.now - shownSince < stepDurationMs) return state
-      const next = goToStep(state, stepIndex + 1)
+      if (shownSince === undefined || !state.race || action.now - shownSince < sceneDurationMs) return state
+      const next = goToScene(state, sceneIndex + 1)
       return { ...next, shownSince: isAtEnd(next) ? undefined : action.now }
     }
     case 'lww-skew':
@@ -65,10 +65,10 @@ export function isLoading({ race, config, error }: LwwState): boolean {
   return !error && (race?.demo.config.skewMs !== config.skewMs || race.demo.config.seed !== config.seed)
 }
 
-const isAtEnd = ({ race, stepIndex }: LwwState) => race?.steps[stepIndex]?.kind === 'end'
+const isAtEnd = ({ race, sceneIndex }: LwwState) => race?.scenes[sceneIndex]?.kind === 'end'
 
 /** Keys work before the first race has loaded, and the index is clamped again then. */
-function goToStep(state: LwwState, index: number): LwwState {
-  const stepCount = state.race?.steps.length ?? Number.MAX_SAFE_INTEGER
-  return { ...state, stepIndex: Math.max(0, Math.min(index, stepCount - 1)) }
+function goToScene(state: LwwState, index: number): LwwState {
+  const sceneCount = state.race?.scenes.length ?? Number.MAX_SAFE_INTEGER
+  return { ...state, sceneIndex: Math.max(0, Math.min(index, sceneCount - 1)) }
 }

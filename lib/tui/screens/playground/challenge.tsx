@@ -82,7 +82,7 @@ const maxLogRows = 8
 const fixedRows = 18
 
 /** The verdict of a miss, or else what to do next. It never says how to meet the goal. */
-export function suggestChallengeStep({ play, challenge }: ChallengeProps): string {
+export function suggestChallengeAction({ play, challenge }: ChallengeProps): string {
   const { spec, isDemo, isJudging, winningActions } = challenge
   const verdict = getVerdict(play)
   const recovery = formatDuration(getRecoveryMs(spec))

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatOffset, formatSkew } from '../../../common/format.ts'
-import { largeSkewsMs, longWaitsMs, pausesMs } from '../../../playground/challenges/attack-steps.ts'
+import { largeSkewsMs, longWaitsMs, pausesMs } from '../../../playground/challenges/attack-actions.ts'
 import { canPauseCluster } from '../../../playground/play/cluster-pause.ts'
 import { describeAction, formatBody, formatLatency, formatPercent } from '../../../render/format/actions.ts'
 import { describeFailedSearch, formatWait } from '../../../render/wording/challenge-wording.ts'
@@ -20,8 +20,8 @@ type PickerChoice = { label: string; intent: Intent }
 export type PickerContent = { title: string; caption?: string; choices: PickerChoice[] }
 
 const lossProbabilities = [0.1, 0.3, 0.5, 0.9, 1, 0]
-const clockStepsMs = [60_000, 10_000, 1000, 100, -100, -1000, -10_000, -60_000]
-const repairClockStepsMs = [...clockStepsMs, ...largeSkewsMs.flatMap((ms) => [ms, -ms])]
+const skewsMs = [60_000, 10_000, 1000, 100, -100, -1000, -10_000, -60_000]
+const repairSkewsMs = [...skewsMs, ...largeSkewsMs.flatMap((ms) => [ms, -ms])]
 const shortWaitsMs = [10, 100]
 const latencies: Latency[] = [
   ...[1000, 500, 100, 10].map((ms): Latency => ({ kind: 'constant', ms })),
@@ -198,18 +198,18 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
     case 'skew':
       return {
         title: `Skew the clock of ${node}`,
-        choices: (challenge?.program.kind === 'repair' ? repairClockStepsMs : clockStepsMs).map((stepMs) => ({
-          label: describeClockStep(stepMs, getFaults(play).clockOffsets[node] ?? 0),
+        choices: (challenge?.program.kind === 'repair' ? repairSkewsMs : skewsMs).map((stepMs) => ({
+          label: describeSkew(stepMs, getFaults(play).clockOffsets[node] ?? 0),
           intent: toIntent({ kind: 'clock-step', node, stepMs }),
         })),
       }
   }
 }
 
-function describeClockStep(stepMs: number, offsetMs: number): string {
-  const step = `${stepMs > 0 ? 'Forward' : 'Back'} by ${formatSkew(Math.abs(stepMs))}`
-  if (offsetMs === 0) return step
-  return `${step}, to ${offsetMs + stepMs === 0 ? 'the correct time' : formatOffset(offsetMs + stepMs)}`
+function describeSkew(stepMs: number, offsetMs: number): string {
+  const jump = `${stepMs > 0 ? 'Forward' : 'Back'} by ${formatSkew(Math.abs(stepMs))}`
+  if (offsetMs === 0) return jump
+  return `${jump}, to ${offsetMs + stepMs === 0 ? 'the correct time' : formatOffset(offsetMs + stepMs)}`
 }
 
 /** Both ways first, then each single direction. */

@@ -9,7 +9,7 @@ import { Pane } from '../../kit/components/pane.tsx'
 import { Paragraph } from '../../kit/components/text.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { listUserActions } from './action-log.ts'
-import { suggestChallengeStep } from './challenge.tsx'
+import { suggestChallengeAction } from './challenge.tsx'
 import { getFaults } from './reduce.ts'
 import {
   getAbnormalEnd,
@@ -78,7 +78,7 @@ export function Feedback({ play, isScreenReader }: { play: PlayState; isScreenRe
               feedback.kind === 'rejected' ? 'bad' : 'strong',
               sanitize(describeFeedback(feedback, play.plan.nodes)),
             )
-          : paint('accent', suggestNextStep(play, isScreenReader))}
+          : paint('accent', suggestNextAction(play, isScreenReader))}
       </Paragraph>
     </Box>
   )
@@ -125,9 +125,9 @@ function describeRun({ end, agreement, messagesPerOperation }: RunSummary): stri
   return parts.filter(Boolean).join(', ') || 'no errors'
 }
 
-function suggestNextStep(play: PlayState, isScreenReader: boolean): string {
+function suggestNextAction(play: PlayState, isScreenReader: boolean): string {
   const { plan, hasTraffic, reached, challenge } = play
-  if (challenge) return suggestChallengeStep({ play, challenge })
+  if (challenge) return suggestChallengeAction({ play, challenge })
   const node = getSelectedNode(play)
   const isQuiet = !hasTraffic && !plan.chart
   if (isScreenReader) return 'Press space to advance 1 s, or : to list every action.'

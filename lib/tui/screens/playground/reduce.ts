@@ -49,7 +49,7 @@ export type PlayAction =
   | ChallengeAction
 
 const skipMs = 1000
-const maxUndoSteps = 100
+const maxUndos = 100
 /** The slowest speed stretches a 10 ms message over several frames. */
 const minSpeed = 1 / 64
 const maxSpeed = 8
@@ -197,7 +197,7 @@ function act(play: PlayState, apply: (plan: Plan) => Plan): PlayState {
       now: play.picker ? 0 : play.now,
       picker: undefined,
       pendingStep: undefined,
-      history: [...play.history.slice(1 - maxUndoSteps), previous],
+      history: [...play.history.slice(1 - maxUndos), previous],
       feedback: at < play.reached ? { kind: 'branched', at, discardedMs: play.reached - at } : undefined,
     }
   } catch (error) {

@@ -37,15 +37,15 @@ export function openPractice(
 export function applyAction(
   before: Sitting,
   action: SittingAction,
-  { services, dispatch, attempt }: AppStore,
+  { services, dispatch, tryOrNotify }: AppStore,
 ): void {
   const { sitting, rating } = advanceSitting(before, action)
   if (rating)
-    attempt(() => {
+    tryOrNotify(() => {
       services.recordRating(rating)
       dispatch(studySlot.send({ kind: 'study-rated', history: services.readPracticeHistory() }))
     })
   const isSummaryEmpty =
-    sitting.step.kind === 'summary' && sitting.results.size === 0 && sitting.upcoming.length === 0
+    sitting.stage.kind === 'summary' && sitting.results.size === 0 && sitting.upcoming.length === 0
   dispatch(isSummaryEmpty ? { kind: 'pop' } : practiceSlot.set({ sitting }))
 }

@@ -6,7 +6,7 @@ import {
   type Sitting,
   type SittingAction,
 } from '../../../course/study/sitting.ts'
-import { nameNextStep } from '../../../render/study/interview-text.ts'
+import { nameNextStage } from '../../../render/study/interview-text.ts'
 import { bind, bindPair, hide, type Intent, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
 import { appKeys, back, bindSelection, scrolling } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
@@ -18,11 +18,11 @@ export function getPracticeKeymap(practice: PracticeState, state: AppState): Key
   const { sitting } = practice
   // Quitting at once would skip the list of what to revisit, and drop unconfirmed ticks.
   const endsFirst =
-    sitting.step.kind !== 'summary' &&
+    sitting.stage.kind !== 'summary' &&
     listMissed(advanceSitting(sitting, { kind: 'finish' }).sitting).length > 0
   const finish = hide(bind('quit', send(sitting, { kind: 'finish' }), 'Quit this sitting', 'quit'))
   const shared = appKeys.map((binding) => (endsFirst && binding.meaning === 'quit' ? finish : binding))
-  return { bindings: [...listStepBindings(practice, state), ...shared] }
+  return { bindings: [...listStageBindings(practice, state), ...shared] }
 }
 
 const send = (sitting: Sitting, action: SittingAction): Intent => ({
@@ -30,14 +30,19 @@ const send = (sitting: Sitting, action: SittingAction): Intent => ({
   perform: (store) => applyAction(sitting, action, store),
 })
 
-function listStepBindings(practice: PracticeState, state: AppState): KeyBinding[] {
+function listStageBindings(practice: PracticeState, state: AppState): KeyBinding[] {
   const { sitting } = practice
-  const next = bind('open', send(sitting, { kind: 'continue' }), 'Go to the next step', nameNextStep(sitting))
+  const next = bind(
+    'open',
+    send(sitting, { kind: 'continue' }),
+    'Go to the next step',
+    nameNextStage(sitting),
+  )
   const toggle = send(sitting, { kind: 'toggle-answer' })
   const bindAnswer = (label: string) => bind('answer', toggle, 'Show or hide the model answer', label)
   const finish = bind('back', send(sitting, { kind: 'finish' }), 'End this sitting', 'end')
   const moves = [bindPair('step', (by) => send(sitting, { kind: 'skip', by }), 'skip'), ...scrolling]
-  switch (sitting.step.kind) {
+  switch (sitting.stage.kind) {
     case 'question':
       return [next, bindAnswer('just read'), finish, ...moves]
     case 'key-points': {

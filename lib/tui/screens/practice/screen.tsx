@@ -8,7 +8,7 @@ import {
   nameNextSitting,
   nameRevisit,
   renderFollowUp,
-  renderSittingStep,
+  renderSittingStage,
 } from '../../../render/study/interview-text.ts'
 import type { StudyRenderOptions } from '../../../render/study/study-entries.ts'
 import { Pane } from '../../kit/components/pane.tsx'
@@ -31,13 +31,13 @@ function PracticeScreen({ screen: practice }: ScreenProps<PracticeState>) {
   const { sitting } = practice
   return (
     <Screen title="Interview practice">
-      {sitting.step.kind === 'summary' ? <Summary practice={practice} /> : <Card sitting={sitting} />}
+      {sitting.stage.kind === 'summary' ? <Summary practice={practice} /> : <Card sitting={sitting} />}
     </Screen>
   )
 }
 
 function Card({ sitting }: { sitting: Sitting }) {
-  const { index, questions, step } = sitting
+  const { index, questions, stage } = sitting
   const render = useMarkdown()
   const renderLines = useCallback(
     (options: RenderOptions) =>
@@ -48,19 +48,19 @@ function Card({ sitting }: { sitting: Sitting }) {
   )
   return (
     <Pane title={`${index + 1} of ${questions.length} in this sitting`} isFocused>
-      <ScrollText render={renderLines} resetKey={`${index} ${step.kind}`} />
+      <ScrollText render={renderLines} resetKey={`${index} ${stage.kind}`} />
     </Pane>
   )
 }
 
-/** A screen has no scrollback, so each step repeats the question that it's about. */
+/** A screen has no scrollback, so each stage repeats the question that it's about. */
 function renderCard(sitting: Sitting, style: StudyRenderOptions): string[] {
-  const { step } = sitting
+  const { stage } = sitting
   const question = getQuestion(sitting)
   const header = [...wrap(question.question, style.width).map((line) => style.paint('title', line)), '']
-  const lines = renderSittingStep(sitting, style)
+  const lines = renderSittingStage(sitting, style)
   const instruct = (text: string) => ['', ...wrap(text, style.width)]
-  switch (step.kind) {
+  switch (stage.kind) {
     case 'question':
       return [...lines, ...instruct('Answer aloud, then press enter.')]
     case 'key-points':
@@ -68,7 +68,7 @@ function renderCard(sitting: Sitting, style: StudyRenderOptions): string[] {
     case 'follow-up':
       return [...header, ...lines, ...instruct('Answer aloud, then press enter.')]
     case 'follow-up-answer':
-      return [...header, ...renderFollowUp(question, step.followUp, style), '', ...lines]
+      return [...header, ...renderFollowUp(question, stage.followUp, style), '', ...lines]
     case 'full-answer':
     case 'summary':
       return [...header, ...lines]

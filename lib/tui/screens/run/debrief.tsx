@@ -48,7 +48,7 @@ export function DebriefView(props: DebriefProps) {
 /** If the debrief is too tall, the verdict and the way forward stay in view, and the rest scrolls between them. */
 function layOutDebrief({ report, debrief }: DebriefProps, height: number, style: RenderOptions) {
   const verdict = renderVerdict(report, style)
-  const { interview, wayForward } = renderNextSteps(debrief, style)
+  const { interview, wayForward } = renderSuggestions(debrief, style)
   const lines = joinParagraphs([
     verdict,
     renderNotes(report, style),
@@ -76,13 +76,13 @@ function renderMissedStars(report: Report, style: RenderOptions): string[] {
   ]
 }
 
-function renderNextSteps(
+function renderSuggestions(
   { findings, challenge, question, isComparable, completesTrack, next }: Debrief,
   { width, paint }: RenderOptions,
 ) {
-  const renderStep = (key: string, label: string, text: string) =>
+  const renderSuggestion = (key: string, label: string, text: string) =>
     wrapIndented(`${paint('title', key)}  ${paint('strong', padEnd(label, 11))}`, sanitize(text), width)
-  const ending = renderStep('c', 'Finish', 'That completes the track. Which design should you use?')
+  const ending = renderSuggestion('c', 'Finish', 'That completes the track. Which design should you use?')
   const hasDemo = findings.kind === 'measured' && findings.demo === 'lost-write'
   const renderKey = (key: string, label: string) =>
     makeNonBreaking(`${paint('title', key)}  ${paint('strong', label)}`)
@@ -93,11 +93,11 @@ function renderNextSteps(
     ...(isComparable && !completesTrack ? [renderKey('c', 'Compare your programs')] : []),
   ]
   return {
-    interview: question === '' ? [] : renderStep('s', 'Interview', question),
+    interview: question === '' ? [] : renderSuggestion('s', 'Interview', question),
     wayForward: [
       ...wrap(detours.join('    '), width),
       ...(completesTrack ? ending : []),
-      ...(next ? renderStep('n', 'Next', `${next.number} ${next.title}`) : []),
+      ...(next ? renderSuggestion('n', 'Next', `${next.number} ${next.title}`) : []),
     ],
   }
 }

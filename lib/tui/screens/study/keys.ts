@@ -74,13 +74,15 @@ export function getStudyKeymap(study: StudyState, state: AppState): Keymap {
           ),
         ]
       : []
-    const step = unless(
+    const browse = unless(
       items.length <= 1 && 'This list has no other item.',
       bindPair('step', (by) => send({ kind: 'study-select', by }), 'next'),
     )
     const close = study.isOpenedDirectly ? back : closeReader
     const measure = items[index] === ownComparison ? [open] : []
-    return { bindings: [...measure, ...watch, ...challenge, step, close, switchTab, ...common, ...scrolling] }
+    return {
+      bindings: [...measure, ...watch, ...challenge, browse, close, switchTab, ...common, ...scrolling],
+    }
   }
   const close = study.query ? clearSearch : back
   return {

@@ -39,9 +39,9 @@ export function loadEntries(services: TuiServices): TrackEntry[] {
   return allTasks(services.track).map((task) => ({ task, ...services.getProgress(task) }))
 }
 
-export function refreshProgress({ services, attempt, dispatch, getState }: AppStore): void {
+export function refreshProgress({ services, tryOrNotify, dispatch, getState }: AppStore): void {
   const task = taskSlot.find(getState())?.task
-  attempt(() => {
+  tryOrNotify(() => {
     dispatch(trackSlot.set({ entries: loadEntries(services) }))
     if (task === undefined) return
     dispatch(taskSlot.set({ progress: services.getProgress(task) }))

@@ -1,4 +1,4 @@
-import { attack } from '../../../../lib/playground/challenges/attack-steps.ts'
+import { attack } from '../../../../lib/playground/challenges/attack-actions.ts'
 import type { Attack } from '../../../../lib/rules/grader/challenge.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { shippedChallenges } from '../../../playground/challenges/shipped.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { attack } from '../../../../lib/playground/challenges/attack-steps.ts'
+import { attack } from '../../../../lib/playground/challenges/attack-actions.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { shippedChallenges } from '../../../playground/challenges/shipped.ts'
 import { openWin } from './first-screen.ts'

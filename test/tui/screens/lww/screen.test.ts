@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { RaceConfig } from '../../../../lib/demos/lww/config.ts'
-import { stepDurationMs } from '../../../../lib/tui/screens/lww/state.ts'
+import { sceneDurationMs } from '../../../../lib/tui/screens/lww/state.ts'
 import { runRaceInProcess } from '../../../support/race.ts'
 import { manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
@@ -60,11 +60,11 @@ describe('lost write screen', () => {
     const clock = manualClock()
     const { press } = await renderApp({ clock })
     await press('l', 'space')
-    clock.advance(stepDurationMs + 100)
+    clock.advance(sceneDurationMs + 100)
     await press('esc')
     expect(clock.timerCount).toBe(0)
     expect(await press('l', 'space')).toContain('Step 2/13')
-    clock.advance(20 * stepDurationMs)
+    clock.advance(20 * sceneDurationMs)
     expect(clock.timerCount).toBe(0)
     expect(await press('space')).toContain('Step 1/13')
   })

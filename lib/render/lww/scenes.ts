@@ -3,27 +3,27 @@ import type { Cart } from '../../demos/lww/cart.ts'
 import { fastClockNode, type RaceConfig } from '../../demos/lww/config.ts'
 import type { LwwDemo } from '../../demos/lww/demo.ts'
 import { findWriteOf, type RaceOutcome, type RaceWrite } from '../../demos/lww/outcome.ts'
-import { findDroppedItems, type RaceStep } from '../../demos/lww/steps.ts'
+import { findDroppedItems, type RaceScene } from '../../demos/lww/scenes.ts'
 import type { ConflictMode } from '../../rules/checks/store/versions.ts'
 import { formatVector } from '../../simulator/protocol/version-vector.ts'
 
-/** A short label for the step, and an explanation of its effect under each strategy. */
-export type RaceStepDescription = { event: string } & { [mode in ConflictMode]: string }
+/** A short label for the scene, and an explanation of its effect under each strategy. */
+export type RaceSceneDescription = { event: string } & { [mode in ConflictMode]: string }
 
 /** The explanations describe our own stores, which are the only ones that the UI steps through. */
-export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescription {
-  switch (step.kind) {
+export function describeRaceScene(scene: RaceScene, demo: LwwDemo): RaceSceneDescription {
+  switch (scene.kind) {
     case 'begin':
       return { event: describeStart(demo), lww: describeLwwRule(demo.config), vv: vectorRule }
     case 'partition':
       return {
         event: 'the network splits',
-        lww: describePartition(step),
+        lww: describePartition(scene),
         vv: 'In both stores, clients add the same items at the same times.',
       }
     case 'write': {
-      const { client, name, node } = step.write.lww
-      return { event: `${client} adds ${name} at ${node}`, ...describeWrite(step, demo) }
+      const { client, name, node } = scene.write.lww
+      return { event: `${client} adds ${name} at ${node}`, ...describeWrite(scene, demo) }
     }
     case 'heal':
       return {
@@ -33,26 +33,26 @@ export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescrip
       }
     case 'gossip':
       return {
-        event: `gossip reaches ${step.node}`,
-        lww: describeLwwMerge(step, demo),
-        vv: describeVectorMerge(step, demo),
+        event: `gossip reaches ${scene.node}`,
+        lww: describeLwwMerge(scene, demo),
+        vv: describeVectorMerge(scene, demo),
       }
     case 'read':
-      return { event: 'clients read the cart', ...describeRead(step, demo) }
+      return { event: 'clients read the cart', ...describeRead(scene, demo) }
     case 'resolve': {
-      const { client, node } = step.write
-      return { event: `${client} writes the union at ${node}`, ...describeResolution(step, demo) }
+      const { client, node } = scene.write
+      return { event: `${client} writes the union at ${node}`, ...describeResolution(scene, demo) }
     }
     case 'end':
       return { event: 'the result', lww: '', vv: '' }
   }
 }
 
-type WriteStep = Extract<RaceStep, { kind: 'write' }>
-type GossipStep = Extract<RaceStep, { kind: 'gossip' }>
-type ResolveStep = Extract<RaceStep, { kind: 'resolve' }>
+type WriteScene = Extract<RaceScene, { kind: 'write' }>
+type GossipScene = Extract<RaceScene, { kind: 'gossip' }>
+type ResolveScene = Extract<RaceScene, { kind: 'resolve' }>
 
-function describeWrite({ write: { lww, vv }, before }: WriteStep, { config, outcomes }: LwwDemo) {
+function describeWrite({ write: { lww, vv }, before }: WriteScene, { config, outcomes }: LwwDemo) {
   const isAhead = lww.localTime > lww.receivedAt
   const skew = isAhead ? `, ${formatDuration(config.skewMs)} ahead of the true time` : ''
   const read = formatFullList(lww.cart.slice(0, -1)) || 'an empty cart'
@@ -72,8 +72,8 @@ function formatVectors(carts: Cart[], outcome: RaceOutcome): string {
   return formatFullList(carts.map((cart) => formatVector(findWriteOf(outcome, cart)?.vc ?? {})))
 }
 
-function describeLwwMerge(step: GossipStep, demo: LwwDemo): string {
-  const { node, before, after } = step
+function describeLwwMerge(scene: GossipScene, demo: LwwDemo): string {
+  const { node, before, after } = scene
   const [loser, winner] = [before, after].map(({ lww }) => findWriteOf(demo.outcomes.lww, lww[node]?.[0]))
   if (winner === undefined) return describeNoChange(node)
   if (loser === undefined) return describeFirstCart(node)
@@ -85,11 +85,13 @@ function describeLwwMerge(step: GossipStep, demo: LwwDemo): string {
   const lateByMs = loser.receivedAt - winner.receivedAt
   const skewNote = lateByMs > 0 ? ` The dropped cart was really ${formatDuration(lateByMs)} newer.` : ''
   const ackNote =
-    findDroppedItems(demo, step, 'lww').length > 0 ? ` ${loser.client} got an ack and is never notified.` : ''
+    findDroppedItems(demo, scene, 'lww').length > 0
+      ? ` ${loser.client} got an ack and is never notified.`
+      : ''
   return `${node} drops its cart: ${reason}.${skewNote}${ackNote}`
 }
 
-function describeVectorMerge({ node, before, after }: GossipStep, { outcomes: { vv } }: LwwDemo): string {
+function describeVectorMerge({ node, before, after }: GossipScene, { outcomes: { vv } }: LwwDemo): string {
   const previous = before.vv[node] ?? []
   const current = after.vv[node] ?? []
   const added = current.filter((cart) => !previous.includes(cart))
@@ -101,7 +103,7 @@ function describeVectorMerge({ node, before, after }: GossipStep, { outcomes: { 
   return `${node} keeps the carts as siblings. No vector dominates, because no writer had read another sibling.`
 }
 
-function describeRead({ after }: RaceStep, { outcomes }: LwwDemo) {
+function describeRead({ after }: RaceScene, { outcomes }: LwwDemo) {
   const { lost } = outcomes.lww
   const lossNote =
     lost.length === 0
@@ -116,7 +118,7 @@ function describeRead({ after }: RaceStep, { outcomes }: LwwDemo) {
   }
 }
 
-function describeResolution({ write, before }: ResolveStep, { outcomes }: LwwDemo) {
+function describeResolution({ write, before }: ResolveScene, { outcomes }: LwwDemo) {
   return {
     lww: "There are no siblings to merge, so this write doesn't happen here.",
     vv: describeVector(write, before.vv[write.node] ?? [], outcomes.vv),
@@ -131,5 +133,5 @@ const describeStart = ({ outcomes: { lww } }: LwwDemo) =>
   `${formatFullList([...new Set(lww.writes.map(({ client }) => client))].sort())} will fill a cart`
 const vectorRule =
   'Each write carries a vector that counts the writes it includes, per client. A version is dropped only if another vector dominates it: no count is lower, and one is higher.'
-const describePartition = ({ after }: RaceStep) =>
+const describePartition = ({ after }: RaceScene) =>
   `${formatFullList(Object.keys(after.lww))} are replicas of one store. They are now partitioned, and each keeps serving its clients.`

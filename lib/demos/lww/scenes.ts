@@ -12,7 +12,7 @@ import { raceTimeline } from './race.ts'
 type PerMode<T> = { [mode in ConflictMode]: T }
 
 /** An event in the race, with the replica state before and after it in both conflict modes. */
-export type RaceStep = {
+export type RaceScene = {
   at: number
   before: PerMode<CartsByReplica>
   after: PerMode<CartsByReplica>
@@ -27,7 +27,7 @@ type RaceEvent =
   | { kind: 'resolve'; write: RaceWrite }
 
 /** Merges the outcomes of both modes into one timeline. */
-export function buildRaceSteps({ outcomes }: LwwDemo): RaceStep[] {
+export function buildRaceScenes({ outcomes }: LwwDemo): RaceScene[] {
   const { lww, vv } = outcomes
   const events: (RaceEvent & { at: number })[] = [
     { kind: 'begin', at: 0 },
@@ -50,9 +50,9 @@ export function buildRaceSteps({ outcomes }: LwwDemo): RaceStep[] {
   return events
     .sort((a, b) => a.at - b.at)
     .map((event) => {
-      const step: RaceStep = { ...event, before, after: getStateAt(outcomes, event.at) }
-      before = step.after
-      return step
+      const scene: RaceScene = { ...event, before, after: getStateAt(outcomes, event.at) }
+      before = scene.after
+      return scene
     })
 }
 
@@ -83,10 +83,10 @@ function getStateAt({ lww, vv }: PerMode<RaceOutcome>, at: number): PerMode<Cart
   return { lww: snapshot(lww), vv: snapshot(vv) }
 }
 
-/** The lost items whose last copy this step discards. */
+/** The lost items whose last copy this scene discards. */
 export function findDroppedItems(
   { outcomes }: LwwDemo,
-  { at, before, after }: RaceStep,
+  { at, before, after }: RaceScene,
   mode: ConflictMode,
 ): string[] {
   const { lost, replicaChanges } = outcomes[mode]

@@ -1,18 +1,18 @@
-import type { Attack, AttackStep } from '../../rules/grader/challenge.ts'
+import type { Attack, AttackAction } from '../../rules/grader/challenge.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 
-/** Constructors for the steps of an attack. See `AttackStep`. */
+/** Constructors for the actions of an attack. See `AttackAction`. */
 export const attack = {
-  send: (node: string, request: Body): AttackStep => ({ kind: 'send', node, request }),
-  wait: (ms: number): AttackStep => ({ kind: 'wait', ms }),
-  pause: (ms: number): AttackStep => ({ kind: 'pause', ms }),
-  waitForSend: (node: string): AttackStep => ({ kind: 'wait-for-send', node }),
-  crash: (node: string): AttackStep => ({ kind: 'crash', node }),
-  restart: (node: string): AttackStep => ({ kind: 'restart', node }),
-  partition: (...side: string[]): AttackStep => ({ kind: 'partition', side }),
-  heal: (): AttackStep => ({ kind: 'heal' }),
-  skew: (node: string, ms: number): AttackStep => ({ kind: 'skew', node, ms }),
-  drop: (to?: string): AttackStep => ({ kind: 'drop', to }),
+  send: (node: string, request: Body): AttackAction => ({ kind: 'send', node, request }),
+  wait: (ms: number): AttackAction => ({ kind: 'wait', ms }),
+  pause: (ms: number): AttackAction => ({ kind: 'pause', ms }),
+  waitForSend: (node: string): AttackAction => ({ kind: 'wait-for-send', node }),
+  crash: (node: string): AttackAction => ({ kind: 'crash', node }),
+  restart: (node: string): AttackAction => ({ kind: 'restart', node }),
+  partition: (...side: string[]): AttackAction => ({ kind: 'partition', side }),
+  heal: (): AttackAction => ({ kind: 'heal' }),
+  skew: (node: string, ms: number): AttackAction => ({ kind: 'skew', node, ms }),
+  drop: (to?: string): AttackAction => ({ kind: 'drop', to }),
 }
 
 const dayMs = 86_400_000

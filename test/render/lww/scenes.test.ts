@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import type { RaceConfig } from '../../../lib/demos/lww/config.ts'
-import { buildRaceSteps } from '../../../lib/demos/lww/steps.ts'
-import { describeRaceStep } from '../../../lib/render/lww/steps.ts'
+import { buildRaceScenes } from '../../../lib/demos/lww/scenes.ts'
+import { describeRaceScene } from '../../../lib/render/lww/scenes.ts'
 import { renderRaceResult } from '../../../lib/render/lww/summary.ts'
 import { runRaceInProcess } from '../../support/race.ts'
 import { plainStyle } from '../style.ts'
 
-function describeSteps(changes: Partial<RaceConfig> = {}) {
+function describeScenes(changes: Partial<RaceConfig> = {}) {
   const demo = runRaceInProcess(changes)
-  return buildRaceSteps(demo).map((step) => describeRaceStep(step, demo))
+  return buildRaceScenes(demo).map((scene) => describeRaceScene(scene, demo))
 }
 
-describe('describeRaceStep', () => {
-  it('labels each step', () => {
-    expect(describeSteps().map(({ event }) => event)).toEqual([
+describe('describeRaceScene', () => {
+  it('labels each scene', () => {
+    expect(describeScenes().map(({ event }) => event)).toEqual([
       'c1 and c2 will fill a cart',
       'the network splits',
       'c2 adds jam at n2',
@@ -31,14 +31,14 @@ describe('describeRaceStep', () => {
   })
 
   it('explains that clock skew drops the newer cart', () => {
-    expect(describeSteps()[7]?.lww).toBe(
+    expect(describeScenes()[7]?.lww).toBe(
       'n1 drops its cart: 2.700 s is later than its 2.464 s. The dropped cart was really 264 ms newer. c1 got an ack and is never notified.',
     )
   })
 
   it('reports a loss even without clock skew', () => {
     expect(
-      describeSteps({ skewMs: 0 })
+      describeScenes({ skewMs: 0 })
         .slice(7, 9)
         .map(({ lww }) => lww),
     ).toEqual([
@@ -48,27 +48,27 @@ describe('describeRaceStep', () => {
   })
 
   it('explains the tie-breaker', () => {
-    expect(describeSteps({ skewMs: 264 })[7]?.lww).toContain(
+    expect(describeScenes({ skewMs: 264 })[7]?.lww).toContain(
       'both are stamped 2.464 s, and the larger node ID wins',
     )
   })
 
   it('explains when vectors keep siblings and when they drop versions', () => {
-    const steps = describeSteps()
-    expect(steps[2]?.vv).toContain('the vector {c2:1}: it includes only this write by c2')
-    expect(steps[5]?.vv).toContain('c1 had read {c1:1}, so the new cart gets {c1:2}')
-    expect(steps[7]?.vv).toContain('n1 keeps the carts as siblings')
-    expect(steps[10]?.vv).toContain('c2 had read {c1:2} and {c2:2}, so the new cart gets {c1:2, c2:3}')
-    expect(steps[11]?.vv).toContain('{c1:2, c2:3} dominates {c1:2} and {c2:2}')
+    const scenes = describeScenes()
+    expect(scenes[2]?.vv).toContain('the vector {c2:1}: it includes only this write by c2')
+    expect(scenes[5]?.vv).toContain('c1 had read {c1:1}, so the new cart gets {c1:2}')
+    expect(scenes[7]?.vv).toContain('n1 keeps the carts as siblings')
+    expect(scenes[10]?.vv).toContain('c2 had read {c1:2} and {c2:2}, so the new cart gets {c1:2, c2:3}')
+    expect(scenes[11]?.vv).toContain('{c1:2, c2:3} dominates {c1:2} and {c2:2}')
   })
 
-  it('describes both stores at every step, for any configuration', () => {
+  it('describes both stores at every scene, for any configuration', () => {
     for (const config of [
       { clients: 1 },
       { clients: 4, replicas: 3 },
       { clients: 2, replicas: 3, writes: 1 },
     ]) {
-      for (const { event, lww, vv } of describeSteps(config).slice(0, -1))
+      for (const { event, lww, vv } of describeScenes(config).slice(0, -1))
         expect([event, lww, vv].filter((text) => text === '' || /undefined|NaN/.test(text))).toEqual([])
     }
   })
