@@ -24,34 +24,21 @@ export async function runCommandLine(argv: string[], version: string, context: C
   // Commander's `help` ends with process.exitCode, which the launcher sets to a failure until the command is done.
   if (argv[0] === 'help' && (argv.length === 1 || findCommand(commands, argv[1])))
     return runCommandLine([...argv.slice(1, 2), '--help'], version, context)
+  return parseAndRun(argv, version, context)
+}
+
+async function parseAndRun(argv: string[], version: string, context: CliContext): Promise<number> {
   const requested = findCommand(
     commands,
     argv.find((word) => word !== '--no-color'),
   )
   const words = attachBinArguments(requested ? expandSubject(requested, argv) : argv)
-  const guess = async (unknown?: UnknownNameError) =>
-    (await import('./guessing/guess-command.ts')).guessCommand(commands, argv, context.cwd, unknown)
   let rejection: Rejection | undefined
   const onRejection = (latest: Rejection) => {
     rejection = latest
   }
   let exitCode = 0
-  const program = new Command('workbench')
-    .description('Learn gossip, broadcast and CRDTs by writing them.')
-    .version(version, '-V, --version', 'print the version')
-    .option('--no-color', 'disable color')
-    .addHelpText('after', helpFooter)
-    .configureOutput({
-      writeOut: (text) => context.print(text.replace(/\n$/, '')),
-      writeErr: (text) => context.writeStderr(text),
-      getOutHelpWidth: () => context.style.width,
-      getErrHelpWidth: () => context.style.width,
-    })
-    .configureHelp({
-      commandUsage: (command) => localizeCommands(`${getFullName(command)} ${command.usage()}`),
-      subcommandTerm: (command) => `${command.name()} ${command.usage().replace(/^\[options\] ?/, '')}`,
-    })
-    .exitOverride()
+  const program = createProgram(version, context)
   configureHelp(program, firstCommands, onRejection)
 
   function register(parent: Command, definition: RunnableCommand): void {
@@ -98,21 +85,52 @@ export async function runCommandLine(argv: string[], version: string, context: C
   try {
     await program.parseAsync(words, { from: 'user' })
   } catch (error) {
-    if (error instanceof UnknownNameError) {
-      const guessed = await guess(error)
-      throw guessed ? new UserError(error.code, `${error.message} Try: ${guessed}`) : error
-    }
-    if (!(error instanceof CommanderError)) throw error
-    // Commander has printed the help or the version.
-    if (error.exitCode === 0) return 0
-    // Here the words are right, and only the user knows which value or option was meant.
-    const isUnderstood = /optionMissingArgument|conflictingOption/.test(error.code)
-    const guessed = isUnderstood ? undefined : await guess()
-    if (rejection) context.notify(formatUsageError(rejection, guessed))
-    else if (guessed) context.notify(`\nTry: ${guessed}`)
-    return 2
+    return handleUsageError(error, rejection, argv, context)
   }
   return exitCode
+}
+
+function createProgram(version: string, context: CliContext): Command {
+  return new Command('workbench')
+    .description('Learn gossip, broadcast and CRDTs by writing them.')
+    .version(version, '-V, --version', 'print the version')
+    .option('--no-color', 'disable color')
+    .addHelpText('after', helpFooter)
+    .configureOutput({
+      writeOut: (text) => context.print(text.replace(/\n$/, '')),
+      writeErr: (text) => context.writeStderr(text),
+      getOutHelpWidth: () => context.style.width,
+      getErrHelpWidth: () => context.style.width,
+    })
+    .configureHelp({
+      commandUsage: (command) => localizeCommands(`${getFullName(command)} ${command.usage()}`),
+      subcommandTerm: (command) => `${command.name()} ${command.usage().replace(/^\[options\] ?/, '')}`,
+    })
+    .exitOverride()
+}
+
+/** Prints Commander's error and returns the exit code. Rethrows any other error, adding a guess if a name was unknown. */
+async function handleUsageError(
+  error: unknown,
+  rejection: Rejection | undefined,
+  argv: string[],
+  context: CliContext,
+): Promise<number> {
+  const guess = async (unknown?: UnknownNameError) =>
+    (await import('./guessing/guess-command.ts')).guessCommand(commands, argv, context.cwd, unknown)
+  if (error instanceof UnknownNameError) {
+    const guessed = await guess(error)
+    throw guessed ? new UserError(error.code, `${error.message} Try: ${guessed}`) : error
+  }
+  if (!(error instanceof CommanderError)) throw error
+  // Commander has printed the help or the version.
+  if (error.exitCode === 0) return 0
+  // Here the words are right, and only the user knows which value or option was meant.
+  const isUnderstood = /optionMissingArgument|conflictingOption/.test(error.code)
+  const guessed = isUnderstood ? undefined : await guess()
+  if (rejection) context.notify(formatUsageError(rejection, guessed))
+  else if (guessed) context.notify(`\nTry: ${guessed}`)
+  return 2
 }
 
 /** An empty string usually comes from an unset shell variable, and as a path it would mean the current folder. */

@@ -41,13 +41,14 @@ function isAttempt(
   // The file may be a copy from an earlier task, or the stub of an earlier release.
   if (trigger === 'opening' && report.verdict !== 'passed') return false
   const last = readAttempts(workspace, task.number).at(-1)
-  if (last === undefined || last.program !== undefined) return true
-  if (toStanding(last.verdict) !== toStanding(report.verdict) || last.stars !== report.stars) return true
-  return (
-    trigger === 'save' &&
-    Date.parse(now) - Date.parse(last.at) >= minAttemptGapMs &&
-    loadLastResult(task, workspace)?.report.programHash !== report.programHash
-  )
+  if (last === undefined) return true
+  const wasInOtherLanguage = last.program !== undefined
+  const changesProgress =
+    toStanding(last.verdict) !== toStanding(report.verdict) || last.stars !== report.stars
+  if (wasInOtherLanguage || changesProgress) return true
+  if (trigger === 'opening') return false
+  const hasWaited = Date.parse(now) - Date.parse(last.at) >= minAttemptGapMs
+  return hasWaited && loadLastResult(task, workspace)?.report.programHash !== report.programHash
 }
 
 /** Progress doesn't distinguish the ways to fail. */

@@ -24,6 +24,8 @@ import { describeDroppedLogs, findLimitError, requireProgramFits } from './limit
 import { copyRequest, loadInitialPlan, resolveProgram, toLatency } from './options.ts'
 import { runPlan } from './shared-sandbox.ts'
 
+type RequestAction = LiveAction & { kind: 'request' }
+
 const maxTrafficMs = 3_600_000
 
 /** Runs are deterministic, so the cluster owns no process: each call extends a plan, and `runPlan` produces its trace. */
@@ -56,9 +58,9 @@ export const createCluster: typeof api.createCluster = async (options) => {
 
   const act = (action: LiveAction) => enqueue(() => commit(applyAction(plan, action)))
 
-  async function request(action: LiveAction & { kind: 'request' }): Promise<Body> {
+  async function request(action: RequestAction): Promise<Body> {
     await commit(applyAction(plan, action))
-    const { node, body, timeoutMs } = action
+    const { timeoutMs } = action
     const operation = plan.operations.at(-1) as PlannedOperation
     const deadline = operation.at + timeoutMs
     // Reply times aren't known in advance, so look ahead, and then keep the run only up to the reply.
@@ -68,14 +70,7 @@ export const createCluster: typeof api.createCluster = async (options) => {
       await commit(advancePlan(plan, Math.floor(endedAt) + 1 - plan.until))
     }
     const reply = findReply(trace.events, operation, deadline)?.body
-    if (reply === undefined)
-      throw createRequestError(0, `${node} didn't reply to ${formatValue(body)} within ${timeoutMs} ms.`)
-    if (reply.type === 'error')
-      throw createRequestError(
-        reply.code,
-        `${node} replied to ${formatValue(body)} with error ${reply.code}${reply.text ? `: ${reply.text}` : '.'}`,
-      )
-    return withoutIds(reply)
+    return requireSuccess(reply, action)
   }
 
   const methods = withArgumentChecks({
@@ -173,6 +168,17 @@ function findReply(events: TraceEvent[], { client, node }: PlannedOperation, dea
       event.body.in_reply_to !== undefined &&
       event.at < deadline,
   )
+}
+
+function requireSuccess(reply: Body | undefined, { node, body, timeoutMs }: RequestAction): Body {
+  if (reply === undefined)
+    throw createRequestError(0, `${node} didn't reply to ${formatValue(body)} within ${timeoutMs} ms.`)
+  if (reply.type === 'error')
+    throw createRequestError(
+      reply.code,
+      `${node} replied to ${formatValue(body)} with error ${reply.code}${reply.text ? `: ${reply.text}` : '.'}`,
+    )
+  return withoutIds(reply)
 }
 
 function createRequestError(code: unknown, message: string): Error {

@@ -1,6 +1,7 @@
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import type { Report } from '../../lib/report/report.ts'
-import { createSession, type LeaveRequest, type TuiSession } from '../../lib/tui/app/session.ts'
+import type { LeaveRequest } from '../../lib/tui/app/input.ts'
+import { createSession, type TuiSession } from '../../lib/tui/app/session.ts'
 import type { TuiServices } from '../../lib/tui/kit/store/services.ts'
 import { getScreen } from '../../lib/tui/kit/store/state.ts'
 import { challengesSlot } from '../../lib/tui/screens/challenges/state.ts'

@@ -11,6 +11,7 @@ import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { planRuns } from '../../rules/grader/planned-runs.ts'
 import { listNamedMistakes } from '../../rules/mistakes/data-mistakes.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { buildConfusionMatrix, type ConfusionMatrix } from './confusion-matrix.ts'
 
@@ -34,6 +35,8 @@ export type ExampleProgram = {
   grader: Grader
   file: string
 }
+
+type TaskAudit = Required<Omit<VerifyOptions, 'isSample'>> & { task: Task; grader: Grader }
 
 type TaskVerification = {
   stub: StubResult
@@ -74,94 +77,120 @@ export type BuggyProgramResult = {
 const stubErrorText = 'Not written yet'
 
 export async function verifyPrograms(task: Task, options: VerifyOptions): Promise<TaskVerification> {
-  const { root, seeds, isSample, sandbox, now, onProgram = () => {}, observe = () => () => {} } = options
-  const grader = await loadGrader(root, task)
-  const buggyRuns = planRuns(grader, 1)
-  const getGradeOptions = (file: string, seed: number) => ({ task, grader, file, seed, sandbox, now })
-
-  const verifyStub = async (): Promise<StubResult> => {
-    const { report, featuredRun } = await grade(getGradeOptions(path.join(task.folder, 'stub.ts'), 1))
-    const message = getFailureMessage(report)
-    onProgram(`${task.number} stub`)
-    const failed = report.verdict !== 'passed'
-    const failedAsExpected =
-      grader.expectedStubFailure === undefined
-        ? (featuredRun?.events ?? []).some(
-            (event) => event.kind === 'send' && String(event.body.text).includes(stubErrorText),
-          )
-        : report.checks.some(({ id, status }) => id === grader.expectedStubFailure && status === 'failed')
-    return { task: task.number, failed, failedAsExpected, message }
-  }
-
-  const verifyCorrect = async (kind: 'solution' | 'variant', file: string): Promise<CorrectProgramResult> => {
-    let stars = Number.POSITIVE_INFINITY
-    for (let seed = 1; seed <= seeds; seed++) {
-      const gradeOptions = { ...getGradeOptions(file, seed), onEvent: observe({ kind, task, grader, file }) }
-      // The first seed gets a learner's full grading. The schedule search has no seed, so the others don't repeat it.
-      const { report } = await (seed === 1
-        ? grade(gradeOptions)
-        : gradeRuns(gradeOptions, planRuns(grader, seed)))
-      stars = Math.min(stars, report.stars)
-      // Grading ignores an unfair plan, but its author should fix the generator or the check.
-      const unfair = report.notes?.find(({ id }) => id === 'unfair-runs')
-      if (unfair)
-        return {
-          task: task.number,
-          file,
-          passed: false,
-          seeds: seed,
-          stars,
-          diagnoses: [],
-          message: unfair.message,
-        }
-      if (report.verdict === 'passed' && report.mistakes.length === 0) continue
-      const diagnoses = getMistakeSlugs(report)
-      const message = getFailureMessage(report)
-      return { task: task.number, file, passed: false, seeds: seed, stars, diagnoses, message }
-    }
-    onProgram(`${task.number} ${path.basename(file)}`)
-    return { task: task.number, file, passed: true, seeds, stars, diagnoses: [], message: '' }
-  }
-
-  const verifyBuggy = async (file: string): Promise<BuggyProgramResult> => {
-    const slug = path.parse(file).name
-    const stepDefects = new Set<string>()
-    const listener = observe({ kind: 'mistake', task, grader, file })
-    const onEvent = (event: GradeEvent) => {
-      listener(event)
-      if (event.kind !== 'run') return
-      for (const { id, reason, steps = [] } of event.failed) {
-        const defect = validateSteps(steps, event.trace)
-        if (defect !== undefined) stepDefects.add(`Invalid steps in ${id} (${reason}): ${defect}.`)
-      }
-    }
-    const gradeOptions = { ...getGradeOptions(file, 1), onEvent }
-    // A detector needs neither shrinking nor reruns, which are slow.
-    const hasDetector = grader.mistakes.some((mistake) => mistake.slug === slug)
-    const { report } = await (hasDetector ? gradeRuns(gradeOptions, buggyRuns) : grade(gradeOptions))
-    const failed = report.verdict !== 'passed'
-    const diagnoses = getMistakeSlugs(report)
-    onProgram(`${task.number} ${slug}`)
-    const stepsValid = stepDefects.size === 0
-    const message = stepsValid ? getFailureMessage(report) : [...stepDefects].join(' ')
-    return {
-      task: task.number,
-      slug,
-      failed,
-      isDiagnosed: diagnoses[0] === slug,
-      stepsValid,
-      diagnoses,
-      message,
-    }
-  }
-
-  const stub = await verifyStub()
-  const solution = await verifyCorrect('solution', solutionFile(task))
+  const { onProgram = () => {}, observe = () => () => {} } = options
+  const audit = { ...options, onProgram, observe, task, grader: await loadGrader(options.root, task) }
+  const stub = await verifyStub(audit)
+  const solution = await verifyCorrect(audit, 'solution', solutionFile(task))
   const variants: CorrectProgramResult[] = []
   const variantFiles = listPrograms(task, 'variants')
-  const skipped = isSample ? variantFiles.splice(1) : []
-  for (const file of variantFiles) variants.push(await verifyCorrect('variant', file))
+  const skipped = options.isSample ? variantFiles.splice(1) : []
+  for (const file of variantFiles) variants.push(await verifyCorrect(audit, 'variant', file))
 
+  const { mistakes, verified } = await verifyMistakes(audit)
+  const confusion = buildConfusionMatrix(
+    task.number,
+    verified.map(({ slug }) => slug),
+    [
+      ...verified.map(({ slug, diagnoses }) => ({ program: slug, expected: slug, diagnoses })),
+      ...[solution, ...variants].map(({ file, diagnoses }) => ({
+        program: path.basename(file),
+        expected: null,
+        diagnoses,
+      })),
+    ],
+  )
+  return { stub, solution, variants, skipped, mistakes, confusion }
+}
+
+async function verifyStub(audit: TaskAudit): Promise<StubResult> {
+  const { task, grader, onProgram } = audit
+  const { report, featuredRun } = await grade(getGradeOptions(audit, path.join(task.folder, 'stub.ts'), 1))
+  const message = getFailureMessage(report)
+  onProgram(`${task.number} stub`)
+  const failed = report.verdict !== 'passed'
+  const failedAsExpected =
+    grader.expectedStubFailure === undefined
+      ? (featuredRun?.events ?? []).some(
+          (event) => event.kind === 'send' && String(event.body.text).includes(stubErrorText),
+        )
+      : report.checks.some(({ id, status }) => id === grader.expectedStubFailure && status === 'failed')
+  return { task: task.number, failed, failedAsExpected, message }
+}
+
+async function verifyCorrect(
+  audit: TaskAudit,
+  kind: 'solution' | 'variant',
+  file: string,
+): Promise<CorrectProgramResult> {
+  const { task, grader, seeds, onProgram, observe } = audit
+  let stars = Number.POSITIVE_INFINITY
+  for (let seed = 1; seed <= seeds; seed++) {
+    const gradeOptions = {
+      ...getGradeOptions(audit, file, seed),
+      onEvent: observe({ kind, task, grader, file }),
+    }
+    // The first seed gets a learner's full grading. The schedule search has no seed, so the others don't repeat it.
+    const { report } = await (seed === 1
+      ? grade(gradeOptions)
+      : gradeRuns(gradeOptions, planRuns(grader, seed)))
+    stars = Math.min(stars, report.stars)
+    // Grading ignores an unfair plan, but its author should fix the generator or the check.
+    const unfair = report.notes?.find(({ id }) => id === 'unfair-runs')
+    if (unfair)
+      return {
+        task: task.number,
+        file,
+        passed: false,
+        seeds: seed,
+        stars,
+        diagnoses: [],
+        message: unfair.message,
+      }
+    if (report.verdict === 'passed' && report.mistakes.length === 0) continue
+    const diagnoses = getMistakeSlugs(report)
+    const message = getFailureMessage(report)
+    return { task: task.number, file, passed: false, seeds: seed, stars, diagnoses, message }
+  }
+  onProgram(`${task.number} ${path.basename(file)}`)
+  return { task: task.number, file, passed: true, seeds, stars, diagnoses: [], message: '' }
+}
+
+async function verifyBuggy(audit: TaskAudit, file: string): Promise<BuggyProgramResult> {
+  const { task, grader, onProgram, observe } = audit
+  const slug = path.parse(file).name
+  const stepDefects = new Set<string>()
+  const listener = observe({ kind: 'mistake', task, grader, file })
+  const onEvent = (event: GradeEvent) => {
+    listener(event)
+    if (event.kind !== 'run') return
+    for (const { id, reason, steps = [] } of event.failed) {
+      const defect = validateSteps(steps, event.trace)
+      if (defect !== undefined) stepDefects.add(`Invalid steps in ${id} (${reason}): ${defect}.`)
+    }
+  }
+  const gradeOptions = { ...getGradeOptions(audit, file, 1), onEvent }
+  // A detector needs neither shrinking nor reruns, which are slow.
+  const hasDetector = grader.mistakes.some((mistake) => mistake.slug === slug)
+  const { report } = await (hasDetector ? gradeRuns(gradeOptions, planRuns(grader, 1)) : grade(gradeOptions))
+  const failed = report.verdict !== 'passed'
+  const diagnoses = getMistakeSlugs(report)
+  onProgram(`${task.number} ${slug}`)
+  const stepsValid = stepDefects.size === 0
+  const message = stepsValid ? getFailureMessage(report) : [...stepDefects].join(' ')
+  return {
+    task: task.number,
+    slug,
+    failed,
+    isDiagnosed: diagnoses[0] === slug,
+    stepsValid,
+    diagnoses,
+    message,
+  }
+}
+
+/** `verified` lists the mistakes that were graded. */
+async function verifyMistakes(audit: TaskAudit) {
+  const { root, task, grader } = audit
   // Every mistake needs an example program, unless another task has it, and every such program needs a mistake.
   const files = new Map(listPrograms(task, 'mistakes').map((file) => [path.parse(file).name, file]))
   const declared = listNamedMistakes(grader).flatMap(({ slug, exampleTask = task.number }) =>
@@ -170,7 +199,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
   const mistakes: BuggyProgramResult[] = []
   for (const slug of new Set([...declared, ...files.keys()])) {
     const file = files.get(slug)
-    if (file !== undefined && declared.includes(slug)) mistakes.push(await verifyBuggy(file))
+    if (file !== undefined && declared.includes(slug)) mistakes.push(await verifyBuggy(audit, file))
     else {
       const message =
         file === undefined
@@ -188,19 +217,11 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     }
   }
   const verified = mistakes.filter(({ slug }) => files.has(slug) && declared.includes(slug))
-  const confusion = buildConfusionMatrix(
-    task.number,
-    verified.map(({ slug }) => slug),
-    [
-      ...verified.map(({ slug, diagnoses }) => ({ program: slug, expected: slug, diagnoses })),
-      ...[solution, ...variants].map(({ file, diagnoses }) => ({
-        program: path.basename(file),
-        expected: null,
-        diagnoses,
-      })),
-    ],
-  )
-  return { stub, solution, variants, skipped, mistakes, confusion }
+  return { mistakes, verified }
+}
+
+function getGradeOptions({ task, grader, sandbox, now }: TaskAudit, file: string, seed: number) {
+  return { task, grader, file, seed, sandbox, now }
 }
 
 function getMistakeSlugs({ mistakes }: Report): string[] {
@@ -229,9 +250,14 @@ export function validateSteps(steps: Step[], { events, plan }: Trace): StepDefec
     const event = events[eventId]
     if (event === undefined) return 'unknown-event'
     if (event.at !== at) return 'wrong-time'
-    const involved = 'src' in event ? [event.src, event.dest] : 'node' in event ? [event.node] : []
+    const involved = listInvolvedNodes(event)
     if (node !== undefined && !involved.includes(node)) return 'wrong-node'
     if (link !== undefined && (link.from !== involved[0] || link.to !== involved[1])) return 'wrong-link'
   }
   return undefined
+}
+
+function listInvolvedNodes(event: TraceEvent) {
+  if ('src' in event) return [event.src, event.dest]
+  return 'node' in event ? [event.node] : []
 }

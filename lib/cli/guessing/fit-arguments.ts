@@ -35,13 +35,14 @@ export function fitArguments(
     const hasRoomForTask = takesTask(command) && (tasks.length === 0 || command.arguments === '[task...]')
     const task = hasRoomForTask && guessTask(command, word, cwd)
     const option = !isPadding(command, word) && findOptionForValue(command, word, options)
+    const fitsPlaceholder = placeholder !== 'number' || /^\d+$/.test(word)
     if (task) tasks.push(task)
     else if (option) options.set(option, [word])
-    else if (takesName && !isPadding(command, word) && (placeholder !== 'number' || /^\d+$/.test(word)))
-      names.push(word)
+    else if (takesName && !isPadding(command, word) && fitsPlaceholder) names.push(word)
   }
   // An unknown task says nothing about the other names.
-  if (unknown && names.length > 0 && (unknown.code !== 'unknown-task' || tasks.length === 0))
+  const isAboutTask = unknown?.code === 'unknown-task' && tasks.length > 0
+  if (unknown && names.length > 0 && !isAboutTask)
     names = unknown.closest === undefined ? [] : [unknown.closest]
   if (!command.arguments?.includes('...')) names = names.slice(0, 1)
   const flags = [...options].flatMap(([option, values]) => [getLongFlag(option), ...values])

@@ -8,8 +8,9 @@ export function readNumber(text: string, { integer, decimal }: NumberSpec): numb
   // Dividing by 100 would turn 99.9% into 0.9990000000000001.
   const digits = decimal?.max === 1 ? text.replace(/%$/, 'e-2') : text
   const pattern = integer ? /^\d+$/ : /^\d*\.?\d+(e-?\d+)?$/i
+  if (!range || !pattern.test(digits)) return undefined
   const number = Number(digits)
-  return range && pattern.test(digits) && number >= range.min && number <= range.max ? number : undefined
+  return number >= range.min && number <= range.max ? number : undefined
 }
 
 export function describeRange({ integer, decimal }: NumberSpec): string | undefined {

@@ -4,8 +4,8 @@ import type { UserSession } from '../../course/workspace/learner.ts'
 import { paintAnsi, paintPlain, shouldUseColor } from '../../render/format/paint.ts'
 import type { RenderOptions } from '../../render/format/render-options.ts'
 import { detectSymbols } from '../../render/format/symbols.ts'
+import type { Step } from '../../rules/checks/steps.ts'
 import type { InterruptListener } from './interruption.ts'
-import { formatJsonOutput } from './json-output.ts'
 import type { OutputStream } from './output.ts'
 import { findTerminalObstacles, type TerminalObstacle } from './terminal-obstacles.ts'
 
@@ -77,4 +77,25 @@ export function createContext(
 function getWidthFromEnv({ COLUMNS = '' }: NodeJS.ProcessEnv): number {
   const columns = Number(COLUMNS)
   return /^\d+$/.test(COLUMNS) && columns >= 20 && columns <= 500 ? columns : 80
+}
+
+/** Several commands print steps, and this field matters only to our own diagrams. */
+const layoutHint = 'restatesMessage' satisfies keyof Step
+const timeField = /^(at|from|to|\w+At)$/
+/** These hold a program's own data, in which a field name can mean anything. */
+const dataField = /^(value|body|request|reply)$/
+
+/** The output of `--json`. The negative times of a run's startup become 0. */
+export function formatJsonOutput(output: unknown): string {
+  const programData = new WeakSet<object>()
+  function replace(this: object, key: string, value: unknown): unknown {
+    if (programData.has(this) || dataField.test(key)) {
+      if (typeof value === 'object' && value !== null) programData.add(value)
+      return value
+    }
+    if (key === layoutHint) return undefined
+    const isStartupTime = typeof value === 'number' && value < 0 && timeField.test(key)
+    return isStartupTime ? 0 : value
+  }
+  return JSON.stringify(output, replace, 2)
 }

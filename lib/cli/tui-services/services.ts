@@ -25,7 +25,7 @@ import { loadComparisons } from '../../demos/compare/load.ts'
 import { calculateInWorker } from '../../demos/fanout/calculate-in-worker.ts'
 import { runRace } from '../../demos/lww/demo.ts'
 import { getReferenceStore } from '../../demos/lww/stores.ts'
-import type { ProgramRunner, Sandbox } from '../../runtime/sandbox/sandbox.ts'
+import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import { recordUiGrading } from '../../submission/automatic-grading.ts'
 import { gradeSubmission, tryToRecord } from '../../submission/grade-submission.ts'
 import { isCurrentResult, loadLastResult, reproduceRun } from '../../submission/load-runs.ts'
@@ -34,6 +34,8 @@ import type { CliContext } from '../process/context.ts'
 import { openSandbox } from '../programs/open-sandbox.ts'
 import { pauseForInput } from './pause.ts'
 import { createPlaygroundServices } from './playground.ts'
+
+type ServiceScope = { context: CliContext; track: Track; workspace: Workspace; getSandbox(): Sandbox }
 
 /** Connects the terminal UI to the workspace, the sandbox and the editor. */
 export function createServices(context: CliContext, track: Track, workspace: Workspace): TuiServices {
@@ -44,10 +46,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     sandbox ??= openSandbox(context)
     return sandbox
   }
-  const runCancelable = async <Result>(
-    signal: AbortSignal,
-    work: (runner: ProgramRunner) => Promise<Result>,
-  ) => work(getSandbox().reserve(signal))
+  const scope = { context, track, workspace, getSandbox }
   return {
     track,
     getProgress(task) {
@@ -61,80 +60,11 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       return (await import('../programs/load-problem.ts')).loadProblem(task, workspace, runner)
     },
     readHints: readTaskHints,
-    async studyTexts() {
-      const root = findPackageRoot()
-      const { loadKnownMistakes } = await import('../../rules/grader/known-mistakes.ts')
-      return {
-        interview: loadInterviewQuestions(root, track),
-        mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
-        concepts: loadConcepts(root, track),
-        comparisons: await loadComparisons(root),
-        reading: loadReadingList(root, track),
-        prerequisites: [...loadPrerequisites(root, track), { order: allTasks(track) }],
-      }
-    },
-    readPracticeHistory: () => readPracticeHistory(workspace),
-    recordRating: (rating) => recordRating(workspace, { ...rating, at: date() }),
-    race(config) {
-      const reference = getReferenceStore(track)
-      return runRace(config, { lww: reference, vv: reference }, getSandbox())
-    },
     getFile: (task) => taskFilePath(workspace, task),
     isStarted: (task) => isTaskStarted(workspace, task),
-    calculateFanout: calculateInWorker,
     findStartingPoint: (task) => findStartingPoint(workspace, task, allTasks(track)),
     startFrom: (task, from) => void resetTask(workspace, task, from),
     base: cwd,
-    grade: (task, onEvent, signal, shrinkSignal, rerunPlan, trigger = 'request') =>
-      runCancelable(signal, async (runner) => {
-        const submission = getWorkspaceSubmission(task, workspace)
-        const result = await gradeSubmission(runner, submission, context, {
-          seed: defaultSeed,
-          onEvent,
-          pause: pauseForInput,
-          keepPass: { signal, save: (passed) => void tryToRecord(submission, passed, defaultSeed, context) },
-          ...(shrinkSignal && { shrinkSignal }),
-          ...(rerunPlan && { rerunPlan }),
-        })
-        signal.throwIfAborted()
-        recordUiGrading(submission, result, trigger, context)
-        return result.report
-      }),
-    gradeExample: ({ task, program }, onEvent, signal, shrinkSignal) =>
-      runCancelable(signal, async (runner) => {
-        const options = { seed: defaultSeed, onEvent, shrinkSignal }
-        return (await gradeSubmission(runner, { task, file: program }, context, options)).report
-      }),
-    runComparison: (comparison, signal, onProgress) =>
-      runCancelable(signal, async (runner) => {
-        const { runComparison } = await import('../../demos/compare/compare.ts')
-        return runComparison({
-          comparison,
-          root: findPackageRoot(),
-          seed: defaultSeed,
-          sandbox: runner,
-          onProgress,
-        })
-      }),
-    compare: (signal, onProgress) =>
-      runCancelable(signal, async (runner) =>
-        (await import('../programs/load-ending.ts')).loadEnding(workspace, runner, { onProgress }),
-      ),
-    async recordCode(file, trace, maxEvents = Infinity) {
-      const { bundleProgram } = await import('../../runtime/build/bundle.ts')
-      const { recordCode } = await import('../../runtime/recording/record-code.ts')
-      const bundled = await bundleProgram(file)
-      // The program did build when it produced the trace.
-      if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
-      // Finding the line of each write makes a long recording noticeably slower.
-      const auditsWrites = Math.min(maxEvents, trace.events.length) <= 50_000
-      return recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites, maxEvents })
-    },
-    checkNames: async (program, signal) =>
-      (await import('../../submission/compiler/check-names.ts')).checkNames(program, signal),
-    lastResult: ({ number }) => loadLastResult(requireTask(track, number, cwd), workspace),
-    reproduceRun: async (result) => (await reproduceRun(getSandbox(), result))?.featuredRun,
-    isCurrent: isCurrentResult,
     watchRecord: (onChange) => startWatching(journalPath(workspace), onChange, () => false),
     revealSolution(task) {
       const solution = {
@@ -156,24 +86,9 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       if (editor !== undefined) await openInEditor(editor, { file, line }, process.platform)
       return read() !== before
     },
-    listChallenges: async () => (await import('../../playground/challenges/list.ts')).listChallenges(track),
-    openRepair: async (task, slug) =>
-      (await import('../../playground/repair/open-repair.ts')).openRepair(workspace, task, slug),
-    checkRepair: (repair, signal, onProgress) =>
-      runCancelable(signal, async (runner) => {
-        const { checkRepair, judgeRepair } = await import('../../playground/repair/check-repair.ts')
-        const { recordRepair } = await import('../../playground/repair/open-repair.ts')
-        const result = await checkRepair(repair, {
-          sandbox: runner,
-          now,
-          signal,
-          onProgress,
-          pause: pauseForInput,
-        })
-        signal.throwIfAborted()
-        recordRepair(workspace, repair, judgeRepair(result), date())
-        return result
-      }),
+    ...createGradingServices(scope),
+    ...createStudyServices(scope),
+    ...createChallengeServices(scope),
     playground: createPlaygroundServices(workspace, cwd, getSandbox),
     clock: {
       now,
@@ -183,4 +98,107 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       },
     },
   }
+}
+
+function createGradingServices({ context, track, workspace, getSandbox }: ServiceScope) {
+  return {
+    async grade(task, onEvent, signal, shrinkSignal, rerunPlan, trigger = 'request') {
+      const runner = getSandbox().reserve(signal)
+      const submission = getWorkspaceSubmission(task, workspace)
+      const result = await gradeSubmission(runner, submission, context, {
+        seed: defaultSeed,
+        onEvent,
+        pause: pauseForInput,
+        keepPass: { signal, save: (passed) => void tryToRecord(submission, passed, defaultSeed, context) },
+        ...(shrinkSignal && { shrinkSignal }),
+        ...(rerunPlan && { rerunPlan }),
+      })
+      signal.throwIfAborted()
+      recordUiGrading(submission, result, trigger, context)
+      return result.report
+    },
+    async gradeExample({ task, program }, onEvent, signal, shrinkSignal) {
+      const runner = getSandbox().reserve(signal)
+      const options = { seed: defaultSeed, onEvent, shrinkSignal }
+      return (await gradeSubmission(runner, { task, file: program }, context, options)).report
+    },
+    async recordCode(file, trace, maxEvents = Infinity) {
+      const { bundleProgram } = await import('../../runtime/build/bundle.ts')
+      const { recordCode } = await import('../../runtime/recording/record-code.ts')
+      const bundled = await bundleProgram(file)
+      // The program did build when it produced the trace.
+      if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
+      // Finding the line of each write makes a long recording noticeably slower.
+      const auditsWrites = Math.min(maxEvents, trace.events.length) <= 50_000
+      return recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites, maxEvents })
+    },
+    checkNames: async (program, signal) =>
+      (await import('../../submission/compiler/check-names.ts')).checkNames(program, signal),
+    lastResult: ({ number }) => loadLastResult(requireTask(track, number, context.cwd), workspace),
+    reproduceRun: async (result) => (await reproduceRun(getSandbox(), result))?.featuredRun,
+    isCurrent: isCurrentResult,
+  } satisfies Partial<TuiServices>
+}
+
+function createStudyServices({ context, track, workspace, getSandbox }: ServiceScope) {
+  return {
+    async studyTexts() {
+      const root = findPackageRoot()
+      const { loadKnownMistakes } = await import('../../rules/grader/known-mistakes.ts')
+      return {
+        interview: loadInterviewQuestions(root, track),
+        mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
+        concepts: loadConcepts(root, track),
+        comparisons: await loadComparisons(root),
+        reading: loadReadingList(root, track),
+        prerequisites: [...loadPrerequisites(root, track), { order: allTasks(track) }],
+      }
+    },
+    readPracticeHistory: () => readPracticeHistory(workspace),
+    recordRating: (rating) => recordRating(workspace, { ...rating, at: context.date() }),
+    race(config) {
+      const reference = getReferenceStore(track)
+      return runRace(config, { lww: reference, vv: reference }, getSandbox())
+    },
+    calculateFanout: calculateInWorker,
+    async runComparison(comparison, signal, onProgress) {
+      const runner = getSandbox().reserve(signal)
+      const { runComparison } = await import('../../demos/compare/compare.ts')
+      return runComparison({
+        comparison,
+        root: findPackageRoot(),
+        seed: defaultSeed,
+        sandbox: runner,
+        onProgress,
+      })
+    },
+    async compare(signal, onProgress) {
+      const runner = getSandbox().reserve(signal)
+      const { loadEnding } = await import('../programs/load-ending.ts')
+      return loadEnding(workspace, runner, { onProgress })
+    },
+  } satisfies Partial<TuiServices>
+}
+
+function createChallengeServices({ context, track, workspace, getSandbox }: ServiceScope) {
+  return {
+    listChallenges: async () => (await import('../../playground/challenges/list.ts')).listChallenges(track),
+    openRepair: async (task, slug) =>
+      (await import('../../playground/repair/open-repair.ts')).openRepair(workspace, task, slug),
+    async checkRepair(repair, signal, onProgress) {
+      const runner = getSandbox().reserve(signal)
+      const { checkRepair, judgeRepair } = await import('../../playground/repair/check-repair.ts')
+      const { recordRepair } = await import('../../playground/repair/open-repair.ts')
+      const result = await checkRepair(repair, {
+        sandbox: runner,
+        now: context.now,
+        signal,
+        onProgress,
+        pause: pauseForInput,
+      })
+      signal.throwIfAborted()
+      recordRepair(workspace, repair, judgeRepair(result), context.date())
+      return result
+    },
+  } satisfies Partial<TuiServices>
 }

@@ -101,11 +101,13 @@ function planRepairs(workspace: Workspace, installation: string): LinkRepair[] {
 function hasWorkingCopy(workspace: Workspace, files: [name: string, text: string][]): boolean {
   const copy = resolveLinks(installedPath(workspace))
   if (copy === join(workspace.folder, linkFolder) || !isFolder(copy)) return false
-  const runsCopy = (command: string) =>
-    existsSync(command) &&
-    (isWindows || statSync(command).mode & 0o100) &&
-    (resolveLinks(command) === join(copy, linkScript) ||
-      readIfExists(command)?.includes(`/${linkName}/${linkScript}`))
+  const runsCopy = (command: string) => {
+    if (!existsSync(command)) return false
+    const isExecutable = isWindows || (statSync(command).mode & 0o100) !== 0
+    if (!isExecutable) return false
+    const linksToCopy = resolveLinks(command) === join(copy, linkScript)
+    return linksToCopy || readIfExists(command)?.includes(`/${linkName}/${linkScript}`)
+  }
   return (
     files.every(([name, text]) => readIfExists(join(copy, name))?.toString() === text) &&
     linkCommands.every((name) => runsCopy(join(workspace.folder, 'node_modules', '.bin', name)))

@@ -46,7 +46,7 @@ export type ChallengeSearch =
   /** This proves only that the attacks fail. Those that are `unfinished` exceed our limits, and count for nothing else. */
   | {
       kind: 'not-found'
-      attempts: number
+      attackCount: number
       unfinished: number
       faults: MoveKind[]
       maxMoves: number
@@ -91,7 +91,7 @@ export async function searchChallenge(
     if (unfinished >= survived.length) return { kind: 'inconclusive' }
     return {
       kind: 'not-found',
-      attempts: survived.length,
+      attackCount: survived.length,
       unfinished,
       faults: [...new Set(survived.flatMap((plan) => listMoves(target.challenge, plan)))],
       maxMoves: Math.max(...survived.map(countMoves)),

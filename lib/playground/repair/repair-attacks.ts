@@ -52,10 +52,11 @@ function drawAttack(rng: Rng, { requests, faults }: Challenge, nodes: string[]):
   )
   const sends = times(randInt(rng, 2, 4), () => attack.send(drawNode(), pickRandom(rng, requests)))
   // Fixed waits miss a narrow window, so some crashes are aimed at one of the node's own sends.
-  const drawWait = (next: AttackAction | undefined): AttackAction[] =>
-    (next?.kind === 'crash' || next?.kind === 'restart') && rng() < 0.3
-      ? times(randInt(rng, 1, 3), () => attack.waitForSend(next.node))
-      : [attack.wait(pickRandom(rng, waitsMs))]
+  const drawWait = (next: AttackAction | undefined): AttackAction[] => {
+    const stopsNode = next?.kind === 'crash' || next?.kind === 'restart'
+    if (stopsNode && rng() < 0.3) return times(randInt(rng, 1, 3), () => attack.waitForSend(next.node))
+    return [attack.wait(pickRandom(rng, waitsMs))]
+  }
   const heals = faults.partition && rng() < 0.5 ? [attack.heal()] : []
   return toShuffled(rng, [...moves, ...heals, ...sends]).flatMap((action, index, actions) => [
     // As in the playground, one partition ends before the next begins.

@@ -103,7 +103,7 @@ function describeModel({ network, maxMessagesPerLink }: Exploration['model']): s
 
 function renderSchedule(events: string[], width: number): string[] {
   return [
-    ...steps.flatMap((event, index) => wrapIndented(`  ${index + 1}. `, sanitize(event), width)),
+    ...events.flatMap((event, index) => wrapIndented(`  ${index + 1}. `, sanitize(event), width)),
     ...wrapIndented('  ', 'Every other message arrives on time.', width),
   ]
 }

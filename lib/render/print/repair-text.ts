@@ -122,7 +122,7 @@ function describeSearch(search: ChallengeSearch | undefined): StageLine {
       return {
         status: 'passed',
         title: 'Our search found no new attack',
-        detail: `It tried ${pluralize(search.attempts, 'attack')}. ${faults}${unfinished} The nodes ran for at most ${formatDuration(search.longestMs)}, so the search can miss a limit that takes longer to reach.${pauses} Finding no attack isn't a proof.`,
+        detail: `It tried ${pluralize(search.attackCount, 'attack')}. ${faults}${unfinished} The nodes ran for at most ${formatDuration(search.longestMs)}, so the search can miss a limit that takes longer to reach.${pauses} Finding no attack isn't a proof.`,
       }
     }
   }

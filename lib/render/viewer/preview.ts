@@ -126,7 +126,8 @@ function buildPreviewTimeline({ network, focus }: RunViewerState, endsAt: number
   if (times.length <= 1) return [{ at: times[0] ?? end, position: 1 }]
   // The quiet interval before a missed deadline is part of the failure, so it gets a share of the playback too.
   const clockWeight = focus ? 0.5 : 0
-  const [start = 0, finish = 0] = [times[0], times.at(-1)]
+  const start = times[0] ?? 0
+  const finish = times.at(-1) ?? 0
   return times.map((at, index) => ({
     at,
     position:

@@ -65,6 +65,7 @@ function cycleChartSubject(viewer: RunViewerState, by: 1 | -1): RunViewerState {
 function togglePlayback(viewer: RunViewerState): RunViewerState {
   const { isPlaying, timeline, at } = viewer
   if (isPlaying) return { ...viewer, isPlaying: false }
-  const [first = 0, last = 0] = [timeline[0]?.at, timeline.at(-1)?.at]
+  const first = timeline[0]?.at ?? 0
+  const last = timeline.at(-1)?.at ?? 0
   return { ...seek(viewer, at >= last ? first : at), isPlaying: true }
 }

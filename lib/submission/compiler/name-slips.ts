@@ -96,14 +96,12 @@ function findNearestName(name: string, owner: string, message: string): string |
   // For `node.nodeId`, the compiler suggests `nodeIds`.
   if (owner.startsWith('Node<') && /^(node|my|self)_?id$/i.test(name)) return 'id'
   const suggested = /Did you mean [a-z ]*'(.*)'\?/.exec(message)?.[1]
+  if (suggested !== undefined) return suggested
   // It suggests nothing in a destructuring pattern.
   const fields = listFields(owner)
-  return (
-    suggested ??
-    (name.length < 4 || fields.includes(name)
-      ? undefined
-      : findClosestMatches(name, fields, (field) => [field])[0])
-  )
+  const isTooShortToGuess = name.length < 4
+  if (isTooShortToGuess || fields.includes(name)) return undefined
+  return findClosestMatches(name, fields, (field) => [field])[0]
 }
 
 function listSources({ file, sourceMap }: Bundle) {
@@ -127,11 +125,12 @@ const nodeJsNames = [
 function isMissingVariable({ use: { name }, others }: Suspect, isSloppyMode: boolean): boolean {
   // The sandbox either has a Node.js global, or explains that it doesn't.
   if (name in globalThis || nodeJsNames.includes(name)) return false
-  return !others.some(({ role, object = '', isWrite, isGuarded }) =>
-    role === 'variable'
-      ? isGuarded || (isWrite && isSloppyMode)
-      : isWrite && /\bglobal(This)?\b/.test(object),
-  )
+  const mayBeIntended = others.some(({ role, object = '', isWrite, isGuarded }) => {
+    if (role !== 'variable') return isWrite && /\bglobal(This)?\b/.test(object)
+    const createsGlobal = isWrite && isSloppyMode
+    return isGuarded || createsGlobal
+  })
+  return !mayBeIntended
 }
 
 /** Types that say nothing about a value's properties. A single letter is a type parameter. */

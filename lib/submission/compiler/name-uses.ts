@@ -70,6 +70,13 @@ function describeUse(node: Syntax, ancestors: Syntax[], source: string): NameUse
   const isLeft = user?.left === expression
   const typeField = isKey ? grandparent?.properties?.find(({ key }) => key?.name === 'type') : undefined
   const throws = !isKey && (!isProperty || user?.callee === expression)
+  const hasFallbackProperty =
+    isProperty &&
+    ['??', '||'].includes(user?.operator ?? '') &&
+    quote(user?.left?.object) === quote(user?.right?.object)
+  const isInTryBlock = () => ancestors.some(({ block }) => block && ancestors.includes(block))
+  const isLogged = () =>
+    ancestors.some(({ callee }) => /^(console\.\w+|(node\.)?log)$/.test(quote(callee) ?? ''))
   return {
     name: node.name ?? String(node.value),
     line: node.loc.start.line,
@@ -80,13 +87,7 @@ function describeUse(node: Syntax, ancestors: Syntax[], source: string): NameUse
       : isLeft && /^(Assignment|For)/.test(user?.type ?? ''),
     object: isProperty ? quote(parent.object) : undefined,
     messageType: (typeField?.value as Syntax | undefined)?.value,
-    isGuarded:
-      user?.operator === 'typeof' ||
-      (isProperty &&
-        ['??', '||'].includes(user?.operator ?? '') &&
-        quote(user?.left?.object) === quote(user?.right?.object)),
-    failsSilently: throws
-      ? ancestors.some(({ block }) => block && ancestors.includes(block))
-      : !ancestors.some(({ callee }) => /^(console\.\w+|(node\.)?log)$/.test(quote(callee) ?? '')),
+    isGuarded: user?.operator === 'typeof' || hasFallbackProperty,
+    failsSilently: throws ? isInTryBlock() : !isLogged(),
   }
 }

@@ -12,7 +12,8 @@ import { formatError } from '../kit/store/store.ts'
 import type { LastGradingResult, PlayedTable } from '../screens/run/state.ts'
 import { App } from './app.tsx'
 import { createInbox } from './inbox.ts'
-import { createSession, type LeaveRequest, sigintExitCode, type TuiSession } from './session.ts'
+import { type LeaveRequest, sigintExitCode } from './input.ts'
+import { createSession, type TuiSession } from './session.ts'
 import {
   adaptForInk,
   createTerminal,

@@ -1,32 +1,24 @@
 import { EventEmitter } from 'node:events'
 import type { Task } from '../../course/track/task.ts'
 import type { SessionView } from '../kit/hooks/use-session.ts'
-import type { KeyName } from '../kit/keys/key-table.ts'
-import { findBinding, type Intent, type KeyBinding } from '../kit/keys/keymap.ts'
 import { createOpener } from '../kit/store/open.ts'
 import type { PlaygroundSetup } from '../kit/store/playground-services.ts'
 import { type AppAction, reduce } from '../kit/store/reduce.ts'
 import type { TuiServices } from '../kit/store/services.ts'
-import { type AppState, getScreen, type TerminalSize } from '../kit/store/state.ts'
+import type { AppState, TerminalSize } from '../kit/store/state.ts'
 import { type AppStore, formatError, type StoreEffect } from '../kit/store/store.ts'
-import { playSlot, showPlayground } from '../screens/playground/reduce.ts'
+import { showPlayground } from '../screens/playground/reduce.ts'
 import { createGrading } from '../screens/result/effects.ts'
 import { createSaveEffects } from '../screens/result/grade-on-save.ts'
-import { resultSlot, showsRun } from '../screens/result/state.ts'
-import { showsGrading } from '../screens/run/preview.ts'
-import { isShrinking, restoreRun, startTableRun } from '../screens/run/reduce.ts'
-import { getRun, runSlot, sendToRun } from '../screens/run/slot.ts'
+import { restoreRun, startTableRun } from '../screens/run/reduce.ts'
+import { runSlot } from '../screens/run/slot.ts'
 import type { LastGradingResult, PlayedTable } from '../screens/run/state.ts'
 import { loadEntries, refreshProgress } from '../screens/task/effects.ts'
 import { loadSavedResult } from '../screens/task/saved-result.ts'
 import { taskSlot } from '../screens/task/state.ts'
 import { openTrack, trackSlot } from '../screens/track/state.ts'
-import { getKeymap, openScreen, screens } from './screens.ts'
-
-/** Asks the app to release the terminal, either to quit or to run the editor. */
-export type LeaveRequest =
-  | { kind: 'quit'; exitCode: number }
-  | { kind: 'edit'; file: string; line?: number | undefined }
+import { createInput, type LeaveRequest } from './input.ts'
+import { screens } from './screens.ts'
 
 export type TuiSession = ReturnType<typeof createSession>
 
@@ -44,7 +36,7 @@ type SessionOptions = Pick<AppState, 'size' | 'isScreenReader'> & {
   onSuspend?: () => void
 }
 
-/** Owns the UI state, maps keys to actions, and runs their side effects. */
+/** Owns the UI state, and connects it to the keyboard and to background work. */
 export function createSession(
   services: TuiServices,
   { size, isScreenReader, only, task, table, playground, onLeave, onSuspend }: SessionOptions,
@@ -78,13 +70,15 @@ export function createSession(
     ...createSaveEffects(store, grading),
     ...screens.flatMap((screen) => screen.effects ?? []).flatMap((create) => create(store)),
   ]
-  const unwatchRecord = services.watchRecord(() => {
-    const countAttempts = () => taskSlot.find(state)?.progress.attempts
-    const knownAttempts = countAttempts()
-    refreshProgress(store)
-    // This session's own attempt is already counted, and a large result takes long enough to load to delay a key.
-    if (countAttempts() !== knownAttempts && tryOrNotify(() => loadSavedResult(store)))
-      notify('Your program was graded in another terminal.')
+  const unwatchRecord = watchOtherTerminals(store)
+  const { handleIntent, press, paste } = createInput(store, {
+    grading,
+    savedScroll,
+    popWithoutEffects() {
+      state = reduce(state, { kind: 'pop' })
+    },
+    onLeave,
+    onSuspend,
   })
   if (only) dispatch(runSlot.push({ run: restoreRun(only, 0), title: `Test of ${only.report.task}` }))
   else if (table) dispatch(runSlot.push({ run: startTableRun(table), title: table.title }))
@@ -104,73 +98,6 @@ export function createSession(
     }
   }
 
-  function back() {
-    const screen = getScreen(state)
-    if (state.stack.length === 1) return onLeave({ kind: 'quit', exitCode: 0 })
-    const isDebriefing = getRun(state)?.stage === 'debriefing'
-    const hasStopped = showsRun(state) && grading.stop()
-    if (hasStopped) notify(isDebriefing ? 'Passed. The debrief was skipped.' : 'Grading stopped.')
-    dispatch({ kind: 'pop' }, ...(resultSlot.is(screen) ? [taskSlot.set({ staysOnPage: true })] : []))
-    // A task may have been graded in another terminal.
-    if (hasStopped || taskSlot.is(screen)) refreshProgress(store)
-  }
-
-  function handleIntent(intent: Intent): unknown {
-    if ('apply' in intent) return dispatch(intent)
-    if ('perform' in intent) return intent.perform(store)
-    switch (intent.kind) {
-      case 'scroll':
-        return events.emit('scroll', intent)
-      case 'back':
-        return back()
-      case 'quit':
-        return onLeave({ kind: 'quit', exitCode: 0 })
-      case 'run-action':
-        // The action is about the result that the list covered, so no effect may replace that result first.
-        state = reduce(state, { kind: 'pop' })
-        trigger(intent.binding, 'enter')
-        return dispatch()
-      case 'edit-task':
-        handleIntent({ kind: 'open-task', task: intent.task })
-        return press('e')
-      case 'edit':
-        dispatch(playSlot.send({ kind: 'play-clock', isPlaying: false }))
-        return onLeave(intent)
-      case 'grade':
-        savedScroll.clear()
-        return grading.start(intent.task)
-      case 'example':
-        return grading.startExample(intent.mistake)
-      case 'resize':
-      case 'notice':
-      case 'pop':
-        return dispatch(intent)
-      default:
-        return openScreen(intent, store)
-    }
-  }
-
-  function trigger({ intent }: KeyBinding, key: KeyName): void {
-    tryOrNotify(() => handleIntent(typeof intent === 'function' ? intent(key) : intent))
-  }
-
-  function press(key: KeyName): unknown {
-    savedScroll.clear()
-    events.emit('input')
-    if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
-    if (key === 'ctrl-z') return onSuspend?.()
-    const run = getRun(state)
-    if (isShrinking(run)) grading.stopShrinking()
-    const keymap = getKeymap(state)
-    const binding = findBinding(keymap, key)
-    // Keys act on the result, so the preview has to uncover it.
-    if (run?.viewer && showsRun(state) && showsGrading(run)) dispatch(sendToRun({ kind: 'skip-preview' }))
-    if (state.notice !== '') notify('')
-    if (binding !== undefined) return trigger(binding, key)
-    const character = key === 'space' ? ' ' : key
-    if ([...character].length === 1 && keymap.typed !== undefined) handleIntent(keymap.typed(character))
-  }
-
   return {
     get state() {
       return state
@@ -184,15 +111,7 @@ export function createSession(
     },
     previewTask: (task: Task) => tryOrNotify(() => services.readTask(task)),
     press,
-    /** Types into the focused text field. Pasted text never triggers key bindings. */
-    paste(text: string) {
-      events.emit('input')
-      for (const character of text.replace(/\p{Cc}/gu, '')) {
-        const intent = getKeymap(state).typed?.(character)
-        if (intent === undefined) return notify('Pasted text does nothing here.')
-        handleIntent(intent)
-      }
-    },
+    paste,
     resize: (newSize: TerminalSize) => dispatch({ kind: 'resize', size: newSize }),
     notify,
     async close() {
@@ -204,4 +123,15 @@ export function createSession(
   }
 }
 
-export const sigintExitCode = 130
+/** Shows the progress and results that other terminals record, until the returned function is called. */
+function watchOtherTerminals(store: AppStore): () => void {
+  const { services, getState, notify, tryOrNotify } = store
+  return services.watchRecord(() => {
+    const countAttempts = () => taskSlot.find(getState())?.progress.attempts
+    const knownAttempts = countAttempts()
+    refreshProgress(store)
+    // This session's own attempt is already counted, and a large result takes long enough to load to delay a key.
+    if (countAttempts() !== knownAttempts && tryOrNotify(() => loadSavedResult(store)))
+      notify('Your program was graded in another terminal.')
+  })
+}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatJsonOutput } from '../../../lib/cli/process/json-output.ts'
+import { formatJsonOutput } from '../../../lib/cli/process/context.ts'
 
 it("reports startup as 0, but keeps the sign of clocks and of a program's data", () => {
   const signed = { clock: -5, skewMs: -5, value: [{ at: -5 }] }

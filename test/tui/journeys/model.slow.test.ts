@@ -43,17 +43,17 @@ function predictRating(
   const after = observePractice(session)
   if (after === undefined) practice.ticks.clear()
   if (after?.question !== before?.question)
-    expect(after?.step ?? 'question', 'answers start hidden').toBe('question')
+    expect(after?.stage ?? 'question', 'answers start hidden').toBe('question')
   if (before === undefined || after === undefined) return
   const { id, keyPoints } = before.question
   const ticks = practice.ticks.get(id) ?? new Set()
   const wasComplete = ticks.size === keyPoints.length
-  const isTick = before.step === 'key-points' && before.isOnTop && keyPoints[Number(key) - 1] !== undefined
+  const isTick = before.stage === 'key-points' && before.isOnTop && keyPoints[Number(key) - 1] !== undefined
   if (isTick && !ticks.delete(key)) ticks.add(key)
   practice.ticks.set(id, ticks)
   const isComplete = ticks.size === keyPoints.length
-  const confirms = before.step === 'key-points' && after.step === 'follow-up'
-  const movesOn = ticks.size > 0 && ['question', 'summary'].includes(after.step)
+  const confirms = before.stage === 'key-points' && after.stage === 'follow-up'
+  const movesOn = ticks.size > 0 && ['question', 'summary'].includes(after.stage)
   if (confirms || movesOn || isComplete !== wasComplete) practice.ratings.set(id, isComplete)
 }
 

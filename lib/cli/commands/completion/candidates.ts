@@ -67,8 +67,8 @@ async function findCompletions(
     }))
     return { candidates, allowsPaths: true }
   }
-  if (!option && command.subject === 'task' && (!command.arguments || /^\d/.test(current)))
-    return offerOnly(listTasks(current))
+  const mayBeTask = !command.arguments || /^\d/.test(current)
+  if (!option && command.subject === 'task' && mayBeTask) return offerOnly(listTasks(current))
   return completePlaceholder(option?.flags ?? command.arguments ?? '', current, cwd)
 }
 

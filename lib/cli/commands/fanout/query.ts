@@ -77,7 +77,8 @@ function buildQuery(options: Options): FanoutQuery {
     showsFormulas,
   } as const
   // High loss prolongs the early phase of the epidemic, which is computed state by state and can take minutes.
-  const maxRounds = intervalMs === undefined && loss > 0.4 && nodes - crashed > 20_000 ? 200 : undefined
+  const isSlowToCompute = intervalMs === undefined && loss > 0.4 && nodes - crashed > 20_000
+  const maxRounds = isSlowToCompute ? 200 : undefined
   if (solve === 'rounds') {
     if (fanout === undefined) throw new UserError('no-fanout', '--solve rounds requires --fanout.')
     if (options.rounds !== undefined)
@@ -87,7 +88,8 @@ function buildQuery(options: Options): FanoutQuery {
   if (solve === 'fanout' && options.fanout !== undefined)
     throw new UserError('fanout-given', "--solve fanout can't be used with --fanout. Omit one of them.")
   const stopsSending = model === 'once' || maxSends !== undefined
-  const rounds = deadline ?? options.rounds ?? (stopsSending ? 'inf' : 5)
+  const defaultRounds = stopsSending ? 'inf' : 5
+  const rounds = deadline ?? options.rounds ?? defaultRounds
   if (rounds === 'inf' && !stopsSending)
     throw new UserError(
       'never-ends',

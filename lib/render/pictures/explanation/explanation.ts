@@ -148,7 +148,8 @@ function renderStory(
   const figure = cropFigure(renderFigure(picture, style), room - tallest + Math.ceil(codeRows / 2), style)
   const allRows = sum(blocks.map(({ full }) => full.length))
   // Seeing every event at once is worth a few lines of code, and more so if a likely cause names the bug.
-  const slack = hasCode && picture.kind === 'sequence' ? (explanation.cause ? 4 : 2) : 0
+  const spareCodeRows = explanation.cause ? 4 : 2
+  const slack = hasCode && picture.kind === 'sequence' ? spareCodeRows : 0
   const eventRows =
     allRows <= room - figure.length + slack
       ? allRows

@@ -15,8 +15,11 @@ export function fitEvents(
   { selected, opensOn, height }: { selected: number; height: number } & Pick<Explanation, 'opensOn'>,
   { width, symbols: { arrows } }: RenderOptions,
 ): { rows: string[]; omitted: string } {
-  const getPriority = (index: number) =>
-    index === selected ? -2 : index === opensOn ? -1 : (blocks[index]?.event.priority ?? 0)
+  const getPriority = (index: number) => {
+    if (index === selected) return -2
+    if (index === opensOn) return -1
+    return blocks[index]?.event.priority ?? 0
+  }
   const order = [...blocks.entries()].sort(
     ([a], [b]) => getPriority(a) - getPriority(b) || Math.abs(a - opensOn) - Math.abs(b - opensOn),
   )

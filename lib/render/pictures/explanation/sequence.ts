@@ -90,7 +90,7 @@ export function renderEvent(
       note: '',
       message: '',
     }
-    const tone = kind === 'missing' ? 'bad' : kind === 'fault' ? 'warn' : isSelected ? 'strong' : undefined
+    const tone = getTextTone(event, isSelected)
     // A remark is about both ends of its arrow, so it runs across the diagram.
     addText(
       toOneLine((isDrawn && arrow.remark) || event.text),
@@ -203,4 +203,10 @@ export function renderOutcome(
     )
   }
   return [row.render()]
+}
+
+function getTextTone({ kind }: ExplainedEvent, isSelected: boolean): Tone | undefined {
+  if (kind === 'missing') return 'bad'
+  if (kind === 'fault') return 'warn'
+  return isSelected ? 'strong' : undefined
 }

@@ -52,6 +52,8 @@ export function formatNodeLabel(
 /** A cell shows its `text`, or else the links that leave it: up, right, down and left, each 0 (none) to 2 (heavy). */
 type Cell = { arms: number[]; text?: string }
 
+const armIndex = { up: 0, right: 1, down: 2, left: 3 }
+
 function drawLayout(
   { nodes, links, selectedNode }: NetworkPicture,
   { positions, getWire }: NetworkLayout,
@@ -77,7 +79,9 @@ function drawLayout(
   for (const { from, to, hasCarried, isCut } of links) {
     const segments = pairwise(getWire(from, to)).map(([start, end]) => listCells(start, end))
     for (const [a, b] of segments.flatMap((segment) => pairwise(segment))) {
-      const arm = a.x === b.x ? (b.y < a.y ? 0 : 2) : b.x > a.x ? 1 : 3
+      const vertical = b.y < a.y ? armIndex.up : armIndex.down
+      const horizontal = b.x > a.x ? armIndex.right : armIndex.left
+      const arm = a.x === b.x ? vertical : horizontal
       addArm(getCell(a), arm, hasCarried)
       addArm(getCell(b), (arm + 2) % 4, hasCarried)
     }

@@ -88,7 +88,8 @@ export function listTimelineMarkers(
       ...getCheckBadge(focus.check, symbols),
       label: 'fails',
     })
-  const [first = 0, last = 0] = [timeline[0]?.at, timeline.at(-1)?.at]
+  const first = timeline[0]?.at ?? 0
+  const last = timeline.at(-1)?.at ?? 0
   return markers.filter(({ at, until = at }) => first <= until && at <= last)
 }
 

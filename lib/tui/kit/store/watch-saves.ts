@@ -7,6 +7,7 @@ type SaveListener = {
   /** `isTyping` is set if there was no pause since the last save, as when an editor saves on every keystroke. */
   onSave(isTyping: boolean): void
   onPause(): void
+  /** While this returns true, the files are polled more often. */
   isUrgent?(): boolean
 }
 
@@ -16,13 +17,14 @@ export function watchSaves(
   file: string,
   { onSave, onPause, isUrgent }: SaveListener,
 ): () => void {
-  let cancelPause: (() => void) | undefined
+  let cancelPauseTimer: (() => void) | undefined
   function handleSave(): void {
-    const isTyping = cancelPause !== undefined
-    cancelPause?.()
-    cancelPause = services.clock.every(typingPauseMs, () => {
-      cancelPause?.()
-      cancelPause = undefined
+    const isTyping = cancelPauseTimer !== undefined
+    cancelPauseTimer?.()
+    // The clock has only repeating timers, so this one cancels itself.
+    cancelPauseTimer = services.clock.every(typingPauseMs, () => {
+      cancelPauseTimer?.()
+      cancelPauseTimer = undefined
       onPause()
     })
     onSave(isTyping)
@@ -30,6 +32,6 @@ export function watchSaves(
   const stopWatching = tryOrNotify(() => services.watch(file, handleSave, isUrgent))
   return () => {
     stopWatching?.()
-    cancelPause?.()
+    cancelPauseTimer?.()
   }
 }

@@ -43,8 +43,8 @@ function FanoutScreen({ screen: fanout }: ScreenProps<FanoutState>) {
   const placeholder = outcome.kind === 'error' && !pending ? outcome.message : 'Calculating...'
   const props = { fanout, results, placeholder }
   // Times are simulated even if the probability is exact, so the details label each.
-  const method =
-    results && (!results.time || results.method === 'simulated') ? methodLabels[results.method] : ''
+  const mixesMethods = results?.time && results.method !== 'simulated'
+  const method = results && !mixesMethods ? methodLabels[results.method] : ''
   return (
     <Screen title="Fanout calculator" status={pending ? 'calculating' : method}>
       <Tabs names={fanoutTabs} selected={tab} />
@@ -151,7 +151,9 @@ function SmallCalculator({ fanout, results, placeholder }: TabProps) {
 /** The previous answer stays during a calculation, so that the layout doesn't jump on every key. */
 function AnswerPane({ fanout: { pending }, results, placeholder, note }: TabProps & { note: string }) {
   const { paint } = useTheme()
-  const color = pending || results?.isTooClose ? 'strong' : results?.isMet ? 'good' : 'bad'
+  const isUndecided = pending || results?.isTooClose
+  const verdictColor = results?.isMet ? 'good' : 'bad'
+  const color = isUndecided ? 'strong' : verdictColor
   return (
     <Pane title={pending && results ? 'Previous answer' : 'Answer'} fitsContent>
       <Paragraph>{paint('strong', paint(color, results ? describeAnswer(results) : placeholder))}</Paragraph>

@@ -66,7 +66,8 @@ export function listChallengeBindings(state: AppState, play: PlayState): KeyBind
   const unsolved = challenges.filter(({ slug }) => !play.challenge?.solved.includes(slug))
   const others = unsolved.filter((other) => other !== play.challenge?.spec)
   const isOnRepair = play.challenge?.program.kind === 'repair'
-  const suggestsNext = !isOnRepair && others.length > 0 && (hasWon || others.length === unsolved.length)
+  const isSolved = hasWon || others.length === unsolved.length
+  const suggestsNext = !isOnRepair && others.length > 0 && isSolved
   const showIf = (isShown: boolean, binding: KeyBinding) => (isShown ? binding : hide(binding))
   const { task, challenge } = play
   const next = challenges.length > 1 && cycle(challenges, challenge?.spec, 1)

@@ -55,12 +55,14 @@ function PlayScreen({ screen: play, state }: ScreenProps<PlayState>) {
   // A challenge needs rows for its goal, and its table shows the same faults.
   const isRoomy = rows >= (challenge ? minRoomyChallengeRows : minRowsForHistory)
   const showsActions = !picker && play.tab === 'Cluster' && !hasError(play)
+  const hasRoomForProgramName = columns >= 80 || isScreenReader
+  const showsStatus = !challenge || isRoomy || isScreenReader
   return (
     <Screen title={title} status={score + formatClock(play, theme)}>
       {challenge && <ChallengeBrief play={play} challenge={challenge} />}
       <Box height={1} flexShrink={0} justifyContent="space-between" paddingRight={1} overflowY="hidden">
         <Tabs names={listPlayTabs(play)} selected={play.tab} />
-        {!challenge && (columns >= 80 || isScreenReader) && (
+        {!challenge && hasRoomForProgramName && (
           <Text>{paint('quiet', isReference ? 'reference solution' : 'your program')}</Text>
         )}
       </Box>
@@ -72,8 +74,9 @@ function PlayScreen({ screen: play, state }: ScreenProps<PlayState>) {
         )}
       </Box>
       {!picker && <ErrorPane play={play} />}
-      {showsActions && (isRoomy ? <RecentActions play={play} /> : challenge && <ChallengeLog play={play} />)}
-      {viewer && (!challenge || isRoomy || isScreenReader) && (
+      {showsActions && isRoomy && <RecentActions play={play} />}
+      {showsActions && !isRoomy && challenge && <ChallengeLog play={play} />}
+      {viewer && showsStatus && (
         <StatusLine left={faults.length === 0 ? noFaults : paint('warn', faultList)} right={clusterStatus} />
       )}
       {viewer && isRoomy && <TimeAxis viewer={{ ...viewer, timeline: buildTimeline([0, play.reached]) }} />}

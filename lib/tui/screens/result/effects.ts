@@ -1,74 +1,28 @@
-import { UserError } from '../../../common/user-error.ts'
-import { detectUpdate } from '../../../course/installation/build-guard.ts'
 import type { Task } from '../../../course/track/task.ts'
-import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { Report } from '../../../report/report.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
 import type { GradingTrigger } from '../../../submission/automatic-grading.ts'
-import { type AppStore, formatError } from '../../kit/store/store.ts'
+import type { AppStore } from '../../kit/store/store.ts'
 import { type RunAction, reduceRun, startRun } from '../run/reduce.ts'
 import { getRun, runSlot, sendToRun } from '../run/slot.ts'
 import type { RunState } from '../run/state.ts'
 import { refreshProgress } from '../task/effects.ts'
 import { taskSlot, upToDate } from '../task/state.ts'
 import { trackSlot } from '../track/state.ts'
+import { type GradingJob, startJob } from './grading-job.ts'
 import { findBuildError, resultSlot } from './state.ts'
 
 const closeTimeoutMs = 1000
-
-type GradingJob = { grading: AbortController; shrinking: AbortController; settled: Promise<void> }
 
 export type TuiGrading = ReturnType<typeof createGrading>
 
 /** Grades the open task, the queued saves of other tasks and the mistakes' examples. A new grading cancels the last one of its kind. */
 export function createGrading(store: AppStore) {
   const { services, dispatch, getState } = store
-  let own: GradingJob | undefined
   let queued: GradingJob | undefined
   let example: GradingJob | undefined
-  /** It's outside the store, so that its progress doesn't draw frames, which would delay its result. */
-  let background: { run: RunState; onChange(): void } | undefined
-  /** The open task, while a save of it is being graded. */
-  let ungradedSave: Task | undefined
+  const openTask = createOpenTaskGrading(store, noteResult)
   let lastReport: Report | undefined
-
-  function startJob(
-    send: (action: RunAction) => void,
-    grade: (
-      onEvent: (event: GradeEvent) => void,
-      signal: AbortSignal,
-      shrinkSignal: AbortSignal,
-    ) => Promise<Report>,
-  ): GradingJob {
-    const grading = new AbortController()
-    const shrinking = new AbortController()
-    const { signal } = grading
-    let doneReport: Report | undefined
-    function onEvent(event: GradeEvent): void {
-      if (signal.aborted) return
-      send({ kind: 'event', event, autoplay: !getState().isScreenReader })
-      if (event.kind !== 'done') return
-      doneReport = event.report
-      store.events.emit('input')
-    }
-    async function finish(): Promise<void> {
-      try {
-        const report = await grade(onEvent, signal, shrinking.signal)
-        if (!signal.aborted) send({ kind: 'ended', outcome: { kind: 'graded', report } })
-      } catch (error) {
-        if (signal.aborted) return
-        const message = formatError(error)
-        const isInternal = !(error instanceof UserError || detectUpdate())
-        // Keep the report if only a later step failed, such as saving it.
-        if (doneReport) {
-          send({ kind: 'ended', outcome: { kind: 'graded', report: doneReport } })
-          store.notify(message)
-        } else send({ kind: 'ended', outcome: { kind: 'error', message, isInternal } })
-      }
-      if (!signal.aborted) refreshProgress(store)
-    }
-    return { grading, shrinking, settled: finish() }
-  }
 
   function noteResult({ number }: Task, action: RunAction): void {
     if (action.kind === 'event' && action.event.kind === 'done') lastReport = action.event.report
@@ -77,35 +31,8 @@ export function createGrading(store: AppStore) {
     dispatch(trackSlot.update(({ buildErrors }) => ({ buildErrors: { ...buildErrors, [number]: error } })))
   }
 
-  function sendToOwn(task: Task, action: RunAction): void {
-    if (action.kind === 'ended') ungradedSave = undefined
-    noteResult(task, action)
-    if (background) {
-      background.run = reduceRun(background.run, action)
-      background.onChange()
-    } else dispatch(taskSlot.update(({ run }) => ({ run: run && reduceRun(run, action) })))
-  }
-
-  const createRun = (task: Task) =>
-    startRun(task.number, services.clock.now(), taskSlot.find(getState())?.run?.viewer)
-
-  function gradeOwn(task: Task, { previous }: RunState, trigger: GradingTrigger): void {
-    const rerunPlan = previous?.network.trace.plan
-    ungradedSave = trigger === 'save' ? task : undefined
-    own = startJob(
-      (action) => sendToOwn(task, action),
-      (...args) => services.grade(task, ...args, rerunPlan, trigger),
-    )
-  }
-
-  function cancelOwn(): void {
-    background = undefined
-    ungradedSave = undefined
-    own?.grading.abort()
-  }
-
   function cancel(): void {
-    cancelOwn()
+    openTask.cancel()
     example?.grading.abort()
   }
 
@@ -114,35 +41,22 @@ export function createGrading(store: AppStore) {
       return lastReport
     },
     get backgroundRun() {
-      return background?.run
+      return openTask.backgroundRun
     },
     /** Grades the learner's program on the result screen. */
     start(task: Task) {
       cancel()
-      const run = createRun(task)
-      dispatch(taskSlot.reveal(), taskSlot.set({ ...upToDate, run }), resultSlot.push({}))
-      gradeOwn(task, run, 'request')
+      openTask.start(task)
     },
-    startInBackground(task: Task, trigger: GradingTrigger, onChange: () => void) {
-      cancelOwn()
-      const run = createRun(task)
-      background = { run, onChange }
-      dispatch(taskSlot.set({ isOutdated: true, regrading: 'running' }))
-      // Canceling a debrief records its pass, which mustn't look like another terminal's.
-      refreshProgress(store)
-      gradeOwn(task, run, trigger)
-    },
-    /** From now on, the background grading reports to the task's own run. */
-    leaveBackground() {
-      background = undefined
-    },
+    startInBackground: openTask.startInBackground,
+    leaveBackground: openTask.leaveBackground,
     /** Grades a task that isn't open. Returns a function that cancels the grading. */
     startQueued(task: Task, onEnd: (outcome: RunState['outcome']) => void) {
       function send(action: RunAction): void {
         noteResult(task, action)
         if (action.kind === 'ended') onEnd(action.outcome)
       }
-      const job = startJob(send, (...args) => services.grade(task, ...args, undefined, 'save'))
+      const job = startJob(store, send, (...args) => services.grade(task, ...args, undefined, 'save'))
       queued = job
       return () => job.grading.abort()
     },
@@ -154,6 +68,7 @@ export function createGrading(store: AppStore) {
       const title = `${number} Example: ${mistake.title}`
       dispatch(runSlot.push({ run: startRun(number, services.clock.now()), title, example: mistake }))
       example = startJob(
+        store,
         (action) => dispatch(runSlot.update(({ run }) => ({ run: reduceRun(run, action) }))),
         (...args) => services.gradeExample(mistake, ...args),
       )
@@ -163,7 +78,7 @@ export function createGrading(store: AppStore) {
       if (getRun(getState())?.outcome.kind !== 'running') return false
       if (runSlot.find(getState())) example?.grading.abort()
       else {
-        cancelOwn()
+        openTask.cancel()
         dispatch(taskSlot.set({ regrading: undefined }))
       }
       dispatch(sendToRun({ kind: 'ended', outcome: { kind: 'stopped' } }))
@@ -171,11 +86,11 @@ export function createGrading(store: AppStore) {
     },
     stopShrinking() {
       if (runSlot.find(getState())) example?.shrinking.abort()
-      else if (background === undefined) own?.shrinking.abort()
+      else openTask.stopShrinking()
     },
     /** Cancels the gradings of a task that has closed. A save that has no result yet joins the queue. */
     leaveTask() {
-      const task = ungradedSave
+      const task = openTask.ungradedSave
       cancel()
       if (task) dispatch(trackSlot.send({ kind: 'track-save-queued', task }))
     },
@@ -186,8 +101,80 @@ export function createGrading(store: AppStore) {
       const timeout = new Promise<void>((resolve) => {
         cancelTimeout = services.clock.every(closeTimeoutMs, resolve)
       })
-      await Promise.race([Promise.all([own?.settled, queued?.settled, example?.settled]), timeout])
+      await Promise.race([Promise.all([openTask.settled, queued?.settled, example?.settled]), timeout])
       cancelTimeout()
     },
+  }
+}
+
+/** Grades the open task, either on the result screen or in the background, while the last result stays on display. */
+function createOpenTaskGrading(store: AppStore, onAction: (task: Task, action: RunAction) => void) {
+  const { services, dispatch, getState } = store
+  let job: GradingJob | undefined
+  /** It's outside the store, so that its progress doesn't draw frames, which would delay its result. */
+  let background: { run: RunState; onChange(): void } | undefined
+  /** The open task, while a save of it is being graded. */
+  let ungradedSave: Task | undefined
+
+  function send(task: Task, action: RunAction): void {
+    if (action.kind === 'ended') ungradedSave = undefined
+    onAction(task, action)
+    if (background) {
+      background.run = reduceRun(background.run, action)
+      background.onChange()
+    } else dispatch(taskSlot.update(({ run }) => ({ run: run && reduceRun(run, action) })))
+  }
+
+  const createRun = (task: Task) =>
+    startRun(task.number, services.clock.now(), taskSlot.find(getState())?.run?.viewer)
+
+  function grade(task: Task, { previous }: RunState, trigger: GradingTrigger): void {
+    const rerunPlan = previous?.network.trace.plan
+    ungradedSave = trigger === 'save' ? task : undefined
+    job = startJob(
+      store,
+      (action) => send(task, action),
+      (...args) => services.grade(task, ...args, rerunPlan, trigger),
+    )
+  }
+
+  function cancel(): void {
+    background = undefined
+    ungradedSave = undefined
+    job?.grading.abort()
+  }
+
+  return {
+    get backgroundRun() {
+      return background?.run
+    },
+    get ungradedSave() {
+      return ungradedSave
+    },
+    get settled() {
+      return job?.settled
+    },
+    start(task: Task) {
+      const run = createRun(task)
+      dispatch(taskSlot.reveal(), taskSlot.set({ ...upToDate, run }), resultSlot.push({}))
+      grade(task, run, 'request')
+    },
+    startInBackground(task: Task, trigger: GradingTrigger, onChange: () => void) {
+      cancel()
+      const run = createRun(task)
+      background = { run, onChange }
+      dispatch(taskSlot.set({ isOutdated: true, regrading: 'running' }))
+      // Canceling a debrief records its pass, which mustn't look like another terminal's.
+      refreshProgress(store)
+      grade(task, run, trigger)
+    },
+    /** From now on, the background grading reports to the task's own run. */
+    leaveBackground() {
+      background = undefined
+    },
+    stopShrinking() {
+      if (background === undefined) job?.shrinking.abort()
+    },
+    cancel,
   }
 }

@@ -26,6 +26,7 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
     grading.startInBackground(getOpenTask(getState()).task, 'save', sync)
   }
 
+  /** Runs after every change to the store or to the background grading. */
   function sync(): void {
     const task = taskSlot.find(getState())
     const next = grading.backgroundRun
@@ -37,15 +38,18 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
       dispatch(taskSlot.set({ regrading: undefined }))
   }
 
+  /** Replaces the task's result with the background grading, unless that would interrupt the learner. */
   function present(task: TaskState, next: RunState): void {
     if (activity === 'typing') return
     const isOnResult = resultSlot.isOnTop(getState())
     const isOnTask = taskSlot.isOnTop(getState())
-    const opensResult = isOnTask && activity !== 'opened' && (!task.staysOnPage || hasPassed(next))
+    const wasSaved = activity !== 'opened'
+    const keepsReading = task.staysOnPage && !hasPassed(next)
+    const opensResult = isOnTask && wasSaved && !keepsReading
     const showsResult = isOnResult || opensResult
     // A quick result takes one frame. A slow one shows its progress, unless that would only hide the last result.
-    if (next.outcome.kind === 'running' && !(showsResult && activity === 'paused' && hasNews(next, task)))
-      return
+    const showsProgress = showsResult && activity === 'paused' && hasNews(next, task)
+    if (next.outcome.kind === 'running' && !showsProgress) return
     const buildError = findBuildError(next.outcome)
     if (!isOnResult && !isOnTask) {
       if (task.regrading !== 'unseen') dispatch(taskSlot.set({ regrading: 'unseen', buildError }))
@@ -106,8 +110,11 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
   return [workspaceWatcher, handover, { sync }, createQueueGrader(store, grading)]
 }
 
+/** Whether an unfinished grading has more to show than the result that it would replace. */
 function hasNews(next: RunState, { run }: TaskState): boolean {
-  return Boolean(next.rerun || next.viewer?.focus) || (next.plannedRuns > 0 && !isWorthKeeping(run))
+  if (next.rerun || next.viewer?.focus) return true
+  const hasStarted = next.plannedRuns > 0
+  return hasStarted && !isWorthKeeping(run)
 }
 
 /** A half-typed program mustn't take away the failure that the learner is fixing. */

@@ -23,9 +23,9 @@ export function listFailingRuns(run: RunState): Failure[] {
   const featured = [...listCrashes(run), ...checks.flatMap((check) => findCounterexample(run, check) ?? [])]
   const others = run.completed.flatMap(({ failed, trace }) => {
     const check = findRequired(failed)
-    return check && trace && !featured.some((other) => isSameRun(other.check, trace.plan))
-      ? [{ check, trace }]
-      : []
+    if (!check || !trace) return []
+    const isFeatured = featured.some((other) => isSameRun(other.check, trace.plan))
+    return isFeatured ? [] : [{ check, trace }]
   })
   return [...featured, ...others]
 }
@@ -45,7 +45,8 @@ export function listFailedChecks(run: RunState | undefined): CheckResult[] {
   const shown = run?.viewer?.focus?.check
   const report = getReport(run)
   const failed = report ? listFailuresAndMissedStars(report) : []
-  const data = run && report && (!shown || getDiagnosis(run)) ? listDataFailures(report) : []
+  const isDataRelevant = run && (!shown || getDiagnosis(run))
+  const data = report && isDataRelevant ? listDataFailures(report) : []
   return [...data, ...(shown ? [shown] : []), ...failed]
 }
 

@@ -30,11 +30,9 @@ export function previewRun(run: RunState, trace: Trace): RunState {
     return preview || ratePreview(trace) > 0 ? show(run, toPreview(viewer)) : run
   }
   const showsFix = preview !== undefined && preview.source === rerun?.network.trace
-  return !showsFix &&
-    trace.end.kind === 'finished' &&
-    isWorthPlaying(trace, preview?.isRepeat ? undefined : preview)
-    ? show(run, createPreview(trace))
-    : run
+  if (showsFix || trace.end.kind !== 'finished') return run
+  const previewToBeat = preview?.isRepeat ? undefined : preview
+  return isWorthPlaying(trace, previewToBeat) ? show(run, createPreview(trace)) : run
 }
 
 /** When a preview ends, another follows for as long as grading lasts. */
@@ -79,5 +77,7 @@ function pickNextRun({ completed, previewed, viewer }: RunState): CompletedRun |
 
 /** The checklist and the table stay until there's a result to read, or until the learner looks at a run. */
 export function showsGrading({ preview, outcome, isPreviewSkipped, viewer }: RunState): boolean {
-  return preview !== undefined || (outcome.kind === 'running' && !isPreviewSkipped && !viewer?.focus)
+  if (preview !== undefined) return true
+  const isViewingRun = isPreviewSkipped || viewer?.focus
+  return outcome.kind === 'running' && !isViewingRun
 }

@@ -230,8 +230,10 @@ function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, aut
   const graded: RunState = { ...run, smallest, preview: undefined, outcome: { kind: 'graded', report } }
   const [failure] = listFailingRuns(graded)
   const { focus, isChangedRerun } = run.viewer ?? {}
+  const keepsFailingRun = run.isPinned || isChangedRerun
   // A fixed run stays on display only if the learner is using it and nothing else fails.
-  const keepsViewer = focus ? run.isPinned || isChangedRerun : run.isPinned && isChangedRerun && !failure
+  const keepsFixedRun = run.isPinned && isChangedRerun && !failure
+  const keepsViewer = focus ? keepsFailingRun : keepsFixedRun
   const trace = failure?.trace ?? featuredRun
   if (keepsViewer || !trace) return graded
   if (run.viewer && trace.events.length > maxLiveEvents && getActiveTab(graded) === 'Debrief')

@@ -1,10 +1,17 @@
 import { Box } from 'ink'
+import { useCallback } from 'react'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { hardWrap } from '../../../render/format/text.ts'
+import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import { Pane } from '../../kit/components/pane.tsx'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { LogsPane } from '../../kit/panes/messages.tsx'
 import { NetworkPane } from '../../kit/panes/network.tsx'
+import { renderSelectedNode } from '../../kit/panes/node-details.ts'
 import { PlaybackBar } from '../../kit/panes/playback-bar.tsx'
 import { TablePane } from '../../kit/panes/table.tsx'
 import { ChecksPane } from './checks.tsx'
@@ -12,7 +19,6 @@ import { DebriefView } from './debrief.tsx'
 import { createNameChecker, createWhyLoader } from './effects.ts'
 import { GradingView } from './grading.tsx'
 import { getRunKeymap } from './keys.ts'
-import { DetailsPane } from './node-state.tsx'
 import { showsGrading } from './preview.ts'
 import { type RunScreenState, runSlot } from './slot.ts'
 import { getActiveTab, getReport, listTabs, type RunState } from './state.ts'
@@ -56,7 +62,8 @@ export function RunScreen({ screen: { run, title, isOutdated }, state }: ScreenP
         <DebriefView report={report} debrief={report.debrief} />
       </Screen>
     )
-  const hasClock = viewer && (overlay || (tab !== 'Why' && tab !== 'Checks'))
+  const isPlaybackTab = tab !== 'Why' && tab !== 'Checks'
+  const hasClock = viewer && (overlay || isPlaybackTab)
   return (
     <Screen title={title} status={status}>
       {viewer && tabBar}
@@ -83,4 +90,17 @@ function TabPane({ run, baseFolder }: { run: RunState; baseFolder: string }) {
     case 'Checks':
       return <ChecksPane run={run} />
   }
+}
+
+function DetailsPane({ viewer }: { viewer: RunViewerState }) {
+  const render = useCallback(
+    (style: RenderOptions) =>
+      renderSelectedNode(viewer, style).flatMap((line) => hardWrap(line, style.width)),
+    [viewer],
+  )
+  return (
+    <Pane title="Node state" isFocused>
+      <ScrollText key={viewer.at} render={render} />
+    </Pane>
+  )
 }

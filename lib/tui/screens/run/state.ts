@@ -125,5 +125,6 @@ export function getActiveTab(run: RunState): RunTab {
   if (run.tab && listTabs(run).includes(run.tab)) return run.tab
   if (getDebrief(run)) return 'Debrief'
   const hasFailed = run.outcome.kind !== 'running' && getReport(run)?.verdict !== 'passed'
-  return hasFailed || run.viewer?.focus || !listTabs(run).includes('Table') ? 'Why' : 'Table'
+  if (hasFailed || run.viewer?.focus) return 'Why'
+  return listTabs(run).includes('Table') ? 'Table' : 'Why'
 }

@@ -59,9 +59,11 @@ function StudyScreen({ screen: study, state }: ScreenProps<StudyState>) {
   // Questions are long, so their list gets the full width.
   const isQuiz = tab === 'interview'
   const isSideBySide = size.columns >= 110 && !isQuiz && !isScreenReader
+  const isCramped = !isSideBySide && size.rows < 36
   // The tables of a comparison get the whole screen.
-  const isExpanded = isOpen && (tab === 'comparisons' || isScreenReader || (!isSideBySide && size.rows < 36))
-  const isPreviewShort = !isOpen && !isSideBySide && !isScreenReader && size.rows < 36
+  const isExpanded = isOpen && (tab === 'comparisons' || isScreenReader || isCramped)
+  const isPreviewShort = !isOpen && !isScreenReader && isCramped
+  const showsReader = isOpen || isScreenReader || size.rows >= 20
   return (
     <Screen title="Study" status={task === undefined ? 'all tasks' : `task ${task} only`}>
       <Tabs names={studyTabs.map((name) => labels[name].list)} selected={labels[tab].list} />
@@ -82,7 +84,7 @@ function StudyScreen({ screen: study, state }: ScreenProps<StudyState>) {
             {!isScreenReader && <ItemList items={items} index={index} history={history} />}
           </Pane>
         )}
-        {item && (isOpen || isScreenReader || size.rows >= 20) && (
+        {item && showsReader && (
           <Pane
             title={`${labels[tab].item} ${index + 1} of ${items.length}`}
             isFocused={isOpen}

@@ -13,5 +13,8 @@ export function getOpeningHint(task: TaskState): Hint | undefined {
   const next = getNextHint(task)
   const seen = task.progress.hints.flatMap((level) => task.hints[level - 1] ?? [])
   const isRelevant = (hint: Hint) => failed !== undefined && isHintFor(hint, failed)
-  return seen.findLast(isRelevant) ?? (next && isRelevant(next) ? next : (seen.at(-1) ?? next))
+  const lastRelevant = seen.findLast(isRelevant)
+  if (lastRelevant) return lastRelevant
+  if (next && isRelevant(next)) return next
+  return seen.at(-1) ?? next
 }
