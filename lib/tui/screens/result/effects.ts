@@ -9,7 +9,7 @@ import type { RunState } from '../run/state.ts'
 import { refreshProgress } from '../task/effects.ts'
 import { taskSlot, upToDate } from '../task/state.ts'
 import { trackSlot } from '../track/state.ts'
-import { type GradingJob, startJob } from './grading-job.ts'
+import { type GradingHandle, startGrading } from './start-grading.ts'
 import { findBuildError, resultSlot } from './state.ts'
 
 const closeTimeoutMs = 1000
@@ -19,8 +19,8 @@ export type TuiGrading = ReturnType<typeof createGrading>
 /** Grades the open task, the queued saves of other tasks and the mistakes' examples. A new grading cancels the last one of its kind. */
 export function createGrading(store: AppStore) {
   const { services, dispatch, getState } = store
-  let queued: GradingJob | undefined
-  let example: GradingJob | undefined
+  let queued: GradingHandle | undefined
+  let example: GradingHandle | undefined
   const openTask = createOpenTaskGrading(store, noteResult)
   let lastReport: Report | undefined
 
@@ -56,9 +56,9 @@ export function createGrading(store: AppStore) {
         noteResult(task, action)
         if (action.kind === 'ended') onEnd(action.outcome)
       }
-      const job = startJob(store, send, (...args) => services.grade(task, ...args, undefined, 'save'))
-      queued = job
-      return () => job.grading.abort()
+      const handle = startGrading(store, send, (...args) => services.grade(task, ...args, undefined, 'save'))
+      queued = handle
+      return () => handle.grading.abort()
     },
     startExample(mistake: KnownMistake) {
       // The study material can cover an example that is still running.
@@ -67,7 +67,7 @@ export function createGrading(store: AppStore) {
       const { number } = mistake.task
       const title = `${number} Example: ${mistake.title}`
       dispatch(runSlot.push({ run: startRun(number, services.clock.now()), title, example: mistake }))
-      example = startJob(
+      example = startGrading(
         store,
         (action) => dispatch(runSlot.update(({ run }) => ({ run: reduceRun(run, action) }))),
         (...args) => services.gradeExample(mistake, ...args),
@@ -110,7 +110,7 @@ export function createGrading(store: AppStore) {
 /** Grades the open task, either on the result screen or in the background, while the last result stays on display. */
 function createOpenTaskGrading(store: AppStore, onAction: (task: Task, action: RunAction) => void) {
   const { services, dispatch, getState } = store
-  let job: GradingJob | undefined
+  let handle: GradingHandle | undefined
   /** It's outside the store, so that its progress doesn't draw frames, which would delay its result. */
   let background: { run: RunState; onChange(): void } | undefined
   /** The open task, while a save of it is being graded. */
@@ -131,7 +131,7 @@ function createOpenTaskGrading(store: AppStore, onAction: (task: Task, action: R
   function grade(task: Task, { previous }: RunState, trigger: GradingTrigger): void {
     const rerunPlan = previous?.network.trace.plan
     ungradedSave = trigger === 'save' ? task : undefined
-    job = startJob(
+    handle = startGrading(
       store,
       (action) => send(task, action),
       (...args) => services.grade(task, ...args, rerunPlan, trigger),
@@ -141,7 +141,7 @@ function createOpenTaskGrading(store: AppStore, onAction: (task: Task, action: R
   function cancel(): void {
     background = undefined
     ungradedSave = undefined
-    job?.grading.abort()
+    handle?.grading.abort()
   }
 
   return {
@@ -152,7 +152,7 @@ function createOpenTaskGrading(store: AppStore, onAction: (task: Task, action: R
       return ungradedSave
     },
     get settled() {
-      return job?.settled
+      return handle?.settled
     },
     start(task: Task) {
       const run = createRun(task)
@@ -173,7 +173,7 @@ function createOpenTaskGrading(store: AppStore, onAction: (task: Task, action: R
       background = undefined
     },
     stopShrinking() {
-      if (background === undefined) job?.shrinking.abort()
+      if (background === undefined) handle?.shrinking.abort()
     },
     cancel,
   }

@@ -7,10 +7,10 @@ import type { RunAction } from '../run/reduce.ts'
 import { refreshProgress } from '../task/effects.ts'
 
 /** Aborting only `shrinking` still gives a result, with the smallest failing run so far. */
-export type GradingJob = { grading: AbortController; shrinking: AbortController; settled: Promise<void> }
+export type GradingHandle = { grading: AbortController; shrinking: AbortController; settled: Promise<void> }
 
 /** Starts one grading, and sends its events and its outcome as actions. A canceled grading sends nothing more. */
-export function startJob(
+export function startGrading(
   store: AppStore,
   send: (action: RunAction) => void,
   grade: (
@@ -18,7 +18,7 @@ export function startJob(
     signal: AbortSignal,
     shrinkSignal: AbortSignal,
   ) => Promise<Report>,
-): GradingJob {
+): GradingHandle {
   const grading = new AbortController()
   const shrinking = new AbortController()
   const { signal } = grading
