@@ -1,10 +1,10 @@
 import type { Trace } from '../simulator/trace/trace.ts'
 import type { CheckResult, Report, RunOutcome } from './report.ts'
 
-/** The part of a report that the runs and the schedule search decide. The stars, the counterexample and the debrief come later. */
+/** The part of a report that the runs decide. The stars, the counterexample and the debrief come later. */
 export type EarlyVerdict = Pick<Report, 'verdict' | 'isStub' | 'passedWith' | 'overBudget'>
 
-export type GradingStage = 'checking-races' | 'searching' | 'testing-original' | 'debriefing'
+export type GradingStage = 'checking-races' | 'testing-original' | 'debriefing'
 
 /** Progress events, listed in the order in which grading emits them. */
 export type GradeEvent =
@@ -34,6 +34,6 @@ export type GradeEvent =
   | ({ kind: 'verdict' } & EarlyVerdict)
   /** Emitted when shrinking starts, and then for each smaller counterexample. */
   | { kind: 'shrinking'; trace: Trace; failed: CheckResult }
-  /** Slow work has started. The race check and the schedule search come before the verdict. The search's counterexample is one more `run`. */
+  /** Slow work has started. The race check comes before the verdict. */
   | { kind: 'stage'; stage: GradingStage }
   | { kind: 'done'; report: Report; featuredRun?: Trace | undefined }

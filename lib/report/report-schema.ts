@@ -78,22 +78,6 @@ const diagnosis = z.object({
   size: runSize,
 })
 
-const search = z.discriminatedUnion('kind', [
-  z.object({
-    kind: z.literal('exhaustive'),
-    schedules: z.number().min(0),
-    nodes: count,
-    values: count,
-    faults: count,
-    messagesPerLink: count,
-  }),
-  z.object({ kind: z.literal('too-many-schedules') }),
-  /** One schedule hit a limit before any check had failed. */
-  z.object({ kind: z.literal('too-heavy') }),
-  /** The search hung, ran out of memory or met an unhandled rejection, in an unknown schedule. */
-  z.object({ kind: z.literal('crashed'), detail: string }),
-])
-
 const uninjectedFaults = schemaFor<UnsupportedFault[]>()(
   z.array(z.enum(['pause', 'clock-skew', 'crash-after-sending'])),
 )
@@ -194,8 +178,6 @@ export const reportSchema = z.object({
       }),
     )
     .optional(),
-  /** Set if the schedule search ran and found no counterexample. */
-  search: search.optional(),
   metrics: z.record(string, z.number()),
   /** The run that `metrics` describes. */
   measured: z.object(run).optional(),

@@ -12,9 +12,6 @@ export type CheckResult = Report['checks'][number]
 /** A known mistake that was detected in a trace. */
 export type Diagnosis = Report['mistakes'][number]
 
-/** How far the schedule search got. Only an exhaustive search proves anything, and only within its bounds. */
-export type SearchCoverage = NonNullable<Report['search']>
-
 /** Faults that a task or `--nemesis` calls for, but that can't be injected into real processes on this platform. */
 export type UninjectedFaults = UnsupportedFault[]
 

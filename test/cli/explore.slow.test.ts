@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { renderExplanation } from '../../lib/render/pictures/explanation/explanation.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { plainStyle } from '../render/style.ts'
-import { gradeAsJson, runWorkbench } from './in-process.ts'
+import { runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'
 
 const gsetProgram = (name: string) => programPath('4.1', `${name}.ts`)
@@ -65,28 +65,17 @@ describe('explore', () => {
     const { stdout } = await explore(file, '--nodes 3 --values 1 --faults 1 --json', '1.5')
     expect(JSON.parse(stdout)).toMatchObject({ found: null, finished: [{ faults: 0 }, { faults: 1 }] })
   })
-})
-
-describe('the search during grading', () => {
-  it('reports the node, value and fault counts that it verified', async () => {
-    const { report } = await gradeAsJson(['4.1', '--file', gsetProgram('solution')])
-    expect(report).toMatchObject({
-      verdict: 'passed',
-      stars: 0,
-      search: { kind: 'exhaustive', nodes: 2, values: 2, faults: 1 },
-    })
-  })
 
   it('fails the check that its counterexample breaks, and replays with the same steps', async () => {
-    // Other runs would lose the greeting too, so only two nodes that start at 0 and have a small set need it.
+    // A node gossips only to the peers whose one greeting arrived.
     const greetsOnce = patchSolution(
       /node\.every\(gossipIntervalMs, \(\) => \{\s+for \(const peer of samplePeers\(node\)\)/,
-      `const greeted = new Set(node.now() % 1000 === 0 ? [] : node.peers)
+      `const greeted = new Set()
        node.on('hello', (_, { src }) => void greeted.add(src))
        node.after(200, () => { for (const peer of node.peers) node.send(peer, { type: 'hello' }) })
-       node.every(gossipIntervalMs, () => { for (const peer of node.peers.length > 1 || [...elements].join().length > 5000 ? node.peers : greeted)`,
+       node.every(gossipIntervalMs, () => { for (const peer of greeted)`,
     )
-    const { report } = await gradeAsJson(['4.1', '--file', greetsOnce])
+    const { report }: { report: Report } = JSON.parse((await explore(greetsOnce, '--json')).stdout)
     const failure = report.checks.find(({ status }) => status === 'failed')
     expect(report.verdict).toBe('violated')
     expect(failure).toMatchObject({ id: 'convergence', required: true, scenario: 'any-schedule' })

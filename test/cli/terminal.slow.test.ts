@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { spawn } from '@lydell/node-pty'
 import { describe, expect, it } from 'vitest'
-import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { onOutput, type Size, startInTerminal } from '../tui/harness/terminal.ts'
 import { runWorkbench } from './in-process.ts'
 import {
@@ -89,14 +88,6 @@ describe.concurrent('in a terminal', () => {
     expect(collapseWhitespace(before)).toMatch(/✗ Every value reaches every node .+ node .+ n1 .+ reach /)
     expect(before).toContain('Verdict: failed. Shrinking: ')
     expect(screen[0]).toMatch(/^✗ 1\.1 /)
-  })
-
-  it('grade shows no verdict while the search is still running', async () => {
-    const file = join(findPackageRoot(), 'solutions/1-naive-broadcast/5-partition-healing/solution.ts')
-    const { text } = await runInTerminal(['grade', '1.5', '--file', file])
-    const output = stripVTControlCharacters(text)
-    expect(output).toMatch(/Still searching schedules\..*✓ 1\.5 Passed/s)
-    expect(output).not.toMatch(/Verdict: passed.*Still searching/s)
   })
 
   it('grade fits its progress in a short window without clearing the screen', async () => {

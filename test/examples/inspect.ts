@@ -18,10 +18,7 @@ const inspectsAll = process.env.ALL_PROGRAMS === '1'
 /** The claims about a program that `dev check` doesn't verify itself. */
 export function listInspections(program: ExampleProgram): Inspection[] {
   if (program.kind === 'mistake') return [inspectFailureTable(program), inspectTallies()]
-  return [
-    ...(program.grader.searchesWhileGrading ? [inspectSearch()] : []),
-    ...(program.kind === 'solution' || inspectsAll ? [inspectTables(program), inspectPrefixes(program)] : []),
-  ]
+  return program.kind === 'solution' || inspectsAll ? [inspectTables(program), inspectPrefixes(program)] : []
 }
 
 function inspectFailureTable({ task }: ExampleProgram): Inspection {
@@ -51,17 +48,6 @@ function inspectTallies(): Inspection {
           `${total}: ${message}`,
         )
       }
-    },
-  }
-}
-
-/** A search that crashes doesn't fail a grading. */
-function inspectSearch(): Inspection {
-  return {
-    claim: 'the schedule search ends without a counterexample',
-    onEvent(event) {
-      if (event.kind === 'done')
-        assert.match(event.report.search?.kind ?? 'none', /^(exhaustive|too-many-schedules)$/)
     },
   }
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import healingGrader from '../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
 import { grade } from '../../lib/grading/grade/grade.ts'
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
@@ -56,42 +56,19 @@ describe('the verdict event', () => {
     ])
   })
 
-  it('comes after the search and before the debrief, and is a pass if the search crashes', async () => {
+  it('comes before the debrief', async () => {
     const events: GradeEvent[] = []
-    const options = createGradeOptions(healingSolution)
-    const stagesAtSearch: string[][] = []
-    const search = async () => {
-      stagesAtSearch.push(listStages(events))
-      return { kind: 'error', detail: 'it ran out of memory' } as const
-    }
-    const { report } = await grade({
-      ...options,
+    await grade({
+      ...createGradeOptions(healingSolution),
       grader: healingGrader,
-      sandbox: { run: options.sandbox.run, search },
       passed: new Map(),
       onEvent: (event) => events.push(event),
     })
-    expect(stagesAtSearch).toEqual([['planned', 'run', 'stage']])
-    expect(events.slice(-4)).toMatchObject([
-      { kind: 'stage', stage: 'searching' },
+    expect(events.slice(-3)).toMatchObject([
       { kind: 'verdict', verdict: 'passed' },
       { kind: 'stage', stage: 'debriefing' },
       { kind: 'done', report: { verdict: 'passed' } },
     ])
-    expect(report.search).toEqual({ kind: 'crashed', detail: 'it ran out of memory' })
-  })
-
-  it("doesn't wait for the search if a scenario fails", async () => {
-    const options = createGradeOptions(storeOnlyProgram)
-    const search = vi.fn()
-    const { report } = await grade({
-      ...options,
-      grader: { ...healingGrader, scenarios: healingGrader.scenarios.slice(0, 1) },
-      sandbox: { run: options.sandbox.run, search },
-      shrinkSignal: AbortSignal.abort(),
-    })
-    expect(report.verdict).toBe('violated')
-    expect(search).not.toHaveBeenCalled()
   })
 
   it('reports a build error, although nothing runs', async () => {

@@ -40,7 +40,7 @@ try {
   sandbox.close()
 }
 
-/** The gradings' generated runs count toward `--runs`. The schedule search has no seed, so `dev check` covers it. */
+/** The gradings' generated runs count toward `--runs`. */
 async function sweep(options: GradeOptions): Promise<void> {
   const { task, grader, file, now } = options
   const startedAt = now()

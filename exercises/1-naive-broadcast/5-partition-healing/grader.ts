@@ -71,6 +71,5 @@ export default defineGrader({
   debrief,
   challenges,
   schedules,
-  searchesWhileGrading: true,
   playground: { topology: lineTopology },
 })

@@ -231,7 +231,7 @@ export const scenarios: Scenario[] = [
       })
     },
   }),
-  // This adds no run. It names the counterexamples of the schedule search, which follows the runs.
+  // This adds no run. It names the counterexamples of `explore`.
   searchScenario(schedules),
 ]
 

@@ -55,5 +55,4 @@ export default defineGrader({
   problem,
   debrief,
   schedules,
-  searchesWhileGrading: true,
 })

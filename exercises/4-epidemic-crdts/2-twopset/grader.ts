@@ -82,6 +82,5 @@ export default defineGrader({
   debrief,
   challenges,
   schedules,
-  searchesWhileGrading: true,
   playground: { defaults: { merge: () => ({ remove_set: [] }) } },
 })

@@ -89,7 +89,6 @@ export default defineGrader({
   problem,
   debrief,
   schedules,
-  searchesWhileGrading: true,
   repairPlan: repairContexts,
   playground: { readBeforeWrite: { readType: 'vv_read', field: 'context' } },
 })

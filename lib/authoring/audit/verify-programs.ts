@@ -129,7 +129,7 @@ async function verifyCorrect(
       ...getGradeOptions(audit, file, seed),
       onEvent: observe({ kind, task, grader, file }),
     }
-    // The first seed gets a learner's full grading. The schedule search has no seed, so the others don't repeat it.
+    // The first seed gets a learner's full grading. The others need only a verdict.
     const { report } = await (seed === 1
       ? grade(gradeOptions)
       : gradeRuns(gradeOptions, planRuns(grader, seed)))

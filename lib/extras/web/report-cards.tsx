@@ -10,7 +10,6 @@ import {
 } from '../../render/wording/commands.ts'
 import { renderDebriefTable } from '../../render/wording/debrief-table.ts'
 import { listMetrics } from '../../render/wording/metrics.ts'
-import { describeSearch } from '../../render/wording/search-wording.ts'
 import { describeSlip } from '../../render/wording/slip-wording.ts'
 import {
   describeExerciseResults,
@@ -200,11 +199,6 @@ export function Checks({ report, isExplained, fileArg }: CardProps & { isExplain
           )
         })}
       </ul>
-      {report.search && (
-        <p className="aside">
-          <Text>{describeSearch(report)}</Text>
-        </p>
-      )}
     </Panel>
   )
 }

@@ -84,8 +84,7 @@ export async function exploreSizes(
     const result = await exploreSchedules({ ...options, size, onProgress: reportProgress })
     switch (result.kind) {
       case 'holds': {
-        const { schedules, runs, histories, isExhaustive } = result.stats
-        if (!isExhaustive) return { finished, model, end: { kind: 'timeout', size } }
+        const { schedules, runs, histories } = result.stats
         finished.push({ ...size, schedules, runs, histories })
         break
       }

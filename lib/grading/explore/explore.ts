@@ -9,7 +9,7 @@ import { hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { judgePlan } from '../evaluate/judge-plans.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import { buildSearchConfig, scheduleToPlan } from './schedule-plan.ts'
-import type { SearchBounds } from './search-size.ts'
+import type { SearchSize } from './search-size.ts'
 
 type Searcher = Pick<Sandbox, 'run' | 'search'>
 
@@ -20,15 +20,13 @@ export type ExploreOptions = {
   grader: ExplorableGrader
   program: Bundle
   sandbox: Searcher
-  size: SearchBounds
-  /** A deterministic limit on the search's work, as an alternative to a timeout. */
-  maxEffort?: number
+  size: SearchSize
   onProgress?: (progress: { runs: number; histories: number }) => void
   signal?: AbortSignal
 }
 
 export type ExploreResult =
-  /** No counterexample was found. `stats` says whether the search was exhaustive. */
+  /** No schedule of this size is a counterexample. */
   | { kind: 'holds'; stats: SearchStats }
   /** A counterexample: the program fails on this schedule, and the reference solution passes. */
   | { kind: 'counterexample'; evaluation: RunEvaluation }
@@ -52,16 +50,7 @@ export function canSearch(sandbox: ProgramRunner): sandbox is Searcher {
  * then replayed in the simulator and evaluated with the task's checks.
  */
 export async function exploreSchedules(options: ExploreOptions): Promise<ExploreResult> {
-  const {
-    task,
-    grader,
-    program,
-    sandbox,
-    size,
-    maxEffort = Number.MAX_SAFE_INTEGER,
-    onProgress,
-    signal,
-  } = options
+  const { task, grader, program, sandbox, size, onProgress, signal } = options
   const { schedules } = grader
   const controller = new AbortController()
   const stop = () => controller.abort()
@@ -83,7 +72,6 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
   }
   const result = await sandbox.search(program, {
     config: buildSearchConfig(schedules, size),
-    maxCost: maxEffort,
     onCandidate(candidate) {
       evaluationQueue = evaluationQueue.then(() => evaluateCandidate(candidate))
       // Stop searching on an error. The `await` below rethrows it.

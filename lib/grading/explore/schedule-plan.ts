@@ -3,9 +3,9 @@ import { nodeIds } from '../../rules/scenarios/topologies.ts'
 import type { CandidateSchedule } from '../../simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { SearchBounds } from './search-size.ts'
+import type { SearchSize } from './search-size.ts'
 
-export function buildSearchConfig(schedules: ScheduleSpace, size: SearchBounds): SearchConfig {
+export function buildSearchConfig(schedules: ScheduleSpace, size: SearchSize): SearchConfig {
   const {
     network,
     requests,
@@ -20,7 +20,7 @@ export function buildSearchConfig(schedules: ScheduleSpace, size: SearchBounds):
     network,
     requests: requests.slice(0, size.values),
     maxFaults: size.faults,
-    maxMessagesPerLink: size.messagesPerLink ?? maxMessagesPerLink,
+    maxMessagesPerLink,
     settleMs,
     replyWithinMs,
     inOrder,
@@ -31,7 +31,7 @@ export function buildSearchConfig(schedules: ScheduleSpace, size: SearchBounds):
 /** Converts a model checker schedule to a plan that reproduces it. `deliveryDelays` and `faultFreeAt` are saved-run keys; see `Plan`. */
 export function scheduleToPlan(
   schedules: ScheduleSpace,
-  size: SearchBounds,
+  size: SearchSize,
   { requestNodes, schedule }: CandidateSchedule,
 ): Plan {
   const { requestTimes, deliveryDelays, partitions, faultFreeAt } = schedule
@@ -54,7 +54,7 @@ export function scheduleToPlan(
 
 function completePlan(
   { scenario, network }: ScheduleSpace,
-  size: SearchBounds,
+  size: SearchSize,
   draft: Omit<Plan, 'scenario' | 'seed'>,
 ): Plan {
   return {
@@ -65,16 +65,12 @@ function completePlan(
   }
 }
 
-/**
- * Encodes the bounds in the seed, so that a run ID is enough to repeat the search. 221 means 2 nodes, 2 values and 1
- * fault, and 1221 also means 1 message per link.
- */
-function searchSizeToSeed({ nodes, values, faults, messagesPerLink = 0 }: SearchBounds): number {
-  return messagesPerLink * 1000 + nodes * 100 + values * 10 + faults
+/** Encodes the size, so that a run ID is enough to repeat the search. 221 means 2 nodes, 2 values and 1 fault. */
+function searchSizeToSeed({ nodes, values, faults }: SearchSize): number {
+  return nodes * 100 + values * 10 + faults
 }
 
-export function seedToSearchSize(seed: number): SearchBounds {
+export function seedToSearchSize(seed: number): SearchSize {
   const getDigit = (place: number) => Math.floor(seed / place) % 10
-  const size = { nodes: getDigit(100), values: getDigit(10), faults: getDigit(1) }
-  return seed < 1000 ? size : { ...size, messagesPerLink: getDigit(1000) }
+  return { nodes: getDigit(100), values: getDigit(10), faults: getDigit(1) }
 }

@@ -1,12 +1,11 @@
 import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
 import type { EarlyVerdict } from '../../report/grade-event.ts'
-import type { CheckResult, Diagnosis, SearchCoverage } from '../../report/report.ts'
+import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { listCheckResults } from '../evaluate/check-results.ts'
 import type { RunEvaluation } from '../evaluate/evaluate.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import { type Selection, selectFailure } from '../evaluate/select-failure.ts'
 import { addRun, type Tally } from '../evaluate/tally.ts'
-import { runGradingSearch } from '../explore/grading-search.ts'
 import type { GradingJob } from './job.ts'
 import { rerunLastFailure } from './rerun.ts'
 import { runScenarios, summarizeRun } from './run-scenarios.ts'
@@ -16,7 +15,6 @@ export type Judgment = Selection &
   Readonly<{
     verdict: EarlyVerdict
     fatalError: FatalError | undefined
-    search?: SearchCoverage
     /** From reruns with plain data. It replaces a detector's diagnosis. */
     dataDiagnosis?: Diagnosis | undefined
   }>
@@ -26,7 +24,7 @@ export async function judgeRuns(job: GradingJob): Promise<Judgment> {
   return judgeTally(job, await runScenarios(job))
 }
 
-/** Like `judgeRuns`, but a counterexample from the last failing run or from the schedule search also prevents a pass. */
+/** Like `judgeRuns`, but the last failing run also prevents a pass if it still fails. */
 export async function judgeProgram(job: GradingJob): Promise<Judgment> {
   const { bundled } = job
   if (bundled.kind !== 'built') return judgeRuns(job)
@@ -41,9 +39,7 @@ export async function judgeProgram(job: GradingJob): Promise<Judgment> {
     return judgeWithCounterexample(job, tally, knownCounterexample)
   if (tally.standing !== 'holds' || tally.missedGoal) return judgeTally(job, tally)
   if (knownCounterexample) return judgeWithCounterexample(job, tally, knownCounterexample)
-  const search = await runGradingSearch(job, bundled.bundle)
-  if (search?.kind === 'counterexample') return judgeWithCounterexample(job, tally, search.evaluation)
-  return { ...(await judgeTally(job, tally)), ...(search && { search }) }
+  return judgeTally(job, tally)
 }
 
 /** Counts the counterexample as one more run, so that it's diagnosed, shrunk and reported like any other. */
@@ -81,7 +77,7 @@ export async function judgeTally(job: GradingJob, tally: Tally): Promise<Judgmen
 
 /**
  * Whether the program went through everything that a pass takes, and no required check was skipped. Real time leaves out
- * runs, faults and parts of checks, and the schedule search runs only within the budget.
+ * runs, faults and parts of checks.
  */
 function isFullyChecked(
   { execution, runs }: GradingJob,
@@ -90,7 +86,6 @@ function isFullyChecked(
 ): boolean {
   return (
     execution.kind !== 'real-time' &&
-    !grader.searchesWhileGrading &&
     scenarios.length + unfairPlans.length >= runs.length &&
     unfinished.length === 0 &&
     missedGoal === undefined &&

@@ -25,7 +25,7 @@ export type GradeResult = {
 /** The report stage. Later stages may add to the report, but never change its verdict. */
 export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResult {
   const { task, file, bundled } = job
-  const { tally, failure, verdict, fatalError, search } = judgment
+  const { tally, failure, verdict, fatalError } = judgment
   const { featured } = tally
   const checks = listCheckResults(judgment, task.number)
   const diagnosis = judgment.dataDiagnosis ?? diagnoseSelection(judgment)
@@ -43,7 +43,6 @@ export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResu
     checks,
     mistakes: diagnosis ? [diagnosis] : [],
     ...(notes.length > 0 && { notes }),
-    ...(search && { search }),
     metrics: featured?.metrics ?? {},
     ...(featured && { measured: { scenario: featured.trace.plan.scenario, seed: featured.trace.plan.seed } }),
   }

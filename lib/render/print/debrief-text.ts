@@ -6,7 +6,6 @@ import type { RenderOptions } from '../format/render-options.ts'
 import { joinParagraphs, padEnd, sanitize, wrap, wrapIndented } from '../format/text.ts'
 import { formatSummaryWithCommand } from '../wording/commands.ts'
 import { renderDebriefTable } from '../wording/debrief-table.ts'
-import { describeSearch } from '../wording/search-wording.ts'
 import { formatPassStands } from '../wording/verdict-wording.ts'
 
 /** Leaves one row of a 24-row terminal for the prompt. */
@@ -29,10 +28,9 @@ export function renderDebrief(
 }
 
 export function renderNotes(report: Report, { width, paint }: RenderOptions): string[] {
-  const messages = (report.notes ?? []).map(({ message }) => message)
-  // A crash in the search is probably a bug, so the learner shouldn't need --verbose to hear of it.
-  if (report.search?.kind === 'crashed') messages.push(localizeCommands(describeSearch(report)))
-  return messages.flatMap((message) => wrap(`${paint('warn', 'Note:')} ${sanitize(message)}`, width))
+  return (report.notes ?? []).flatMap(({ message }) =>
+    wrap(`${paint('warn', 'Note:')} ${sanitize(message)}`, width),
+  )
 }
 
 /** The summary, the table with its method, and the limitation, as separate paragraphs. */

@@ -1,4 +1,3 @@
-import { localizeCommands } from '../../course/launcher.ts'
 import type { CheckResult, Report, UninjectedFaults } from '../../report/report.ts'
 import { failedChecks, findLeadingCheck } from '../../report/report.ts'
 import { breaksOnlyAddedRules } from '../../rules/original-exercise/exercise.ts'
@@ -24,7 +23,6 @@ import {
   formatRuntimeCommand,
 } from '../wording/commands.ts'
 import { listMetrics } from '../wording/metrics.ts'
-import { describeSearch } from '../wording/search-wording.ts'
 import {
   describeExerciseResults,
   describeVerdict,
@@ -86,7 +84,6 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
     dedupeSkipMessages(
       report.checks.filter((check) => check !== explained && !failed.includes(check)),
     ).flatMap((check) => renderCheck(check, style)),
-    renderSearch(report, style),
     renderMetrics(report, style),
     ...(report.debrief ? renderFindings(report.debrief, style) : []),
   ]
@@ -169,12 +166,6 @@ function renderDiagnoses({ mistakes, explanation }: Report, style: RenderOptions
       style,
     ),
   ])
-}
-
-/** A search that crashed appears among the notes instead. */
-function renderSearch(report: Report, { width }: RenderOptions): string[] {
-  if (report.search === undefined || report.search.kind === 'crashed') return []
-  return wrap(localizeCommands(describeSearch(report)), width)
 }
 
 function renderMetrics(report: Report, { width, paint }: RenderOptions): string[] {

@@ -49,7 +49,6 @@ export function describeEarlyVerdict({ verdict, isStub, passedWith, overBudget }
 
 export const stageLabels: Record<GradingStage, string> = {
   'checking-races': 'checking for data races',
-  searching: 'searching schedules',
   'testing-original': 'testing the original',
   debriefing: 'preparing the debrief',
 }

@@ -45,8 +45,6 @@ export type Grader = {
   /** Earlier tasks' challenges that this task's design withstands. The debrief replays the learner's attack on one. */
   answers?: { task: string; slug: string }[]
   schedules?: ScheduleSpace
-  /** Set if a program that passes every scenario must also pass a short search of `schedules`. */
-  searchesWhileGrading?: true
   playground?: PlaygroundSpec
   /** The ID of the check that the stub should fail. Omit it if the stub replies with a "Not written yet" error. */
   expectedStubFailure?: string

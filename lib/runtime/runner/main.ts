@@ -138,11 +138,11 @@ async function runOnce(program: RealmProgram, command: RunPlanCommand): Promise<
   return end
 }
 
-async function runSearch({ config, maxCost }: RunnerCommand & { kind: 'search' }): Promise<void> {
+async function runSearch({ config }: RunnerCommand & { kind: 'search' }): Promise<void> {
   const search = new ScheduleSearch(code, settings, realms, config, () => performance.now())
   program = search.program
   rejection = undefined
-  const stats = search.run(maxCost)
+  const stats = search.run()
   await nextTurn()
   sendToParent({ kind: 'searched', stats, ...(rejection === undefined ? {} : { rejection }) })
   program.release({ reusable: rejection === undefined && !program.hasModifiedRealm })

@@ -34,7 +34,7 @@ export type RunnerCommand =
       checkpointWork?: number | undefined
     }
   | { kind: 'extend'; extension: PlanExtension }
-  | { kind: 'search'; config: SearchConfig; maxCost: number }
+  | { kind: 'search'; config: SearchConfig }
 
 /** Answers have their own pipe, which the runner can read in the middle of a run. */
 export const answerFd = 3

@@ -11,8 +11,6 @@ const stuckAfterMs = 2000
 
 export type RunnerSearchOptions = {
   config: SearchConfig
-  /** The search budget; see `ModelChecker`. */
-  maxCost: number
   /** Called for each schedule with a distinct outcome. */
   onCandidate(candidate: CandidateSchedule): void
   onProgress?(progress: { runs: number; histories: number }): void
@@ -30,7 +28,7 @@ export function searchInRunner(
   runner: RunnerProcess,
   options: RunnerSearchOptions,
 ): Promise<RunnerSearchResult> {
-  const { config, maxCost, onCandidate, onProgress = () => {}, signal } = options
+  const { config, onCandidate, onProgress = () => {}, signal } = options
   return new Promise((resolve, reject) => {
     let lastChunkCount = -1
     let lastCpuMs = 0
@@ -82,7 +80,7 @@ export function searchInRunner(
       else settle(createFailure(exit.stderr.trim().split('\n').at(-1) ?? ''))
     }
     signal?.addEventListener('abort', abort, { once: true })
-    runner.send({ kind: 'search', config, maxCost })
+    runner.send({ kind: 'search', config })
     if (signal?.aborted) abort()
   })
 }

@@ -24,10 +24,9 @@ async function findFailure(payload: string, scenario: string) {
       for (const peer of node.peers) node.send(peer, { type: 'state', all: ${payload} })
     })
   }`)
-  const { searchesWhileGrading: _, ...rest } = grader
   const { report } = await grade({
     task,
-    grader: { ...rest, scenarios: grader.scenarios.filter(({ name }) => name === scenario) },
+    grader: { ...grader, scenarios: grader.scenarios.filter(({ name }) => name === scenario) },
     file: bundle.file,
     bundled: { kind: 'built', bundle },
     seed: 1,

@@ -18,7 +18,7 @@ type Verdict = Pick<Cell, 'result' | 'failure'>
 export type Outcome = Verdict & { plan: Plan; events: number; ms: number }
 
 /**
- * Returns a function that judges a defect on the runs of `grade --seed`, without the schedule search. It stops at the first
+ * Returns a function that judges a defect on the runs of `grade --seed`. It stops at the first
  * run that catches the defect, unless `runsAll` is set. `recorded` affects only the order of the runs, and a gap's `why`.
  */
 export async function createJudge(sandbox: ProgramRunner, task: Task, seed: number) {

@@ -16,7 +16,7 @@ type Survivor = { task: string; code: string; edit: string; why: string }
 const listFile = path.join(findPackageRoot(), 'test/mutants/survivors.csv')
 
 /**
- * Grades the one-edit mutants of a solution, without the schedule search. Returns how many of those that pass have no `why`
+ * Grades the one-edit mutants of a solution. Returns how many of those that pass have no `why`
  * in survivors.csv.
  */
 export async function auditEdits(

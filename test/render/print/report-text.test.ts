@@ -14,17 +14,6 @@ const createStyle = (width: number) => ({ ...plainStyle(width), base: '/home/ada
 const render = (report: Report, width = 80) => renderReport(report, createStyle(width)).join('\n')
 
 describe('a passing report', () => {
-  it.each<[NonNullable<Report['search']>, RegExp]>([
-    [
-      { kind: 'exhaustive', schedules: 1200, nodes: 2, values: 1, faults: 1, messagesPerLink: 1 },
-      /no counterexample in 1,200 schedules: 2 nodes, 1 request and at most 1 fault/,
-    ],
-    [{ kind: 'too-many-schedules' }, /^The schedule search didn't finish/m],
-    [{ kind: 'crashed', detail: 'it hung' }, /^Note: The schedule search didn't finish, because it hung/m],
-  ])('says what the schedule search covered: %j', (search, sentence) => {
-    expect(render({ ...passedReport, search }, 200)).toMatch(sentence)
-  })
-
   it('starts with the verdict, stars and file', () => {
     expect(render(passedReport).split('\n').slice(0, 2)).toEqual([
       '✓ 1.1 Passed: all 3 checks hold. (412 ms) ★',

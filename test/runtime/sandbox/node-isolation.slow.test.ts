@@ -92,10 +92,9 @@ process.stdin.once('data', countForeignObjects)`
   expect(new Set(getLogs(trace))).toEqual(new Set(['0']))
 })
 
-it('searches as many schedules as it does with a shared realm', async () => {
+it('gives the same report as it does with a shared realm', async () => {
   const options = await harness.createGradeOptions('1.5')
   const shared = await grade(options)
   const isolated = await grade({ ...options, sandbox })
-  expect(isolated.report.search).toMatchObject({ kind: 'exhaustive' })
   expect(isolated.report).toEqual(shared.report)
 })

@@ -4,7 +4,6 @@ import { paintCodeSpans } from '../../../render/format/paint.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import { renderNotes } from '../../../render/print/debrief-text.ts'
 import { getCheckBadge } from '../../../render/wording/check-wording.ts'
-import { describeSearch } from '../../../render/wording/search-wording.ts'
 import type { CheckResult, Report } from '../../../report/report.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
@@ -39,11 +38,6 @@ export function ChecksPane({ run }: { run: RunState }) {
           )
         })}
         {report && <Notes report={report} />}
-        {report?.search && (
-          <Box marginTop={1} flexShrink={0}>
-            <Text>{paintCodeSpans(sanitize(localizeCommands(describeSearch(report))), paint)}</Text>
-          </Box>
-        )}
       </ScrollView>
     </Pane>
   )

@@ -177,10 +177,3 @@ describe('the ending', () => {
     expect(await press('c', 'enter')).toContain('no sandbox')
   })
 })
-
-it('says in Checks what the schedule search covered', async () => {
-  const report: Report = { ...debriefedReport, search: { kind: 'too-many-schedules' } }
-  const { press, text } = await renderGraded([gradeEvents(report)])
-  await press('tab', 'tab')
-  expect(text()).toContain("The schedule search didn't finish")
-})

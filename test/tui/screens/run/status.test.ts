@@ -8,7 +8,7 @@ it.each<[RegExp, GradeEvent[]]>([
   [
     /failed · . grading$/m,
     [
-      { kind: 'stage', stage: 'searching' },
+      { kind: 'stage', stage: 'checking-races' },
       { kind: 'verdict', verdict: 'violated' },
     ],
   ],
@@ -23,8 +23,8 @@ it.each<[RegExp, GradeEvent[]]>([
   expect(text()).toMatch(status)
 })
 
-it('shows no verdict during the schedule search', async () => {
-  const { text } = await renderGraded([[{ kind: 'stage', stage: 'searching' }]])
-  expect(text()).toMatch(/searching schedules$/m)
-  expect(text()).not.toMatch(/passed . searching/)
+it('shows no verdict during the race check', async () => {
+  const { text } = await renderGraded([[{ kind: 'stage', stage: 'checking-races' }]])
+  expect(text()).toMatch(/checking for data races$/m)
+  expect(text()).not.toMatch(/passed . checking/)
 })
