@@ -14,7 +14,7 @@ const mutations: Mutation[] = [
   ['1.1', 'never-forwards', 'variants/batched-flood.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
   ['1.5', 'fire-and-forget', 'variants/retry-per-value.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
   ['2.1', 'samples-with-replacement', 'solution.ts', 'picked.push(peer as string)', 'picked.push(peer as string, peer as string)', 'pair few-peers'],
-  ['3.2', 'premature-ack', 'solution.ts', 'ackTimeoutMs = 500', 'ackTimeoutMs = 5000', 'crash-after-ack'],
+  ['3.2', 'premature-ack', 'solution.ts', 'ackTimeoutMs = 500', 'ackTimeoutMs = 5000', 'crash-after-ack:1014'],
   ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-way-block'],
   ['3.4', 'blocks-outgoing-only', 'solution.ts', 'blocked = new Set(body.blocked)', '', 'replaced-list'],
   ['3.4', 'blocklist-not-replaced', 'solution.ts', '!blocked.has(src))', "src.startsWith('c'))", 'replaced-list'],

@@ -40,7 +40,12 @@ const plans: { [name: string]: (seed: number) => Partial<Plan> } = {
 
 export function createTestGrader(mistakes: Mistake[] = [], overrides: Partial<Grader> = {}): Grader {
   const scenarios = Object.keys(plans).map(
-    (name): Scenario => ({ name, title: name, seeds: 1, plan: (_, seed) => createPlan(getPlan(name, seed)) }),
+    (name): Scenario => ({
+      name,
+      title: name,
+      seeds: 1,
+      plan: (_, { seed }) => createPlan(getPlan(name, seed)),
+    }),
   )
   return {
     contract: {},

@@ -6,7 +6,7 @@ export function toLockstepGrading(options: GradeOptions): GradeOptions {
   const scenarios = options.grader.scenarios.map(
     (scenario): Scenario => ({
       ...scenario,
-      plan: (rng, seed) => ({ ...scenario.plan(rng, seed), startSpreadMs: 0 }),
+      plan: (rng, run) => ({ ...scenario.plan(rng, run), startSpreadMs: 0 }),
     }),
   )
   return { ...options, grader: { ...options.grader, scenarios } }

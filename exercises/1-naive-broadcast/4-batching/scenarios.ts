@@ -13,6 +13,7 @@ import {
   generatedScenario,
   lineTopology,
   nodeIds,
+  pickInTurn,
   pickRandom,
   type ReplySchemas,
   type Rng,
@@ -139,8 +140,8 @@ export const scenarios: Scenario[] = [
     name: 'single-value',
     title: 'A single value, in a ring of four nodes or at a node with no neighbors.',
     seeds: 2,
-    plan(rng, seed) {
-      const topology = seed % 2 === 1 ? ringTopology(4) : lineTopology(1)
+    plan(rng, run) {
+      const topology = pickInTurn(run.index, [ringTopology(4), lineTopology(1)])
       return plan({ topology, requests: fillSlots(rng, [{ at: 100, node: 'n1' }]) })
     },
   },

@@ -13,6 +13,7 @@ import {
   generatedScenario,
   gridTopology,
   lineTopology,
+  pickInTurn,
   pickRandom,
   type ReplySchemas,
   type Rng,
@@ -129,11 +130,12 @@ export const scenarios: Scenario[] = [
   {
     name: 'random-size',
     title: '4 to 40 shuffled nodes in various topologies, with broadcasts from up to 12.',
-    // Seeds are consecutive, so four runs cover all four topologies.
+    // One run for each topology.
     seeds: 4,
-    plan(rng, seed) {
-      const shapes = listShapes(rng)
-      const topology = shapes[seed % shapes.length]?.(randInt(rng, 4, 40)) as Topology
+    plan(rng, run) {
+      // Start with the star, because line-25 has just tried a line.
+      const buildTopology = pickInTurn(run.index + 1, listShapes(rng))
+      const topology = buildTopology(randInt(rng, 4, 40))
       return planBroadcasts(rng, shuffleIds(rng, topology), 12)
     },
   },

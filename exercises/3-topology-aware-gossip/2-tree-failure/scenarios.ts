@@ -14,6 +14,7 @@ import {
   type LimitRuns,
   nodeIds,
   originalCount,
+  pickInTurn,
   pickRandom,
   type ReplySchemas,
   type Rng,
@@ -21,6 +22,7 @@ import {
   randomDistinctValues,
   randomGraph,
   type Scenario,
+  type ScenarioRun,
   type Swarm,
   toShuffled,
 } from '#scenarios'
@@ -58,14 +60,17 @@ export function planFailure(rng: Rng, nodes: string[], workload: Workload) {
   return plan({ contract, nodes, topology, requests, faults, polls, readAt, lingerMs: 100 })
 }
 
-/** Seeds are consecutive, so n runs make each of n nodes the victim once. Several sizes take their sum. */
+/** n1 goes last. It's the root of most trees, and a scenario with few runs should hit the relays below it. */
+const listVictims = (size: number) => [...nodeIds(size).slice(1), 'n1']
+
+/** n runs make each of n nodes the victim once. Several sizes take their sum. */
 const withVictim =
   (sizes: number | number[], drawWorkload: (rng: Rng, others: string[], victim: string) => Workload) =>
-  (rng: Rng, seed: number) => {
+  (rng: Rng, run: ScenarioRun) => {
     const cases = [sizes]
       .flat()
-      .flatMap((size) => nodeIds(size).map((victim, _, nodes) => ({ nodes, victim })))
-    const { nodes, victim } = cases[seed % cases.length] as (typeof cases)[number]
+      .flatMap((size) => listVictims(size).map((victim) => ({ nodes: nodeIds(size), victim })))
+    const { nodes, victim } = pickInTurn(run.index, cases)
     const others = toShuffled(rng, nodes).filter((node) => node !== victim)
     return planFailure(rng, nodes, drawWorkload(rng, others, victim))
   }
@@ -129,13 +134,23 @@ function planAroundFaults(rng: Rng, { nodes, phases, slots, endsAt, network }: S
   return planFailure(rng, nodes, { broadcasts, faultsEndAt: endsAt, settleMs: deliveryDeadlineMs + 700 })
 }
 
+const crashPairs = [true, false].flatMap((crashesAfterAck) =>
+  listVictims(6).flatMap((first) =>
+    listVictims(6)
+      .filter((second) => second !== first)
+      .map((second) => ({ first, second, crashesAfterAck })),
+  ),
+)
+
 // With ten nodes and at most eight neighbors each, every tree has an internal node besides the root.
 export const scenarios: Scenario[] = [
   {
     name: 'fault-free',
     title: '15 nodes and no faults. Broadcasts from many nodes include a duplicate.',
     seeds: 2,
-    plan: withVictim(15, (rng, origins) => {
+    plan(rng) {
+      const nodes = nodeIds(15)
+      const origins = toShuffled(rng, nodes)
       const [a, b, c, d] = randomDistinctValues(rng, 4)
       const broadcasts: Broadcast[] = [
         [1100, origins[0], a],
@@ -144,8 +159,8 @@ export const scenarios: Scenario[] = [
         [1590, origins[5], d],
         [2000, origins[6], a], // A duplicate, after every node has the value.
       ]
-      return { broadcasts, settleMs: 1900 }
-    }),
+      return planFailure(rng, nodes, { broadcasts, settleMs: 1900 })
+    },
   },
   {
     name: 'crash',
@@ -210,19 +225,18 @@ export const scenarios: Scenario[] = [
     title:
       'Six nodes. One is down, and another crashes while it relays values, or right after its first ack.',
     // Every survivor broadcasts, and every ordered pair crashes in both ways, so the shape of the tree doesn't matter.
-    seeds: 60,
-    plan(rng, seed) {
-      const origins = nodeIds(6)
-      const [first = '', second = ''] = [6, 5].flatMap((size) => origins.splice(seed % size, 1))
+    seeds: crashPairs.length,
+    plan(rng, run) {
+      const { first, second, crashesAfterAck } = pickInTurn(run.index, crashPairs)
+      const origins = nodeIds(6).filter((node) => node !== first && node !== second)
       const broadcasts = randomDistinctValues(rng, 4).map((value, i): Broadcast => [1100, origins[i], value])
       // A program that delays its acks outlasts any fixed time.
-      const secondCrash: Fault =
-        seed % 60 < 30
-          ? { kind: 'crash', node: second, at: 1185 }
-          : { kind: 'crash-after-sending', node: second, type: 'broadcast_ack', from: 1100 }
+      const secondCrash: Fault = crashesAfterAck
+        ? { kind: 'crash-after-sending', node: second, type: 'broadcast_ack', from: 1100 }
+        : { kind: 'crash', node: second, at: 1185 }
       const faults: Fault[] = [{ kind: 'crash', node: first, at: 1050 }, secondCrash]
       // A late crash moves the deadline, and the run must last until then.
-      const faultsEndAt = secondCrash.kind === 'crash' ? 0 : 1100 + deliveryDeadlineMs
+      const faultsEndAt = crashesAfterAck ? 1100 + deliveryDeadlineMs : 0
       return planFailure(rng, nodeIds(6), { broadcasts, faults, faultsEndAt })
     },
   },

@@ -15,6 +15,7 @@ import {
   partition,
   partitionBetween,
   partitionInHalf,
+  pickInTurn,
   pickRandom,
   type Rng,
   randomBroadcasts,
@@ -127,8 +128,8 @@ const alphanumerics = [...'0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopq
 /** Long, so that IDs and digests are small beside it, and random, so that compression can't hide extra copies. */
 const drawLongValue = (rng: Rng) => times(10_000, () => pickRandom(rng, alphanumerics)).join('')
 
-/** From the start of a round to a crash: after one hop, after two, and while a node waits to request a value. */
-const repairCrashDelaysMs = [40, 65, 190]
+/** From the start of a round to a crash: while a node waits to request a value, after one hop, and after two. */
+const repairCrashDelaysMs = [190, 40, 65]
 
 export const scenarios: Scenario[] = [
   {
@@ -191,9 +192,14 @@ export const scenarios: Scenario[] = [
       'Seven nodes. A different pair crashes permanently in each run, with broadcasts before, during and after.',
     // Four runs crash every node at least once, so any tree loses an internal node.
     seeds: 4,
-    plan(rng, seed) {
+    plan(rng, run) {
       const nodes = nodeIds(7)
-      const down = [0, 1].map((offset) => nodes[(2 * (seed % 4) + offset) % 7] as string)
+      const down = pickInTurn(run.index, [
+        ['n3', 'n4'],
+        ['n5', 'n6'],
+        ['n7', 'n1'],
+        ['n1', 'n2'],
+      ])
       const survivors = nodes.filter((node) => !down.includes(node))
       const requests = [
         ...nodes.flatMap((node, index) => drawBroadcast(rng, [node], startAt + 40 * index)),
@@ -210,9 +216,13 @@ export const scenarios: Scenario[] = [
       'Six nodes. Two accept a write while two others are cut off, and crash before the partition heals.',
     // Three runs make every node an origin once.
     seeds: 3,
-    plan(rng, seed) {
-      const survivors = nodeIds(6)
-      const origins = survivors.splice(2 * (seed % 3), 2)
+    plan(rng, run) {
+      const origins = pickInTurn(run.index, [
+        ['n5', 'n6'],
+        ['n1', 'n2'],
+        ['n3', 'n4'],
+      ])
+      const survivors = nodeIds(6).filter((node) => !origins.includes(node))
       const cutOff = toShuffled(rng, survivors).slice(0, 2)
       const connected = nodeIds(6).filter((node) => !cutOff.includes(node))
       // Even if the partition blocks all of an origin's tree edges, its gossip has 3 s to reach a survivor.
@@ -233,13 +243,13 @@ export const scenarios: Scenario[] = [
     name: 'crash-during-repair',
     title: 'Six nodes. Four miss one value each in a partition, and the other two crash just after it heals.',
     seeds: repairCrashDelaysMs.length,
-    plan(rng, seed) {
+    plan(rng, run) {
       const nodes = nodeIds(6)
       const survivors = toShuffled(rng, nodes)
       // Most gossip intervals divide this time.
       const roundAt = 3000
       const healAt = roundAt - 10
-      const at = roundAt + (repairCrashDelaysMs[seed % repairCrashDelaysMs.length] as number)
+      const at = roundAt + pickInTurn(run.index, repairCrashDelaysMs)
       const crashes = survivors.splice(0, 2).map((node): Fault => ({ kind: 'crash', node, at }))
       // Every other node gets the value from a client, so any peer can offer it, and none forwards it as new.
       const writes = randomDistinctValues(rng, survivors.length).flatMap((value, index) =>

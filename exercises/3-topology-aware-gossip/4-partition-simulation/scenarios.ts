@@ -11,6 +11,7 @@ import {
   generatedScenario,
   nodeIds,
   type PlanSetup,
+  pickInTurn,
   pickRandom,
   type Rng,
   randInt,
@@ -156,9 +157,9 @@ export const scenarios: Scenario[] = [
     // Three runs cut off all six pairs, which exposes any two nodes that never gossip with each other.
     // With five nodes, random gossip would miss the deadline too often.
     seeds: 3,
-    plan(rng, seed) {
-      const right = ['n2', 'n3', 'n4']
-      const left = ['n1', ...right.splice(seed % 3, 1)]
+    plan(rng, run) {
+      const left = ['n1', pickInTurn(run.index, ['n4', 'n2', 'n3'])]
+      const right = nodeIds(4).filter((node) => !left.includes(node))
       const [leftValue = 0, rightValue = 0] = randomDistinctValues(rng, 2)
       const requests = [
         ...left.map((node) => partitionRequest(100, node, right)),

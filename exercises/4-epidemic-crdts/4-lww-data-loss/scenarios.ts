@@ -15,6 +15,7 @@ import {
   nodeIds,
   observeVersions,
   partition,
+  pickInTurn,
   pickRandom,
   type Rng,
   randInt,
@@ -23,6 +24,7 @@ import {
   replaceShapes,
   replicaFaultModel,
   type Scenario,
+  type ScenarioRun,
   type ScheduleSpace,
   type Swarm,
   sampleKeys,
@@ -119,13 +121,13 @@ function planAmbiguousNames() {
   return plan({ ...workload.setup, lingerMs: replyWithinMs })
 }
 
-/** The same plan in both modes. Even seeds produce a tie. On odd seeds, the first write has the later timestamp. */
-function planRace(mode: ConflictMode, seed: number) {
-  const rng = createRng(seed, 'race')
+/** The same plan in both modes. In the first run, the first write has the later timestamp. The second run is a tie. */
+function planRace(mode: ConflictMode, run: ScenarioRun) {
+  const rng = createRng(run.seed, 'race')
   const nodes = nodeIds(3)
   const [first = '', second = ''] = toShuffled(rng, nodes)
   const at = 200 + randInt(rng, 0, 99)
-  const isTie = seed % 2 === 0
+  const isTie = pickInTurn(run.index, [false, true])
   const drawSkew = (node: string) => (node === first ? randInt(rng, 400, maxSkewMs) : randInt(rng, 0, 300))
   const skew = isTie ? {} : Object.fromEntries(nodes.map((node) => [node, drawSkew(node)]))
   // The gap is shorter than the minimum latency, so neither node has seen the other's write.
@@ -271,18 +273,18 @@ export const scenarios: Scenario[] = [
     name: 'race-vv',
     title:
       'Three nodes in vv mode; two clients write a key concurrently, and one later resolves the conflict.',
-    plan: (_, seed) => planRace('vv', seed),
+    plan: (_, run) => planRace('vv', run),
   },
   {
     name: 'race-lww',
     title: 'Three nodes in lww mode; two clients write a key concurrently.',
     seeds: 2,
-    plan: (_, seed) => planRace('lww', seed),
+    plan: (_, run) => planRace('lww', run),
   },
   {
     name: 'slow-clock-lww',
     title: "Two nodes in lww mode; the one with the slower clock overwrites the other's write.",
-    plan: (_, seed) => planSlowClock(createRng(seed, 'behind')),
+    plan: (_, run) => planSlowClock(createRng(run.seed, 'behind')),
   },
   {
     name: 'overwrites-lww',

@@ -11,6 +11,7 @@ import {
   type PlanSetup,
   partition,
   partitionInHalf,
+  pickInTurn,
   type ReplySchemas,
   type Rng,
   randInt,
@@ -128,12 +129,13 @@ export const scenarios: Scenario[] = [
     title:
       'Two nodes; one accepts short and long values during a partition. Some runs have multi-byte characters.',
     seeds: 2,
-    plan(rng, seed) {
+    plan(rng, run) {
       const writes = drawWrites(rng, 24, 100, ['n1'])
-      return planBacklog(
-        2,
-        seed % 2 === 1 ? lengthenValues(rng, writes, '.', 780) : lengthenValues(rng, writes, '語', 260),
-      )
+      const { character, count } = pickInTurn(run.index, [
+        { character: '.', count: 780 },
+        { character: '語', count: 260 },
+      ])
+      return planBacklog(2, lengthenValues(rng, writes, character, count))
     },
   },
   {

@@ -17,6 +17,7 @@ function planHellos() {
 }
 
 export const scenarios: Scenario[] = [
+  // For one run per case: `seeds: cases.length, plan: (rng, run) => planCase(pickInTurn(run.index, cases))`.
   { name: 'two-nodes', title: 'Two nodes; clients send "hello" to each.', plan: planHellos },
 ]
 

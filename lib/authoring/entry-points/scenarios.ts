@@ -70,9 +70,11 @@ export {
   replyWithinMs,
 } from '../../rules/scenarios/replicas.ts'
 export { drawOperationMix, type RequestSlot } from '../../rules/scenarios/request-slots.ts'
+export type { ScenarioRun } from '../../rules/scenarios/run-seeds.ts'
 export { basicRuns, extraRuns, replaceShapes, standardRuns } from '../../rules/scenarios/run-shapes.ts'
 export {
   drawLogUniform,
+  pickInTurn,
   pickRandom,
   randInt,
   randomDistinctValues,

@@ -14,6 +14,7 @@ import type { OriginalExercise } from '../original-exercise/exercise.ts'
 import type { ClientRequest } from '../scenarios/define-plans.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
 import type { LimitRuns } from '../scenarios/limit-runs.ts'
+import type { ScenarioRun } from '../scenarios/run-seeds.ts'
 import type { Challenge } from './challenge.ts'
 import type { DebriefSpec, Problem } from './lesson.ts'
 
@@ -119,8 +120,8 @@ export type Scenario = {
   seeds?: number
   /** For a run that takes a second or more. It goes after the light runs, and is skipped if they prove the program incorrect. */
   isHeavy?: boolean
-  /** Use `rng` for random choices, and `seed` to cycle through variants on consecutive runs. */
-  plan(rng: Rng, seed: number): PlanDraft
+  /** Use `rng` for random choices, and `pickInTurn(run.index, cases)` to give each case a run. */
+  plan(rng: Rng, run: ScenarioRun): PlanDraft
   /** A run that misses one of these tested too little to count as a pass. Every correct program must meet them. */
   coverageGoals?: CoverageGoal[]
   /** Set by `generatedScenario`. `workbench fuzz` runs these scenarios. */

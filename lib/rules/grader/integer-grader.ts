@@ -10,7 +10,7 @@ export function toIntegerGrader<Adapted extends Grader>(grader: Adapted): Adapte
     ...grader,
     scenarios: scenarios.map((scenario) => ({
       ...scenario,
-      plan: (rng, seed) => toIntegerPlan(scenario.plan(rng, seed)),
+      plan: (rng, run) => toIntegerPlan(scenario.plan(rng, run)),
     })),
     integersOnly: true,
     // The value-type script also tests replies and duplicates, so it still runs and can fail.

@@ -1,13 +1,13 @@
 import { createRng } from '../../simulator/random.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { toSeededPlan } from '../../simulator/trace/start-times.ts'
-import { toRunSeed } from '../scenarios/run-seeds.ts'
+import { toRunIndex, toRunSeed } from '../scenarios/run-seeds.ts'
 import type { Grader, Scenario } from './grader.ts'
 
 export type PlannedRun = { scenario: Scenario; plan: Plan }
 
 export function buildSeededPlan({ name, plan }: Pick<Scenario, 'name' | 'plan'>, seed: number): Plan {
-  return toSeededPlan(name, seed, plan(createRng(seed, name), seed))
+  return toSeededPlan(name, seed, plan(createRng(seed, name), { index: toRunIndex(seed), seed }))
 }
 
 /**

@@ -20,9 +20,9 @@ export function addReplicaRules(grader: Grader): Grader {
     ...grader,
     scenarios: scenarios.map((scenario) => ({
       ...scenario,
-      plan: (rng, seed) => ({
+      plan: (rng, run) => ({
         ...(grader.isNetworkReliable && { startSpreadMs: 0 }),
-        ...addRules(scenario.name, scenario.plan(rng, seed)),
+        ...addRules(scenario.name, scenario.plan(rng, run)),
       }),
     })),
     ...(problem && {

@@ -6,10 +6,10 @@ import { drawValues } from './data.ts'
 import { type FaultModel, getMaxRequests, validateFaultModel } from './fault-model.ts'
 import { drawFaultSchedule, type FaultSchedule } from './fault-schedule.ts'
 import type { RequestSlot } from './request-slots.ts'
-import { toRunIndex } from './run-seeds.ts'
+import type { ScenarioRun } from './run-seeds.ts'
 import type { ShapeSettings } from './run-shape.ts'
 import { runShapes, type ShapeName, selectShapes, standardRuns } from './run-shapes.ts'
-import { drawLogUniform, randInt, toShuffled } from './sampling.ts'
+import { drawLogUniform, pickInTurn, randInt, toShuffled } from './sampling.ts'
 import { chooseStartDate } from './start-date.ts'
 import { nodeIds } from './topologies.ts'
 
@@ -47,8 +47,8 @@ export function generatedScenario(spec: GeneratedScenarioSpec) {
     title: "The cluster size, faults and requests are drawn at random from the task's fault model.",
     seeds: graded.length,
     faultModel,
-    plan(rng: Rng, seed: number): PlanDraft {
-      const shape = shapes.at(toRunIndex(seed) % shapes.length) as ShapeName
+    plan(rng: Rng, run: ScenarioRun): PlanDraft {
+      const shape = pickInTurn(run.index, shapes)
       const settings = runShapes[shape](faultModel, rng)
       const swarm = drawSwarm(faultModel, rng, settings)
       swarm.network.faults.push(...(spec.extraFaults?.(rng, swarm) ?? []))

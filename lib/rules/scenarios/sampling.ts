@@ -10,6 +10,11 @@ export function pickRandom<T>(rng: Rng, items: readonly T[]): T {
   return items[Math.floor(rng() * items.length)] as T
 }
 
+/** Gives each of a scenario's runs the next case, and starts over after the last. */
+export function pickInTurn<T>(runIndex: number, cases: readonly T[]): T {
+  return cases.at(runIndex % cases.length) as T
+}
+
 /** Both bounds are inclusive. */
 export function randInt(rng: Rng, min: number, max: number): number {
   return min + Math.floor(rng() * (max - min + 1))

@@ -2,7 +2,8 @@ import type { Value } from '../../simulator/protocol/message.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
 import { partition, partitionBetween } from './partitions.ts'
 import { evenlySpacedTimes } from './periodic.ts'
-import { times } from './sampling.ts'
+import type { ScenarioRun } from './run-seeds.ts'
+import { pickInTurn, times } from './sampling.ts'
 
 // Two-node scenarios for any replicated data type. Each task turns the writes into its own requests.
 
@@ -77,9 +78,9 @@ const lookalikeScenario = (buildPlan: BuildPlan, pairs: typeof lookalikes) => ({
   name: 'lookalikes',
   title: 'Two partitioned replicas accept values that look alike, such as 1 and "1".',
   seeds: pairs.length,
-  plan(_: unknown, seed: number) {
+  plan(_: unknown, run: ScenarioRun) {
     const at = 110
-    const writes = (pairs[seed % pairs.length] ?? []).flatMap((values, side) =>
+    const writes = pickInTurn(run.index, pairs).flatMap((values, side) =>
       values.map((value, index) => ({ at, node: `n${side + 1}`, key: index === 0 ? 'x' : 'y', value })),
     )
     return planPartitionedWrites(planWrites(buildPlan, writes), 0, at)
@@ -112,7 +113,7 @@ export const backlogScenario = (buildPlan: BuildPlan, { withRemoves = false } = 
 })
 
 /** A store compares one value per key. Equal entries under two keys cancel in a digest that leaves out the keys. */
-const storeLookalikes: typeof lookalikes = [...lookalikes.slice(0, 2), [[7777, 7777], []]]
+const storeLookalikes: typeof lookalikes = [[[7777, 7777], []], ...lookalikes.slice(0, 2)]
 
 /** For every replicated data type: writes that race with acks, values that look alike, and a backlog. */
 export const twoReplicaScenarios = (kind: 'set' | 'store', buildPlan: BuildPlan) => [

@@ -14,10 +14,10 @@ const [generated] = getGeneratedScenarios(options.grader) as [Scenario]
 const scenario: Scenario = {
   ...generated,
   seeds: 3,
-  plan(rng, seed) {
-    const plan = generated.plan(rng, seed)
+  plan(rng, run) {
+    const plan = generated.plan(rng, run)
     const add = { at: 1, client: 'c0', node: 'n1', body: { type: 'add', delta: 1000 } }
-    return { ...plan, operations: [add, ...plan.operations], ...(seed % 10 === 2 && { loss: 1 }) }
+    return { ...plan, operations: [add, ...plan.operations], ...(run.index % 10 === 1 && { loss: 1 }) }
   },
 }
 const grader: Grader = {

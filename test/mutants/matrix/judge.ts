@@ -4,6 +4,7 @@ import type { RunEvaluation } from '../../../lib/grading/evaluate/evaluate.ts'
 import { judgePlan } from '../../../lib/grading/evaluate/judge-plans.ts'
 import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
+import { toRunIndex } from '../../../lib/rules/scenarios/run-seeds.ts'
 import type { Bundle } from '../../../lib/runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
@@ -92,7 +93,7 @@ function toVerdict(evaluation: RunEvaluation | undefined): Verdict {
 function sortLikeliestFirst(plans: Plan[], previous: Cell | undefined, row: Cell[]): Plan[] {
   function rank({ scenario, seed, limit }: Plan): number {
     // A run's kind follows from its position in the grading, whatever the grading's seed.
-    const isSameRun = (cell: Cell) => Number(cell.seed) % 1000 === seed % 1000
+    const isSameRun = (cell: Cell) => toRunIndex(Number(cell.seed)) === toRunIndex(seed)
     if (scenario === previous?.scenario) return isSameRun(previous) ? 0 : 1
     if (row.some((cell) => cell.scenario === scenario && isSameRun(cell))) return 2
     if (!row.some((cell) => cell.scenario === scenario)) return 5
