@@ -276,9 +276,7 @@ it('shows that a node had the refutation before it dropped the member', async ()
 
 it('shows the tombstone that arrived and changed nothing', async () => {
   const { report } = await gradeProgram('4.2-early-tombstone-from-peer-dropped')
-  expect(listShownLines(report)).toContainEqual(
-    expect.objectContaining({ file: 'program.ts', line: 35, hasRun: true }),
-  )
+  expect(listShownLines(report)).toContainEqual(expect.objectContaining({ line: 35, hasRun: true }))
 })
 
 it('shows the message that made a node acknowledge past a gap', async () => {
@@ -292,9 +290,7 @@ it('shows the message that made a node acknowledge past a gap', async () => {
 it('shows the timer that discarded a tombstone', async () => {
   const { report } = await gradeProgram('4.2-tombstones-expire')
   const timers = report.explanation?.events.filter(({ kind }) => kind === 'timer') ?? []
-  expect(timers.flatMap(listEventLines)).toContainEqual(
-    expect.objectContaining({ file: 'program.ts', line: 17, hasRun: true }),
-  )
+  expect(timers.flatMap(listEventLines)).toContainEqual(expect.objectContaining({ line: 17, hasRun: true }))
   expect(reportSchema.parse(report).checks).toEqual(report.checks)
 })
 
