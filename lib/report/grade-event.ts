@@ -4,7 +4,7 @@ import type { CheckResult, Report, RunOutcome } from './report.ts'
 /** The part of a report that the runs decide. The stars, the counterexample and the debrief come later. */
 export type EarlyVerdict = Pick<Report, 'verdict' | 'isStub' | 'passedWith' | 'overBudget'>
 
-export type GradingStage = 'checking-races' | 'testing-original' | 'debriefing'
+export type GradingStage = 'checking-races' | 'debriefing'
 
 /** Progress events, listed in the order in which grading emits them. */
 export type GradeEvent =

@@ -9,7 +9,7 @@ import { otherRuntimes } from '../runtime/program/other-runtimes.ts'
 import type { DataRace } from '../simulator/trace/event.ts'
 import type { RunSize } from '../simulator/trace/plan.ts'
 import { explanationSchema, slipSchema, tallySchema, unusualDataSchema } from './explanation.ts'
-import { debrief, differences, step } from './rule-schemas.ts'
+import { debrief, originalExercise, step } from './rule-schemas.ts'
 import { count, duration, string, strings, taskNumberSchema, time, value } from './schema-fields.ts'
 
 const run = { scenario: string, seed: count }
@@ -151,11 +151,8 @@ export const reportSchema = z.object({
   mistakes: z.array(diagnosis),
   /** A wrong name in the run of that failure. */
   slip: slipSchema.optional(),
-  /** Set for a stdin/stdout node whose first failure breaks a rule that the original Maelstrom exercise doesn't have. */
-  differences: differences
-    .optional()
-    // A grade that an earlier version saved must stay readable, and it doesn't depend on this.
-    .catch(undefined),
+  /** Set if a stdin/stdout node fails a task that is based on a Maelstrom exercise. */
+  originalExercise: originalExercise.optional(),
   /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every run that a pass takes. */
   overBudget: z.object({ isCorrect: z.boolean() }).optional(),
   /** Observations that don't affect the verdict. */

@@ -4,8 +4,8 @@ import { z } from 'zod'
 import { schemaFor } from '../common/schema-for.ts'
 import { type StateComparison, stateReasons } from '../rules/checks/state-comparison.ts'
 import type { Step } from '../rules/checks/steps.ts'
+import type { OriginalExercise } from '../rules/grader/grader.ts'
 import type { Debrief } from '../rules/grader/lesson.ts'
-import type { ExerciseDifferences } from '../rules/original-exercise/exercise.ts'
 import { count, flag, string, strings, taskNumberSchema, time, value } from './schema-fields.ts'
 
 const stateRow = z.object({
@@ -78,17 +78,9 @@ export const debrief = schemaFor<Debrief>()(
   }),
 )
 
-const exerciseCost = z.object({ msgsPerOp: z.number(), medianMs: z.number(), maxMs: z.number() })
-
-export const differences = schemaFor<ExerciseDifferences>()(
+export const originalExercise = schemaFor<OriginalExercise & { commandLine?: string[] }>()(
   z.object({
-    exercise: string,
-    rules: z.array(z.object({ id: string, message: string })),
-    testResult: z.object({ outcome: z.enum(['passed', 'failed', 'inconclusive']), runs: count }).optional(),
-    budgets: z.array(exerciseCost.extend({ name: string })).optional(),
-    cost: exerciseCost.optional(),
-    failedNemesis: string.optional(),
-    otherFailure: string.optional(),
+    name: string,
     test: z.object({
       workload: string,
       nodeCount: count.optional(),
@@ -96,8 +88,8 @@ export const differences = schemaFor<ExerciseDifferences>()(
       rate: count,
       latency: count.optional(),
       nemesis: string.optional(),
-      seed: count.optional(),
     }),
+    /** The program and its arguments, if it was graded with `--bin`. */
     commandLine: strings.optional(),
   }),
 )

@@ -20,7 +20,7 @@ import {
   replyWithinMs,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { mistakes, original } from './mistakes.ts'
+import { mistakes } from './mistakes.ts'
 import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
@@ -66,7 +66,10 @@ export default defineGrader({
     ),
   ],
   mistakes,
-  original,
+  original: {
+    name: "Fly.io's exercise 3c",
+    test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10, nemesis: 'partition' },
+  },
   problem,
   debrief,
   challenges,

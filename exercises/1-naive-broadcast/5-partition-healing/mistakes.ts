@@ -1,12 +1,5 @@
 import { cite, format, groupBy, type Mistake, pairwise, type Run } from '#checks'
 import { fireAndForget, stalledSender } from '#mistakes'
-import {
-  broadcastDifferences,
-  createDifference,
-  noServices,
-  type OriginalExercise,
-  replyDeadline,
-} from '#original'
 import type { Operation, Value } from '#trace'
 import { findRetryBursts } from './checks.ts'
 
@@ -128,21 +121,4 @@ function receivesInput(run: Run, node: string, from: number, to: number): boolea
     ({ event: { dest, body }, deliveries }) =>
       dest === node && body.type !== 'read' && deliveries.some(({ at }) => at >= from && at <= to),
   )
-}
-
-/** Why a node that was written for Maelstrom may fail this task. */
-export const original: OriginalExercise = {
-  name: "Fly.io's exercise 3c",
-  test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10, nemesis: 'partition' },
-  requests: ['topology', 'broadcast', 'read'],
-  differences: [
-    noServices,
-    ...broadcastDifferences,
-    createDifference(
-      'retry-budget',
-      ['retry-rate-exceeded', 'probe-rate-exceeded'],
-      'The exercise allows any retry rate. This task allows 20 retries per second on a partitioned link.',
-    ),
-    replyDeadline,
-  ],
 }

@@ -7,7 +7,7 @@ import {
 } from '../../shared/checks.ts'
 import { fullLoad, healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { mistakes, original } from './mistakes.ts'
+import { mistakes } from './mistakes.ts'
 import { followsConfiguration } from './rounds.ts'
 import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
@@ -69,7 +69,10 @@ export default defineGrader({
     }),
   ],
   mistakes,
-  original,
+  original: {
+    name: "Fly.io's exercise 3d",
+    test: { workload: 'broadcast', nodeCount: 25, timeLimit: 20, rate: 100, latency: 100 },
+  },
   problem,
   debrief,
 })

@@ -1,6 +1,5 @@
 import { cite, format, groupBy, type Mistake, maxBy } from '#checks'
 import { divisionByZero, evictsPeers, fireAndForget } from '#mistakes'
-import { broadcastDifferences, createDifference, type OriginalExercise } from '#original'
 import { valueKey } from '#trace'
 
 /** Shorter waits matter less than the network latency. */
@@ -64,29 +63,3 @@ export const mistakes: Mistake[] = [
   evictsPeers,
   fireAndForget,
 ]
-
-/** Why a node that was written for Maelstrom may fail this task. */
-export const original: OriginalExercise = {
-  name: "Fly.io's exercise 3d",
-  test: { workload: 'broadcast', nodeCount: 25, timeLimit: 20, rate: 100, latency: 100 },
-  budgets: [
-    { name: '3d', msgsPerOp: 30, medianMs: 400, maxMs: 600 },
-    { name: '3e', msgsPerOp: 20, medianMs: 1000, maxMs: 2000 },
-  ],
-  extraNemesis: 'partition',
-  requests: ['topology', 'broadcast', 'read'],
-  differences: [
-    ...broadcastDifferences,
-    createDifference(
-      'partition-budget',
-      ['too-many-messages-in-partition'],
-      'The exercise counts messages only without faults. This task also counts them during a partition.',
-    ),
-    createDifference(
-      'configurable-rounds',
-      ['wrong-round-size', 'wrong-round-rate', 'empty-rounds'],
-      'The exercise allows any design. This task requires rounds of "gossip_sync" that follow "configure".',
-    ),
-  ],
-  extraScenarios: ['configured'],
-}

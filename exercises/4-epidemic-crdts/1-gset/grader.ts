@@ -10,7 +10,6 @@ import {
 import { contract, laws, neverShrinks, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { original } from './original.ts'
 import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
@@ -51,7 +50,10 @@ export default defineGrader({
     }),
   ],
   mistakes,
-  original,
+  original: {
+    name: "Maelstrom's g-set workload",
+    test: { workload: 'g-set', timeLimit: 20, rate: 10, nemesis: 'partition' },
+  },
   problem,
   debrief,
   schedules,

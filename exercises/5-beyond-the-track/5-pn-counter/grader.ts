@@ -13,7 +13,6 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { original } from './original.ts'
 import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
@@ -58,7 +57,10 @@ export default defineGrader({
     }),
   ],
   mistakes,
-  original,
+  original: {
+    name: "Fly.io's exercise 4",
+    test: { workload: 'g-counter', nodeCount: 3, timeLimit: 20, rate: 100, nemesis: 'partition' },
+  },
   problem,
   debrief,
   challenges,

@@ -11,13 +11,7 @@ import {
 import { renderDebriefTable } from '../../render/wording/debrief-table.ts'
 import { listMetrics } from '../../render/wording/metrics.ts'
 import { describeSlip } from '../../render/wording/slip-wording.ts'
-import {
-  describeExerciseResults,
-  describeVerdict,
-  formatPassStands,
-  getVerdictBadge,
-  otherFailureLabel,
-} from '../../render/wording/verdict-wording.ts'
+import { describeVerdict, formatPassStands, getVerdictBadge } from '../../render/wording/verdict-wording.ts'
 import type { Explanation } from '../../report/explanation.ts'
 import { formatStep } from '../../report/failure-details.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
@@ -34,7 +28,7 @@ export function VerdictCard({
   explanation,
   fileArg,
 }: CardProps & { explanation: Explanation | undefined }) {
-  const { fatalError, frame, endedIn, stars, debrief, mistakes, differences, overBudget, notes } = report
+  const { fatalError, frame, endedIn, stars, debrief, mistakes, originalExercise, overBudget, notes } = report
   const hasPassed = report.verdict === 'passed'
   const { glyph, tone } = getVerdictBadge(report.verdict, { passed: '✓', failed: '✗' })
   const check = findLeadingCheck(report)
@@ -45,7 +39,6 @@ export function VerdictCard({
   const [mistake] = mistakes
   const slip = report.slip && describeSlip(report.slip)
   const cause = explanation ? explanation.cause : mistake && { ...mistake, observed: mistake.evidence }
-  const exerciseResults = differences && describeExerciseResults(differences).join(' ')
   const replay = check?.replay ?? endedIn?.replay
   return (
     <div className={`card verdict ${hasPassed ? 'passed' : tone === 'bad' ? 'failed' : ''}`}>
@@ -75,21 +68,11 @@ export function VerdictCard({
           {notes?.map(({ id, message }) => (
             <Remark key={id} label="Note" text={message} />
           ))}
-          {differences && (
-            <>
-              <Remark
-                label={`Differs from ${differences.exercise}`}
-                text={differences.rules.map(({ message }) => message).join(' ')}
-              />
-              {differences.otherFailure && (
-                <Remark label={otherFailureLabel} text={differences.otherFailure} />
-              )}
-              {exerciseResults && <Remark label="Test results" text={exerciseResults} />}
-              <Command
-                label="Test the original"
-                command={formatExerciseCommand(differences, fileArg ?? report.file)}
-              />
-            </>
+          {originalExercise && (
+            <Command
+              label={`Test it on ${originalExercise.name}, which has fewer rules`}
+              command={formatExerciseCommand(originalExercise, fileArg ?? report.file)}
+            />
           )}
           {debrief?.findings.kind === 'measured' && <Findings findings={debrief.findings} />}
         </div>

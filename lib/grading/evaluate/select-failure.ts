@@ -3,7 +3,7 @@ import type { Check } from '../../rules/grader/grader.ts'
 import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
-import { buildDiagnosis, findMistake, type RunFailure } from './diagnose.ts'
+import { buildDiagnosis, findMistake } from './diagnose.ts'
 import { type FailedCheck, type FailingRun, isTrafficRule, sortBySize, uniqueById } from './evaluate.ts'
 import { getCheckTally, type Tally } from './tally.ts'
 
@@ -53,14 +53,6 @@ export function getCounterexample({ tally, failure }: Selection, check: Check): 
   return check === failure?.check
     ? failure.failingRun
     : sortBySize(getCheckTally(tally, check).failingRuns)[0]
-}
-
-/** A counterexample of each failed check, after the failure that the report leads with, which may be a fatal error. */
-export function listFailures(selection: Selection): RunFailure[] {
-  const { fatalRun, grader } = selection.tally
-  const leading = fatalRun ? { run: fatalRun } : selection.failure?.failingRun
-  const required = grader.checks.filter(({ isStar }) => !isStar)
-  return leading ? [leading, ...required.flatMap((check) => getCounterexample(selection, check) ?? [])] : []
 }
 
 /** The known mistake that explains the leading failure, if there is one. */

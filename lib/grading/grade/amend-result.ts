@@ -5,10 +5,6 @@ import { type CheckResult, findLeadingCheck } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { addSlipToReport, mayHaveSlip } from '../../report/slip.ts'
 import { Run } from '../../rules/checks/run.ts'
-import { extraRequests, noServices, renamedReadField } from '../../rules/original-exercise/differences.ts'
-import { type Difference, findDifferences } from '../../rules/original-exercise/exercise.ts'
-import { tryOr } from '../evaluate/evaluate.ts'
-import { listFailures } from '../evaluate/select-failure.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
@@ -53,58 +49,6 @@ async function addMessageSlip(
   const isUnbundledSource = bundled.length === 0 && /\.(go|py|rb|[cm]?[jt]s)$/.test(file)
   const sources = isUnbundledSource ? [await readFile(file, 'utf8').catch(() => '')] : bundled
   return { ...result, report: addSlipToReport(result.report, findMessageSlip(run, check, sources)) }
-}
-
-/** Lists the rules that a failing Maelstrom node broke, and that the original exercise doesn't have. */
-export function addDifferences(job: GradingJob, judgment: Judgment, result: GradeResult): GradeResult {
-  const found = findJobDifferences(job, judgment)
-  if (found === undefined) return result
-  const { name, test, budgets } = found.exercise
-  const { commandLine } = job
-  return amendReport(result, {
-    differences: {
-      exercise: name,
-      test,
-      rules: found.rules,
-      ...(budgets && { budgets }),
-      ...(commandLine && { commandLine }),
-    },
-  })
-}
-
-/** The task's extra rules may hide a real bug, so the node also gets the exercise's own test. */
-export async function testOriginalExercise(
-  job: GradingJob,
-  judgment: Judgment,
-  result: GradeResult,
-): Promise<GradeResult> {
-  const {
-    bundle,
-    report: { verdict, overBudget, differences },
-  } = result
-  const { original: exercise } = job.grader
-  if (!bundle || !differences || !exercise || overBudget) return result
-  const breaks = (difference: Difference) => differences.rules.some(({ id }) => id === difference.id)
-  const shouldRegrade =
-    exercise.extraScenarios !== undefined &&
-    !breaks(noServices) &&
-    [extraRequests, renamedReadField].some(breaks)
-  // After a crash, too little of the task has run to blame the task's rules. Without its service, a node can't run any of it.
-  const canJudge = verdict === 'violated' || breaks(noServices)
-  if (!shouldRegrade && !(canJudge && findJobDifferences(job, judgment)?.explainsAll)) return result
-  job.onEvent({ kind: 'stage', stage: 'testing-original' })
-  const { judgeOnExercise } = await import('./original-exercise.ts')
-  const { rules = [], ...outcome } = await judgeOnExercise(job, bundle, exercise, { shouldRegrade })
-  const added = rules.filter(({ id }) => !differences.rules.some((rule) => rule.id === id))
-  return amendReport(result, {
-    differences: { ...differences, ...outcome, rules: [...differences.rules, ...added] },
-  })
-}
-
-function findJobDifferences({ execution, grader: { original: exercise } }: GradingJob, judgment: Judgment) {
-  if (execution.kind === 'simulated' || exercise === undefined) return undefined
-  const found = tryOr(undefined, () => findDifferences(exercise, listFailures(judgment)))
-  return found && { ...found, exercise }
 }
 
 /** After a pass, measures the program, if the caller asked for a debrief. */

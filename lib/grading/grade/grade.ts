@@ -4,7 +4,7 @@
 // `reportJudgment`.
 
 import { type PlannedRun, planRuns } from '../../rules/grader/planned-runs.ts'
-import { addDebrief, addDifferences, testOriginalExercise } from './amend-result.ts'
+import { addDebrief } from './amend-result.ts'
 import { addRaceCheck, checkRaces, reportRace } from './data-races.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeProgram, judgeRuns } from './judge.ts'
@@ -25,7 +25,6 @@ export async function grade(
   if (races?.kind === 'race') return finishGrading(job, reportRace(job, races.race))
   const judgment = await judgeProgram(job)
   let result = addRaceCheck(await reportJudgment(job, judgment), races)
-  result = await testOriginalExercise(job, judgment, result)
   // A debrief can take seconds, so a caller may want to keep the pass if it's interrupted.
   if (job.passed && result.report.verdict === 'passed') beforeDebrief?.(result)
   result = await addDebrief(job, judgment, result)
@@ -36,5 +35,5 @@ export async function grade(
 export async function gradeRuns(options: GradeOptions, runs: PlannedRun[]): Promise<GradeResult> {
   const job = await buildJob(options, runs)
   const judgment = await judgeRuns(job)
-  return finishGrading(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))
+  return finishGrading(job, buildGradeResult(job, judgment))
 }

@@ -11,7 +11,6 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle, BundleResult } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { TimedTrace } from '../../simulator/trace/trace.ts'
 import { uniqueById } from '../evaluate/evaluate.ts'
 import type { MaxCaps } from '../evaluate/heavy-runs.ts'
 
@@ -28,8 +27,6 @@ export type GradeOptions = {
   bundled?: BundleResult
   /** The program and its arguments as the user typed them, if it runs as real processes. */
   commandLine?: string[]
-  /** Runs those processes. Unlike `sandbox`, it reports how late each run was. */
-  runInRealTime?: (plans: Plan[]) => Promise<TimedTrace[]>
   /** Set for `--race`. It runs native code, so only the `grade` command provides it. */
   raceChecker?: RaceChecker | undefined
   /** The same seed gives the same report, apart from its duration. */

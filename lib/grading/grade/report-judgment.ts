@@ -1,4 +1,4 @@
-import { addDifferences, addExplanation } from './amend-result.ts'
+import { addExplanation } from './amend-result.ts'
 import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
 import { findEarlierFailure } from './earliest-violation.ts'
 import type { GradingJob } from './job.ts'
@@ -32,5 +32,5 @@ export async function reportJudgment(
   const earlier = await findEarlierFailure(job, judgment, singleRun)
   if (earlier) judgment = await shrink({ ...judgment, failure: earlier })
   if (canRerun) judgment = await explainCounterexample(job, await addDataDiagnosis(job, judgment))
-  return addExplanation(job, addDifferences(job, judgment, buildGradeResult(job, judgment)))
+  return addExplanation(job, buildGradeResult(job, judgment))
 }

@@ -30,6 +30,7 @@ export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResu
   const checks = listCheckResults(judgment, task.number)
   const diagnosis = judgment.dataDiagnosis ?? diagnoseSelection(judgment)
   const notes = listNotes(job, judgment)
+  const originalExercise = suggestOriginalExercise(job, judgment)
   const report: Report = {
     task: task.number,
     slug: task.slug,
@@ -42,6 +43,7 @@ export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResu
     durationMs: 0,
     checks,
     mistakes: diagnosis ? [diagnosis] : [],
+    ...(originalExercise && { originalExercise }),
     ...(notes.length > 0 && { notes }),
     metrics: featured?.metrics ?? {},
     ...(featured && { measured: { scenario: featured.trace.plan.scenario, seed: featured.trace.plan.seed } }),
@@ -63,6 +65,15 @@ export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResu
 
 export function amendReport(result: GradeResult, fields: Partial<Report>): GradeResult {
   return { ...result, report: { ...result.report, ...fields } }
+}
+
+/** A stdin/stdout node that fails may have been written for the exercise, which has fewer rules. */
+function suggestOriginalExercise({ execution, grader }: GradingJob, { verdict, fatalError }: Judgment) {
+  if (execution.kind === 'simulated') return undefined
+  // Neither depends on the task's rules.
+  if (fatalError?.isUnsupported || fatalError?.dataRace) return undefined
+  const hasFailedRun = !['passed', 'inconclusive', 'build-error'].includes(verdict.verdict)
+  return hasFailedRun ? grader.original : undefined
 }
 
 function countStars(checks: CheckResult[]): number {

@@ -11,7 +11,7 @@ import { formatReplayCommand } from '../wording/commands.ts'
 import type { ReportRenderOptions } from './check-text.ts'
 import { renderDebrief, renderNotes } from './debrief-text.ts'
 import {
-  renderDifference,
+  renderExerciseCommand,
   renderFatalError,
   renderHeader,
   renderRealTimeNote,
@@ -75,7 +75,7 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
           ...renderCause(report.mistakes[0], style),
         ],
     [
-      ...renderDifference(report, style),
+      ...renderExerciseCommand(report, style),
       ...(first ? renderReplay(first, style) : []),
       ...renderNextStep(report, style),
     ],

@@ -1,6 +1,5 @@
 import type { CheckResult, Report, UninjectedFaults } from '../../report/report.ts'
 import { failedChecks, findLeadingCheck } from '../../report/report.ts'
-import { breaksOnlyAddedRules } from '../../rules/original-exercise/exercise.ts'
 import type { Tone } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderSuggestedCommand } from '../format/suggested-command.ts'
@@ -23,12 +22,7 @@ import {
   formatRuntimeCommand,
 } from '../wording/commands.ts'
 import { listMetrics } from '../wording/metrics.ts'
-import {
-  describeExerciseResults,
-  describeVerdict,
-  getVerdictBadge,
-  otherFailureLabel,
-} from '../wording/verdict-wording.ts'
+import { describeVerdict, getVerdictBadge } from '../wording/verdict-wording.ts'
 import { type ReportRenderOptions, renderCheck, renderCheckRule, renderReproduction } from './check-text.ts'
 import { renderFindings, renderNotes } from './debrief-text.ts'
 
@@ -79,7 +73,7 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
     [...(explanation ? renderExplanation(explanation, style) : []), ...renderDiagnoses(report, style)],
     explained ? [...renderCheckRule(explained, style), ...renderReproduction(explained, style)] : [],
     ...failed.filter((check) => check !== explained).map((check) => renderCheck(check, style)),
-    renderDifference(report, style),
+    renderExerciseCommand(report, style),
     renderNotes(report, style),
     dedupeSkipMessages(
       report.checks.filter((check) => check !== explained && !failed.includes(check)),
@@ -103,10 +97,7 @@ function dedupeSkipMessages(checks: CheckResult[]): CheckResult[] {
 export function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
   if (report.isStub) return wrapIndented(`${report.task} `, paint('strong', describeVerdict(report)), width)
   const badge = getVerdictBadge(report.verdict, symbols)
-  const tone: Tone =
-    report.overBudget || (report.differences && breaksOnlyAddedRules(report.differences))
-      ? 'warn'
-      : badge.tone
+  const tone: Tone = report.overBudget ? 'warn' : badge.tone
   const prefix = `${badge.glyph} ${report.task} `
   const stars = report.stars > 0 ? ` ${paint('star', symbols.star.repeat(report.stars))}` : ''
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
@@ -184,22 +175,14 @@ function renderMetrics(report: Report, { width, paint }: RenderOptions): string[
   ]
 }
 
-/** Tells the author of a Maelstrom node that it broke rules that the original exercise doesn't have. */
-export function renderDifference(
-  { differences, file }: Report,
+export function renderExerciseCommand(
+  { originalExercise, file }: Report,
   style: ReportRenderOptions & { base?: string },
 ): string[] {
-  if (differences === undefined) return []
+  if (originalExercise === undefined) return []
   const program = style.fileArg ?? (style.base === undefined ? file : formatPath(file, style.base))
-  return [
-    ...wrap(style.paint('warn', `Differs from ${differences.exercise}:`), style.width),
-    ...differences.rules.flatMap(({ message }) => wrapIndented('- ', sanitize(message), style.width)),
-    ...(differences.otherFailure
-      ? wrap(`${otherFailureLabel}: ${sanitize(differences.otherFailure)}`, style.width)
-      : []),
-    ...describeExerciseResults(differences).flatMap((sentence) => wrap(sanitize(sentence), style.width)),
-    ...renderSuggestedCommand('Test the original:', formatExerciseCommand(differences, program), style),
-  ]
+  const label = `Test it on ${sanitize(originalExercise.name)}, which has fewer rules:`
+  return renderSuggestedCommand(label, formatExerciseCommand(originalExercise, program), style)
 }
 
 /** Warns that a real-time result says nothing about these faults. */

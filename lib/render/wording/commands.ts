@@ -1,7 +1,7 @@
 import { formatBinOption } from '../../common/bin-option.ts'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
+import type { Report } from '../../report/report.ts'
 import type { DebriefFindings } from '../../rules/grader/lesson.ts'
-import type { ExerciseDifferences } from '../../rules/original-exercise/exercise.ts'
 import { getRuntimeCommand, type OtherRuntime } from '../../runtime/program/other-runtimes.ts'
 import { sanitize } from '../format/text.ts'
 
@@ -15,7 +15,7 @@ export function formatFileOption(fileArg: string | undefined): string {
 }
 
 export function formatExerciseCommand(
-  { test: { workload, ...test }, commandLine }: ExerciseDifferences,
+  { test: { workload, ...test }, commandLine }: NonNullable<Report['originalExercise']>,
   file: string,
 ): string {
   const options = Object.entries(test).map(

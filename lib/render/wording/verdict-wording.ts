@@ -1,12 +1,7 @@
-import { formatDuration, formatList, formatMetric, pluralize } from '../../common/format.ts'
+import { formatDuration, pluralize } from '../../common/format.ts'
 import { sanitize } from '../../common/sanitize.ts'
 import type { EarlyVerdict, GradingStage } from '../../report/grade-event.ts'
 import type { Report, Verdict } from '../../report/report.ts'
-import {
-  breaksOnlyAddedRules,
-  type ExerciseDifferences,
-  meetsBudget,
-} from '../../rules/original-exercise/exercise.ts'
 import type { Tone } from '../format/paint.ts'
 import { noVerdictGlyph, type Symbols, unicodeSymbols } from '../format/symbols.ts'
 import { formatFailureCount } from './check-wording.ts'
@@ -49,63 +44,12 @@ export function describeEarlyVerdict({ verdict, isStub, passedWith, overBudget }
 
 export const stageLabels: Record<GradingStage, string> = {
   'checking-races': 'checking for data races',
-  'testing-original': 'testing the original',
   debriefing: 'preparing the debrief',
 }
 
 /** The journal may have been edited, so an unknown verdict is shown as is. */
 export function formatVerdictLabel(verdict: string): string {
   return Object.hasOwn(labels, verdict) ? labels[verdict as Verdict] : verdict
-}
-
-export const otherFailureLabel = 'Graded again without those requests'
-
-/** If grading found something else wrong with the node, the headline reports that instead. */
-export const headlinesExerciseTest = (differences: ExerciseDifferences) =>
-  breaksOnlyAddedRules(differences) ||
-  (differences.testResult?.outcome === 'failed' && !differences.otherFailure)
-
-function describeExerciseTest({
-  exercise,
-  testResult,
-  test,
-  failedNemesis,
-}: ExerciseDifferences): string | undefined {
-  if (testResult === undefined) return undefined
-  const { outcome, runs } = testResult
-  const subject = `The test for ${exercise}`
-  const fault = failedNemesis ? ` and --nemesis ${failedNemesis}` : ''
-  const lastRun = `with seed ${test.seed}${fault}${runs > 1 ? `, after passing ${pluralize(runs - 1, 'run')}` : ''}`
-  switch (outcome) {
-    case 'passed':
-      return `${subject} passed ${runs === 1 ? 'on the one run that was tried' : `on ${runs} of ${runs} runs`}.`
-    case 'failed':
-      return `${subject} failed ${lastRun}.`
-    case 'inconclusive':
-      return `${subject} reached no verdict ${lastRun}.`
-  }
-}
-
-/** What the exercise's test showed, apart from what the headline says. */
-export function describeExerciseResults(differences: ExerciseDifferences): string[] {
-  const result = headlinesExerciseTest(differences) ? undefined : describeExerciseTest(differences)
-  return [...(result ? [result] : []), ...describeExerciseCost(differences)]
-}
-
-/** Compares a node's cost on the original exercise's test with each budget, if the exercise has any. */
-function describeExerciseCost({ budgets = [], cost }: ExerciseDifferences): string[] {
-  if (budgets.length === 0) return []
-  if (cost === undefined)
-    return [
-      `Messages per operation and latencies weren't measured for ${formatList(budgets.map(({ name }) => name))}.`,
-    ]
-  return [
-    `The exercise's test measured ${formatMetric(cost.msgsPerOp)} messages per operation, a median latency of ${formatDuration(cost.medianMs)} and a maximum of ${formatDuration(cost.maxMs)}.`,
-    ...budgets.map(
-      (budget) =>
-        `That ${meetsBudget(cost, budget) ? 'meets' : 'misses'} the limits of ${budget.name}: under ${budget.msgsPerOp} messages, ${formatDuration(budget.medianMs)} and ${formatDuration(budget.maxMs)}.`,
-    ),
-  ]
 }
 
 export function formatStubLabel(passedWith: Report['passedWith']): string {
@@ -126,7 +70,6 @@ export function describeVerdict({
   isUnsupported,
   dataRace,
   overBudget,
-  differences,
   notes,
 }: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
   if (passedWith) return `The file is still the stub. Your pass with ${sanitize(passedWith)} still counts.`
@@ -135,8 +78,6 @@ export function describeVerdict({
   if (dataRace) return dataRaceVerdict
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required && !check.notApplicable)
-  if (differences && headlinesExerciseTest(differences))
-    return `Fails because of ${pluralize(differences.rules.length, 'rule')} that this task adds. ${describeExerciseTest(differences)}${duration}`
   switch (verdict) {
     case 'passed': {
       const passedCount = required.filter(({ status }) => status === 'passed').length

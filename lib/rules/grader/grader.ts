@@ -10,7 +10,6 @@ import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import type { CheckSubject } from '../checks/subjects.ts'
 import type { Mistake } from '../mistakes/mistake.ts'
-import type { OriginalExercise } from '../original-exercise/exercise.ts'
 import type { ClientRequest } from '../scenarios/define-plans.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
 import type { LimitRuns } from '../scenarios/limit-runs.ts'
@@ -176,4 +175,19 @@ export type Check = {
   /** A run without this is "not checked", unless it breaks the rule. `check` and `star` require it. */
   judges?: CheckSubject
   evaluate(run: Run): Finding
+}
+
+/** The Maelstrom exercise that a task is based on. A node that solves it may still fail the task. */
+export type OriginalExercise = {
+  /** A noun phrase, such as "Fly.io's exercise 3b". */
+  name: string
+  /** The options for `maelstrom test`, without `--bin`, from https://fly.io/dist-sys or Maelstrom's guide. */
+  test: {
+    workload: string
+    nodeCount?: number
+    timeLimit: number
+    rate: number
+    latency?: number
+    nemesis?: string
+  }
 }

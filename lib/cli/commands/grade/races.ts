@@ -18,8 +18,7 @@ export async function openRaceCheck(
 /** Qualifies any good news about a Go program. The note names an option of this command, so grading doesn't add it. */
 export function noteUncheckedRaces(result: GradeResult, { options }: GradeInvocation): GradeResult {
   const { report } = result
-  const isGoodNews =
-    report.verdict === 'passed' || report.overBudget || report.differences?.testResult?.outcome === 'passed'
+  const isGoodNews = report.verdict === 'passed' || report.overBudget
   if (options.race || !report.file.endsWith('.go') || !isGoodNews) return result
   const notes = [...(report.notes ?? []), { id: 'races-unchecked' as const, message: uncheckedRacesNote }]
   return { ...result, report: { ...report, notes } }

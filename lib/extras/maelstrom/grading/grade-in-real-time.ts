@@ -1,4 +1,4 @@
-import { addDebrief, testOriginalExercise } from '../../../grading/grade/amend-result.ts'
+import { addDebrief } from '../../../grading/grade/amend-result.ts'
 import { buildJob, type GradeOptions } from '../../../grading/grade/job.ts'
 import { judgeRuns } from '../../../grading/grade/judge.ts'
 import { reportJudgment } from '../../../grading/grade/report-judgment.ts'
@@ -62,16 +62,19 @@ export async function gradeInRealTime(
       }
     },
   }
-  const job = await buildJob({ ...options, grader, sandbox, runInRealTime: run }, runs)
+  const job = await buildJob({ ...options, grader, sandbox }, runs)
   const judgment = await judgeRuns(job)
-  const tested = await testOriginalExercise(job, judgment, await reportJudgment(job, judgment))
-  const graded = finishGrading(job, await addDebrief(job, judgment, addStackTrace(tested, runWithStackTrace)))
-  const { endedIn, ...report } = graded.report
+  const result = await reportJudgment(job, judgment)
+  const graded = finishGrading(job, await addDebrief(job, judgment, addStackTrace(result, runWithStackTrace)))
+  const { endedIn, originalExercise, ...report } = graded.report
   return {
     ...graded,
     report: {
       ...report,
       ...(endedIn && { endedIn: omitReplayId(endedIn) }),
+      ...(originalExercise && {
+        originalExercise: { ...originalExercise, commandLine: options.commandLine },
+      }),
       checks: report.checks.map((check) => ({
         ...omitReplayId(skipUnconfirmedStar(check, lastRuns.get(check.scenario))),
         ...(options.grader.checks.every(

@@ -1,5 +1,4 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
-import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { layOutExplanation } from '../../../render/pictures/explanation/explanation.ts'
 import { Lines } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
@@ -10,26 +9,21 @@ import { bind, bindPair, hide, type Intent, type KeyBinding, unless } from '../k
 import { scrolling } from '../keys/shared-bindings.ts'
 import type { WhyAction, WhyState } from '../store/why-state.ts'
 
-type WhyProps = { why: WhyState; hasHeadline?: boolean; renderFootnote?(style: RenderOptions): string[] }
+type WhyProps = { why: WhyState; hasHeadline?: boolean }
 
 /** Fills the remaining space with an explanation, and the code of its selected event. */
-export function Why({
-  why: { explanation, selected, isZoomed },
-  hasHeadline = true,
-  renderFootnote,
-}: WhyProps) {
+export function Why({ why: { explanation, selected, isZoomed }, hasHeadline = true }: WhyProps) {
   const style = { ...useTheme(), width: useWindowSize().columns }
   const [ref, box] = useBoxSize()
   const isScreenReader = useIsScreenReaderEnabled()
-  const footnote = renderFootnote?.(style) ?? []
-  const height = isScreenReader ? Infinity : Math.max(1, box.height - footnote.length)
+  const height = isScreenReader ? Infinity : Math.max(1, box.height)
   const layout = layOutExplanation(explanation, style, { selected, hasHeadline, height, isZoomed })
   const top = useScroll(layout.codeRows, layout.visibleRows, {
     focusRow: layout.openingRow,
     focusHeight: layout.visibleRows,
     resetKey: `${explanation.headline} ${selected} ${isZoomed}`,
   })
-  const lines = [...layout.draw(top), ...footnote]
+  const lines = layout.draw(top)
   if (isScreenReader) {
     // The list has no pointer.
     const position = `Event ${selected + 1} of ${explanation.events.length} is selected.`

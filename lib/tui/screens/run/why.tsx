@@ -1,13 +1,11 @@
 import { Box, Text } from 'ink'
 import { paintCodeSpans } from '../../../render/format/paint.ts'
-import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { noVerdictGlyph } from '../../../render/format/symbols.ts'
-import { formatPath, sanitize, wrap } from '../../../render/format/text.ts'
+import { formatPath, sanitize } from '../../../render/format/text.ts'
 import { renderCause, renderUnusualData } from '../../../render/pictures/explanation/explanation.ts'
 import { renderSlip } from '../../../render/pictures/explanation/slip.ts'
-import { renderDifference } from '../../../render/print/report-text.ts'
-import { describeVerdict, headlinesExerciseTest } from '../../../render/wording/verdict-wording.ts'
-import { findLeadingCheck, type Report } from '../../../report/report.ts'
+import { renderExerciseCommand } from '../../../render/print/report-text.ts'
+import { describeVerdict } from '../../../render/wording/verdict-wording.ts'
 import { addSlipToExplanation, addSlipToReport } from '../../../report/slip.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
@@ -23,7 +21,6 @@ type WhyPaneProps = { run: RunState; baseFolder: string }
 /** Explains the failure on display, or summarizes the result if there is none. */
 export function WhyPane({ run, baseFolder }: WhyPaneProps) {
   const { why } = run
-  const report = getReport(run)
   if (why === undefined)
     return (
       <Pane title="Result" isFocused>
@@ -32,22 +29,7 @@ export function WhyPane({ run, baseFolder }: WhyPaneProps) {
         </ScrollView>
       </Pane>
     )
-  const isFirst = report && findLeadingCheck(report)?.id === why.check.id
-  return (
-    <Why
-      why={{ ...why, explanation: addSlipToExplanation(why.explanation, getNameSlip(run)) }}
-      renderFootnote={(style) => (isFirst ? renderDifferences(report, baseFolder, style) : [])}
-    />
-  )
-}
-
-/** For a Maelstrom node that broke rules that the original doesn't have. */
-function renderDifferences(report: Report, base: string, style: RenderOptions): string[] {
-  const verdict =
-    report.differences && headlinesExerciseTest(report.differences)
-      ? wrap(style.paint('warn', describeVerdict({ ...report, durationMs: 0 })), style.width)
-      : []
-  return [...verdict, ...renderDifference(report, { ...style, base })]
+  return <Why why={{ ...why, explanation: addSlipToExplanation(why.explanation, getNameSlip(run)) }} />
 }
 
 /** `glyph` replaces the cross, for something that doesn't fail the task. */
@@ -89,7 +71,7 @@ function Summary({ run, baseFolder }: WhyPaneProps) {
     const frame = report.frame ? sanitize(report.frame).trimEnd().split('\n') : []
     const sections = [
       renderCause(mistakes[0], style),
-      renderDifference(report, { ...style, base: baseFolder }),
+      renderExerciseCommand(report, { ...style, base: baseFolder }),
       frame.map((line) => (line.startsWith('>') ? paint('strong', line) : line)),
     ]
     return (

@@ -23,27 +23,6 @@ describe('a failure', () => {
     expect((await renderGraded([failing], wide)).text()).toMatch(/✗ Traffic stops when idle\s+A client/)
   })
 
-  it.each([violatedReport, brokenReport])(
-    'says how the task differs from its Fly.io exercise ($verdict)',
-    async (failed) => {
-      const differences = {
-        exercise: 'exercise 3b',
-        rules: [
-          { id: 'n0', message: 'No n0.' },
-          { id: 'rate', message: 'No rate.' },
-        ],
-        test: { workload: 'broadcast', timeLimit: 20, rate: 10 },
-      }
-      const { text } = await renderGraded([gradeEvents({ ...failed, differences })], {
-        columns: 100,
-        rows: 40,
-      })
-      expect(text()).toMatch(
-        /Differs from exercise 3b:.*No n0\..*No rate\..*workbench test -w broadcast --time-limit 20\W+--rate\W+10\W+--bin\W+gossip-workspace/s,
-      )
-    },
-  )
-
   it('appears before grading ends', async () => {
     const { text } = await renderGraded([failing.slice(0, 10)])
     expect(text()).toMatch(/grading.*\[Why].*✗ A client broadcast 42/s)

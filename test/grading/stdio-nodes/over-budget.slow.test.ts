@@ -24,7 +24,7 @@ async function gradeOn(number: string, source: string, scenarios?: string[], see
   return (await gradeRuns(options, runs)).report
 }
 
-it('calls a flood to all nodes correct, with the numbers and every difference', async () => {
+it('calls a flood to all nodes correct, with the numbers', async () => {
   const report = await gradeOn('1.1', flood)
   expect(report).toMatchObject({ verdict: 'violated', overBudget: { isCorrect: true } })
   expect(describeVerdict(report)).toMatch(/^Correct, but over/)
@@ -32,7 +32,6 @@ it('calls a flood to all nodes correct, with the numbers and every difference', 
     ['neighbors-only', {}],
     ['forwards', { measured: 16, limit: 8 }],
   ])
-  expect(report.differences?.rules.map(({ id }) => id)).toEqual(['neighbors-only', 'message-budget'])
 })
 
 it("doesn't call a program correct if anything that a pass takes was left out", async () => {
