@@ -1,7 +1,8 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { defaultExclude, defineConfig } from 'vitest/config'
-import { root, virtualSources } from './bin/build/modules.mjs'
+import { virtualSources } from './bin/build/bundles.mjs'
+import { root } from './bin/build/modules.mjs'
 import { sourceFiles, sourceFolders } from './bin/build/source-digest.mjs'
 import { v8Flags } from './test/support/v8-flags.ts'
 

@@ -6,7 +6,7 @@ import { build } from 'esbuild'
 import { createRealmPlugins, root } from '../bin/build/modules.mjs'
 
 const [name = '', ...args] = process.argv.slice(2)
-const outfile = path.join(root, `node_modules/.cache/gossip-workbench/${name}.mjs`)
+const outfile = path.join(root, `node_modules/.cache/gossip-workbench/${path.basename(name)}.mjs`)
 await build({
   absWorkingDir: root,
   entryPoints: [`test/${name}/main.ts`],

@@ -2,7 +2,14 @@
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
 import { build } from 'esbuild'
-import { createRealmPlugins, disableInkDevtoolsPlugin, playerPlugin, root } from './modules.mjs'
+import { extraEntryPoints, extraSources } from './extras.mjs'
+import {
+  createRealmPlugins,
+  createTextPlugin,
+  disableInkDevtoolsPlugin,
+  realmSources,
+  root,
+} from './modules.mjs'
 
 const sharedOptions = /** @satisfies {import('esbuild').BuildOptions} */ ({
   absWorkingDir: root,
@@ -33,8 +40,14 @@ export const commandLineOptions = {
   chunkNames: 'chunks/[name]-[hash]',
   // esbuild has a native binary, which npm installs per platform.
   external: ['esbuild'],
-  plugins: [disableInkDevtoolsPlugin, playerPlugin],
+  plugins: [
+    disableInkDevtoolsPlugin,
+    ...extraSources.map(([specifier, buildText]) => createTextPlugin(specifier, buildText)),
+  ],
 }
+
+/** Every virtual module, for vitest. */
+export const virtualSources = new Map([...realmSources, ...extraSources])
 
 /** The CLI, graders and comparisons share chunks, most of which load lazily. */
 export async function buildCommandLine({ sourcemap = false } = {}) {
@@ -43,7 +56,7 @@ export async function buildCommandLine({ sourcemap = false } = {}) {
     sourcemap,
     entryPoints: [
       { in: 'lib/cli/main.ts', out: 'cli' },
-      { in: 'lib/extras/classroom/commands/class/worker.ts', out: 'class-worker' },
+      ...extraEntryPoints,
       { in: 'lib/demos/fanout/worker.ts', out: 'fanout-worker' },
       { in: 'lib/testing/main.ts', out: 'testing' },
       ...(await findExerciseEntryPoints()),

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { buildCommandLine, buildInspector, buildRunner } from './bundles.mjs'
 import { buildDeclarations } from './declarations.mjs'
-import { buildFingerprints } from './fingerprints.mjs'
+import { extraFileBuilders } from './extras.mjs'
 import { collectThirdPartyLicenses } from './licenses.mjs'
 import { bundlePackages, root, scriptMetafiles } from './modules.mjs'
 import {
@@ -40,13 +40,13 @@ async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files
   }
 }
 
-const [commandLine, runner, inspector, types, packages, fingerprints] = await Promise.all([
+const [commandLine, runner, inspector, types, packages, extraFiles] = await Promise.all([
   buildCommandLine({ sourcemap }),
   buildRunner({ sourcemap }),
   buildInspector({ sourcemap }),
   buildDeclarations(),
   bundlePackages(),
-  buildFingerprints(),
+  Promise.all(extraFileBuilders.map((buildFile) => buildFile())),
 ])
 
 /** @type {Map<string, string | Uint8Array>} */
@@ -61,7 +61,7 @@ files.set(path.join(dist, 'workbench.js'), await readFile(path.join(root, 'bin/w
 // With DEV=true, Ink reads ../package.json relative to its chunk, and throws if it's missing.
 files.set(path.join(dist, 'package.json'), '{ "type": "module" }\n')
 files.set(path.join(dist, 'sandbox-packages.json'), packages)
-files.set(path.join(dist, fingerprints.name), fingerprints.contents)
+for (const { name, contents } of extraFiles) files.set(path.join(dist, name), contents)
 files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
 files.set(
   path.join(dist, 'THIRD-PARTY-LICENSES.txt'),

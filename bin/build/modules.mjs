@@ -75,7 +75,7 @@ export function createRealmPlugins() {
 }
 
 /** Maps each virtual module to a function that builds its source. */
-const realmSources = new Map([
+export const realmSources = new Map([
   ['virtual:realm', () => bundleForRealm('lib/runtime/realm/main.ts', '__realm')],
   [
     'virtual:node-js',
@@ -92,38 +92,13 @@ const realmSources = new Map([
   ['virtual:probe', () => bundleForRealm('lib/runtime/probe/main.ts', '__probe')],
 ])
 
-/** Bundles the script that HTML reports inline. */
-async function bundlePlayer() {
-  const { outputFiles, metafile } = await build({
-    absWorkingDir: root,
-    entryPoints: ['lib/extras/web/player/main.tsx'],
-    bundle: true,
-    minify: true,
-    format: 'iife',
-    target: 'es2022',
-    define: { 'process.env.NODE_ENV': '"production"' },
-    // Reports get shared, so they carry React's license notice.
-    legalComments: 'eof',
-    logLevel: 'warning',
-    write: false,
-    metafile: true,
-  })
-  scriptMetafiles.push(metafile)
-  return /** @type {import('esbuild').OutputFile} */ (outputFiles[0]).text
-}
-
-export const playerPlugin = createTextPlugin('virtual:player', bundlePlayer)
-
-/** Every virtual module, for vitest. */
-export const virtualSources = new Map([...realmSources, ['virtual:player', bundlePlayer]])
-
 /**
  * Resolves `specifier` to a module whose default export is the result of `buildText`.
  * @param {string} specifier
  * @param {() => Promise<string>} buildText
  * @returns {import('esbuild').Plugin}
  */
-function createTextPlugin(specifier, buildText) {
+export function createTextPlugin(specifier, buildText) {
   return {
     name: specifier,
     setup({ onResolve, onLoad }) {

@@ -1,8 +1,3 @@
-import { autogradeCommand } from '../extras/classroom/commands/autograde/command.ts'
-import { classCommand } from '../extras/classroom/commands/class/command.ts'
-import { nodeCommand } from '../extras/maelstrom/commands/node/command.ts'
-import { testCommand } from '../extras/maelstrom/commands/test/command.ts'
-import { reportCommand } from '../extras/web/commands/report/command.ts'
 import { compareCommand } from './commands/compare/command.ts'
 import { completionCommand } from './commands/completion/command.ts'
 import { conceptsCommand } from './commands/concepts/command.ts'
@@ -30,6 +25,7 @@ import { solutionCommand } from './commands/solution/command.ts'
 import { startCommand } from './commands/start/command.ts'
 import { statusCommand } from './commands/status/command.ts'
 import { tableCommand } from './commands/table/command.ts'
+import { extras } from './extras.ts'
 import { withHandler } from './options/definition.ts'
 
 // Every start loads each command.ts, so those import only constants. A run.ts loads only when its command runs.
@@ -40,7 +36,7 @@ export const helpGroups = {
     withHandler(startCommand, () => import('./commands/start/run.ts')),
     withHandler(listCommand, () => import('./commands/list/run.ts')),
     withHandler(showCommand, () => import('./commands/show/run.ts')),
-    withHandler(gradeCommand, () => import('./commands/grade/run.ts')),
+    extras.grade ?? withHandler(gradeCommand, () => import('./commands/grade/run.ts')),
     withHandler(hintCommand, () => import('./commands/hint/run.ts')),
     withHandler(tableCommand, () => import('./commands/table/run.ts')),
     withHandler(statusCommand, () => import('./commands/status/run.ts')),
@@ -49,7 +45,7 @@ export const helpGroups = {
   ],
   Debug: [
     withHandler(replayCommand, () => import('./commands/replay/run.ts')),
-    withHandler(reportCommand, () => import('../extras/web/commands/report/run.ts')),
+    ...(extras.debugCommands ?? []),
     withHandler(fuzzCommand, () => import('./commands/fuzz/run.ts')),
     withHandler(exploreCommand, () => import('./commands/explore/run.ts')),
   ],
@@ -67,16 +63,9 @@ export const helpGroups = {
     withHandler(readingCommand, () => import('./commands/reading/run.ts')),
     withHandler(prerequisitesCommand, () => import('./commands/prerequisites/run.ts')),
   ],
-  Teach: [
-    withHandler(classCommand, () => import('../extras/classroom/commands/class/run.ts')),
-    withHandler(autogradeCommand, () => import('../extras/classroom/commands/autograde/run.ts')),
-  ],
-  Maelstrom: [
-    withHandler(testCommand, () => import('../extras/maelstrom/commands/test/run.ts')),
-    withHandler(nodeCommand, () => import('../extras/maelstrom/commands/node/run.ts')),
-  ],
+  ...extras.helpGroups,
   Setup: [
-    withHandler(doctorCommand, () => import('./commands/doctor/run.ts')),
+    extras.doctor ?? withHandler(doctorCommand, () => import('./commands/doctor/run.ts')),
     withHandler(completionCommand, () => import('./commands/completion/run.ts')),
   ],
 }

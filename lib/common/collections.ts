@@ -56,3 +56,12 @@ export function countPrefix<Item>(items: readonly Item[], isInPrefix: (item: Ite
 
 /** Orders n2 before n10. The locale is fixed, so that every machine gives the same order. */
 export const compareNaturally = new Intl.Collator('en', { numeric: true }).compare
+
+/** At most `max` evenly spaced items, including the first and the last. */
+export function downsample<T>(items: T[], max: number): T[] {
+  if (items.length <= max) return items
+  return Array.from(
+    { length: max },
+    (_, index) => items[Math.round((index * (items.length - 1)) / (max - 1))] as T,
+  )
+}

@@ -1,19 +1,5 @@
 import path from 'node:path'
-import { formatDuration, pluralize } from '../common/format.ts'
 import type { DataRace, RacingAccess } from '../simulator/trace/event.ts'
-import type { RaceCheck } from './report.ts'
-
-/** For a Go program that passed without `--race`. */
-export const uncheckedRacesNote = "Data races weren't checked. To check for them, add --race."
-
-export function describeRaceCheck(check: Exclude<RaceCheck, { kind: 'race' }>): string {
-  switch (check.kind) {
-    case 'no-race':
-      return `Go's race detector found no race in ${pluralize(check.requests, 'request')} to ${pluralize(check.nodes, 'real node')}, in ${formatDuration(check.durationMs)}.`
-    case 'unfinished':
-      return `Data races weren't checked, because the run with the race detector failed. ${check.error}`
-  }
-}
 
 /** A race as the fields of a report on `file`. `frame` is absent if the source wasn't available. */
 export function explainDataRace(dataRace: DataRace, file: string) {

@@ -48,7 +48,7 @@ export async function explainExit(
   if (run === undefined) return undefined
   const { trace } = run
   const reason = getExitReason(trace.end, file, {
-    isRealTime: execution.kind === 'real-time',
+    isRealTime: !execution.isRepeatable,
     isStorm: isStorm(run),
     hasLargeMessages: hasLargeMessages(run),
   })

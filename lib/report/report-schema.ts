@@ -3,7 +3,6 @@
 import { z } from 'zod'
 import { schemaFor } from '../common/schema-for.ts'
 import { maxStars } from '../course/workspace/journal.ts'
-import type { UnsupportedFault } from '../extras/maelstrom/processes/unsupported-faults.ts'
 import { pictureKinds } from '../rules/checks/finding.ts'
 import { otherRuntimes } from '../runtime/program/other-runtimes.ts'
 import type { DataRace } from '../simulator/trace/event.ts'
@@ -78,9 +77,7 @@ const diagnosis = z.object({
   size: runSize,
 })
 
-const uninjectedFaults = schemaFor<UnsupportedFault[]>()(
-  z.array(z.enum(['pause', 'clock-skew', 'crash-after-sending'])),
-)
+const uninjectedFaults = z.array(z.enum(['pause', 'clock-skew', 'crash-after-sending']))
 
 const dataRace = schemaFor<DataRace>()(
   z.object({

@@ -1,7 +1,5 @@
 import type { z } from 'zod'
 import { unusualDataTag, unusualDataTopic } from '../course/track/data-hint.ts'
-import type { UnsupportedFault } from '../extras/maelstrom/processes/unsupported-faults.ts'
-import type { DataRace } from '../simulator/trace/event.ts'
 import type { reportSchema } from './report-schema.ts'
 
 /** The result of grading one program. The terminal, `--json`, JUnit and HTML output all derive from it. */
@@ -13,13 +11,7 @@ export type CheckResult = Report['checks'][number]
 export type Diagnosis = Report['mistakes'][number]
 
 /** Faults that a task or `--nemesis` calls for, but that can't be injected into real processes on this platform. */
-export type UninjectedFaults = UnsupportedFault[]
-
-/** The outcome of a run with Go's race detector. `requests` counts the requests that were answered. */
-export type RaceCheck =
-  | { kind: 'race'; race: DataRace }
-  | { kind: 'no-race'; nodes: number; requests: number; durationMs: number }
-  | { kind: 'unfinished'; error: string }
+export type UninjectedFaults = NonNullable<Report['realTime']>['uninjectedFaults']
 
 /** What one run says about a program. */
 export type RunOutcome =

@@ -6,6 +6,7 @@ import type { UserSession } from '../course/workspace/learner.ts'
 import { recordAttempt } from '../course/workspace/record.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import type { Workspace } from '../course/workspace/workspace.ts'
+import type { GradeFunction } from '../grading/grade/grade.ts'
 import type { GradeOptions } from '../grading/grade/job.ts'
 import type { GradeResult } from '../grading/grade/result.ts'
 import type { Report } from '../report/report.ts'
@@ -22,11 +23,13 @@ export async function gradeSubmission(
   { now, cwd }: Pick<UserSession, 'now' | 'cwd'>,
   options: Omit<GradeOptions, 'task' | 'grader' | 'file' | 'sandbox' | 'now' | 'passed'> & {
     skipDebrief?: boolean
+    /** Called instead of `grade`, by a caller that wraps it. */
+    grade?: GradeFunction | undefined
     /** If `signal` aborts during the debrief, `save` gets the pass at once, so that it isn't lost. It must not throw. */
     keepPass?: { signal: AbortSignal; save(result: GradeResult): void }
   },
 ): Promise<GradeResult> {
-  const [{ grade }, { loadGrader }, { listPassedPrograms }] = await Promise.all([
+  const [grading, { loadGrader }, { listPassedPrograms }] = await Promise.all([
     import('../grading/grade/grade.ts'),
     import('../rules/grader/load-grader.ts'),
     import('../grading/lesson/programs.ts'),
@@ -40,7 +43,7 @@ export async function gradeSubmission(
   const isStub = isUntouchedStub(readFileSync(file, 'utf8'), task)
   const earlier = passed.get(task.number)
   const passedWith = isStub && typeof earlier === 'object' ? earlier.passedWith : undefined
-  const { keepPass } = options
+  const { keepPass, grade = grading.grade } = options
   const finished = new AbortController()
   const beforeDebrief = (result: GradeResult) =>
     keepPass?.signal.addEventListener('abort', () => keepPass.save(result), { signal: finished.signal })

@@ -1,21 +1,20 @@
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { imports as entryPoints } from '../../package.json'
-import { readSources, stripComments } from './sources.ts'
+import { isCommandLayer, readSources, stripComments } from './sources.ts'
 
 /** Each folder imports only from the folders after it. See docs/architecture.md. */
 const layers = [
+  'extras',
   'cli',
   'testing',
   'tui',
   'render',
   'demos',
   'authoring',
-  'classroom',
   'submission',
   'playground',
   'grading',
-  'maelstrom',
   'analysis',
   'report',
   'rules',
@@ -44,18 +43,24 @@ const allowedImports: Record<string, string[]> = {
 const importPattern =
   /\b(?:(?:import|export)(?<typeOnly>\s+type)?\s(?<names>[^'"`;]*?)from\s*|import\s*\(\s*|import\s+)['"](?<specifier>[^'"]+)['"]/g
 
-const imports = readSources('bin', 'lib', 'exercises', 'solutions').flatMap(({ path: from, text }) =>
-  [...stripComments(text).matchAll(importPattern)].map((match) => {
-    const { typeOnly, names = '', specifier = '' } = match.groups ?? {}
-    const to = specifier.startsWith('.') ? path.posix.join(from, '..', specifier) : specifier
-    return {
-      from,
-      to,
-      isTypeOnly: typeOnly !== undefined,
-      names: names.match(/\b(?!type\b)\w+/g) ?? ([] as string[]),
-    }
-  }),
-)
+const readImports = (...folders: string[]) =>
+  readSources(...folders).flatMap(({ path: from, text }) =>
+    [...stripComments(text).matchAll(importPattern)].map((match) => {
+      const { typeOnly, names = '', specifier = '' } = match.groups ?? {}
+      const to = specifier.startsWith('.') ? path.posix.join(from, '..', specifier) : specifier
+      return {
+        from,
+        to,
+        isTypeOnly: typeOnly !== undefined,
+        names: names.match(/\b(?!type\b)\w+/g) ?? ([] as string[]),
+      }
+    }),
+  )
+const allImports = readImports('bin', 'lib', 'exercises', 'solutions')
+const isExtra = (file: string) => /^(lib|test)\/extras\//.test(file)
+const registrationFile = 'lib/cli/extras.ts'
+/** Registering the extras is the one import that may point upward. */
+const imports = allImports.filter(({ from, to }) => !(from === registrationFile && isExtra(to)))
 const withinLib = imports.filter(({ from, to }) => from.startsWith('lib/') && to.startsWith('lib/'))
 const entryFiles = Object.values(entryPoints).map((file) => path.posix.normalize(file))
 
@@ -68,16 +73,34 @@ it('no folder imports from a higher layer', () => {
   expect(withinLib.filter(({ from, to }) => rank(to) < rank(from))).toEqual([])
 })
 
+it('only the registration file imports an extra, in the core and in its tests', () => {
+  const importers = [...allImports, ...readImports('test')]
+    .filter(({ from, to }) => isExtra(to) && !isExtra(from))
+    .map(({ from }) => from)
+  expect(new Set(importers)).toEqual(new Set([registrationFile]))
+})
+
+it('only one build script names the extras', () => {
+  const scripts = readSources('bin').filter(({ text }) => text.includes('lib/extras'))
+  expect(scripts.map((script) => script.path)).toEqual(['bin/build/extras.mjs'])
+})
+
+it("only an extra's commands import the CLI or the terminal UI", () => {
+  const inner = withinLib.filter(({ from }) => isExtra(from) && !isCommandLayer(from))
+  expect(inner.filter(({ to }) => isCommandLayer(to) || to.startsWith('lib/tui/'))).toEqual([])
+})
+
 it.each([
-  ['class', false],
-  ['autograde', false],
-  ['grade', true],
+  ['extras/classroom/commands/class', false],
+  ['extras/classroom/commands/autograde', false],
+  ['cli/commands/grade', true],
 ])('whether %s can reach the compiler, which has no isolation, is %s', (command, canReach) => {
   const reached = new Set(
-    withinLib.map(({ from }) => from).filter((file) => file.startsWith(`lib/cli/commands/${command}/`)),
+    withinLib.map(({ from }) => from).filter((file) => file.startsWith(`lib/${command}/`)),
   )
+  expect(reached).toContain(`lib/${command}/run.ts`)
   for (const file of reached)
-    for (const { from, to, isTypeOnly } of withinLib) if (from === file && !isTypeOnly) reached.add(to)
+    for (const { from, to, isTypeOnly } of allImports) if (from === file && !isTypeOnly) reached.add(to)
   expect(reached.has('lib/submission/compiler/run-compiler.ts')).toBe(canReach)
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { readSources, stripComments } from './sources.ts'
+import { isCommandLayer, readSources, stripComments } from './sources.ts'
 
-/** Only bin/ and lib/cli/ may use these directly. Other code receives them as dependencies. */
+/** Only bin/ and the command layer may use these directly. Other code receives them as dependencies. */
 const forbidden: { [effect: string]: RegExp } = {
   console: /\bconsole\./,
   exit: /\bprocess\.(exit|exitCode|abort)\b/,
@@ -34,7 +34,7 @@ const exceptions = [
 ]
 
 const sources = readSources('lib', 'exercises').filter(
-  ({ path }) => !path.startsWith('lib/cli/') && !path.endsWith('.d.ts') && !path.endsWith('/stub.ts'),
+  ({ path }) => !isCommandLayer(path) && !path.endsWith('.d.ts') && !path.endsWith('/stub.ts'),
 )
 
 describe('side effects outside the CLI', () => {

@@ -22,3 +22,6 @@ export function stripComments(text: string): string {
   const token = /\/\/[^\n]*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"/g
   return text.replace(token, (match) => (match.startsWith('/') ? match.replace(/[^\n]/g, '') : match))
 }
+
+/** The CLI and the extras' commands, which own the process. */
+export const isCommandLayer = (file: string) => /^lib\/(cli|extras\/[^/]+\/commands)\//.test(file)

@@ -3,7 +3,6 @@ import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { benchFanout } from './fanout.ts'
 import { benchGrade } from './grade.ts'
 import { benchHeavy, benchMessages } from './heavy.ts'
-import { benchMerge } from './merge.ts'
 import { benchNodes } from './nodes.ts'
 import { benchRace } from './race.ts'
 import { benchMemory, benchScreens } from './screens.ts'
@@ -24,10 +23,9 @@ else if (name === 'heavy') await benchHeavy(root)
 else if (name === 'race') await benchRace(root)
 else if (name === 'memory') await benchMemory(root)
 else if (name === 'screens') await benchScreens(root)
-else if (name === 'merge') await benchMerge(root, Number(argument ?? 10_000))
 else {
   console.error(
-    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | fanout | table | heavy | race | nodes | messages | memory | screens | merge [learners]',
+    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | fanout | table | heavy | race | nodes | messages | memory | screens',
   )
   process.exitCode = 2
 }

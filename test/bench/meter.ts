@@ -1,6 +1,6 @@
 import { type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { listProcessTree, readProcessUsage } from '../../lib/extras/classroom/isolation/process-tree.ts'
+import { listProcessTree, readProcessUsage } from '../../lib/runtime/process/process-tree.ts'
 
 const sampleEveryMs = 20
 

@@ -2,8 +2,8 @@ import { execSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { readTree } from '../extras/classroom/commands/class-fixtures.ts'
 import { isWindows } from '../support/platform.ts'
+import { readTree } from '../support/read-tree.ts'
 import { createCleanEnv, createTempDir, executable, solutionPath, spawnWorkbench } from './workbench.ts'
 
 const launcher = "node '/a $& b/workbench.js'"

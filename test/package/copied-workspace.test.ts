@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import { createTempDir, spawnWorkbench } from '../cli/workbench.ts'
-import { readTree } from '../extras/classroom/commands/class-fixtures.ts'
+import { readTree } from '../support/read-tree.ts'
 import { createCleanEnv, repository } from './npm.ts'
 
 const folder = createTempDir()

@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import type { TestProject } from 'vitest/node'
-import { root, virtualSources } from '../../bin/build/modules.mjs'
+import { virtualSources } from '../../bin/build/bundles.mjs'
+import { root } from '../../bin/build/modules.mjs'
 import { isDistCurrent } from '../../bin/build/source-digest.mjs'
 
 declare module 'vitest' {

@@ -7,10 +7,6 @@ const maxSeed = 999_999_999_999
 export const maxNodes = 1_000_000_000
 
 export const all = { flags: '--all', help: 'include everything' } as const
-export const bin = {
-  flags: '--bin <command...>',
-  help: 'a program in any language, with its arguments (put flags after --); programs that run in real time are not sandboxed',
-} as const
 export const file = {
   flags: '--file <program>',
   help: 'use this .ts, .js or .go file instead of the workspace file',
@@ -26,10 +22,6 @@ export const nodes = {
   flags: '--nodes <n>',
   help: 'number of nodes, including the source and crashed nodes',
   integer: { min: 1, max: maxNodes },
-} as const
-export const race = {
-  flags: '--race',
-  help: "also run Go source as real processes with Go's race detector, without the sandbox",
 } as const
 export const reference = {
   flags: '--reference',

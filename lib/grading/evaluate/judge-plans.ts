@@ -35,10 +35,10 @@ export async function judgePlans(
   const { selectChecks = () => subject.grader, isNewFailure = hasFailed } = options
   const mayBeUnfair = (evaluation: RunEvaluation) =>
     !isHandWritten(subject, evaluation.run.plan) && isNewFailure(evaluation)
-  // Our solution can't run as real processes, so the real-time runner confirms its own failures.
+  // A runner that can't repeat a run must confirm its own failures.
+  const canRerun = subject.execution?.isRepeatable ?? true
   const needsConfirmation = (evaluation: RunEvaluation) =>
-    subject.execution?.kind !== 'real-time' &&
-    (mayBeUnfair(evaluation) || listUnobservedKeys(evaluation).length > 0)
+    canRerun && (mayBeUnfair(evaluation) || listUnobservedKeys(evaluation).length > 0)
   let next = 0
   const report = (outcome: PlanJudgment) => onOutcome(outcome, next++)
 

@@ -60,7 +60,7 @@ export async function addDebrief(
   const { passed, execution, onEvent } = job
   if (passed === undefined || result.report.verdict !== 'passed') return result
   onEvent({ kind: 'stage', stage: 'debriefing' })
-  const gradedRuns = execution.kind === 'real-time' ? undefined : tally.debriefRuns
+  const gradedRuns = execution.isRepeatable ? tally.debriefRuns : undefined
   const debrief = await buildDebrief({ ...job, passed, gradedRuns })
   const rematch = job.bundled.kind === 'built' && (await job.playRematch?.(job.bundled.bundle))
   return amendReport(result, { debrief: { ...debrief, ...(rematch && { rematch }) } })

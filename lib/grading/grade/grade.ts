@@ -5,7 +5,6 @@
 
 import { type PlannedRun, planRuns } from '../../rules/grader/planned-runs.ts'
 import { addDebrief } from './amend-result.ts'
-import { addRaceCheck, checkRaces, reportRace } from './data-races.ts'
 import { buildJob, type GradeOptions } from './job.ts'
 import { judgeProgram, judgeRuns } from './judge.ts'
 import { reportJudgment } from './report-judgment.ts'
@@ -21,15 +20,14 @@ export async function grade(
 ): Promise<GradeResult> {
   lastRuns = planRuns(options.grader, options.seed, lastRuns)
   const job = await buildJob(options, lastRuns)
-  const races = await checkRaces(job)
-  if (races?.kind === 'race') return finishGrading(job, reportRace(job, races.race))
   const judgment = await judgeProgram(job)
-  let result = addRaceCheck(await reportJudgment(job, judgment), races)
+  const result = await reportJudgment(job, judgment)
   // A debrief can take seconds, so a caller may want to keep the pass if it's interrupted.
   if (job.passed && result.report.verdict === 'passed') beforeDebrief?.(result)
-  result = await addDebrief(job, judgment, result)
-  return finishGrading(job, result)
+  return finishGrading(job, await addDebrief(job, judgment, result))
 }
+
+export type GradeFunction = typeof grade
 
 /** Gets a verdict and a diagnosis from these runs alone, without running anything else. */
 export async function gradeRuns(options: GradeOptions, runs: PlannedRun[]): Promise<GradeResult> {

@@ -1,6 +1,5 @@
 import type { Amount } from '../../course/track/limits.ts'
 import type { Task } from '../../course/track/task.ts'
-import type { RaceChecker } from '../../extras/maelstrom/workloads/race-check.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import { type Execution, selectExecution } from '../../rules/grader/execution.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
@@ -25,10 +24,8 @@ export type GradeOptions = {
   passedWith?: string | undefined
   /** A prebuilt bundle to use instead of building `file`. */
   bundled?: BundleResult
-  /** The program and its arguments as the user typed them, if it runs as real processes. */
-  commandLine?: string[]
-  /** Set for `--race`. It runs native code, so only the `grade` command provides it. */
-  raceChecker?: RaceChecker | undefined
+  /** How `sandbox` runs the program. By default, this follows from the bundle. */
+  execution?: Execution
   /** The same seed gives the same report, apart from its duration. */
   seed: number
   sandbox: ProgramRunner
@@ -76,7 +73,7 @@ export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Pr
   }))
   onEvent({ kind: 'planned', checks, runs: planned.length, ...(options.isStub && { isStub: true }) })
   const bundled = options.bundled ?? (await bundleProgram(options.file))
-  const execution = selectExecution(bundled, options.commandLine)
+  const execution = options.execution ?? selectExecution(bundled)
   const isRepeatedShape = ({ scenario, plan }: PlannedRun) =>
     plan.shape !== undefined &&
     planned.find((run) => run.scenario === scenario && run.plan.shape === plan.shape)?.plan !== plan

@@ -85,7 +85,7 @@ function isFullyChecked(
   checks: CheckResult[],
 ): boolean {
   return (
-    execution.kind !== 'real-time' &&
+    execution.isRepeatable &&
     scenarios.length + unfairPlans.length >= runs.length &&
     unfinished.length === 0 &&
     missedGoal === undefined &&

@@ -25,8 +25,7 @@ export async function reportJudgment(
   // A stub has no bug to shrink, diagnose or explain.
   if (job.isStub) return amendReport(buildGradeResult(job, judged), { mistakes: [] })
   let judgment = singleRun ? await confirmDiagnosis(job, judged, singleRun) : judged
-  // In real time, a rerun is slow and may not repeat the failure.
-  const canRerun = job.execution.kind !== 'real-time'
+  const canRerun = job.execution.isRepeatable
   const shrink = (current: Judgment) => (canRerun && shrinks ? shrinkCounterexample(job, current) : current)
   judgment = await shrink(judgment)
   const earlier = await findEarlierFailure(job, judgment, singleRun)

@@ -69,7 +69,7 @@ export function amendReport(result: GradeResult, fields: Partial<Report>): Grade
 
 /** A stdin/stdout node that fails may have been written for the exercise, which has fewer rules. */
 function suggestOriginalExercise({ execution, grader }: GradingJob, { verdict, fatalError }: Judgment) {
-  if (execution.kind === 'simulated') return undefined
+  if (!execution.usesStdio) return undefined
   // Neither depends on the task's rules.
   if (fatalError?.isUnsupported || fatalError?.dataRace) return undefined
   const hasFailedRun = !['passed', 'inconclusive', 'build-error'].includes(verdict.verdict)

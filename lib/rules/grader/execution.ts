@@ -9,15 +9,17 @@ import { toIntegerGrader } from './integer-grader.ts'
 
 /** How a program runs, and what follows from that for grading. */
 export type Execution = Readonly<{
-  /** `simulated` uses the node API. `stdio` is a Maelstrom node in the simulator, and `real-time` one in its own processes. */
-  kind: 'simulated' | 'stdio' | 'real-time'
+  /** Whether the program is a Maelstrom node, which uses stdin and stdout instead of the node API. */
+  usesStdio: boolean
+  /** Whether a plan is followed exactly, and always gives the same trace. Shrinking and every other rerun need that. */
+  isRepeatable: boolean
   /** Roughly how many times longer than usual the simulator takes for each event. */
   slowdown: number
   /** Set if a storm would take minutes to reach a plan's caps. */
   stopsRunawaysEarly?: true
   /** Set if a generated scenario gets only one run of each shape. */
   skipsRepeatedShapes?: true
-  /** Limit runs take too long in real time and in Go, and long values aren't integers. */
+  /** Limit runs take too long in Go, and long values aren't integers. */
   canReach(quantity: Quantity): boolean
   /** Applying either twice changes nothing. */
   adaptGrader<Adapted extends Grader>(grader: Adapted): Adapted
@@ -25,21 +27,15 @@ export type Execution = Readonly<{
 }>
 
 /** Maelstrom sends only integers, so nodes that were written for it usually can't parse any other value. */
-const integersOnly = { adaptGrader: toIntegerGrader, adaptPlan: toIntegerPlan }
+export const integersOnly = { adaptGrader: toIntegerGrader, adaptPlan: toIntegerPlan }
 
-/** `commandLine` is set if the program runs as real processes. */
-export function selectExecution(bundled: BundleResult, commandLine?: string[]): Execution {
-  if (commandLine !== undefined)
-    return {
-      kind: 'real-time',
-      slowdown: 1,
-      canReach: () => false,
-      ...integersOnly,
-    }
+/** How the sandbox runs this program. */
+export function selectExecution(bundled: BundleResult): Execution {
   const code = bundled.kind === 'built' ? bundled.bundle.code : ''
   if (isGoProgram(code))
     return {
-      kind: 'stdio',
+      usesStdio: true,
+      isRepeatable: true,
       slowdown: 50,
       stopsRunawaysEarly: true,
       skipsRepeatedShapes: true,
@@ -48,13 +44,15 @@ export function selectExecution(bundled: BundleResult, commandLine?: string[]): 
     }
   if (isStdioProgram(code))
     return {
-      kind: 'stdio',
+      usesStdio: true,
+      isRepeatable: true,
       slowdown: 2,
       canReach: (quantity) => quantity !== 'value-size',
       ...integersOnly,
     }
   return {
-    kind: 'simulated',
+    usesStdio: false,
+    isRepeatable: true,
     slowdown: 1,
     canReach: () => true,
     adaptGrader: (grader) => grader,

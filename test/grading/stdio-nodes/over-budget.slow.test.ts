@@ -47,7 +47,7 @@ it("doesn't call a program correct if anything that a pass takes was left out", 
   const tally = await runScenarios(job)
   const judgments = await Promise.all([
     judgeTally(job, tally),
-    judgeTally({ ...job, execution: { ...job.execution, kind: 'real-time' } }, tally),
+    judgeTally({ ...job, execution: { ...job.execution, isRepeatable: false } }, tally),
     judgeTally({ ...job, runs: [...job.runs, ...job.runs] }, tally),
   ])
   expect(judgments.map(({ verdict }) => verdict.overBudget?.isCorrect)).toEqual([true, false, false])

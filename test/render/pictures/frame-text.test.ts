@@ -8,7 +8,7 @@ import {
 } from '../../../lib/analysis/propagation/network-view.ts'
 import { countDuplicates } from '../../../lib/analysis/propagation/traffic.ts'
 import { buildTableFrame } from '../../../lib/analysis/table/build-frame.ts'
-import { downsample } from '../../../lib/extras/web/data/sampling.ts'
+import { downsample } from '../../../lib/common/collections.ts'
 import { paintPlain } from '../../../lib/render/format/paint.ts'
 import { asciiSymbols } from '../../../lib/render/format/symbols.ts'
 import { renderFrame } from '../../../lib/render/pictures/table/frame-text.ts'

@@ -14,7 +14,6 @@ import { inspectLink } from '../../../course/workspace/link.ts'
 import { describeSharedWorkspace } from '../../../course/workspace/ownership.ts'
 import { probeSaving } from '../../../course/workspace/probe-saving.ts'
 import { statePath } from '../../../course/workspace/workspace.ts'
-import { detectIsolation } from '../../../extras/classroom/isolation/bubblewrap.ts'
 import type { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
 import type { RunEnd } from '../../../simulator/trace/event.ts'
 import { findCompiler } from '../../../submission/compiler/run-compiler.ts'
@@ -31,12 +30,12 @@ export function checkNodeVersion(): HealthStatus {
     : { kind: 'error', text: `Node ${process.versions.node} is too old. Install ${required} or newer.` }
 }
 
-export function checkInstallation(): HealthStatus {
+export function checkInstallation(extraFiles: string[] = []): HealthStatus {
   const dist = join(findPackageRoot(), 'dist')
   const required = [
     'runner.cjs',
     'sandbox-packages.json',
-    'class-worker.js',
+    ...extraFiles,
     'fanout-worker.js',
     join('types', 'gossip-workbench.d.ts'),
   ]
@@ -79,16 +78,6 @@ async function runReferenceSolution(sandbox: Sandbox): Promise<RunEnd> {
   const [end] = ends
   if (end === undefined) throw new Error('the sandbox returned no trace')
   return end
-}
-
-export async function checkIsolation(env: NodeJS.ProcessEnv): Promise<HealthStatus> {
-  const isolation = await detectIsolation(env)
-  return isolation.kind === 'bubblewrap'
-    ? { kind: 'ok', text: '`class` isolates submissions with bubblewrap.' }
-    : {
-        kind: 'note',
-        text: `\`class\` runs submissions in separate processes, but can't isolate hostile ones. ${isolation.reason}`,
-      }
 }
 
 export function checkWorkspace(cwd: string): HealthStatus {

@@ -9,7 +9,6 @@ import {
   checkCompiler,
   checkEditor,
   checkInstallation,
-  checkIsolation,
   checkLink,
   checkNodeVersion,
   checkSandbox,
@@ -18,7 +17,10 @@ import {
 
 const minTerminalSize = { columns: 40, rows: 12 }
 
-export async function run({ context }: Invocation): Promise<number> {
+/** What an extra needs: its files in dist/, and a check of its own. */
+type ExtraRequirements = { files: string[]; check(): Promise<HealthStatus> }
+
+export async function run({ context }: Invocation, extra?: ExtraRequirements): Promise<number> {
   const { paint, width, symbols } = context.style
   const labels = { ok: paint('good', 'ok    '), note: paint('warn', 'note  '), error: paint('bad', 'not ok') }
   let errors = 0
@@ -27,9 +29,9 @@ export async function run({ context }: Invocation): Promise<number> {
     context.print(...wrapIndented(`${labels[kind]}  `, text, width))
   }
   report(checkNodeVersion())
-  report(checkInstallation())
+  report(checkInstallation(extra?.files))
   report(await checkSandbox(() => openSandbox(context), context.now))
-  report(await checkIsolation(context.env))
+  if (extra) report(await extra.check())
   report(checkWorkspace(context.cwd))
   const link = checkLink(context.cwd)
   if (link) report(link)

@@ -1,5 +1,5 @@
 import type { CliCommand, InvocationOf } from '../../options/definition.ts'
-import { all, bin, file, json, logs, race, seed, verbose } from '../../options/shared-options.ts'
+import { all, file, json, logs, seed, verbose } from '../../options/shared-options.ts'
 
 export const gradeCommand = {
   name: 'grade',
@@ -12,8 +12,6 @@ export const gradeCommand = {
     'grade 1.1 --watch': 'regrade on every save',
     'grade 1.1 --verbose': 'the full report',
     'grade 1.1 --file mine.js': 'another file',
-    'grade 1.1 --bin ./node': 'any executable, in real time',
-    'grade 1.1 --file main.go --race': 'also check for data races',
     'grade --all --json': 'every task, as JSON',
     'grade 1.1 --reporter github': 'in CI',
   },
@@ -22,8 +20,6 @@ export const gradeCommand = {
   options: {
     all: { ...all, conflicts: ['file'] },
     file,
-    bin: { ...bin, conflicts: ['all', 'file', 'watch'] },
-    race: { ...race, conflicts: ['all'] },
     seed,
     watch: { flags: '--watch', help: 'regrade on every save', conflicts: ['json', 'all'] },
     verbose,

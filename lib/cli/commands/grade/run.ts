@@ -8,6 +8,7 @@ import { requireTask } from '../../../course/track/resolve-task.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { resolveSubmission, type TaskSubmission } from '../../../course/workspace/submission.ts'
 import { watchChanges } from '../../../course/workspace/watch.ts'
+import type { GradeFunction } from '../../../grading/grade/grade.ts'
 import type { GradeResult } from '../../../grading/grade/result.ts'
 import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
@@ -25,18 +26,16 @@ import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { GradeInvocation } from './command.ts'
 import { reportOnInterrupt } from './interruption.ts'
 import { startNameCheck } from './name-check.ts'
-import { noteUncheckedRaces, openRaceCheck } from './races.ts'
 import { createReporter } from './reporter.ts'
 import { noteUnrecordedPass } from './unrecorded-pass.ts'
 
-export async function run(invocation: GradeInvocation): Promise<number> {
+/** An extra that adds options to this command may pass its own wrapper of `grade`. */
+export async function run(invocation: GradeInvocation, grade?: GradeFunction): Promise<number> {
   const { options, context } = invocation
   const { seed = defaultSeed } = options
-  if (options.bin !== undefined)
-    return (await import('./executable.ts')).gradeExecutable(invocation, options.bin)
   const submissions = selectSubmissions(invocation)
   const sandbox = openSandbox(context)
-  if (options.watch && submissions[0]) return watchAndGrade(sandbox, submissions[0], seed, invocation)
+  if (options.watch && submissions[0]) return watchAndGrade(sandbox, submissions[0], seed, invocation, grade)
   // By default, V8 lets the heap grow to four times its live size before it collects the traces that we're done with.
   setFlagsFromString([...jitFlags, '--heap-growing-percent=50'].join(' '))
   const reporter = createReporter(invocation)
@@ -58,12 +57,12 @@ export async function run(invocation: GradeInvocation): Promise<number> {
     const result = await gradeSubmission(sandbox.reserve(), submission, context, {
       seed,
       onEvent,
-      raceChecker: await openRaceCheck(submission, invocation),
+      grade,
       skipDebrief: options.all === true || options.reporter !== undefined,
       keepPass: createPassKeeper(submission, seed, context),
     })
     context.signal.throwIfAborted()
-    return { submission, result: noteUncheckedRaces(result, invocation), nameCheck }
+    return { submission, result, nameCheck }
   }
   const results = pMapIterable(submissions, gradeTask, { concurrency: concurrentTasks })
   for await (const { submission, result, nameCheck } of results) {
@@ -152,6 +151,7 @@ async function watchAndGrade(
   submission: TaskSubmission,
   seed: number,
   invocation: GradeInvocation,
+  grade: GradeFunction | undefined,
 ): Promise<number> {
   const { context } = invocation
   const { renderVerdict } = await import('../../../render/print/report-text.ts')
@@ -177,14 +177,14 @@ async function watchAndGrade(
     const result = await gradeSubmission(sandbox, submission, context, {
       seed,
       onEvent,
-      raceChecker: await openRaceCheck(submission, invocation),
+      grade,
       keepPass: createPassKeeper(submission, seed, context, AbortSignal.any([context.signal, quit])),
       ...(failingPlan && { rerunPlan: failingPlan }),
     }).finally(() => unreported.forget(submission.task.number))
     context.signal.throwIfAborted()
     quit.throwIfAborted()
     const { recordError, completesTrack } = recordResult(submission, result, seed, context)
-    const { report, featuredRun } = noteUncheckedRaces(result, invocation)
+    const { report, featuredRun } = result
     await printReport(nameCheck.amend(report), featuredRun, invocation.options, context)
     if (completesTrack) await announceEnding(submission, sandbox, context)
     // A long report scrolls its first line off the screen.

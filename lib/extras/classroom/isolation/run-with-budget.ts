@@ -1,7 +1,7 @@
 import { describeExit } from '../../../runtime/process/describe-exit.ts'
 import { getGroupId, killGroupsSync, spawnGroup } from '../../../runtime/process/process-group.ts'
+import { readTreeUsage } from '../../../runtime/process/process-tree.ts'
 import { Reaper } from '../../../runtime/sandbox/reaper.ts'
-import { readTreeUsage } from './process-tree.ts'
 
 /** Totals for a process and all of its descendants. Outside Linux, `cpuMs` limits elapsed time, and memory isn't limited. */
 export type ProcessBudget = { cpuMs: number; memoryBytes: number; outputBytes: number; elapsedMs: number }

@@ -3,6 +3,7 @@ import { buildJob, type GradeOptions } from '../../../grading/grade/job.ts'
 import { judgeRuns } from '../../../grading/grade/judge.ts'
 import { reportJudgment } from '../../../grading/grade/report-judgment.ts'
 import { finishGrading, type GradeResult } from '../../../grading/grade/result.ts'
+import { type Execution, integersOnly } from '../../../rules/grader/execution.ts'
 import type { Grader } from '../../../rules/grader/grader.ts'
 import { toIntegerGrader } from '../../../rules/grader/integer-grader.ts'
 import { type PlannedRun, planRuns } from '../../../rules/grader/planned-runs.ts'
@@ -19,6 +20,15 @@ import {
 import { type RunPlansInRealTime, runAndConfirmFailures, skipUnconfirmedStar } from './confirm-failures.ts'
 import { addStackTrace, diagnoseStorms, type StormDiagnoser } from './diagnose-processes.ts'
 import { probeReads } from './probe-reads.ts'
+
+const execution: Execution = {
+  usesStdio: true,
+  isRepeatable: false,
+  slowdown: 1,
+  // Limit runs take too long in real time.
+  canReach: () => false,
+  ...integersOnly,
+}
 
 /** Grades a program that runs as real processes. Throws a UserError if there's no reliable verdict. */
 export async function gradeInRealTime(
@@ -62,7 +72,7 @@ export async function gradeInRealTime(
       }
     },
   }
-  const job = await buildJob({ ...options, grader, sandbox }, runs)
+  const job = await buildJob({ ...options, grader, sandbox, execution }, runs)
   const judgment = await judgeRuns(job)
   const result = await reportJudgment(job, judgment)
   const graded = finishGrading(job, await addDebrief(job, judgment, addStackTrace(result, runWithStackTrace)))

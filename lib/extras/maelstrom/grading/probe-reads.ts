@@ -8,8 +8,8 @@ import type { Grader } from '../../../rules/grader/grader.ts'
 import { type Body, isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { listReadRequests, type Plan } from '../../../simulator/trace/plan.ts'
-import { renumberEvents } from '../../../simulator/trace/renumber-events.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { renumberEvents } from '../processes/renumber-events.ts'
 import type { RunPlansInRealTime } from './confirm-failures.ts'
 
 const intervalMs = 400

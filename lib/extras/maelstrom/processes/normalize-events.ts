@@ -1,8 +1,8 @@
 import { type Body, isClient } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
-import { renumberEvents } from '../../../simulator/trace/renumber-events.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
+import { renumberEvents } from './renumber-events.ts'
 
 /** A state change observed this soon after a message may be attributed to it. */
 const attributionWindowMs = 250

@@ -1,6 +1,7 @@
+import type { UninjectedFaults } from '../../../report/report.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 
-export type UnsupportedFault = 'pause' | 'clock-skew' | 'crash-after-sending'
+export type UnsupportedFault = UninjectedFaults[number]
 
 /**
  * The faults that only the simulator can inject. Processes share the machine's clock, they can't be crashed precisely

@@ -1,8 +1,8 @@
 import { findValuesInBody } from '../../../rules/checks/values-in-message.ts'
 import { type Body, isClient, type Json, type Value } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
-import { renumberEvents } from '../../../simulator/trace/renumber-events.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { renumberEvents } from '../processes/renumber-events.ts'
 import type { SetRequests } from './set-checker.ts'
 
 /**

@@ -2,15 +2,15 @@
 
 import { UserError } from '../../../common/user-error.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
-import type { RaceCheck } from '../../../report/report.ts'
-import { burstClusterSize, burstRequests, toBurstPlan } from '../../../rules/scenarios/bursts.ts'
 import { buildNative } from '../../../runtime/build/go-build.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { TimedTrace } from '../../../simulator/trace/trace.ts'
 import { indexTrace, type Operation } from '../../../simulator/trace/trace-index.ts'
 import { removeUnsupportedFaults } from '../processes/unsupported-faults.ts'
+import { burstClusterSize, burstRequests, toBurstPlan } from './bursts.ts'
 import { isOverloaded } from './overload.ts'
 import { buildTestPlan } from './plan.ts'
+import type { RaceCheck } from './race-outcome.ts'
 import {
   createCutoffFinder,
   createExecutablePath,

@@ -8,15 +8,6 @@ export function sortTimes(times: number[]): number[] {
   return [...new Set(times)].filter(Number.isFinite).sort((a, b) => a - b)
 }
 
-/** At most `max` evenly spaced items, including the first and the last. */
-export function downsample<T>(items: T[], max: number): T[] {
-  if (items.length <= max) return items
-  return Array.from(
-    { length: max },
-    (_, index) => items[Math.round((index * (items.length - 1)) / (max - 1))] as T,
-  )
-}
-
 /** Does nothing if the series already has this value. */
 function appendChange<T>(series: TimeSeries<T>, at: number, value: T): void {
   if (JSON.stringify(series.at(-1)?.[1]) !== JSON.stringify(value)) series.push([at, value])

@@ -2,10 +2,11 @@ import { hasPropagation, hasReplicaState } from '../../../analysis/propagation/n
 import { buildTableFrame } from '../../../analysis/table/build-frame.ts'
 import type { FrameCell, FrameLine } from '../../../analysis/table/frame.ts'
 import { abbreviateLine, abbreviateValue } from '../../../common/abbreviate.ts'
+import { downsample } from '../../../common/collections.ts'
 import { getFrameOptions } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { PageTable } from '../player/run-data.ts'
-import { downsample, sampleSeries, sortTimes } from './sampling.ts'
+import { sampleSeries, sortTimes } from './sampling.ts'
 
 export const maxRows = 25
 /** Limits the number of samples times the number of replicas. */

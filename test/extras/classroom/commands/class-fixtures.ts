@@ -47,10 +47,3 @@ export function listAttemptFiles(report: string, id = ''): string[] {
     .filter((name) => name.endsWith('.json') && name.includes(`${id}-`))
     .map((name) => join(folder, name))
 }
-
-export function readTree(folder: string): string[][] {
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => [name, readFileSync(join(parentPath, name), 'utf8')])
-    .sort()
-}

@@ -6,7 +6,8 @@ import { ReportFolder } from '../../../../lib/extras/classroom/report-folder.ts'
 import { buildGo, hasGoToolchain } from '../../../../lib/runtime/build/go-build.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { isWindows } from '../../../support/platform.ts'
-import { gradeClass, gradeEcho, isolations, readTree } from './class-fixtures.ts'
+import { readTree } from '../../../support/read-tree.ts'
+import { gradeClass, gradeEcho, isolations } from './class-fixtures.ts'
 
 const main = (imports = '', body = '') => `package main\n${imports}\nfunc main() { ${body} }\n`
 const goMod = (rest = '') => `module app\ngo 1.21\n${rest}\n`

@@ -4,7 +4,8 @@ import { expect, it } from 'vitest'
 import { ReportFolder } from '../../../../lib/extras/classroom/report-folder.ts'
 import { expectUsageError, runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
-import { failing, listAttemptFiles, passing, readCsv, readTree } from './class-fixtures.ts'
+import { readTree } from '../../../support/read-tree.ts'
+import { failing, listAttemptFiles, passing, readCsv } from './class-fixtures.ts'
 
 const runClass = (cwd: string, args: string) => runWorkbench(['class', ...args.split(' ')], { cwd })
 const readGradebook = (cwd: string) =>

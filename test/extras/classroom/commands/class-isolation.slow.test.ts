@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { isWindows } from '../../../support/platform.ts'
+import { readTree } from '../../../support/read-tree.ts'
 import {
   echoFile,
   gradeClass,
@@ -12,7 +13,6 @@ import {
   isolations,
   passing,
   readHostile,
-  readTree,
   reexport,
 } from './class-fixtures.ts'
 

@@ -5,7 +5,8 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { lockReport } from '../../../../lib/extras/classroom/report-lock.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir, startWorkbench, waitForExit, waitForOutput } from '../../../cli/workbench.ts'
-import { passing, readGrades, readTree } from './class-fixtures.ts'
+import { readTree } from '../../../support/read-tree.ts'
+import { passing, readGrades } from './class-fixtures.ts'
 
 const gradeArgs = (folder: string) => `class ${folder} --task 0.1 --report out`.split(' ')
 const getLock = (cwd: string) => join(cwd, 'out/.workbench-lock')

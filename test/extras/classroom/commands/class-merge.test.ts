@@ -4,7 +4,8 @@ import { beforeAll, expect, it } from 'vitest'
 import type { ClassManifest } from '../../../../lib/extras/classroom/records/records.ts'
 import { expectUsageError, runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
-import { failing, gradeEcho, listAttemptFiles, passing, readCsv, readTree } from './class-fixtures.ts'
+import { readTree } from '../../../support/read-tree.ts'
+import { failing, gradeEcho, listAttemptFiles, passing, readCsv } from './class-fixtures.ts'
 
 const graded = createTempDir({
   'in/ada_5_9_0.1.ts': passing,

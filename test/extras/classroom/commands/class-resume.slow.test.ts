@@ -5,7 +5,8 @@ import type { ClassAttempt } from '../../../../lib/extras/classroom/records/reco
 import { ReportFolder } from '../../../../lib/extras/classroom/report-folder.ts'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
-import { failing, gradeEcho, listAttemptFiles, passing, readTree } from './class-fixtures.ts'
+import { readTree } from '../../../support/read-tree.ts'
+import { failing, gradeEcho, listAttemptFiles, passing } from './class-fixtures.ts'
 
 function edit(file: string, change: (text: string) => string): void {
   writeFileSync(file, change(readFileSync(file, 'utf8')))

@@ -5,7 +5,8 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { createTempDir, spawnWorkbench } from '../../../cli/workbench.ts'
-import { hasBubblewrap, passing, readGrades, readHostile, readTree } from './class-fixtures.ts'
+import { readTree } from '../../../support/read-tree.ts'
+import { hasBubblewrap, passing, readGrades, readHostile } from './class-fixtures.ts'
 
 // These tests install a workbench with a back door: its worker runs a submission's payload.cjs with all of Node.js.
 // The worker starts the runner and has no permission flags, so this is more control than any escape from node:vm gives.

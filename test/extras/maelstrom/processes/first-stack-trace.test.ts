@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { FirstStackTrace } from '../../../../lib/extras/maelstrom/processes/first-stack-trace.ts'
 import { RealTimeRunner } from '../../../../lib/extras/maelstrom/processes/real-time-runner.ts'
 import { computeTestResults } from '../../../../lib/extras/maelstrom/workloads/results.ts'
-import { realTime } from '../../../support/real-time.ts'
 import { createPlan } from '../../../support/run.ts'
+import { realTime } from '../real-time.ts'
 
 it.each([
   {

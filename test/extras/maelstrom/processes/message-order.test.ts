@@ -5,8 +5,8 @@ import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../../lib/simulator/trace/trace-index.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { setUpHarness } from '../../../runtime/sandbox/harness.ts'
-import { realTime } from '../../../support/real-time.ts'
 import { createPlan, request } from '../../../support/run.ts'
+import { realTime } from '../real-time.ts'
 
 const harness = await setUpHarness()
 

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
 import { normalizeRealTimeEvents } from '../../../../lib/extras/maelstrom/processes/normalize-events.ts'
+import { Run } from '../../../../lib/rules/checks/run.ts'
+import { checkNoPhantoms } from '../../../../lib/rules/checks/values/set-workload.ts'
 import type { TraceEvent } from '../../../../lib/simulator/trace/event.ts'
-import { createPlan } from '../../../support/run.ts'
+import { broadcast, createPlan, simulateProgram, workload } from '../../../support/run.ts'
 
 it('attributes the state in the first poll to the start event', () => {
   const events: TraceEvent[] = [
@@ -33,4 +35,26 @@ it('attributes each value to the first message that carried it, among those that
     { value: 7, at: 0 },
     { value: 8, at: 1 },
   ])
+})
+
+it("doesn't make a value a phantom by attributing it to an earlier message that happens to contain it", () => {
+  const { trace } = simulateProgram(
+    (node) => {
+      const values = new Set<number>()
+      node.on('broadcast', ({ message }) => {
+        values.add(message as number)
+        return { type: 'broadcast_ok' }
+      })
+      node.on('read', () => ({ type: 'read_ok', messages: [...values] }))
+      node.on('heartbeat', () => {})
+      node.on('hex', ({ text }) => void values.add(Number(text)))
+      if (node.id !== 'n1') return
+      node.after(50, () => node.send('n2', { type: 'heartbeat', sequence: 7 }))
+      node.after(150, () => node.send('n2', { type: 'hex', text: '0x7' }))
+    },
+    { operations: [broadcast(100, 'n1', 7)] },
+  )
+  const run = new Run({ ...trace, events: normalizeRealTimeEvents(trace.events, trace.plan, new Map()) })
+  expect(run.index.replicaState.get('7')?.learned.get('n2')?.at).toBe(60)
+  expect(checkNoPhantoms(run, workload).kind).toBe('holds')
 })

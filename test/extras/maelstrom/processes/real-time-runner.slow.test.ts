@@ -9,8 +9,8 @@ import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../../lib/simulator/trace/trace-index.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { isWindows } from '../../../support/platform.ts'
-import { realTime } from '../../../support/real-time.ts'
 import { broadcast, createPlan, read, request } from '../../../support/run.ts'
+import { realTime } from '../real-time.ts'
 
 /** Excludes zombies (state Z). On Windows, only finds the group leaders. */
 function listLiveProcesses(groups: number[]): string[] {

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { RealTimeRunner } from '../../../../lib/extras/maelstrom/processes/real-time-runner.ts'
 import type { TimedTrace } from '../../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../../lib/simulator/trace/trace-index.ts'
-import { realTime } from '../../../support/real-time.ts'
 import { createPlan, request } from '../../../support/run.ts'
+import { realTime } from '../real-time.ts'
 
 /** n1 sends n2 100 messages, and replies with the number of reads that n2 handled among them. A read takes 15 ms. */
 const source = `let reads = 0

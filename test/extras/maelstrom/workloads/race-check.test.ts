@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { toBurstPlan } from '../../../../lib/extras/maelstrom/workloads/bursts.ts'
 import { judgeRaceRun } from '../../../../lib/extras/maelstrom/workloads/race-check.ts'
-import { toBurstPlan } from '../../../../lib/rules/scenarios/bursts.ts'
 import { createPlan, read, runPlan } from '../../../support/run.ts'
 
 it.each([

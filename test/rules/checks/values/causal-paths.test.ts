@@ -3,7 +3,6 @@ import { validateSteps } from '../../../../lib/authoring/audit/verify-programs.t
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../../lib/course/track/solutions.ts'
-import { normalizeRealTimeEvents } from '../../../../lib/extras/maelstrom/processes/normalize-events.ts'
 import { canEvaluate, evaluateCheck } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { Run } from '../../../../lib/rules/checks/run.ts'
 import { checkNoLostValues, checkNoPhantoms } from '../../../../lib/rules/checks/values/set-workload.ts'
@@ -158,19 +157,5 @@ describe('a correct program passes', () => {
       { ...oneWrite, services: true },
     )
     expect([check(run).kind, checkNoLostValues(run, workload).kind]).toEqual(['holds', 'holds'])
-  })
-
-  it('in real time, if a change is attributed to an earlier message that happens to contain the value', () => {
-    const { trace } = simulateProgram((node) => {
-      const values = serve(node, new Set())
-      node.on('heartbeat', () => {})
-      node.on('hex', ({ text }) => void values.add(Number(text)))
-      if (node.id !== 'n1') return
-      node.after(50, () => node.send('n2', { type: 'heartbeat', sequence: 7 }))
-      node.after(150, () => node.send('n2', { type: 'hex', text: '0x7' }))
-    }, oneWrite)
-    const run = new Run({ ...trace, events: normalizeRealTimeEvents(trace.events, trace.plan, new Map()) })
-    expect(run.index.replicaState.get('7')?.learned.get('n2')?.at).toBe(60)
-    expect(check(run).kind).toBe('holds')
   })
 })

@@ -1,7 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { JunitStream } from '../../../../render/reporters/junit.ts'
 import { formatVerdictLabel } from '../../../../render/wording/verdict-wording.ts'
-import { renderLearnerPage } from '../../../web/report-page.ts'
 import { buildGradebookRow, type GradebookRow } from '../../gradebook/gradebook.ts'
 import {
   type ClassOverview,
@@ -12,6 +11,7 @@ import {
 import { selectResult } from '../../gradebook/policy.ts'
 import { type ClassLearner, listLearners } from '../../intake/learners.ts'
 import { renderClassPage, renderResultsPage } from '../../pages/class-page.tsx'
+import { renderLearnerPage } from '../../pages/learner-page.ts'
 import type { ClassManifest } from '../../records/records.ts'
 import { listResultsPages, pageFile, type ReportFolder } from '../../report-folder.ts'
 import {

@@ -1,11 +1,12 @@
 import type { CliCommand, InvocationOf } from '../../../../cli/options/definition.ts'
-import { bin, json, loss, race, seed } from '../../../../cli/options/shared-options.ts'
+import { json, loss, seed } from '../../../../cli/options/shared-options.ts'
 import {
   nemesisNames,
   topologyNames,
   unsupportedWorkloadNames,
   workloadNames,
 } from '../../workloads/settings.ts'
+import { bin, race } from '../options.ts'
 import { maelstromOptions } from './maelstrom-options.ts'
 
 export const maxTestNodes = 200

@@ -1,0 +1,36 @@
+// The only file of the core that imports from lib/extras. With `extras = {}`, the CLI works without that folder.
+
+import { autogradeCommand } from '../extras/classroom/commands/autograde/command.ts'
+import { classCommand } from '../extras/classroom/commands/class/command.ts'
+import { maelstromGradeCommand } from '../extras/maelstrom/commands/grade/command.ts'
+import { nodeCommand } from '../extras/maelstrom/commands/node/command.ts'
+import { testCommand } from '../extras/maelstrom/commands/test/command.ts'
+import { reportCommand } from '../extras/web/commands/report/command.ts'
+import { doctorCommand } from './commands/doctor/command.ts'
+import { type RunnableCommand, withHandler } from './options/definition.ts'
+
+type Extras = {
+  /** Each of these two wraps the core's command of that name, and takes its place. */
+  grade?: RunnableCommand
+  doctor?: RunnableCommand
+  /** Further commands under the core's heading "Debug". */
+  debugCommands?: RunnableCommand[]
+  /** Further headings, with their commands. */
+  helpGroups?: Record<string, RunnableCommand[]>
+}
+
+export const extras: Extras = {
+  grade: withHandler(maelstromGradeCommand, () => import('../extras/maelstrom/commands/grade/run.ts')),
+  doctor: withHandler(doctorCommand, () => import('../extras/classroom/commands/doctor/run.ts')),
+  debugCommands: [withHandler(reportCommand, () => import('../extras/web/commands/report/run.ts'))],
+  helpGroups: {
+    Teach: [
+      withHandler(classCommand, () => import('../extras/classroom/commands/class/run.ts')),
+      withHandler(autogradeCommand, () => import('../extras/classroom/commands/autograde/run.ts')),
+    ],
+    Maelstrom: [
+      withHandler(testCommand, () => import('../extras/maelstrom/commands/test/run.ts')),
+      withHandler(nodeCommand, () => import('../extras/maelstrom/commands/node/run.ts')),
+    ],
+  },
+}

@@ -1,0 +1,77 @@
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { reportOnInterrupt } from '../../../../cli/commands/grade/interruption.ts'
+import { createReporter } from '../../../../cli/commands/grade/reporter.ts'
+import { noteUnrecordedPass } from '../../../../cli/commands/grade/unrecorded-pass.ts'
+import { showProgress } from '../../../../cli/printing/grading-progress.ts'
+import { printReport } from '../../../../cli/printing/print-report.ts'
+import { getExitCode } from '../../../../cli/process/exit-code.ts'
+import { defaultSeed } from '../../../../course/track/default-seed.ts'
+import { resolveTask } from '../../../../course/track/resolve-task.ts'
+import { findPackageRoot } from '../../../../course/track/root.ts'
+import type { GradeEvent } from '../../../../report/grade-event.ts'
+import { loadGrader } from '../../../../rules/grader/load-grader.ts'
+import { emptySourceMap } from '../../../../runtime/program/source-location.ts'
+import type { Trace } from '../../../../simulator/trace/trace.ts'
+import { recordOtherLanguage } from '../../../../submission/other-languages.ts'
+import { gradeInRealTime } from '../../grading/grade-in-real-time.ts'
+import type { SpawnCommand } from '../../processes/subprocess.ts'
+import { createRaceNeedsGoError } from '../../workloads/race-check.ts'
+import { openProcesses } from '../open-processes.ts'
+import { describeProgramWarning, resolveExecutable } from '../resolve-program.ts'
+import type { MaelstromGradeInvocation } from './command.ts'
+
+/** Grades a `--bin` program in real time. */
+export async function gradeExecutable(
+  invocation: MaelstromGradeInvocation,
+  commandLine: string[],
+): Promise<number> {
+  const { args, options, context } = invocation
+  const [name = '', ...programArgs] = args
+  if (options.race) throw createRaceNeedsGoError()
+  const task = resolveTask(name, context)
+  const { command, warning } = resolveExecutable([...commandLine, ...programArgs], context)
+  if (warning) context.notify(describeProgramWarning(warning, '--file'))
+  const { seed = defaultSeed } = options
+  const reporter = createReporter(invocation)
+  const processes = openProcesses(command, context)
+  const progress = await showProgress(context, { silent: reporter !== undefined })
+  const unreported = reportOnInterrupt(invocation)
+  const job = {
+    task,
+    grader: await loadGrader(findPackageRoot(), task),
+    seed,
+    commandLine: [...commandLine, ...programArgs],
+    now: context.now,
+    date: Date.now,
+    diagnoseStorm: (trace: Trace) => processes.diagnoseStorm(trace),
+    ...identifyProgram(command),
+    onEvent(event: GradeEvent) {
+      unreported.record(task.number, event)
+      progress(event)
+    },
+  }
+  const result = await gradeInRealTime(job, (plans, polling) =>
+    processes.run(plans, { ...polling, isGraded: true }),
+  )
+  context.signal.throwIfAborted()
+  unreported.forget(task.number)
+  const { report, featuredRun } = result
+  await reporter?.add(result)
+  if (reporter === undefined) await printReport(report, featuredRun, options, context)
+  else await reporter.print()
+  // Recorded last, so that the learner sees the verdict even if the disk is full.
+  recordOtherLanguage(job, report, seed, context)
+  noteUnrecordedPass(job, report, context)
+  return getExitCode([report])
+}
+
+/** Guesses the source file (node.py in `python3 node.py`) and wraps its hash in a placeholder bundle. */
+function identifyProgram({ program, args, cwd }: SpawnCommand) {
+  const file =
+    args.map((arg) => resolve(cwd, arg)).find((path) => existsSync(path) && statSync(path).isFile()) ??
+    program
+  const code = createHash('sha256').update(readFileSync(file)).update(JSON.stringify(args)).digest('hex')
+  return { file, bundled: { kind: 'built' as const, bundle: { file, code, sourceMap: emptySourceMap } } }
+}

@@ -1,0 +1,34 @@
+import { run as runCoreCommand } from '../../../../cli/commands/grade/run.ts'
+import { createStatusLine } from '../../../../cli/printing/status-line.ts'
+import type { CliContext } from '../../../../cli/process/context.ts'
+import { type GradeFunction, grade } from '../../../../grading/grade/grade.ts'
+import { amendReport } from '../../../../grading/grade/result.ts'
+import { uncheckedRacesNote } from '../../workloads/race-outcome.ts'
+import type { MaelstromGradeInvocation } from './command.ts'
+
+// Every `grade` loads this file, so the code for real processes loads on demand.
+
+export async function run(invocation: MaelstromGradeInvocation): Promise<number> {
+  const { bin, race } = invocation.options
+  if (bin !== undefined) return (await import('./executable.ts')).gradeExecutable(invocation, bin)
+  return runCoreCommand(invocation, race ? createRaceGrading(invocation.context) : gradeAndNoteUncheckedRaces)
+}
+
+function createRaceGrading(context: CliContext): GradeFunction {
+  return async (options, beforeDebrief) => {
+    const { openRaceChecker } = await import('../open-race-checker.ts')
+    const { gradeWithRaceCheck } = await import('../../grading/data-races.ts')
+    const program = { kind: 'source' as const, file: options.file, args: [] }
+    const raceChecker = await openRaceChecker(program, context, createStatusLine(context))
+    return gradeWithRaceCheck(raceChecker, options, beforeDebrief)
+  }
+}
+
+/** Qualifies any good news about a Go program, because the simulator hides data races. */
+const gradeAndNoteUncheckedRaces: GradeFunction = async (options, beforeDebrief) => {
+  const result = await grade(options, beforeDebrief)
+  const { verdict, overBudget, file, notes = [] } = result.report
+  const isGoodNews = verdict === 'passed' || overBudget !== undefined
+  if (!file.endsWith('.go') || !isGoodNews) return result
+  return amendReport(result, { notes: [...notes, { id: 'races-unchecked', message: uncheckedRacesNote }] })
+}
