@@ -2,7 +2,7 @@ import { buildNetworkView, hasReplicaState, type NetworkView } from '../analysis
 import { type SpreadSummary, summarizeSpread } from '../analysis/table/spread.ts'
 import type { Task } from '../course/track/task.ts'
 import { hasFailed } from '../grading/evaluate/evaluate.ts'
-import { evaluatePlans } from '../grading/evaluate/evaluate-plans.ts'
+import { runAndCheckAll } from '../grading/evaluate/run-and-check.ts'
 import { explainBuildError, explainExit, type FatalError } from '../report/fatal-error.ts'
 import { selectExecution } from '../rules/grader/execution.ts'
 import type { Grader } from '../rules/grader/grader.ts'
@@ -47,7 +47,7 @@ export async function runForTable(
   if (bundled.kind === 'build-error') return { kind: 'error', error: explainBuildError(bundled.error, file) }
   const execution = selectExecution(bundled)
   const subject = { program: bundled.bundle, grader: execution.adaptGrader(grader), sandbox, execution }
-  const [evaluation] = await evaluatePlans(subject, [planTableRun(grader, seed)])
+  const [evaluation] = await runAndCheckAll(subject, [planTableRun(grader, seed)])
   if (evaluation === undefined) throw new Error('The sandbox returned no trace')
   const { run } = evaluation
   const error = await explainExit(run, bundled.bundle, { task, file, execution })

@@ -19,7 +19,7 @@ export type GradeEvent =
   /** A slow run has sent this many messages by `at`, and lasts until `until`, in simulated ms. Runs may interleave. */
   | { kind: 'traffic'; scenario: string; messages: number; at: number; until: number }
   /** A real-time run failed, perhaps by bad luck, and starts again. */
-  | { kind: 'repeating'; scenario: string; attempt: number; maxAttempts: number }
+  | { kind: 'repeating'; scenario: string; runNumber: number; maxRuns: number }
   /** One per run that isn't abandoned, in plan order. `failed` and the IDs in `held` cover only this run, and include stars. */
   | {
       kind: 'run'

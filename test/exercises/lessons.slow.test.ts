@@ -7,10 +7,11 @@ import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { solutionFile } from '../../lib/course/track/solutions.ts'
 import type { Task } from '../../lib/course/track/task.ts'
 import { readTaskText } from '../../lib/course/track/task-text.ts'
-import { addDebrief } from '../../lib/grading/grade/amend-result.ts'
+import { addDebrief } from '../../lib/grading/grade/grade.ts'
 import { buildJob } from '../../lib/grading/grade/job.ts'
-import { judgeRuns } from '../../lib/grading/grade/judge.ts'
 import { buildGradeResult } from '../../lib/grading/grade/result.ts'
+import { runScenarios } from '../../lib/grading/grade/run-scenarios.ts'
+import { decideVerdict } from '../../lib/grading/grade/verdict.ts'
 import { runProblem } from '../../lib/grading/lesson/run-problem.ts'
 import { paintPlain } from '../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../lib/render/format/symbols.ts'
@@ -62,7 +63,7 @@ describe.each(tasks)('task $number', (task) => {
     )
     const options = { ...context, task, grader, file: solutionFile(task), seed: 1, now: () => 0 }
     const job = await buildJob(options, runs)
-    const judgment = await judgeRuns(job)
+    const judgment = await decideVerdict(job, await runScenarios(job))
     const { report } = await addDebrief(job, judgment, buildGradeResult(job, judgment))
     expect(report.debrief?.findings).toMatchObject({ kind: 'measured', method: expect.any(String) })
     expect(reportSchema.safeParse(report).error).toBeUndefined()

@@ -61,7 +61,7 @@ function applyEvent(
       return { ...snapshot, status }
     }
     case 'repeating': {
-      const status = `Repeating ${event.scenario} to confirm a failure (run ${event.attempt} of up to ${event.maxAttempts})`
+      const status = `Repeating ${event.scenario} to confirm a failure (run ${event.runNumber} of up to ${event.maxRuns})`
       return { ...snapshot, status }
     }
     case 'run': {

@@ -10,7 +10,7 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { evaluateCheck, type RunEvaluation } from './evaluate.ts'
-import { evaluatePlan, type ProgramUnderTest } from './evaluate-plans.ts'
+import { type ProgramUnderTest, runAndCheck } from './run-and-check.ts'
 import { classifyRun } from './run-outcome.ts'
 
 export type GradingContext = { task: Task; grader: Grader; sandbox: ProgramRunner }
@@ -20,7 +20,7 @@ export type GradingContext = { task: Task; grader: Grader; sandbox: ProgramRunne
  * A check that had nothing to judge passes.
  */
 export async function trySolution(solution: ProgramUnderTest, plan: Plan) {
-  const { run, findings } = await evaluatePlan(solution, plan)
+  const { run, findings } = await runAndCheck(solution, plan)
   const findKind = (check: Check) => findings.find((other) => other.check === check)?.finding.kind
   return {
     fails: (check: Check) => findKind(check) === 'fails',

@@ -2,7 +2,7 @@ import type { Finding } from '../../rules/checks/finding.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { getStoreHistory } from '../../rules/checks/store/history.ts'
 import { isRequiredFailure, type RunEvaluation } from './evaluate.ts'
-import { evaluatePlan, type ProgramUnderTest } from './evaluate-plans.ts'
+import { type ProgramUnderTest, runAndCheck } from './run-and-check.ts'
 
 /** The store key that a failure is about, if the run has no history of it. */
 export function findUnobservedKey(run: Run, finding: Finding): string | undefined {
@@ -30,7 +30,7 @@ export async function observeFailingKeys(
   if (keys.length === 0 || end.kind !== 'finished' || !plan.observe || !('keys' in plan.observe))
     return evaluation
   const observe = { ...plan.observe, keys: [...keys, ...plan.observe.keys] }
-  const repeated = await evaluatePlan(subject, { ...plan, observe })
+  const repeated = await runAndCheck(subject, { ...plan, observe })
   if (repeated.run.trace.end.kind !== 'finished') return evaluation
   return repeated.findings.some(isRequiredFailure) ? repeated : evaluation
 }

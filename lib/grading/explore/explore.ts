@@ -6,7 +6,7 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner, Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
 import { hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { judgePlan } from '../evaluate/judge-plans.ts'
+import { runAndConfirm } from '../evaluate/run-and-confirm.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import { buildSearchConfig, scheduleToPlan } from './schedule-plan.ts'
 import type { SearchSize } from './search-size.ts'
@@ -61,7 +61,7 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
   let evaluationQueue = Promise.resolve()
   const evaluateCandidate = async (candidate: CandidateSchedule) => {
     if (counterexample !== undefined || unfinished !== undefined || signal?.aborted) return
-    const evaluation = await judgePlan(
+    const evaluation = await runAndConfirm(
       { task, grader, program, sandbox },
       scheduleToPlan(schedules, size, candidate),
     )

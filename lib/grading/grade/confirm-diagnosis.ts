@@ -4,8 +4,8 @@ import { toGradingSeed } from '../../rules/scenarios/run-seeds.ts'
 import { diagnoseSelection, selectFailure } from '../evaluate/select-failure.ts'
 import type { Tally } from '../evaluate/tally.ts'
 import { buildJob, type GradingJob } from './job.ts'
-import type { Judgment } from './judge.ts'
 import { runScenarios } from './run-scenarios.ts'
+import type { Judgment } from './verdict.ts'
 
 export type SingleRun = {
   /** The task's grader, before it was adapted to the program or restricted to the run. */

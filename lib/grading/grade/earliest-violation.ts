@@ -14,7 +14,7 @@ import { type FeaturedFailure, listRivalChecks } from '../evaluate/select-failur
 import { getCheckTally } from '../evaluate/tally.ts'
 import { addWitnesses, type SingleRun } from './confirm-diagnosis.ts'
 import type { GradingJob } from './job.ts'
-import type { Judgment } from './judge.ts'
+import type { Judgment } from './verdict.ts'
 
 /** The featured run's earliest violation and its mistake, unless the judgment already leads with it. */
 export async function findEarlierFailure(

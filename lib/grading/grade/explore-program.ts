@@ -10,9 +10,10 @@ import {
   type RequestedSearchSize,
 } from '../explore/explore-sizes.ts'
 import { buildJob, type GradeOptions } from './job.ts'
-import { judgeRuns } from './judge.ts'
 import { reportJudgment } from './report-judgment.ts'
 import { finishGrading, type GradeResult } from './result.ts'
+import { runScenarios } from './run-scenarios.ts'
+import { decideVerdict } from './verdict.ts'
 
 type ExploreProgramOptions = GradeOptions & Pick<ExploreOptions, 'grader' | 'sandbox' | 'signal'>
 
@@ -31,7 +32,10 @@ export async function exploreProgram(
     const job = await buildJob({ ...options, bundled }, runs)
     // The exploration lists the counterexample's schedule, so the report must show that same run.
     const reportOptions = { singleRun: { grader: options.grader }, shrinks: false }
-    return finishGrading(job, await reportJudgment(job, await judgeRuns(job), reportOptions))
+    return finishGrading(
+      job,
+      await reportJudgment(job, await decideVerdict(job, await runScenarios(job)), reportOptions),
+    )
   }
   if (bundled.kind === 'build-error') return { gradeResult: await reportRuns([]) }
   const exploration = await exploreSizes(

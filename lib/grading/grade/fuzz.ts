@@ -3,13 +3,13 @@ import type { Scenario } from '../../rules/grader/grader.ts'
 import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import { hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { judgePlans, type PlanJudgment } from '../evaluate/judge-plans.ts'
+import { type PlanOutcome, runAndConfirmEach } from '../evaluate/run-and-confirm.ts'
 import { addRun, createTally } from '../evaluate/tally.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { buildJob, type GradeOptions } from './job.ts'
-import { judgeTally } from './judge.ts'
 import { reportJudgment } from './report-judgment.ts'
 import { finishGrading, type GradeResult } from './result.ts'
+import { decideVerdict } from './verdict.ts'
 
 export type FuzzLimit = { runs: number } | { seconds: number }
 
@@ -48,7 +48,7 @@ export async function fuzz(
   const explain = async (failed?: FailedRun) => {
     const job = await buildJob({ ...options, bundled }, failed ? [failed.planned] : [])
     const tally = createTally(grader, job.runs)
-    const judgment = await judgeTally(job, failed ? addRun(tally, failed.evaluation) : tally)
+    const judgment = await decideVerdict(job, failed ? addRun(tally, failed.evaluation) : tally)
     const result = await reportJudgment(job, judgment, { singleRun: { grader: options.grader } })
     return { ...getProgress(), failure: finishGrading(job, result) }
   }
@@ -60,7 +60,7 @@ export async function fuzz(
     const length = Math.min(batchSize, maxRuns - first)
     const runs = Array.from({ length }, (_, offset) => planFuzzRun(options, first + offset))
     let failed: FailedRun | undefined
-    const onOutcome = (outcome: PlanJudgment, index: number) => {
+    const onOutcome = (outcome: PlanOutcome, index: number) => {
       if (outcome.kind !== 'judged') unfairRuns++
       else if (hasFailed(outcome.evaluation))
         failed = { planned: runs[index] as PlannedRun, evaluation: outcome.evaluation }
@@ -69,7 +69,9 @@ export async function fuzz(
     }
     const plans = runs.map(({ plan }) => plan)
     const getRunLimit = () => (failed || isTimeUp() ? 0 : length)
-    await judgePlans({ task, grader, sandbox, program: bundled.bundle }, plans, onOutcome, { getRunLimit })
+    await runAndConfirmEach({ task, grader, sandbox, program: bundled.bundle }, plans, onOutcome, {
+      getRunLimit,
+    })
     if (failed) return explain(failed)
   } while (coverage.runs + unfairRuns < maxRuns && !isTimeUp())
   return getProgress()

@@ -9,7 +9,7 @@ import { addCounterfactual } from '../shrink/counterfactuals.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
 import { diagnoseData } from '../unusual-data/diagnose-data.ts'
 import type { GradingJob } from './job.ts'
-import type { Judgment } from './judge.ts'
+import type { Judgment } from './verdict.ts'
 
 export function shrinkCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
   const { task, grader, sandbox, onEvent, shrinkSignal } = job

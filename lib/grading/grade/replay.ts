@@ -8,10 +8,11 @@ import { restrictGraderToPlan } from '../evaluate/fairness.ts'
 import { canSearch, exploreSchedules, isExplorable } from '../explore/explore.ts'
 import { seedToSearchSize } from '../explore/schedule-plan.ts'
 import { buildJob, type GradeOptions } from './job.ts'
-import { judgeRuns } from './judge.ts'
 import { shrinkCounterexample } from './refine-counterexample.ts'
 import { reportJudgment } from './report-judgment.ts'
 import { amendReport, finishGrading, type GradeResult } from './result.ts'
+import { runScenarios } from './run-scenarios.ts'
+import { decideVerdict } from './verdict.ts'
 
 /**
  * Grades the program on a single run, using the saved plan or else rebuilding it from the run ID. Shrinking depends on
@@ -25,7 +26,7 @@ export async function replay(options: GradeOptions, id: RunId, savedPlan?: Plan)
   const job = await buildJob({ ...options, grader: await restrictGraderToPlan(options, plan) }, [
     { scenario, plan },
   ])
-  const judged = await judgeRuns(job)
+  const judged = await decideVerdict(job, await runScenarios(job))
   if (shrunk && savedPlan === undefined) {
     const smaller = (await shrinkCounterexample(job, judged)).failure?.failingRun.run.plan
     // Every check's result must describe the run that is shown, and not the one that it was shrunk from.

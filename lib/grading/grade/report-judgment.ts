@@ -1,10 +1,10 @@
-import { addExplanation } from './amend-result.ts'
+import { addExplanation } from './add-explanation.ts'
 import { confirmDiagnosis, type SingleRun } from './confirm-diagnosis.ts'
 import { findEarlierFailure } from './earliest-violation.ts'
 import type { GradingJob } from './job.ts'
-import type { Judgment } from './judge.ts'
 import { addDataDiagnosis, explainCounterexample, shrinkCounterexample } from './refine-counterexample.ts'
 import { amendReport, buildGradeResult, type GradeResult } from './result.ts'
+import type { Judgment } from './verdict.ts'
 
 type ReportOptions = {
   /** Set if the judgment rests on one run instead of a whole grading. */
@@ -28,6 +28,7 @@ export async function reportJudgment(
   const canRerun = job.execution.isRepeatable
   const shrink = (current: Judgment) => (canRerun && shrinks ? shrinkCounterexample(job, current) : current)
   judgment = await shrink(judgment)
+  // Shrinking can uncover an earlier violation, which then leads the report.
   const earlier = await findEarlierFailure(job, judgment, singleRun)
   if (earlier) judgment = await shrink({ ...judgment, failure: earlier })
   if (canRerun) judgment = await explainCounterexample(job, await addDataDiagnosis(job, judgment))

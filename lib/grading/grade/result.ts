@@ -10,7 +10,7 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import { listCheckResults } from '../evaluate/check-results.ts'
 import { diagnoseSelection, getCounterexample } from '../evaluate/select-failure.ts'
 import type { GradingJob } from './job.ts'
-import type { Judgment } from './judge.ts'
+import type { Judgment } from './verdict.ts'
 
 export type GradeResult = {
   report: Report

@@ -1,8 +1,8 @@
 import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
-import type { PlannedRun } from '../../rules/grader/planned-runs.ts'
+import { isHeavyRun, isLimitRun, type PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { heavyWork } from '../../runtime/sandbox/run-in-order.ts'
 import { listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { judgePlans, type PlanJudgment } from '../evaluate/judge-plans.ts'
+import { type PlanOutcome, runAndConfirmEach } from '../evaluate/run-and-confirm.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import {
   addOutcome,
@@ -13,21 +13,25 @@ import {
   type Tally,
 } from '../evaluate/tally.ts'
 import type { GradingJob } from './job.ts'
-import { getMinRuns, getRunLimit, isFinal } from './run-limit.ts'
 
-/** The run and tally stages: evaluates the runs in order, until the rest aren't worth waiting for. */
+/** How long to keep looking for a correctness failure in a program that is over budget. */
+const maxOverBudgetEvents = 500_000
+/** How many heavy runs to sit through while looking for a failure in a program that has no verdict. */
+const maxSlowRuns = 3
+
+/** Adds the job's runs to a tally in order, until the rest aren't worth waiting for. */
 export async function runScenarios(job: GradingJob): Promise<Tally> {
   const { grader, runs, bundled, execution, onEvent } = job
   let tally = createTally(grader, runs)
   if (bundled.kind !== 'built') return tally
   let done = 0
-  const onOutcome = (outcome: PlanJudgment) => {
+  const onOutcome = (outcome: PlanOutcome) => {
     tally = addOutcome(tally, runs[done++] as PlannedRun, outcome)
     if (outcome.kind === 'judged')
       onEvent({ kind: 'run', done, runs: runs.length, ...summarizeRun(job, outcome.evaluation) })
   }
   const plans = runs.map(({ plan }) => plan)
-  await judgePlans({ ...job, program: bundled.bundle }, plans, onOutcome, {
+  await runAndConfirmEach({ ...job, program: bundled.bundle }, plans, onOutcome, {
     getRunLimit: () => getRunLimit(tally, runs),
     selectChecks: (run) => selectChecks(tally, run),
     isNewFailure: (evaluation) => isNewFailure(tally, evaluation),
@@ -45,4 +49,33 @@ export function summarizeRun({ task, grader }: GradingJob, evaluation: RunEvalua
     .map(({ check }) => check.id)
   const failed = listFailedResults(evaluation, task.number)
   return { trace, outcome: classifyRun(evaluation), failed, held: trace.end.kind === 'finished' ? held : [] }
+}
+
+/** How many of the runs are worth waiting for, given what the earlier ones showed. */
+function getRunLimit(tally: Tally, runs: PlannedRun[]): number {
+  if (isFinal(tally)) return 0
+  return isDecided(tally) ? getMinRuns(tally, runs) : runs.length
+}
+
+/** Each ordinary scenario runs at least once, so that every check gets a result. An incorrect program skips the heavy ones. */
+function getMinRuns({ standing }: Tally, runs: PlannedRun[]): number {
+  const scenarios = runs
+    .filter((run) => !isLimitRun(run) && !(standing === 'incorrect' && isHeavyRun(run)))
+    .map(({ scenario }) => scenario)
+  return scenarios.findLastIndex((scenario, index) => scenarios.indexOf(scenario) === index) + 1
+}
+
+/** Whether the program is incorrect, and the remaining runs would probably crash or be slow too. */
+function isFinal({ fatalRun, unfinished, standing }: Tally): boolean {
+  return fatalRun !== undefined || (standing === 'incorrect' && unfinished.length > 0)
+}
+
+/** Whether further seeds are no longer worth running. Being over budget must not hide a correctness failure. */
+function isDecided({ standing, events, unfinished }: Tally): boolean {
+  if (standing === 'over-budget') return events > maxOverBudgetEvents || unfinished.length > 0
+  // Without a verdict, a later seed may still find a failure. Only an oversized message ends a run cheaply.
+  const slow = unfinished.filter(
+    ({ end }) => end === 'abandoned' || end.kind !== 'capped' || end.cap !== 'message-bytes',
+  )
+  return standing === 'incorrect' || slow.length > maxSlowRuns
 }

@@ -9,8 +9,8 @@ import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, type FailedCheck, type FailingRun, hasFailed } from '../evaluate/evaluate.ts'
-import { evaluatePlan } from '../evaluate/evaluate-plans.ts'
 import { getPlanCaps } from '../evaluate/heavy-runs.ts'
+import { runAndCheck } from '../evaluate/run-and-check.ts'
 
 export type CounterfactualOptions = FailedCheck & {
   grader: Grader
@@ -48,7 +48,7 @@ export async function addCounterfactual(options: CounterfactualOptions): Promise
   let budget = eventBudget
   const tryPlan = async (plan: Plan) => {
     if (signal?.aborted || budget <= 0) return 'unknown'
-    const evaluation = await evaluatePlan({ grader, sandbox, program, caps: getPlanCaps(plan) }, plan)
+    const evaluation = await runAndCheck({ grader, sandbox, program, caps: getPlanCaps(plan) }, plan)
     const { trace } = evaluation.run
     budget = trace.end.kind === 'finished' ? budget - trace.events.length - runOverhead : 0
     const kind = evaluation.findings.find((other) => other.check === check)?.finding.kind

@@ -9,9 +9,9 @@ import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
 import { startsInLockstep } from '../../simulator/trace/start-times.ts'
 import { findEvidence } from '../evaluate/diagnose.ts'
 import { type FailingRun, getRunSize, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { evaluatePlans, type ProgramUnderTest } from '../evaluate/evaluate-plans.ts'
 import { trySolution } from '../evaluate/fairness.ts'
 import { getPlanCaps } from '../evaluate/heavy-runs.ts'
+import { type ProgramUnderTest, runAndCheckAll } from '../evaluate/run-and-check.ts'
 import { findUnobservedKey } from '../evaluate/unobserved-keys.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
 import { listNameReductions, type Renaming } from './name-reductions.ts'
@@ -173,7 +173,7 @@ class Shrinker {
       ...(grader.repairPlan?.(plan) ?? plan),
       shrunkFrom: this.#shrunkFrom,
     }))
-    const evaluations = await evaluatePlans(this.#toSubject(program), candidates)
+    const evaluations = await runAndCheckAll(this.#toSubject(program), candidates)
     const traces = evaluations.map(({ run }) => run.trace)
     this.#eventsUsed += traces.reduce((sum, { events }) => sum + events.length + runOverhead, 0)
     // Give up after a storm, hang or crash: further runs would be slow and no easier to read.

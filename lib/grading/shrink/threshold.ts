@@ -1,6 +1,6 @@
 import { buildSeededPlan } from '../../rules/grader/planned-runs.ts'
 import { type FailingRun, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
-import { judgePlan } from '../evaluate/judge-plans.ts'
+import { runAndConfirm } from '../evaluate/run-and-confirm.ts'
 import type { ShrinkOptions } from './options.ts'
 
 /**
@@ -21,7 +21,7 @@ export async function shrinkToThreshold(options: ShrinkOptions): Promise<Failing
     const amount = low === 0 ? 1 : Math.floor((low + high) / 2)
     const { limit: reached, ...plan } = buildSeededPlan({ name, plan: withAmount(amount) }, seed)
     const candidate = { ...plan, ...(amount > 1 && reached && { limit: reached }), shrunkFrom }
-    const evaluation = await judgePlan(options, candidate)
+    const evaluation = await runAndConfirm(options, candidate)
     if (evaluation === undefined) break
     const finding = evaluation.findings.find((other) => other.check === check)?.finding
     if (finding?.kind === 'fails') {

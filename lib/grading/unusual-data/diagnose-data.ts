@@ -9,9 +9,9 @@ import { getBodyBytes } from '../../simulator/trace/lazy-body.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, evaluateRun, type FailedCheck, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
-import { evaluatePlan } from '../evaluate/evaluate-plans.ts'
 import { type GradingContext, restrictGraderToPlan } from '../evaluate/fairness.ts'
 import { getPlanCaps } from '../evaluate/heavy-runs.ts'
+import { runAndCheck } from '../evaluate/run-and-check.ts'
 import { diagnoseSelection, type Selection } from '../evaluate/select-failure.ts'
 import { getCheckTally } from '../evaluate/tally.ts'
 import { type DataExperiment, findDataCulprit } from './experiment.ts'
@@ -107,7 +107,7 @@ function createRerun(
   let budget = eventBudget
   return async (plan: Plan) => {
     if (signal?.aborted || budget <= 0) return 'unknown'
-    const evaluation = await evaluatePlan({ grader, sandbox, program, caps: getPlanCaps(plan) }, plan)
+    const evaluation = await runAndCheck({ grader, sandbox, program, caps: getPlanCaps(plan) }, plan)
     const { run, findings } = evaluation
     const { events, end } = run.trace
     budget = isRepeatable(run) ? budget - events.length - runOverhead : 0

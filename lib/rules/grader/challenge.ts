@@ -24,7 +24,7 @@ export type Challenge = {
   faults: Partial<Record<MoveKind, number>>
   /** How long the cluster gets to recover after the last action, in simulated ms. Defaults to 10 s. */
   recoveryMs?: number
-  /** An ordinary rule: the learner wins if it fails. It can yield `notMet` to say what an attempt lacks. */
+  /** An ordinary rule: the learner wins if it fails. It can yield `notMet` to say what an attack lacks. */
   evaluate: Rule
   /** How a win is drawn. Defaults to a sequence. */
   picture?: PictureKind

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { grade, gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { buildJob } from '../../../lib/grading/grade/job.ts'
-import { judgeProgram, judgeTally } from '../../../lib/grading/grade/judge.ts'
 import { runScenarios } from '../../../lib/grading/grade/run-scenarios.ts'
+import { decideVerdict } from '../../../lib/grading/grade/verdict.ts'
 import { describeVerdict } from '../../../lib/render/wording/verdict-wording.ts'
 import { failedChecks } from '../../../lib/report/report.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
@@ -46,9 +46,9 @@ it("doesn't call a program correct if anything that a pass takes was left out", 
   )
   const tally = await runScenarios(job)
   const judgments = await Promise.all([
-    judgeTally(job, tally),
-    judgeTally({ ...job, execution: { ...job.execution, isRepeatable: false } }, tally),
-    judgeTally({ ...job, runs: [...job.runs, ...job.runs] }, tally),
+    decideVerdict(job, tally),
+    decideVerdict({ ...job, execution: { ...job.execution, isRepeatable: false } }, tally),
+    decideVerdict({ ...job, runs: [...job.runs, ...job.runs] }, tally),
   ])
   expect(judgments.map(({ verdict }) => verdict.overBudget?.isCorrect)).toEqual([true, false, false])
 })
@@ -60,10 +60,16 @@ it("doesn't let the budget hide a known counterexample that still fails", async 
   const lost = rerunPlan?.operations.find(({ body }) => body.type === 'broadcast')?.body.message
   const source = flood.replace('peer !== src', `peer !== src && body.message !== ${lost}`)
   const options = await harness.createGradeOptions('1.1', source, 'node.cjs')
-  const { verdict } = await judgeProgram(
-    await buildJob({ ...options, ...(rerunPlan && { rerunPlan }) }, runs.slice(0, 1)),
-  )
-  expect(verdict).toEqual({ verdict: 'violated' })
+  const scenarios = grader.scenarios.map((scenario) => ({
+    ...scenario,
+    seeds: scenario.name === 'ring-of-6' ? 1 : 0,
+  }))
+  const { report } = await grade({
+    ...options,
+    grader: { ...grader, scenarios },
+    ...(rerunPlan && { rerunPlan }),
+  })
+  expect([report.verdict, report.overBudget]).toEqual(['violated', undefined])
 })
 
 it('finds a correctness failure in a later seed, and leads with it', async () => {

@@ -5,9 +5,10 @@ import { unusualDataTag } from '../../../lib/course/track/data-hint.ts'
 import { pickNextHint } from '../../../lib/course/track/next-hint.ts'
 import { readTaskHints } from '../../../lib/course/track/task-text.ts'
 import { buildJob } from '../../../lib/grading/grade/job.ts'
-import { judgeRuns } from '../../../lib/grading/grade/judge.ts'
 import { addDataDiagnosis } from '../../../lib/grading/grade/refine-counterexample.ts'
 import { reportJudgment } from '../../../lib/grading/grade/report-judgment.ts'
+import { runScenarios } from '../../../lib/grading/grade/run-scenarios.ts'
+import { decideVerdict } from '../../../lib/grading/grade/verdict.ts'
 import { paintPlain } from '../../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../../lib/render/format/symbols.ts'
 import { renderBriefReport } from '../../../lib/render/print/brief-report.ts'
@@ -24,7 +25,7 @@ async function judge(task: string, scenario: string, source: string) {
   const options = await harness.createGradeOptions(task, source)
   const runs = planRuns(options.grader, 1).filter(({ plan }) => plan.scenario === scenario)
   const job = await buildJob(options, runs.slice(0, 1))
-  return { job, judgment: await judgeRuns(job) }
+  return { job, judgment: await decideVerdict(job, await runScenarios(job)) }
 }
 
 async function report(...args: Parameters<typeof judge>) {

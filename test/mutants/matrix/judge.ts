@@ -1,7 +1,7 @@
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
 import type { RunEvaluation } from '../../../lib/grading/evaluate/evaluate.ts'
-import { judgePlan } from '../../../lib/grading/evaluate/judge-plans.ts'
+import { runAndConfirm } from '../../../lib/grading/evaluate/run-and-confirm.ts'
 import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { toRunIndex } from '../../../lib/rules/scenarios/run-seeds.ts'
@@ -31,7 +31,7 @@ export async function createJudge(sandbox: ProgramRunner, task: Task, seed: numb
 
   async function run(bundle: Bundle, plan: Plan): Promise<Outcome> {
     const startedAt = performance.now()
-    const evaluation = await judgePlan({ task, grader: required, sandbox, program: bundle }, plan)
+    const evaluation = await runAndConfirm({ task, grader: required, sandbox, program: bundle }, plan)
     const events = evaluation?.run.trace.events.length ?? 0
     return { ...toVerdict(evaluation), plan, events, ms: Math.round(performance.now() - startedAt) }
   }

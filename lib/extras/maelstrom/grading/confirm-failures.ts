@@ -19,7 +19,7 @@ export type RunPlansInRealTime = (
 /** Scheduling lag above this could cause a failure. It's half the tightest reply deadline of any task. */
 const defaultSlackMs = 50
 const looseSlackMs = 250
-const maxAttempts = 4
+const maxRuns = 4
 /** After this many inconclusive runs, assume that the machine is overloaded. */
 const maxUndecided = 3
 /** A single plan may exceed this limit. */
@@ -43,8 +43,8 @@ export async function* runAndConfirmFailures(
   for (const batch of batchPlans(plans)) {
     const firstAttempts = await run(batch)
     for (const [index, plan] of batch.entries()) {
-      const retry = async (attempt: number, pollsEveryMessage: boolean) => {
-        onEvent?.({ kind: 'repeating', scenario: plan.scenario, attempt, maxAttempts })
+      const retry = async (runNumber: number, pollsEveryMessage: boolean) => {
+        onEvent?.({ kind: 'repeating', scenario: plan.scenario, runNumber, maxRuns })
         return (await run([plan], { pollsEveryMessage }))[0] as TimedTrace
       }
       const outcome = await confirmOutcome(grader, firstAttempts[index] as TimedTrace, retry, exceeded)
@@ -69,41 +69,41 @@ type Outcome =
   | { kind: 'undecided'; error: UserError }
 
 /** `failed` lists check IDs. */
-type FailedAttempt = TimedTrace & { evaluation: RunEvaluation; failed: string[] }
+type FailedRealRun = TimedTrace & { evaluation: RunEvaluation; failed: string[] }
 
 async function confirmOutcome(
   grader: Grader,
   first: TimedTrace,
-  retry: (attempt: number, pollsEveryMessage: boolean) => Promise<TimedTrace>,
+  retry: (runNumber: number, pollsEveryMessage: boolean) => Promise<TimedTrace>,
   exceeded: Set<string>,
 ): Promise<Outcome> {
-  const attempts: FailedAttempt[] = []
-  for (let timed = first; ; timed = await retry(attempts.length + 1, timed.skippedPolls === true)) {
+  const failedRuns: FailedRealRun[] = []
+  for (let timed = first; ; timed = await retry(failedRuns.length + 1, timed.skippedPolls === true)) {
     if (timed.startupTimedOut && isOverloaded(timed)) throw new UserError('too-busy', slowStartupError, 3)
     const { trace } = timed
     const evaluation = evaluateRun(grader, new Run(trace))
     const failures = evaluation.findings.filter(isRequiredFailure)
     // If acks waited for our polls, the retries aren't the program's fault.
-    const mayBeOurStorm = trace.end.kind === 'capped' && attempts.at(-1)?.skippedPolls === true
+    const mayBeOurStorm = trace.end.kind === 'capped' && failedRuns.at(-1)?.skippedPolls === true
     if (!mayBeOurStorm) {
       // Lag can't cause a crash, a protocol violation or a message storm. It can fail a check before a limit.
       if (['fatal', 'inconclusive'].includes(classifyRun(evaluation))) return { kind: 'fails', trace }
       if (failures.length === 0) return { kind: 'holds', trace }
       if (failures.every(({ check }) => exceeded.has(check.id))) return { kind: 'over-budget', trace }
     }
-    attempts.push({ ...timed, evaluation, failed: failures.map(({ check }) => check.id) })
-    const confirmed = findConfirmedFailure(attempts, grader)
+    failedRuns.push({ ...timed, evaluation, failed: failures.map(({ check }) => check.id) })
+    const confirmed = findConfirmedFailure(failedRuns, grader)
     if (confirmed !== undefined && classifyRun(confirmed.evaluation) === 'over-budget') {
       for (const id of confirmed.failed) exceeded.add(id)
       return { kind: 'over-budget', trace: confirmed.trace }
     }
     if (confirmed !== undefined) return { kind: 'fails', trace: confirmed.trace }
-    if (attempts.length === maxAttempts) {
-      const lateMs = Math.round(Math.max(...attempts.map((attempt) => attempt.lateMs.max)))
+    if (failedRuns.length === maxRuns) {
+      const lateMs = Math.round(Math.max(...failedRuns.map((other) => other.lateMs.max)))
       const [lastFailure = ''] = failures.flatMap(({ finding }) =>
         finding.kind === 'fails' ? finding.message : [],
       )
-      const pollDelayMs = Math.round(Math.max(...attempts.map((attempt) => attempt.pollDelayMs ?? 0)))
+      const pollDelayMs = Math.round(Math.max(...failedRuns.map((other) => other.pollDelayMs ?? 0)))
       const { scenario } = trace.plan
       const error =
         pollDelayMs > lateMs
@@ -114,11 +114,11 @@ async function confirmOutcome(
   }
 }
 
-function findConfirmedFailure(attempts: FailedAttempt[], grader: Grader): FailedAttempt | undefined {
-  const failedWhenFullyPolled = attempts.flatMap(({ skippedPolls, failed }) => (skippedPolls ? [] : failed))
-  return attempts.findLast(({ trace, lateMs, pollDelayMs = 0, evaluation, failed }) => {
+function findConfirmedFailure(failedRuns: FailedRealRun[], grader: Grader): FailedRealRun | undefined {
+  const failedWhenFullyPolled = failedRuns.flatMap(({ skippedPolls, failed }) => (skippedPolls ? [] : failed))
+  return failedRuns.findLast(({ trace, lateMs, pollDelayMs = 0, evaluation, failed }) => {
     const failureCount = Math.max(
-      ...failed.map((id) => attempts.filter((attempt) => attempt.failed.includes(id)).length),
+      ...failed.map((id) => failedRuns.filter((other) => other.failed.includes(id)).length),
     )
     if (failureCount < 2 || !failed.every((id) => failedWhenFullyPolled.includes(id))) return false
     const slacks = evaluation.findings
@@ -132,13 +132,13 @@ function findConfirmedFailure(attempts: FailedAttempt[], grader: Grader): Failed
       operations.every(({ reply }) => reply !== undefined)
     const delayMs = isDelayHarmless ? 0 : pollDelayMs
     if (Math.max(lateMs.max, delayMs) <= Math.min(...slacks)) return true
-    // Unlike a busy machine's lag, this delay is the same in every attempt, so repetition proves nothing.
+    // Unlike a busy machine's lag, this delay is the same in every run, so repetition proves nothing.
     if (delayMs > looseSlackMs) return false
     const repliedOnTime = operations.every(
       ({ invokedAt, reply }) => reply !== undefined && reply.at - invokedAt <= 2 * defaultSlackMs,
     )
-    // If every reply was on time, lag explains neither a single-node failure nor a known mistake that fails every attempt.
-    const isKnownMistake = () => failureCount === maxAttempts && showsKnownMistake(grader, evaluation)
+    // If every reply was on time, lag explains neither a single-node failure nor a known mistake that fails every run.
+    const isKnownMistake = () => failureCount === maxRuns && showsKnownMistake(grader, evaluation)
     return repliedOnTime && (trace.plan.nodes.length === 1 || isKnownMistake())
   })
 }
@@ -180,7 +180,7 @@ export function skipUnconfirmedStar(
 const slowStartupError = `No verdict: a node didn't reply to "init" in time, but this machine was busy. Grade again when it's idle.`
 
 const formatSlowReadsError = (scenario: string, lastFailure: string, delayMs: number) =>
-  `No verdict: scenario ${scenario} failed ${maxAttempts} times, but the grader's own reads delayed your nodes by up to ${delayMs} ms. Make reads faster, or grade again on an idle machine. Last failure: ${lastFailure}`
+  `No verdict: scenario ${scenario} failed ${maxRuns} times, but the grader's own reads delayed your nodes by up to ${delayMs} ms. Make reads faster, or grade again on an idle machine. Last failure: ${lastFailure}`
 
 const formatBusyError = (scenario: string, lastFailure: string, lateMs: number) =>
-  `No verdict: scenario ${scenario} failed ${maxAttempts} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it's idle. If nothing else was running, your nodes need more CPU time than it has: send fewer messages, or use an optimized build. Last failure: ${lastFailure}`
+  `No verdict: scenario ${scenario} failed ${maxRuns} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it's idle. If nothing else was running, your nodes need more CPU time than it has: send fewer messages, or use an optimized build. Last failure: ${lastFailure}`

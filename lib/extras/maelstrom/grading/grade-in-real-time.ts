@@ -1,8 +1,9 @@
-import { addDebrief } from '../../../grading/grade/amend-result.ts'
+import { addDebrief } from '../../../grading/grade/grade.ts'
 import { buildJob, type GradeOptions } from '../../../grading/grade/job.ts'
-import { judgeRuns } from '../../../grading/grade/judge.ts'
 import { reportJudgment } from '../../../grading/grade/report-judgment.ts'
 import { finishGrading, type GradeResult } from '../../../grading/grade/result.ts'
+import { runScenarios } from '../../../grading/grade/run-scenarios.ts'
+import { decideVerdict } from '../../../grading/grade/verdict.ts'
 import { type Execution, integersOnly } from '../../../rules/grader/execution.ts'
 import type { Grader } from '../../../rules/grader/grader.ts'
 import { toIntegerGrader } from '../../../rules/grader/integer-grader.ts'
@@ -73,7 +74,7 @@ export async function gradeInRealTime(
     },
   }
   const job = await buildJob({ ...options, grader, sandbox, execution }, runs)
-  const judgment = await judgeRuns(job)
+  const judgment = await decideVerdict(job, await runScenarios(job))
   const result = await reportJudgment(job, judgment)
   const graded = finishGrading(job, await addDebrief(job, judgment, addStackTrace(result, runWithStackTrace)))
   const { endedIn, originalExercise, ...report } = graded.report

@@ -114,7 +114,7 @@ it('announces a repeat, which polls after every message if the failure skipped p
     (event) => events.push(event),
   )
   expect((await traces.next()).value).toEqual(passing.trace)
-  expect(events).toEqual([{ kind: 'repeating', scenario: 'test', attempt: 2, maxAttempts: 4 }])
+  expect(events).toEqual([{ kind: 'repeating', scenario: 'test', runNumber: 2, maxRuns: 4 }])
 })
 
 it('gives no verdict if a node had too little CPU time to start', async () => {

@@ -1,12 +1,11 @@
 import { run as runCoreCommand } from '../../../../cli/commands/grade/run.ts'
 import { createStatusLine } from '../../../../cli/printing/status-line.ts'
 import type { CliContext } from '../../../../cli/process/context.ts'
-import { type GradeFunction, grade } from '../../../../grading/grade/grade.ts'
-import { amendReport } from '../../../../grading/grade/result.ts'
+import type { GradeFunction } from '../../../../grading/grade/grade.ts'
 import { uncheckedRacesNote } from '../../workloads/race-outcome.ts'
 import type { MaelstromGradeInvocation } from './command.ts'
 
-// Every `grade` loads this file, so the code for real processes loads on demand.
+// Every `grade` loads this file before its runners start, so everything else loads on demand.
 
 export async function run(invocation: MaelstromGradeInvocation): Promise<number> {
   const { bin, race } = invocation.options
@@ -26,9 +25,11 @@ function createRaceGrading(context: CliContext): GradeFunction {
 
 /** Qualifies any good news about a Go program, because the simulator hides data races. */
 const gradeAndNoteUncheckedRaces: GradeFunction = async (options, beforeDebrief) => {
+  const { grade } = await import('../../../../grading/grade/grade.ts')
   const result = await grade(options, beforeDebrief)
   const { verdict, overBudget, file, notes = [] } = result.report
   const isGoodNews = verdict === 'passed' || overBudget !== undefined
   if (!file.endsWith('.go') || !isGoodNews) return result
-  return amendReport(result, { notes: [...notes, { id: 'races-unchecked', message: uncheckedRacesNote }] })
+  const note = { id: 'races-unchecked', message: uncheckedRacesNote } as const
+  return { ...result, report: { ...result.report, notes: [...notes, note] } }
 }

@@ -1,13 +1,10 @@
-// The stages that add to a report after its verdict is known.
-
 import { readFile } from 'node:fs/promises'
 import { type CheckResult, findLeadingCheck } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { addSlipToReport, mayHaveSlip } from '../../report/slip.ts'
 import { Run } from '../../rules/checks/run.ts'
-import { buildDebrief } from '../lesson/build-debrief.ts'
+import type { RecordedCode } from '../../runtime/program/code-recording.ts'
 import type { GradingJob } from './job.ts'
-import type { Judgment } from './judge.ts'
 import { amendReport, type GradeResult } from './result.ts'
 
 /** Explains the report's failure from the featured run. */
@@ -15,8 +12,10 @@ export async function addExplanation(job: GradingJob, result: GradeResult): Prom
   const { report, featuredRun: trace } = result
   const check = findLeadingCheck(report)
   if (trace === undefined) return result
-  if (check ? check.replay !== runIdForPlan(job.task.number, trace.plan) : !mayHaveSlip(report)) return result
-  // The index of a run can take twice the memory of its trace, so both steps share one.
+  const failedInOtherRun = check && check.replay !== runIdForPlan(job.task.number, trace.plan)
+  const hasNothingToExplain = !check && !mayHaveSlip(report)
+  if (failedInOtherRun || hasNothingToExplain) return result
+  // The index of a run can take twice the memory of its trace, so both functions share one.
   const run = new Run(trace)
   const explained = check ? await explainCheck(job, result, check, run) : result
   return mayHaveSlip(report) ? addMessageSlip(job, explained, check, run) : explained
@@ -26,13 +25,15 @@ export async function addExplanation(job: GradingJob, result: GradeResult): Prom
 async function explainCheck({ sandbox }: GradingJob, result: GradeResult, check: CheckResult, run: Run) {
   const { report, bundle } = result
   const { explainFailure, maxRecordedEvents } = await import('../../analysis/explain/explain.ts')
-  const recorded =
-    bundle &&
-    sandbox.record &&
-    (await (
-      await import('../../runtime/recording/record-code.ts')
-    ).recordCode(sandbox, bundle, run.trace, { auditsWrites: true, maxEvents: maxRecordedEvents }))
-  const recording = recorded?.kind === 'recorded' ? recorded : undefined
+  let recording: RecordedCode | undefined
+  if (bundle && sandbox.record) {
+    const { recordCode } = await import('../../runtime/recording/record-code.ts')
+    const recorded = await recordCode(sandbox, bundle, run.trace, {
+      auditsWrites: true,
+      maxEvents: maxRecordedEvents,
+    })
+    if (recorded.kind === 'recorded') recording = recorded
+  }
   const diagnosis = report.mistakes.find((mistake) => mistake.check === check.id)
   return amendReport(result, { explanation: explainFailure(check, run, { recording, diagnosis }) })
 }
@@ -49,19 +50,4 @@ async function addMessageSlip(
   const isUnbundledSource = bundled.length === 0 && /\.(go|py|rb|[cm]?[jt]s)$/.test(file)
   const sources = isUnbundledSource ? [await readFile(file, 'utf8').catch(() => '')] : bundled
   return { ...result, report: addSlipToReport(result.report, findMessageSlip(run, check, sources)) }
-}
-
-/** After a pass, measures the program, if the caller asked for a debrief. */
-export async function addDebrief(
-  job: GradingJob,
-  { tally }: Judgment,
-  result: GradeResult,
-): Promise<GradeResult> {
-  const { passed, execution, onEvent } = job
-  if (passed === undefined || result.report.verdict !== 'passed') return result
-  onEvent({ kind: 'stage', stage: 'debriefing' })
-  const gradedRuns = execution.isRepeatable ? tally.debriefRuns : undefined
-  const debrief = await buildDebrief({ ...job, passed, gradedRuns })
-  const rematch = job.bundled.kind === 'built' && (await job.playRematch?.(job.bundled.bundle))
-  return amendReport(result, { debrief: { ...debrief, ...(rematch && { rematch }) } })
 }

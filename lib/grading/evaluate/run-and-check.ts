@@ -1,4 +1,4 @@
-// The first half of `judgePlans`. By itself, it's for reruns that only confirm or explain a failure.
+// A failure found here isn't confirmed yet; see run-and-confirm.ts. Reruns of a known failure need no more than this.
 
 import type { GradeEvent } from '../../report/grade-event.ts'
 import { Run } from '../../rules/checks/run.ts'
@@ -31,7 +31,7 @@ export type EvaluationOptions = Omit<BatchOptions, 'beforeTrace'> & {
 }
 
 /** Adapts the plans to the program, runs them concurrently under supervision, and applies the checks in plan order. */
-export async function streamEvaluations(
+export async function runAndCheckEach(
   subject: ProgramUnderTest,
   plans: Plan[],
   onEvaluation: (evaluation: RunEvaluation) => void,
@@ -65,14 +65,14 @@ export async function streamEvaluations(
 }
 
 /** Evaluates every plan, even after one ends abnormally. */
-export async function evaluatePlans(subject: ProgramUnderTest, plans: Plan[]): Promise<RunEvaluation[]> {
+export async function runAndCheckAll(subject: ProgramUnderTest, plans: Plan[]): Promise<RunEvaluation[]> {
   const evaluations: RunEvaluation[] = []
-  await streamEvaluations(subject, plans, (evaluation) => evaluations.push(evaluation), {
+  await runAndCheckEach(subject, plans, (evaluation) => evaluations.push(evaluation), {
     isFatal: () => false,
   })
   return evaluations
 }
 
-export async function evaluatePlan(subject: ProgramUnderTest, plan: Plan): Promise<RunEvaluation> {
-  return (await evaluatePlans(subject, [plan]))[0] as RunEvaluation
+export async function runAndCheck(subject: ProgramUnderTest, plan: Plan): Promise<RunEvaluation> {
+  return (await runAndCheckAll(subject, [plan]))[0] as RunEvaluation
 }

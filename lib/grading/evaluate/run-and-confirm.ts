@@ -2,11 +2,11 @@ import type { Task } from '../../course/track/task.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { hasFailed, type RunEvaluation } from './evaluate.ts'
-import { type EvaluationOptions, type ProgramUnderTest, streamEvaluations } from './evaluate-plans.ts'
 import { keepIfFair } from './fairness.ts'
+import { type EvaluationOptions, type ProgramUnderTest, runAndCheckEach } from './run-and-check.ts'
 import { listUnobservedKeys, observeFailingKeys } from './unobserved-keys.ts'
 
-export type PlanJudgment =
+export type PlanOutcome =
   | { kind: 'judged'; evaluation: RunEvaluation }
   /** Our solution fails the plan too, so it says nothing about the program. */
   | { kind: 'unfair'; plan: Plan }
@@ -15,7 +15,7 @@ export type PlanJudgment =
 
 type Subject = ProgramUnderTest & { task: Task }
 
-type JudgingOptions = Pick<EvaluationOptions, 'getRunLimit' | 'selectChecks'> & {
+type ConfirmOptions = Pick<EvaluationOptions, 'getRunLimit' | 'selectChecks'> & {
   abandonment?: { maxWork: number; isActive(): boolean }
   /** Whether the run has a failure that is worth comparing with our solution. Defaults to `hasFailed`. */
   isNewFailure?: (evaluation: RunEvaluation) => boolean
@@ -25,11 +25,11 @@ type JudgingOptions = Pick<EvaluationOptions, 'getRunLimit' | 'selectChecks'> & 
  * Decides what each plan shows about a program, and reports that in plan order. A failure is confirmed first: the run is
  * repeated if it lacks a key's history, and our solution must pass a plan that wasn't written by hand.
  */
-export async function judgePlans(
+export async function runAndConfirmEach(
   subject: Subject,
   plans: Plan[],
-  onOutcome: (outcome: PlanJudgment, index: number) => void,
-  options: JudgingOptions = {},
+  onOutcome: (outcome: PlanOutcome, index: number) => void,
+  options: ConfirmOptions = {},
 ): Promise<void> {
   const { getRunLimit = () => plans.length, abandonment } = options
   const { selectChecks = () => subject.grader, isNewFailure = hasFailed } = options
@@ -40,7 +40,7 @@ export async function judgePlans(
   const needsConfirmation = (evaluation: RunEvaluation) =>
     canRerun && (mayBeUnfair(evaluation) || listUnobservedKeys(evaluation).length > 0)
   let next = 0
-  const report = (outcome: PlanJudgment) => onOutcome(outcome, next++)
+  const report = (outcome: PlanOutcome) => onOutcome(outcome, next++)
 
   // A rerun would wait behind the whole batch, so the batch ends at an unconfirmed failure, and a new one follows it.
   do {
@@ -50,7 +50,7 @@ export async function judgePlans(
       if (needsConfirmation(evaluation)) unconfirmed = evaluation
       else report({ kind: 'judged', evaluation })
     }
-    await streamEvaluations(subject, plans.slice(first), onEvaluation, {
+    await runAndCheckEach(subject, plans.slice(first), onEvaluation, {
       selectChecks,
       getRunLimit: () => (unconfirmed ? 0 : getRunLimit() - first),
       ...(abandonment && { abandonment: { ...abandonment, onAbandon: () => report({ kind: 'abandoned' }) } }),
@@ -65,10 +65,10 @@ export async function judgePlans(
   } while (next < getRunLimit())
 }
 
-/** `judgePlans` for one plan. Returns undefined if the plan is unfair. */
-export async function judgePlan(subject: Subject, plan: Plan): Promise<RunEvaluation | undefined> {
+/** `runAndConfirmEach` for one plan. Returns undefined if the plan is unfair. */
+export async function runAndConfirm(subject: Subject, plan: Plan): Promise<RunEvaluation | undefined> {
   let evaluation: RunEvaluation | undefined
-  await judgePlans(subject, [plan], (outcome) => {
+  await runAndConfirmEach(subject, [plan], (outcome) => {
     if (outcome.kind === 'judged') evaluation = outcome.evaluation
   })
   return evaluation

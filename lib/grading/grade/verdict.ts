@@ -1,0 +1,56 @@
+import { explainBuildError, explainExit, type FatalError } from '../../report/fatal-error.ts'
+import type { EarlyVerdict } from '../../report/grade-event.ts'
+import type { CheckResult, Diagnosis } from '../../report/report.ts'
+import { listCheckResults } from '../evaluate/check-results.ts'
+import { type Selection, selectFailure } from '../evaluate/select-failure.ts'
+import type { Tally } from '../evaluate/tally.ts'
+import type { GradingJob } from './job.ts'
+
+/** The verdict, and the runs that it rests on. */
+export type Judgment = Selection &
+  Readonly<{
+    verdict: EarlyVerdict
+    fatalError: FatalError | undefined
+    /** From reruns with plain data. It replaces a detector's diagnosis. */
+    dataDiagnosis?: Diagnosis | undefined
+  }>
+
+/** Selects the failure to show, and announces the verdict. */
+export async function decideVerdict(job: GradingJob, tally: Tally): Promise<Judgment> {
+  const { task, bundled, onEvent } = job
+  const failure = selectFailure(tally)
+  const checks = listCheckResults({ tally, failure }, task.number)
+  const isViolated = checks.some(({ status, required }) => status === 'failed' && required)
+  const endedRun = tally.fatalRun ?? (isViolated ? undefined : tally.stoppedRun)
+  const fatalError =
+    bundled.kind === 'built'
+      ? await explainExit(endedRun, bundled.bundle, job)
+      : explainBuildError(bundled.error, job.file)
+  const verdict: EarlyVerdict = {
+    ...(job.isStub && { isStub: true }),
+    ...(job.passedWith !== undefined && { passedWith: job.passedWith }),
+    verdict: fatalError?.verdict ?? (isViolated ? 'violated' : 'passed'),
+    ...(tally.standing === 'over-budget' && {
+      overBudget: { isCorrect: isFullyChecked(job, tally, checks) },
+    }),
+  }
+  onEvent({ kind: 'verdict', ...verdict })
+  return { tally, failure, verdict, fatalError }
+}
+
+/** Whether the program went through everything that a pass takes. Only a repeatable runner gets every run and fault. */
+function isFullyChecked(
+  { execution, runs }: GradingJob,
+  { grader, scenarios, unfairPlans, unfinished, missedGoal }: Tally,
+  checks: CheckResult[],
+): boolean {
+  const finishedEveryRun = scenarios.length + unfairPlans.length >= runs.length && unfinished.length === 0
+  const ranEveryScenario = grader.scenarios
+    .filter(({ seeds }) => seeds !== 0)
+    .filter(({ limit }) => limit === undefined || execution.canReach(limit.quantity))
+    .every(({ name }) => scenarios.includes(name))
+  const skippedCheck = checks.some(
+    ({ required, status, notApplicable }) => required && !notApplicable && status === 'skipped',
+  )
+  return execution.isRepeatable && finishedEveryRun && ranEveryScenario && !missedGoal && !skippedCheck
+}
