@@ -75,10 +75,13 @@ it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...guides])(
   },
 )
 
-it.each(['CONTRIBUTING.md', 'docs/writing-tasks.md'])('the source paths in %s exist', (file) => {
-  const paths = readDoc(file).match(/(?<=`)(lib|test|exercises)\/[\w./-]+(?=`)/g)
-  expect(paths?.filter((path) => !existsSync(join(repository, path)))).toEqual([])
-})
+it.each(['CONTRIBUTING.md', 'docs/architecture.md', 'docs/writing-tasks.md'])(
+  'the source paths in %s exist',
+  (file) => {
+    const paths = readDoc(file).match(/(?<=`)(lib|test|exercises)\/[\w./-]+(?=`)/g)
+    expect(paths?.filter((path) => !existsSync(join(repository, path)))).toEqual([])
+  },
+)
 
 it.each(readdirSync(join(repository, 'lib')).filter((name) => !name.startsWith('.')))(
   'lib/%s has an introduction whose paths exist',

@@ -39,22 +39,30 @@ export async function runAndCheckEach(
 ): Promise<void> {
   const { program, grader, sandbox, pause, caps = maxCaps } = subject
   const execution = subject.execution ?? selectExecution({ kind: 'built', bundle: program })
-  let prepared: RunEvaluation | undefined
+  // The sandbox reports a trace synchronously, so a caller that needs pauses has it evaluated just beforehand.
+  const evaluatedEarly = new WeakMap<Trace, RunEvaluation>()
   async function evaluateWithPauses(trace: Trace) {
     await pause?.()
     const run = new Run(trace)
-    prepared = { run, findings: [] }
+    const findings: RunEvaluation['findings'] = []
     await pause?.()
     for (const finding of evaluateChecks(selectChecks(run), run)) {
-      prepared.findings.push(finding)
+      findings.push(finding)
       await pause?.()
     }
+    evaluatedEarly.set(trace, { run, findings })
   }
-  const evaluate = (run: Run) => evaluateRun(selectChecks(run), run)
+  function evaluate(trace: Trace): RunEvaluation {
+    const early = evaluatedEarly.get(trace)
+    evaluatedEarly.delete(trace)
+    if (early) return early
+    const run = new Run(trace)
+    return evaluateRun(selectChecks(run), run)
+  }
   await sandbox.run(
     program,
     plans.map((plan) => limitCaps(execution.adaptPlan(plan), caps)),
-    (trace) => onEvaluation(prepared ?? evaluate(new Run(trace))),
+    (trace) => onEvaluation(evaluate(trace)),
     {
       ...superviseHeavyRuns(grader, caps),
       ...stopRunawaysEarly(grader, { ...subject, execution }),

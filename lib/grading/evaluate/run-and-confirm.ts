@@ -39,13 +39,16 @@ export async function runAndConfirmEach(
   const canRerun = subject.execution?.isRepeatable ?? true
   const needsConfirmation = (evaluation: RunEvaluation) =>
     canRerun && (mayBeUnfair(evaluation) || listUnobservedKeys(evaluation).length > 0)
-  let next = 0
-  const report = (outcome: PlanOutcome) => onOutcome(outcome, next++)
+  let reportedCount = 0
+  function report(outcome: PlanOutcome): void {
+    reportedCount++
+    onOutcome(outcome, reportedCount - 1)
+  }
 
-  // A rerun would wait behind the whole batch, so the batch ends at an unconfirmed failure, and a new one follows it.
-  do {
-    const first = next
-    let unconfirmed = undefined as RunEvaluation | undefined
+  /** A rerun would wait behind all the remaining plans, so this cancels them at a failure that needs one. */
+  async function runUntilUnconfirmed(): Promise<RunEvaluation | undefined> {
+    const first = reportedCount
+    let unconfirmed: RunEvaluation | undefined
     const onEvaluation = (evaluation: RunEvaluation) => {
       if (needsConfirmation(evaluation)) unconfirmed = evaluation
       else report({ kind: 'judged', evaluation })
@@ -55,14 +58,20 @@ export async function runAndConfirmEach(
       getRunLimit: () => (unconfirmed ? 0 : getRunLimit() - first),
       ...(abandonment && { abandonment: { ...abandonment, onAbandon: () => report({ kind: 'abandoned' }) } }),
     })
-    if (unconfirmed === undefined) return
-    const observed = await observeFailingKeys(
-      { ...subject, grader: selectChecks(unconfirmed.run) },
-      unconfirmed,
-    )
+    return unconfirmed
+  }
+
+  async function confirm(failure: RunEvaluation): Promise<PlanOutcome> {
+    const observed = await observeFailingKeys({ ...subject, grader: selectChecks(failure.run) }, failure)
     const evaluation = mayBeUnfair(observed) ? await keepIfFair(subject, observed) : observed
-    report(evaluation ? { kind: 'judged', evaluation } : { kind: 'unfair', plan: unconfirmed.run.plan })
-  } while (next < getRunLimit())
+    return evaluation ? { kind: 'judged', evaluation } : { kind: 'unfair', plan: failure.run.plan }
+  }
+
+  do {
+    const unconfirmed = await runUntilUnconfirmed()
+    if (unconfirmed === undefined) return
+    report(await confirm(unconfirmed))
+  } while (reportedCount < getRunLimit())
 }
 
 /** `runAndConfirmEach` for one plan. Returns undefined if the plan is unfair. */

@@ -21,6 +21,7 @@ const maxCachedPrograms = 4
 let code = ''
 let settings: ProgramSettings = {}
 let program: RealmProgram | undefined
+/** The current run's first unhandled rejection, which the listener at the end of this file sets. */
 let rejection: UnhandledRejection | undefined
 /** The live run that `extend` continues, with its whole plan so far. */
 let openRun: { command: RunPlanCommand; program: RealmProgram } | undefined
@@ -45,23 +46,29 @@ async function handleCommand(command: RunnerCommand): Promise<void> {
   }
 }
 
-async function runPlan(command: RunPlanCommand): Promise<void> {
-  const { watch, isInstrumented } = command
-  const canIsolate = !isLargeCluster(command.plan)
+function loadProgram({ plan, watch, isInstrumented }: RunPlanCommand): RealmProgram {
   // A program without any statement has the same code when it's instrumented. A cached program stays isolated, so
   // large clusters need an entry of their own.
-  const plainKey = canIsolate ? code : `large ${code}`
+  const plainKey = isLargeCluster(plan) ? `large ${code}` : code
   const key = isInstrumented ? `instrumented ${code}` : plainKey
-  program =
-    programs.get(key) ??
-    new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, {
-      ...settings,
-      isInstrumented,
-    })
-  if (watch !== undefined && canIsolate) program.isolateRealms()
-  programs.set(key, program)
+  const cached = programs.get(key)
+  if (cached) return cached
+  const pool = watch === 'memory' ? new RealmPool(watchBuffers()) : realms
+  const loaded = new RealmProgram(code, pool, { ...settings, isInstrumented })
+  programs.set(key, loaded)
   for (const oldest of programs.keys()) if (programs.size > maxCachedPrograms) programs.delete(oldest)
-  program.skipStackTraces = watch === undefined
+  return loaded
+}
+
+/**
+ * For speed, nodes share one realm and capture no stack traces. The run starts over without the first shortcut if the
+ * program modifies its realm, and without the second if it throws.
+ */
+async function runPlan(command: RunPlanCommand): Promise<void> {
+  const canIsolate = !isLargeCluster(command.plan)
+  program = loadProgram(command)
+  if (command.watch !== undefined && canIsolate) program.isolateRealms()
+  program.skipStackTraces = command.watch === undefined
   let end = await runOnce(program, command)
   const rerun = (target: RealmProgram) => {
     sendToParent({ kind: 'restart' })

@@ -2,12 +2,10 @@ import { HarnessFailure } from '../../common/harness-failure.ts'
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { RunnerMessage } from './ipc.ts'
-import { memoryLimitMb } from './limits.ts'
+import { memoryLimitMb, stuckAfterMs } from './limits.ts'
 import { type RunnerProcess, wasKilled } from './runner-process.ts'
 
 const tickMs = 100
-/** CPU time without a message after which the program counts as stuck. */
-const stuckAfterMs = 2000
 
 export type RunnerSearchOptions = {
   config: SearchConfig
@@ -47,7 +45,7 @@ export function searchInRunner(
         lastChunkCount = runner.chunksReceived
         lastCpuMs = cpuMs
       } else if (cpuMs - lastCpuMs >= stuckAfterMs)
-        settle({ kind: 'error', detail: 'your program was unresponsive for 2 seconds' })
+        settle({ kind: 'error', detail: `your program was unresponsive for ${stuckAfterMs / 1000} seconds` })
     }
     const watchdog = setInterval(tick, tickMs)
     runner.onMessage = (message: RunnerMessage) => {
