@@ -58,6 +58,7 @@ const explanation = `
 .cells > * { margin-left: -.5rem; } .cells .badge { margin-top: .375rem; white-space: normal; }
 .excerpt { display: none; order: 1; align-self: start; min-width: 0; margin-top: .75rem; padding: .75rem; border-radius: .5rem; background: var(--background); }
 .event:has(:checked) + .excerpt { display: block; }
+.excerpt h4:not(:first-child) { margin-top: 1rem; }
 .excerpt p { margin: .25rem 0; font-size: .75rem; }
 .line { position: relative; display: flex; flex-wrap: wrap; column-gap: 1rem; padding-left: 3rem; color: var(--muted); font-size: .8125rem; }
 .line::before { content: attr(data-line); position: absolute; inset-block: 0; width: 2.5rem; left: 0; padding-right: .375rem; box-sizing: border-box; border-right: 3px solid transparent; color: var(--muted); text-align: right; }
