@@ -24,22 +24,14 @@ describe('the README', () => {
     const script = readCodeBlocks('README.md', 'sh').join('')
     const outputs = new Map<string, string>()
     for (const [command] of script.matchAll(/(?<=npx workbench )[^#\n]+/g)) {
-      // The README grades the tutorial's buggy program on 1.1, and a solution on 1.2.
+      // The README grades the tutorial's buggy program on 1.1.
       const isBuggy = command === 'grade 1.1'
       if (isBuggy) copyFileSync(join(folder, 'tour.ts'), join(folder, learnerProgramPath))
-      if (command === 'grade 1.2') {
-        const task = '1-naive-broadcast/2-tree-topology'
-        copyFileSync(
-          join(repository, 'solutions', task, 'solution.ts'),
-          join(folder, 'gossip-workspace', `${task}.ts`),
-        )
-      }
       const { status, stdout, stderr } = runCommand(command)
       expect(status, `${command}: ${stderr}`).toBe(isBuggy ? 1 : 0)
       outputs.set(command, stdout)
     }
-    // The challenge's transcript needs keys, so test/tui/screens/challenges/play.slow.test.ts checks it.
-    expect(['show 1.2', 'grade 1.2', 'grade 1.1'].map((command) => outputs.get(command))).toEqual(
+    expect(['table 1.3', 'grade 1.1'].map((command) => outputs.get(command))).toEqual(
       readCodeBlocks('README.md', 'text').map((transcript) => expect.stringContaining(transcript)),
     )
   })
