@@ -4,7 +4,6 @@ import { assert, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createServices } from '../../../../lib/cli/tui-services/services.ts'
 import { loadTrack } from '../../../../lib/course/track/load.ts'
 import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
-import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { solutionFile, solutionsFolder } from '../../../../lib/course/track/solutions.ts'
 import { getTaskProgress, readProgress } from '../../../../lib/course/workspace/progress.ts'
 import { recordAttempt } from '../../../../lib/course/workspace/record.ts'
@@ -183,16 +182,18 @@ it('marks the write that lost, although its timestamp was older', async () => {
   expect(await perform('tab')).toContain('"x" = 2 was lost on every node')
 })
 
-it("shows every line of the README's example, in the first challenge of the task that it has just graded", async () => {
-  const [, number, example] =
-    /^.*npx workbench grade (\S+).*?```txt\n(.+?)\n```/s.exec(
-      readFileSync(path.join(findPackageRoot(), 'README.md'), 'utf8'),
-    ) ?? []
-  const shipped = shippedChallenges.find(({ task }) => task.number === number)
-  assert(example && shipped)
+it("shows the goal, the moves and the win of 1.2's first challenge", async () => {
+  const shipped = shippedChallenges.find(({ task }) => task.number === '1.2')
+  assert(shipped)
   const { perform } = await openChallenge(shipped.name)
   const screens = [await perform('n2 x'), await perform('n1 send:0'), await perform('g')].join()
-  for (const line of example.split('\n')) expect(screens).toContain(collapseWhitespace(line).trim())
+  const lines = [
+    'Make a value reach at least two live nodes, and miss at least two for good.',
+    '2.000 s Crash n2',
+    '2.001 s n1: broadcast {"message":1} → broadcast_ok',
+    '✓ Broken in 1 move.',
+  ]
+  for (const line of lines) expect(screens).toContain(line)
 })
 
 it('shows a program healing, and lets the learner go on', async () => {
