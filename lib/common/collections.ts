@@ -54,8 +54,14 @@ export function countPrefix<Item>(items: readonly Item[], isInPrefix: (item: Ite
   return low
 }
 
+/** Created on first use, because loading its data would delay every command. */
+let collator: Intl.Collator | undefined
+
 /** Orders n2 before n10. The locale is fixed, so that every machine gives the same order. */
-export const compareNaturally = new Intl.Collator('en', { numeric: true }).compare
+export function compareNaturally(a: string, b: string): number {
+  collator ??= new Intl.Collator('en', { numeric: true })
+  return collator.compare(a, b)
+}
 
 /** At most `max` evenly spaced items, including the first and the last. */
 export function downsample<T>(items: T[], max: number): T[] {

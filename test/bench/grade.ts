@@ -8,10 +8,11 @@ import type { Task } from '../../lib/course/track/task.ts'
 import { formatMs, print, quantile } from './measure.ts'
 import { meter } from './meter.ts'
 
-const pairsPerSolution = 3
-const mistakesPerTask = 2
+// For a quick run, set BENCH_PAIRS=1 BENCH_MISTAKES=0.
+const pairsPerSolution = Number(process.env.BENCH_PAIRS ?? 3)
+const mistakesPerTask = Number(process.env.BENCH_MISTAKES ?? 2)
 
-type Timing = { cpuMs: number; wallMs: number }
+type Timing = { cpuMs: number; wallMs: number; peakBytes: number }
 type Pair = { baseline: Timing; own: Timing }
 
 const median = (values: number[]) => quantile(values, 0.5)
@@ -39,20 +40,21 @@ export async function benchGrade(root: string, baselineRoot: string): Promise<vo
     for (const file of shared.slice(0, mistakesPerTask)) mistakes.push(await timePair(task, file, 1))
   }
   printPair('all solutions', combine(solutions, sum))
-  printPair(`median of ${mistakes.length} mistakes`, combine(mistakes, median))
+  if (mistakes.length > 0) printPair(`median of ${mistakes.length} mistakes`, combine(mistakes, median))
 }
 
 function combine(pairs: Pair[], reduce: (values: number[]) => number): Pair {
   const combineSide = (side: keyof Pair): Timing => ({
     cpuMs: reduce(pairs.map((pair) => pair[side].cpuMs)),
     wallMs: reduce(pairs.map((pair) => pair[side].wallMs)),
+    peakBytes: reduce(pairs.map((pair) => pair[side].peakBytes)),
   })
   return { baseline: combineSide('baseline'), own: combineSide('own') }
 }
 
 function printPair(label: string, { baseline, own }: Pair): void {
   const formatRatio = (key: keyof Timing) => `${(own[key] / baseline[key]).toFixed(2)}×`
-  const ratios = `${formatRatio('cpuMs')} CPU, ${formatRatio('wallMs')} elapsed`
+  const ratios = `${formatRatio('cpuMs')} CPU, ${formatRatio('wallMs')} elapsed, ${formatRatio('peakBytes')} memory`
   print(label, `${baseline.cpuMs.toFixed(0)} → ${formatMs(own.cpuMs)}`, ratios)
 }
 

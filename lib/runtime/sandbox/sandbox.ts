@@ -18,7 +18,7 @@ import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } fro
 export type SandboxRunOptions = BatchOptions & Omit<RunListeners, 'checkpoints' | 'isUnwanted'>
 
 /** Light runs stay below this, and don't pay for decoding. */
-const compressAfterBytes = 4_000_000
+const compressAfterBytes = 100_000
 
 /** Real-time runners don't support `search` or `record`. */
 export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search' | 'record'>>

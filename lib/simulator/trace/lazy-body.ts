@@ -71,7 +71,7 @@ export function toContent(body: Body): Body {
 
 export function digestContent(json: string): string {
   // Loaded on first use, because every runner would pay for it at startup.
-  return process.getBuiltinModule('node:crypto').createHash('sha1').update(json).digest('base64')
+  return process.getBuiltinModule('node:crypto').hash('sha1', json, 'base64')
 }
 
 /** No body with shorter JSON is lazy, because the proxy would take more memory than the body. */

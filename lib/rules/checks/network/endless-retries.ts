@@ -15,7 +15,12 @@ export function describeEndlessRetries(run: Run): string | undefined {
   // A store's entries have IDs that no message contains, so comparing its large bodies would find nothing.
   if (run.plan.replicas?.kind === 'register-store') return undefined
   const requests = run.forwards().filter(({ event, deliveries }) => event.body.msg_id && deliveries[0])
-  const groups = groupBy(requests, ({ event }) => `${event.src} ${event.dest} ${getContentKey(event.body)}`)
+  const links = groupBy(requests, toLink)
+  const suspectLinks = new Set([...links.keys()].filter((link) => mayHaveRetries(links.get(link) ?? [])))
+  const groups = groupBy(
+    requests.filter((sent) => suspectLinks.has(toLink(sent))),
+    (sent) => `${toLink(sent)} ${getContentKey(sent.event.body)}`,
+  )
   const retries = [...groups.values()].flatMap((group) => {
     const { src, dest, body } = group[0].event
     const values = group.length < minCopies ? [] : [...run.replicas.valuesIn(body)]
@@ -40,6 +45,14 @@ export function describeEndlessRetries(run: Run): string | undefined {
     ? `${dest} acked it. Stop at the first ack`
     : `${dest} never acked it. Ack duplicates too`
   return `Your retries never end: ${src} sent ${formatValue(value)} to ${dest} ${formatOccurrences(count)} after ${dest} had it, until the run (${run.plan.scenario}) ended. ${advice}.`
+}
+
+const toLink = ({ event }: SentMessage) => `${event.src} ${event.dest}`
+
+/** Retries go unanswered or share an ID. Testing that first spares most programs the cost of comparing bodies. */
+function mayHaveRetries(requests: SentMessage[]): boolean {
+  const ids = new Set(requests.map(({ event }) => event.body.msg_id))
+  return ids.size < requests.length || requests.filter(({ reply }) => !reply).length >= minCopies
 }
 
 /** Tests for a timer first, which spares periodic gossip a pass over the whole run. */
