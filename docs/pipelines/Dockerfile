@@ -7,7 +7,7 @@
 #     --volume "$PWD/submissions:/class/submissions:ro" --volume "$PWD/out:/class/out" \
 #     workbench class submissions --require-isolation --jobs 2 --seed "$MY_SEED" --report out
 #
-# The three security options let bubblewrap create namespaces and mount /proc. See ../large-classes.md.
+# The three security options let bubblewrap create namespaces and mount /proc. See ../teaching.md.
 # The image has no Go toolchain, so add one if your learners submit Go.
 FROM node:24-bookworm-slim
 RUN apt-get update && apt-get install -y --no-install-recommends bubblewrap && rm -rf /var/lib/apt/lists/*

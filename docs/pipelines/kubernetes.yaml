@@ -1,7 +1,7 @@
 # Grades untrusted code in eight pods with no network, a read-only root filesystem and resource limits. Requires the
 # image from ./Dockerfile and a ReadWriteMany volume claim named "class", with the class export in submissions/.
 # Needs at least Kubernetes 1.33, which enables hostUsers and procMount by default, Linux 6.3, and containerd 2.0 or CRI-O.
-# ../large-classes.md explains the settings that bubblewrap needs. Set TASKS and the image below, then:
+# ../teaching.md explains the settings that bubblewrap needs. Set TASKS and the image below, then:
 #
 #   kubectl create secret generic grading --from-literal=seed="$MY_SEED"
 #   kubectl apply --filename kubernetes.yaml

@@ -11,7 +11,7 @@ const commands = ['test -w broadcast --bin main.go', 'grade 1.1 --file main.go']
 /** Prints the wall-clock time that --race adds for the Go node in the docs. It needs Go and a C compiler. */
 export function benchRace(root: string): void {
   const cwd = mkdtempSync(path.join(tmpdir(), 'bench-'))
-  const guide = readFileSync(path.join(root, 'docs/other-languages.md'), 'utf8')
+  const guide = readFileSync(path.join(root, 'docs/maelstrom.md'), 'utf8')
   writeFileSync(path.join(cwd, 'main.go'), /^```go\n(.*?)^```/ms.exec(guide)?.[1] ?? '')
   const time = (command: string) => {
     const startedAt = performance.now()

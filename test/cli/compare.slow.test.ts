@@ -156,8 +156,8 @@ describe('workbench compare', () => {
     expect(measureWidth(text)).toBeLessThanOrEqual(80)
   })
 
-  it('matches the sample output in the experiments guide', () => {
-    expect(text).toContain(readCodeBlock('docs/experiments.md', 'text'))
+  it("matches the sample output in the learner's guide", () => {
+    expect(text).toContain(readCodeBlock('docs/learning.md', 'text', 1))
   })
 
   it('only lists the comparisons when given no arguments', async () => {

@@ -73,7 +73,7 @@ describe('a folder that an older version took over', () => {
     const cwd = createTempDir({ ...types, ...journal, [theirs]: '', ...(kind === 'other' && foreign) })
     const env = kind === 'home' ? { HOME: cwd, USERPROFILE: cwd } : {}
     const { stderr } = await spawnWorkbench(['start'], { cwd, env })
-    expect(stderr).toContain('Shared folders')
+    expect(stderr).toContain('An earlier version made')
     expect(readdirSync(cwd).filter((name) => !/^\d-/.test(name))).toEqual(['.workbench'])
     expect([join(cwd, theirs), markerPath({ folder: cwd })].map(existsSync)).toEqual([true, false])
     expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'passed' })

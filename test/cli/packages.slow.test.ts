@@ -1,8 +1,8 @@
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { readCodeBlock } from '../package/docs.ts'
 import { repository } from '../package/npm.ts'
+import { yjsSet } from '../support/yjs-set.ts'
 import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir } from './workbench.ts'
 
@@ -123,8 +123,8 @@ it.each([
   expect(error).toMatch(message)
 })
 
-it("passes task 4.1 with the guide's Yjs program", async () => {
-  const cwd = createTempDir({ 'yjs-set.ts': readCodeBlock('docs/packages.md', 'ts') })
+it('passes task 4.1 with a Yjs program', async () => {
+  const cwd = createTempDir({ 'yjs-set.ts': yjsSet })
   symlinkSync(join(repository, 'node_modules'), join(cwd, 'node_modules'), 'junction')
   const { report } = await gradeAsJson(['4.1', '--file', 'yjs-set.ts'], { cwd })
   expect(report.verdict).toBe('passed')

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, existsSync, readdirSync } from 'node:fs'
+import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { commands } from '../../lib/cli/commands.ts'
@@ -7,7 +7,7 @@ import { createTempDir, executable, learnerProgramPath } from '../cli/workbench.
 import { readCodeBlock, readCodeBlocks, readDoc } from './docs.ts'
 import { repository } from './npm.ts'
 
-const tutorial = 'docs/getting-started.md'
+const tutorial = 'docs/learning.md'
 const folder = createTempDir({ 'tour.ts': readCodeBlock(tutorial, 'ts') })
 
 function runCommand(command: string) {
@@ -37,12 +37,20 @@ describe('the README', () => {
   })
 })
 
-it("the tutorial's program produces the report shown there", () => {
-  const stripDuration = (text: string) => text.replace(/ \([\d.]+ m?s\)/, '')
-  const printed = readDoc(tutorial)
-    .match(/(?<=`npx workbench )[^`]+(?=`:\s+```text)/g)
-    ?.map((command) => stripDuration(runCommand(command).stdout))
-  expect(printed).toEqual(readCodeBlocks(tutorial, 'text').map(stripDuration))
+describe("the learner's guide", () => {
+  function gradeExample(index: number) {
+    const file = '1-basic-broadcast.ts'
+    writeFileSync(join(folder, file), readCodeBlock(tutorial, 'ts', index))
+    return runCommand(`grade 1.1 --file ${file}`)
+  }
+
+  it('shows the failure of its first program', () => {
+    expect(gradeExample(0).stdout).toContain(readCodeBlock(tutorial, 'text'))
+  })
+
+  it('passes 1.1 with its second program', () => {
+    expect(gradeExample(1).status).toBe(0)
+  })
 })
 
 it('the command reference lists every command', () => {

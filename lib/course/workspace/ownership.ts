@@ -61,6 +61,12 @@ function tryCheck(check: () => boolean): boolean {
   }
 }
 
-export function describeSharedWorkspace({ folder }: Workspace, installation: string): string {
-  return `An earlier version made ${folder} a workspace, but other tools seem to use that folder too. Your programs and progress there still count. To give them their own folder, see "Shared folders" in ${join(installation, 'docs', 'commands.md')}.`
+export function describeSharedWorkspace({ folder }: Workspace): string {
+  const destination = join(folder, defaultWorkspaceName)
+  return [
+    `An earlier version made ${folder} a workspace, but other tools seem to use that folder too.`,
+    'Your programs and progress there still count.',
+    `To give them their own folder, create the empty file ${markerPath({ folder: destination })}.`,
+    `Then move the numbered task folders, .workbench/attempts.jsonl and any .workbench/attacks to the same paths in ${destination}.`,
+  ].join(' ')
 }

@@ -287,7 +287,7 @@ describe('the time to reach every node', () => {
     const { median, pAll } = measure({ nodes, ...getMemberlistDefaults(nodes) })
     const error = Number(median?.value) / realMs - 1
     expect(Math.abs(error)).toBeLessThan(0.15)
-    const guide = readFileSync(new URL('../../../docs/experiments.md', import.meta.url), 'utf8')
+    const guide = readFileSync(new URL('../../../docs/grading.md', import.meta.url), 'utf8')
     expect(guide.split('\n').find((line) => line.startsWith(`| ${nodes} | ${sends} |`))).toContain(
       `| ${(100 * pAll).toFixed(2)}% | ${realMs} ms | ${Math.round(Number(median?.value))} ms (+${Math.round(100 * error)}%) |`,
     )

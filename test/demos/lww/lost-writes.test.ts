@@ -50,7 +50,6 @@ describe('the loss rate', () => {
   } as const
   const demo = { config: defaultRaceConfig, stores: { lww: reference, vv: reference } }
 
-  // The percentages are those in docs/experiments.md.
   it.each([
     [1, 0],
     [2, 25],

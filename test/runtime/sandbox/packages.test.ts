@@ -1,14 +1,14 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { readCodeBlock } from '../../package/docs.ts'
 import { repository } from '../../package/npm.ts'
 import { createPlan, request } from '../../support/run.ts'
+import { yjsSet } from '../../support/yjs-set.ts'
 import { getLogs, setUpHarness } from './harness.ts'
 
 const harness = await setUpHarness()
 
 it('gives Yjs the same trace for the same seed, and other client IDs for another', async () => {
-  const program = readCodeBlock('docs/packages.md', 'ts')
+  const program = yjsSet
     .replace("'yjs'", JSON.stringify(join(repository, 'node_modules/yjs/dist/yjs.mjs')))
     .replace('new Y.Doc()', 'new Y.Doc(); node.log(doc.clientID)')
   const add = request(100, 'n1', 'add', 'c1')

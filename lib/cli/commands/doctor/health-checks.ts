@@ -98,8 +98,7 @@ export function checkWorkspace(cwd: string): HealthStatus {
 export function checkLink(cwd: string): HealthStatus | undefined {
   const workspace = locateWorkspace(cwd)
   if (workspace === undefined) return undefined
-  if (workspace.isShared)
-    return { kind: 'error', text: describeSharedWorkspace(workspace, findPackageRoot()) }
+  if (workspace.isShared) return { kind: 'error', text: describeSharedWorkspace(workspace) }
   try {
     switch (inspectLink(workspace, findPackageRoot())) {
       case 'linked':

@@ -22,7 +22,7 @@ export async function run({ args: [name], options, context }: StartInvocation): 
   const track = loadTrack(root)
   const task = name === undefined ? undefined : requireTask(track, name, context.cwd)
   const workspace = openWorkspace(root, track, context)
-  if (workspace.isShared) context.notify(describeSharedWorkspace(workspace, root))
+  if (workspace.isShared) context.notify(describeSharedWorkspace(workspace))
   else await setUpProject(workspace, root, context)
   const learner = findLearner(context)
   if (!context.interactive) {

@@ -1,4 +1,4 @@
-// Compares simulated latency and message counts with those of real processes, for the table in docs/experiments.md.
+// Compares simulated latency and message counts with those of real processes, as quoted in docs/grading.md.
 import path from 'node:path'
 import { solutionFile } from '../../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../../lib/course/track/task.ts'

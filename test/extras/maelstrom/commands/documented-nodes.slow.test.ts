@@ -31,7 +31,7 @@ it.skipIf(!canRun('go', 'version'))(
   "the Go example passes, and produces the Maelstrom guide's report if it forwards only client values",
   { timeout: 600_000 },
   () => {
-    const program = readCodeBlock('docs/other-languages.md', 'go')
+    const program = readCodeBlock('docs/maelstrom.md', 'go')
     expect(runWithGoProgram(['replay', '1.1-line-of-5-s1001-min'], program)).toContain(
       'No failures in this run',
     )
@@ -47,7 +47,7 @@ it.skipIf(!canRun('go', 'version'))(
 )
 
 it.skipIf(!canRun('python3', '-c', 'match 1:\n  case 1: pass'))('the Python example passes', async () => {
-  writeFileSync(join(folder, 'node.py'), readCodeBlock('docs/other-languages.md', 'python'))
+  writeFileSync(join(folder, 'node.py'), readCodeBlock('docs/maelstrom.md', 'python'))
   const [task] = loadTrack(root).tasks
   const grader = await loadGrader(root, task as NonNullable<typeof task>)
   const runner = new RealTimeRunner({ program: 'python3', args: ['node.py'], cwd: folder }, realTime)
