@@ -8,8 +8,8 @@ import { v8Flags } from './test/support/v8-flags.ts'
 
 const slowTests = ['test/**/*.slow.test.{ts,tsx}']
 
-/** bin/test.mjs sets TEST_SUITE. Without it, vitest finds every test. A file that takes over 10 s is slow. */
-const otherSuite = { fast: slowTests, slow: ['**/!(*.slow).test.*'] }[process.env.TEST_SUITE ?? ''] ?? []
+/** `npm test` and `npm run test:slow` each pass a --mode. Without one, Vitest finds every test. */
+const excludedByMode: Record<string, string[]> = { fast: slowTests, slow: ['**/!(*.slow).test.*'] }
 
 /** These tests measure their own process's peak memory and count its children, so they can't share it. */
 const isolatedTests = ['test/runtime/sandbox/attacks.slow.test.ts']
@@ -27,7 +27,7 @@ const harnessTests = [
 /** Vitest can't see what dist/ and the harnesses import, so a change to any of these reruns every selected test. */
 const bundledFiles = [...sourceFiles, `{${sourceFolders}}/**`, 'test/**/!(*.test.ts|*.test.tsx)']
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   define: { distFolder: JSON.stringify(path.join(root, 'dist')) },
   plugins: [
     {
@@ -40,7 +40,7 @@ export default defineConfig({
     },
   ],
   test: {
-    exclude: [...defaultExclude, ...otherSuite],
+    exclude: [...defaultExclude, ...(excludedByMode[mode] ?? [])],
     // The default leaves one core idle, but many of these tests mostly wait for child processes.
     maxWorkers: Math.max(2, availableParallelism()),
     // These only end a test that hangs, so they leave room for a slow machine that is also busy.
@@ -105,4 +105,4 @@ export default defineConfig({
       },
     ],
   },
-})
+}))

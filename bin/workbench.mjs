@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
-// The build copies bin/workbench.mjs to dist/workbench.js. Git tracks the copy too, so it exists before the first build,
-// and a pull replaces that of 1.1.0, which can't tell that it's stale. Node.js 12 must be able to parse this file.
+// The package's executable. It's outside dist/, so that it can report a missing build. The build also copies it to
+// dist/workbench.js, which workspaces link to. Node.js 12 must be able to parse this file.
 import { fileURLToPath } from 'node:url'
 
 const minNodeVersion = '20.19'
@@ -27,15 +27,24 @@ async function start(/** @type {string[]} */ argv, /** @type {NodeJS.ProcessEnv}
     env.NO_COLOR = '1'
     env.FORCE_COLOR = '0'
   }
+  const { existsSync } = process.getBuiltinModule('node:fs')
+  const root = fileURLToPath(new URL('..', import.meta.url))
+  const entry = `${root}dist/workbench.js`
+  const isClone = existsSync(`${root}lib`)
+  if (isClone && !existsSync(entry)) return reportMissingBuild(root)
+
   /** @type {typeof import('../lib/cli/main.ts') | undefined} */
-  const cli = await import(new URL('cli.js', import.meta.url).href).catch(reportMissingBuild)
-  if (cli) process.exitCode = await cli.main(argv, import.meta.filename)
+  const cli = await import(new URL('../dist/cli.js', import.meta.url).href).catch((error) => {
+    if (!isClone || error.code !== 'ERR_MODULE_NOT_FOUND') throw error
+    reportMissingBuild(root)
+  })
+  if (cli) process.exitCode = await cli.main(argv, entry)
 }
 
-async function reportMissingBuild(/** @type {NodeJS.ErrnoException} */ error) {
-  const { existsSync } = await import('node:fs')
-  const root = fileURLToPath(new URL('..', import.meta.url))
-  if (error.code !== 'ERR_MODULE_NOT_FOUND' || !existsSync(`${root}lib`)) throw error
+function reportMissingBuild(/** @type {string} */ root) {
   console.error("This version of the workbench isn't built yet.")
-  console.error(`Run \`npm ci\` in ${root}, then try again. That keeps your programs and progress.`)
+  // With ignore-scripts=true, `npm ci` doesn't build.
+  console.error(
+    `Run \`npm ci && npm run build\` in ${root}, then try again. That keeps your programs and progress.`,
+  )
 }

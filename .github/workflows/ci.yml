@@ -14,13 +14,15 @@ concurrency:
 
 jobs:
   test:
-    name: Node ${{ matrix.node }} on Linux
+    name: ${{ matrix.script }} on Node ${{ matrix.node }}
     runs-on: ubuntu-latest
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
         node: [20, 22, 24, 26]
+        # The parts of `npm run check`.
+        script: [lint, test, 'test:slow', examples]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -28,11 +30,10 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci --engine-strict
-      - run: npm test
-      - run: npm run test:slow
+      - run: npm run ${{ matrix.script }}
 
   # The test suite has never run on these platforms, and these commands have only run under Wine.
-  # Remove continue-on-error once the job has passed. See "Platforms" in docs/commands.md.
+  # Remove continue-on-error once the job has passed.
   smoke:
     name: Smoke test on ${{ matrix.os }} (unverified)
     runs-on: ${{ matrix.os }}

@@ -18,9 +18,10 @@ import {
 } from './source-digest.mjs'
 import { buildTestingDeclarations } from './testing-declarations.mjs'
 
-const { values } = parseArgs({ options: { release: { type: 'boolean' } } })
+const { values } = parseArgs({ options: { release: { type: 'boolean' }, 'if-stale': { type: 'boolean' } } })
 // npm 10 runs "prepare" before every `npx workbench`.
-if (values.release && process.env.npm_command === 'exec' && isDistCurrent(root)) process.exit()
+const isStartedByNpx = values.release && process.env.npm_command === 'exec'
+if ((values['if-stale'] || isStartedByNpx) && isDistCurrent(root)) process.exit()
 
 const sourcemap = !values.release
 const dist = path.join(root, 'dist')

@@ -1,5 +1,6 @@
 // Runs `dev check` on one seed, and applies inspect.ts to the same gradings, so that no program is graded twice.
-// Usage: npm run examples -- [--task 1.5] [--json]
+// Usage: npm run examples -- [--task 1.5] [--counts <file>]
+import { writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
@@ -18,7 +19,7 @@ import { selectTasks } from '../support/select-tasks.ts'
 import { listInspections } from './inspect.ts'
 
 const { values } = parseArgs({
-  options: { task: { type: 'string', multiple: true }, json: { type: 'boolean' } },
+  options: { task: { type: 'string', multiple: true }, counts: { type: 'string' } },
 })
 const root = findPackageRoot()
 const tasks = selectTasks(values.task ?? [])
@@ -47,14 +48,25 @@ const sandbox = new Sandbox(path.join(root, 'dist'), Math.min(availableParalleli
 const options = { root, track: loadTrack(root), tasks, seeds: 1, sandbox, now: () => 0, observe }
 const report = await runDevCheck(options).finally(() => sandbox.close())
 
+/** An entry passes if all its boolean fields are true. */
+function hasFailed(entry: object): boolean {
+  const results = Object.values(entry).filter((value) => typeof value === 'boolean')
+  return results.length === 0 || results.includes(false)
+}
+
+const { problems, stubs, solutions, variants, mistakes, confusion } = report
+const tests = [problems, stubs, solutions, variants, mistakes, confusion, inspections].flat()
+const numPassedTests = tests.filter((entry) => !hasFailed(entry)).length
+// The entries in `tasks` are lint results, so they count only if they fail.
+const numFailedTests = [...report.tasks, ...tests].filter(hasFailed).length
+// .ci/summarize.mjs reads this like one of Vitest's JSON reports.
+if (values.counts) writeFileSync(values.counts, JSON.stringify({ numPassedTests, numFailedTests }))
+
 const failures = inspections.filter(({ holds }) => !holds)
-const ok = report.ok && inspections.length > 0 && failures.length === 0
-const lines = values.json
-  ? [JSON.stringify({ ...report, inspections, ok })]
-  : [
-      ...renderDevCheck(report, root, { width: 120, paint: paintPlain, symbols: unicodeSymbols }),
-      ...failures.map(({ file, claim, message }) => `FAILED ${file}: ${claim}\n${message}`),
-      `${inspections.length - failures.length} of ${inspections.length} inspections passed.`,
-    ]
+const lines = [
+  ...renderDevCheck(report, root, { width: 120, paint: paintPlain, symbols: unicodeSymbols }),
+  ...failures.map(({ file, claim, message }) => `FAILED ${file}: ${claim}\n${message}`),
+  `${inspections.length - failures.length} of ${inspections.length} inspections passed.`,
+]
 process.stdout.write(`${lines.join('\n')}\n`)
-process.exitCode = ok ? 0 : 1
+process.exitCode = report.ok && inspections.length > 0 && numFailedTests === 0 ? 0 : 1

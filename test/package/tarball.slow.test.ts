@@ -203,7 +203,7 @@ describe.skipIf(isWindows)('a suggested command runs when pasted', () => {
 
   it('with gossip-workbench on the PATH', async () => {
     const bin = createTempDir()
-    await symlink(packagePath('dist', 'workbench.js'), path.join(bin, 'gossip-workbench'))
+    await symlink(packagePath('bin', 'workbench.mjs'), path.join(bin, 'gossip-workbench'))
     expect(await pasteSuggestion('gossip-workbench', createTempDir(), `${bin}:${process.env.PATH}`)).toMatch(
       /^gossip-workbench hint/,
     )

@@ -4,9 +4,10 @@ import { join } from 'node:path'
 import { afterEach, expect, it, onTestFinished } from 'vitest'
 import { root } from '../../bin/build/modules.mjs'
 import { sourceFiles, sourceFolders } from '../../bin/build/source-digest.mjs'
-import { engines } from '../../package.json'
+import { bin, engines } from '../../package.json'
 import { createCleanEnv, createTempDir, spawnWorkbench, waitForExit } from '../cli/workbench.ts'
 import { killAllTerminals, startInTerminal } from '../tui/harness/terminal.ts'
+import { npm } from './npm.ts'
 
 const task = 'exercises/0-warm-up/1-echo'
 const clone = createTempDir()
@@ -36,9 +37,9 @@ it.each([
   ['an edited grader', 'npm run build', () => edit(`${task}/grader.ts`)],
   ['a deleted source', 'npm run build', () => remove('lib/runtime/realm/main.ts')],
   ['an unfinished build', 'npm run build', () => remove('dist/source-stamps.json')],
-  ['a new lock file', 'npm ci', () => edit('package-lock.json')],
-  ['no packages', 'npm ci', () => remove('node_modules')],
-  ['no build', 'npm ci', () => remove('dist/cli.js')],
+  ['a new lock file', 'npm ci && npm run build', () => edit('package-lock.json')],
+  ['no packages', 'npm ci && npm run build', () => remove('node_modules')],
+  ['no build', 'npm ci && npm run build', () => remove('dist/cli.js')],
 ])('with %s, a command names `%s`, and keeps stdout empty', async (_, command, change) => {
   change()
   expect(await run('list', '--json')).toEqual({
@@ -66,10 +67,27 @@ it('a stale build still completes words, but has no testing API', async () => {
   expect((await runNode('dist/testing.js')).stderr).toContain("code: 'stale-build'")
 })
 
-it('the build names `npm ci` if a package is missing', async () => {
-  remove('node_modules')
-  expect(await runNode('bin/build.mjs')).toMatchObject({ code: 1, stderr: expect.stringContaining('npm ci') })
-})
+it.each(['dist', 'dist/workbench.js'])(
+  'without %s, the executable names a command that builds',
+  async (name) => {
+    remove(name)
+    expect(await runNode(bin.workbench)).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining('npm run build'),
+    })
+  },
+)
+
+it.each(['build', 'test', 'lint'])(
+  'without packages, `npm run %s` names `npm ci` in one line',
+  async (script) => {
+    remove('node_modules')
+    await expect(npm(clone, 'run', script, '--silent', '--ignore-scripts')).rejects.toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/^.*`npm ci`.*\n$/),
+    })
+  },
+)
 
 it.each(['dist/workbench.js', 'dist/testing.js', 'bin/build.mjs'])(
   '%s rejects an old Node.js',
@@ -96,9 +114,9 @@ it.each([
   expect(terminal.output()).not.toContain('Internal error')
 })
 
-it('Git tracks the executable, and nothing else in dist/', () => {
+it('Git ignores all of dist/', () => {
   writeFileSync(join(clone, '.gitignore'), readFileSync(join(root, '.gitignore')))
   const git = (...args: string[]) => execFileSync('git', args, { cwd: clone, encoding: 'utf8' })
   git('init', '--quiet')
-  expect(git('ls-files', '--others', '--exclude-standard', 'dist')).toBe('dist/workbench.js\n')
+  expect(git('ls-files', '--others', '--exclude-standard', 'dist')).toBe('')
 })

@@ -12,7 +12,9 @@ const isWindows = process.platform === 'win32'
 export function detectLauncher(entry: string, cwd: string, env: NodeJS.ProcessEnv): string {
   if (env.WORKBENCH_COMMAND) return env.WORKBENCH_COMMAND
   const script = realpathSync.native(entry)
-  const isOurs = (file: string) => existsSync(file) && realpathSync.native(file) === script
+  const root = dirname(dirname(script))
+  const executables = [script, join(root, 'bin', 'workbench.mjs')]
+  const isOurs = (file: string) => existsSync(file) && executables.includes(realpathSync.native(file))
   // On Windows, npm installs shims instead of symlinks, so look for the package that goes with them.
   const hasPackage = (folder: string) =>
     isOurs(join(folder, 'node_modules/gossip-workbench/dist/workbench.js'))
@@ -33,7 +35,7 @@ export function detectLauncher(entry: string, cwd: string, env: NodeJS.ProcessEn
   const findOnPath = (name: string) => userPath.find((folder) => existsSync(join(folder, name)))
   const bin = findOnPath('gossip-workbench')
   if (bin && (isOurs(join(bin, 'gossip-workbench')) || hasPackage(bin))) return 'gossip-workbench'
-  if (install && isLinked(install, dirname(dirname(script)))) return defaultLauncher
+  if (install && isLinked(install, root)) return defaultLauncher
 
   if (isWindows) return `node "${script}"`
   return [findOnPath('node') ? 'node' : process.execPath, script].map((word) => quoteForShell(word)).join(' ')

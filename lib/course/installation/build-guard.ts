@@ -29,7 +29,7 @@ function describeProblem(root: string, state: BuildState): string | undefined {
     case 'incomplete':
       return `The workbench's build is incomplete.\n${adviseRebuild(root, 'npm run build')}`
     case 'needs-packages':
-      return `The workbench's packages are missing or out of date.\n${adviseRebuild(root, 'npm ci')}`
+      return `The workbench's packages are missing or out of date.\n${adviseRebuild(root, 'npm ci && npm run build')}`
     case 'stale':
       return `The workbench's build is out of date, because ${state.file} changed.\n${adviseRebuild(root, 'npm run build')}`
   }
