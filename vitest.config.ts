@@ -24,6 +24,13 @@ const harnessTests = [
   'test/playground/repair/shipped-repairs.test.ts',
 ]
 
+/** The library's slow tests get a process each, except those of the tasks, which are many and small. */
+const heavyTests = [
+  'test/!(exercises)/**/*.slow.test.{ts,tsx}',
+  'test/exercises/*.slow.test.ts',
+  'test/exercises/syllabus/*.slow.test.ts',
+]
+
 /** Vitest can't see what dist/ and the harnesses import, so a change to any of these reruns every selected test. */
 const bundledFiles = [...sourceFiles, `{${sourceFolders}}/**`, 'test/**/!(*.test.ts|*.test.tsx)']
 
@@ -87,7 +94,7 @@ export default defineConfig(({ mode }) => ({
         test: {
           // A shared process keeps what each file's tests refer to. With these files too, that exceeded Node's 4 GB heap.
           name: 'heavy library',
-          include: slowTests,
+          include: heavyTests,
           exclude: [...isolatedTests, ...harnessTests],
           execArgv: v8Flags,
         },
@@ -97,7 +104,7 @@ export default defineConfig(({ mode }) => ({
         test: {
           name: 'library',
           include: ['test/**/*.test.{ts,tsx}'],
-          exclude: [...slowTests, ...harnessTests],
+          exclude: [...heavyTests, ...harnessTests],
           // Isolation would load the engine again for each file. Tests must undo their mocks and fake timers.
           isolate: false,
           execArgv: v8Flags,

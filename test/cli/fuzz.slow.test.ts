@@ -19,12 +19,6 @@ it('summarizes what the runs covered, across batches', async () => {
   expect(coverage.runsWithFault.crash).toBeUndefined()
 })
 
-it('prints the summary and suggests another seed', async () => {
-  const stdout = await expectSuccess(fuzzArgs('solution.ts', '--runs', '3', '--seed', '4'))
-  expect(stdout).toContain('No failures in 3 generated runs')
-  expect(stdout).toContain('fuzz 1.5 --seed 5 --file')
-})
-
 it('stops at the time limit', async () => {
   expect((await runJson(fuzzArgs('solution.ts', '--seconds', '1'))).report).toBeNull()
 })

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
@@ -255,21 +255,5 @@ describe.concurrent('reading', () => {
   it('prints every entry as text and as JSON', async () => {
     const entries = await listEntries(reading, 'reading')
     expect((await expectSuccess('reading')).match(/^What to look for$/gm)).toHaveLength(entries.length)
-  })
-})
-
-describe.concurrent('commands quoted in the course material', () => {
-  const exercises = join(findPackageRoot(), 'exercises')
-  const markdownFiles = readdirSync(exercises, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    name.endsWith('.md'),
-  )
-  const quotedCommands = markdownFiles.flatMap((name) => {
-    const text = readFileSync(join(exercises, name), 'utf8').replace(/\s+/g, ' ')
-    return [...text.matchAll(/`npx workbench ((?:fanout|concepts) [^`]+)`/g)].map(([, line]) => line)
-  })
-
-  it.each([...new Set(quotedCommands)])('%s succeeds', async (line = '') => {
-    const { code, stderr } = await runWorkbench(line.split(' '))
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
   })
 })

@@ -7,7 +7,7 @@ type Method = (this: Buffer, ...args: unknown[]) => unknown
 export const toBuffer = (input: string | Uint8Array, encoding?: BufferEncoding): Buffer =>
   (host.loadModule('buffer') as BufferModule).Buffer.from(input as string, encoding)
 
-/** The `buffer` package, extended where test/runtime/sandbox/node-js.test.ts found that it differs from Node.js. */
+/** The `buffer` package, extended where test/runtime/sandbox/node-js.slow.test.ts found that it differs from Node.js. */
 export function createBufferModule(): object {
   const exports = loadPackage<BufferModule>('buffer')
   const { Buffer } = exports
