@@ -68,11 +68,13 @@ export default defineConfig(({ mode }) => ({
     forceRerunTriggers: bundledFiles.map((glob) => path.join(root, glob).replaceAll(path.sep, '/')),
     // Node.js loads the built graders itself, so Vite can't serve a cached copy after a rebuild.
     server: { deps: { external: [/\/dist\/.*\.js$/] } },
+    // Each project loads this file again, and would otherwise get the default mode.
     // Projects run in alphabetical order. The library's many short files come last, so no core idles at the end.
     projects: [
       // Without these flags, peak memory would mostly measure how much garbage this version of V8 tolerates.
       {
         extends: true,
+        mode,
         test: {
           name: 'attacks',
           include: isolatedTests,
@@ -81,6 +83,7 @@ export default defineConfig(({ mode }) => ({
       },
       {
         extends: true,
+        mode,
         test: {
           name: 'commands and screens',
           include: harnessTests,
@@ -91,6 +94,7 @@ export default defineConfig(({ mode }) => ({
       },
       {
         extends: true,
+        mode,
         test: {
           // A shared process keeps what each file's tests refer to. With these files too, that exceeded Node's 4 GB heap.
           name: 'heavy library',
@@ -101,6 +105,7 @@ export default defineConfig(({ mode }) => ({
       },
       {
         extends: true,
+        mode,
         test: {
           name: 'library',
           include: ['test/**/*.test.{ts,tsx}'],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { expectSuccess, expectUsageError, gradeAsJson, runJson, runWorkbench } from './in-process.ts'
+import { expectUsageError, gradeAsJson, runJson, runWorkbench } from './in-process.ts'
 import { createTempDir, programPath } from './workbench.ts'
 
 const fuzzArgs = (program: string, ...flags: string[]) => [
