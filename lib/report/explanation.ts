@@ -85,6 +85,8 @@ const excerptLine = z.object({
   line: count,
   text: string,
   hasRun: flag,
+  /** The columns of the first part that didn't run, such as the `return` after a false condition. */
+  skipped: z.object({ from: count, to: count }).optional(),
   /** What the line changed, sent or compared, such as "removed 7 from outbox". */
   notes: strings,
 })

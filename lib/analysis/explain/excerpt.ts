@@ -2,7 +2,7 @@ import path from 'node:path'
 import { type CallExcerpt, type ExcerptFunction, shortenFunction } from '../../report/explanation.ts'
 import type { CodeLine, RecordedCall } from '../../runtime/program/code-recording.ts'
 import type { CallIndex } from './calls.ts'
-import { type IndexedLine, maxLineLength } from './source-index.ts'
+import { type IndexedLine, listSkippedRanges, maxLineLength } from './source-index.ts'
 import { removesSubject, type Subject } from './subject.ts'
 import { annotateCall, describeCall, describeTimer } from './wording.ts'
 
@@ -43,10 +43,17 @@ function buildExcerpt(call: RecordedCall, subject: Subject, calls: CallIndex): C
 
   const nameFile = ({ file }: CodeLine) =>
     path.relative(path.dirname(recording.file), file).replaceAll(path.sep, '/')
+  const findSkipped = (line: IndexedLine) => {
+    const executed = call.lines.find((other) => source.get(other) === line)
+    const ranges = executed ? listSkippedRanges(executed, recording.outlines[line.file]) : []
+    const [first] = ranges.sort((a, b) => a.from - b.from)
+    return first && { skipped: { from: first.from, to: Math.min(first.to, line.text.length) } }
+  }
   const describeLine = (line: IndexedLine) => ({
     line: line.line,
     text: line.text.length > maxLineLength ? `${line.text.slice(0, maxLineLength)}...` : line.text,
     hasRun: ran.has(line),
+    ...findSkipped(line),
     notes: notes
       .filter((note) => source.get(note.line) === line)
       .slice(0, maxNotesPerLine)

@@ -20,7 +20,7 @@ export function pairCall(
   if (related === undefined) return [call]
   // A read only reports the state, so the call that wrote it comes first.
   const readsRelated = isRead(call, calls) && related.node === call.node && related.at <= call.at
-  return readsRelated ? [related, call] : [call, related]
+  return readsRelated && addsCode(call, related, calls) ? [related, call] : [call, related]
 }
 
 /** The nearest call that led to `call`, and that runs other code. */
@@ -42,12 +42,16 @@ function findRelatedCall(
     calls.senderOf(call),
     ...cited.toReversed(),
   ].filter((other) => other !== undefined)
-  const shown = new Set(calls.source.listFunctions(call).flat())
-  const addsCode = (other: RecordedCall) =>
-    calls.source.listInOrder(other.lines).some((line) => !shown.has(line))
   return (
-    candidates.find((other) => !calls.isSetup(other) && addsCode(other)) ?? findSetup(call, writers, calls)
+    candidates.find((other) => !calls.isSetup(other) && addsCode(other, call, calls)) ??
+    findSetup(call, writers, calls)
   )
+}
+
+/** Whether `call` ran a line outside the functions of `shown`. */
+function addsCode(call: RecordedCall, shown: RecordedCall, { source }: CallIndex): boolean {
+  const lines = new Set(source.listFunctions(shown).flat())
+  return source.listInOrder(call.lines).some((line) => !lines.has(line))
 }
 
 /** The setup is worth showing only if it computed what the call read, and nothing has changed that since. */

@@ -1,5 +1,12 @@
 import { groupBy, maxBy } from '../../common/collections.ts'
-import type { CodeLine, RecordedCall, RecordedCode } from '../../runtime/program/code-recording.ts'
+import type {
+  CodeLine,
+  ColumnRange,
+  ExecutedLine,
+  RecordedCall,
+  RecordedCode,
+  SourceOutline,
+} from '../../runtime/program/code-recording.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 
 /** `code` is the text without comments and strings. `words` are its identifiers. */
@@ -16,6 +23,8 @@ type LineRange = { first: number; last: number }
 /** The rest of a generated or minified line is neither searched nor copied into a saved report. */
 export const maxLineLength = 500
 
+/** Such a line doesn't run just because its `switch` or `if` did. */
+const branchLabel = /^(case\b|default:|(\} )?else\b)/
 const numericConstant = /^(?:export )?const ([\w$]+) = \d/
 const strings = /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"/g
 
@@ -63,6 +72,7 @@ export class SourceIndex {
           start.line >= owner &&
           start.to === Infinity &&
           /\w/.test(code) &&
+          !branchLabel.test(code) &&
           text.search(/\S/) >= Number(texts[start.line - 1]?.search(/\S/))
         return {
           file,
@@ -162,4 +172,19 @@ export class SourceIndex {
   listNames(executed: CodeLine[]): Set<string> {
     return new Set([...this.expand(executed)].flatMap(({ words }) => words))
   }
+}
+
+/** The parts of an executed line that didn't run, such as the `return` after a false condition. They may overlap. */
+export function listSkippedRanges(
+  { line, statements = [] }: ExecutedLine,
+  outline: SourceOutline | undefined,
+): ColumnRange[] {
+  const started = statements.filter(({ hasStarted }) => hasStarted).map(({ column }) => column)
+  return statements.flatMap(({ column }) => {
+    const range = outline?.statements.find((other) => other.line === line && other.from === column)
+    // A callback runs without the statement around it, which registered it.
+    if (!range || started.some((other) => range.from <= other && other < range.to)) return []
+    const mayHaveResumed = range.canResume && started.every((other) => other > column)
+    return mayHaveResumed ? [] : { from: range.from, to: range.to }
+  })
 }

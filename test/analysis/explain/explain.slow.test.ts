@@ -199,3 +199,16 @@ it('leads with the dropped sibling, not with the wrong vector that followed from
   expect(check).toMatchObject({ id: 'siblings', size: { nodes: 1, requests: 2 } })
   expect(findOpeningLine(explanation)?.line).toBe(6)
 })
+
+it("shows a constant with its function, and doesn't mark a branch that wasn't taken", async () => {
+  const { explanation } = await explain('1.1-switch-never-forwards')
+  expect(listRanges(explanation)).toEqual([
+    [
+      [3, 3],
+      [4, 14],
+    ],
+  ])
+  expect(listShown(explanation).flatMap(({ line, hasRun }) => (hasRun ? line : []))).toEqual([5, 9, 10, 11])
+  const { text, skipped } = findShown(explanation, 10) ?? {}
+  expect(text?.slice(skipped?.from, skipped?.to)).toBe("node.send('n2', { type, message })")
+})

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { CallIndex } from '../../../lib/analysis/explain/calls.ts'
-import { listSkippedRanges } from '../../../lib/render/pictures/explanation/listing.ts'
+import { listSkippedRanges } from '../../../lib/analysis/explain/source-index.ts'
 import type { Verdict } from '../../../lib/report/report.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
 import { runBundle } from '../../../lib/rules/grader/run-plans.ts'

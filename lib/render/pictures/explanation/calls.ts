@@ -1,5 +1,6 @@
 import { pluralize } from '../../../common/format.ts'
 import { type CallExcerpt, type ExcerptFunction, shortenFunction } from '../../../report/explanation.ts'
+import type { ColumnRange, SyntaxToken } from '../../../runtime/program/code-recording.ts'
 import { listSyntaxTokens } from '../../format/highlight.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { measureIndent, renderSourceLine } from './code.ts'
@@ -53,7 +54,10 @@ export function renderCalls(
 /** A function's lines with their syntax. `omission` counts the lines left out above one, and `dedent` is in columns. */
 export function layOutFunction({ lines: all }: ExcerptFunction, keyLine: number, maxLines = Infinity) {
   const tokens = listSyntaxTokens(all.map(({ text }) => text))
-  const highlighted = all.map((line, index) => ({ ...line, tokens: tokens[index] ?? [] }))
+  const highlighted = all.map(({ skipped, ...line }, index) => ({
+    ...line,
+    tokens: dim(tokens[index] ?? [], skipped),
+  }))
   const lines = shortenFunction(highlighted, keyLine, maxLines).map((line, index, shown) => {
     const previous = shown[index - 1]
     const omitted = previous ? line.line - previous.line - 1 : 0
@@ -61,6 +65,16 @@ export function layOutFunction({ lines: all }: ExcerptFunction, keyLine: number,
   })
   const indents = lines.filter(({ text }) => text.trim()).map(({ text }) => measureIndent(text))
   return { lines, dedent: Math.min(...indents) }
+}
+
+/** The part of a line that didn't run looks like a comment. */
+function dim(tokens: SyntaxToken[], skipped: ColumnRange | undefined): SyntaxToken[] {
+  if (skipped === undefined) return tokens
+  return [
+    ...tokens.filter(({ to }) => to <= skipped.from),
+    { ...skipped, kind: 'comment' },
+    ...tokens.filter(({ from }) => from >= skipped.to),
+  ]
 }
 
 /** The top row of the view that has the key line and the most executed lines. A view that starts at the handler wins a tie. */

@@ -65,7 +65,9 @@ export function layOutExplanation(
     : renderStory(explanation, style, { selected, height, hasHeadline, hasCode, causeRows: cause.length })
 
   const room = Math.max(0, height - story.rows.length - 1 - cause.length)
-  let code = renderCalls(calls, style, { maxFunctionLines: isPrinted ? maxPrintedFunctionLines : Infinity })
+  let code = renderCalls(calls, style, {
+    maxFunctionLines: isPrinted && !isZoomed ? maxPrintedFunctionLines : Infinity,
+  })
   if (code.length > room && !isZoomed) code = renderCalls(calls, style, { isCompact: true })
   const scrolls = code.length > room && room > 0
   const visibleRows = scrolls ? room - 1 : Math.min(room, code.length)
@@ -82,7 +84,8 @@ export function layOutExplanation(
     const lines = [...story.rows]
     if (title || corner) lines.push(renderRule(title && paint('strong', title), corner, style))
     lines.push(...code.slice(top, top + visibleRows).map(({ text }) => text))
-    if (scrolls) lines.push(renderScrollRule(top, code.length - top - visibleRows, isZoomed, style))
+    const below = code.length - top - visibleRows
+    if (scrolls) lines.push(renderScrollRule(visibleRows > 0 ? { above: top, below } : {}, isZoomed, style))
     if (hasCode && !isPrinted && cause.length > 0) while (lines.length < height - cause.length) lines.push('')
     lines.push(...cause)
     return lines.length <= height ? lines : [...lines.slice(0, height - 1), symbols.ellipsis]
@@ -90,13 +93,18 @@ export function layOutExplanation(
   return { codeRows: code.length, visibleRows, openingRow: findOpeningRow(code, visibleRows), draw }
 }
 
-function renderScrollRule(above: number, below: number, isZoomed: boolean, style: RenderOptions): string {
+function renderScrollRule({ above = 0, below = 0 }, isZoomed: boolean, style: RenderOptions): string {
   const parts = [
     above > 0 && `${above} above (PgUp)`,
     below > 0 && `${below} more (PgDn)`,
     !isZoomed && 'full screen (z)',
   ]
-  return renderRule('', style.paint('accent', parts.filter(Boolean).join('  ')), style)
+  const text = parts.filter(Boolean).join('  ')
+  return renderRule(
+    '',
+    style.paint('accent', truncateStart(text, style.width - 3, style.symbols.ellipsis)),
+    style,
+  )
 }
 
 type StoryLayout = {

@@ -1,13 +1,8 @@
 import { basename } from 'node:path'
 import type { CallIndex } from '../../../analysis/explain/calls.ts'
+import { listSkippedRanges } from '../../../analysis/explain/source-index.ts'
 import { annotateCall } from '../../../analysis/explain/wording.ts'
-import type {
-  CodeLine,
-  ColumnRange,
-  ExecutedLine,
-  RecordedCall,
-  SourceOutline,
-} from '../../../runtime/program/code-recording.ts'
+import type { CodeLine, RecordedCall } from '../../../runtime/program/code-recording.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSourceLine } from './code.ts'
 import { toOneLine } from './row.ts'
@@ -50,19 +45,4 @@ export function renderCallListing(
     )
   }
   return { rows, focusRow }
-}
-
-/** The parts of an executed line that didn't run, such as the `return` after a false condition. They may overlap. */
-export function listSkippedRanges(
-  { line, statements = [] }: ExecutedLine,
-  outline: SourceOutline | undefined,
-): ColumnRange[] {
-  const started = statements.filter(({ hasStarted }) => hasStarted).map(({ column }) => column)
-  return statements.flatMap(({ column }) => {
-    const range = outline?.statements.find((other) => other.line === line && other.from === column)
-    // A callback runs without the statement around it, which registered it.
-    if (!range || started.some((other) => range.from <= other && other < range.to)) return []
-    const mayHaveResumed = range.canResume && started.every((other) => other > column)
-    return mayHaveResumed ? [] : { from: range.from, to: range.to }
-  })
 }
