@@ -73,12 +73,12 @@ export function findRemoval(node: string, subject: Subject, calls: CallIndex): R
   return calls.callsOf(node).findLast((call) => call.at <= subject.endsAt && removesValue(call))
 }
 
-/** A client's request for data, of a type that never changes the node's variables. */
+/** A client's request for data, of a type that never changes any node's variables. A rejected write isn't one. */
 function isRead(call: RecordedCall, calls: CallIndex): boolean {
   const reply = calls.run.trace.events[call.sends[0]?.eventId ?? -1]
   if (reply?.kind !== 'send' || !isClient(reply.dest) || Object.keys(reply.body).every(isHeader)) return false
-  const alike = calls.callsOf(call.node).filter(({ activity }) => activity === call.activity)
-  return alike.every((other) => calls.editsOf(other).length === 0)
+  const alike = calls.recording.calls.filter(({ activity }) => activity === call.activity)
+  return alike.every(({ changes }) => changes.length === 0)
 }
 
 function readsStateOf(call: RecordedCall, startup: RecordedCall, calls: CallIndex): boolean {

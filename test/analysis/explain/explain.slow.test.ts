@@ -132,16 +132,16 @@ it('shows a flag that stays set, and the timeout that should have cleared it', a
   })
 })
 
-it('shows a read with its helper, and then the repair that left its cache stale', async () => {
+it('shows the repair that left a cache stale, and then the read with its helper', async () => {
   const { explanation, check } = await explain('2.4-cache-stale-after-repair')
   const node = check.steps?.at(-1)?.node
   expect(explanation.events[explanation.opensOn]?.calls).toMatchObject([{ node }, { node }])
   expect(listRanges(explanation)).toEqual([
+    [[40, 42]],
     [
       [22, 22],
       [11, 14],
     ],
-    [[40, 42]],
   ])
 })
 
