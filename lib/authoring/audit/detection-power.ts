@@ -1,7 +1,7 @@
 import path from 'node:path'
 import type { Task } from '../../course/track/task.ts'
 import { hasFailed } from '../../grading/evaluate/evaluate.ts'
-import { type PlanOutcome, runAndConfirmEach } from '../../grading/evaluate/run-and-confirm.ts'
+import { type ConfirmedRun, runAndConfirmEach } from '../../grading/evaluate/run-and-confirm.ts'
 import { selectExecution } from '../../rules/grader/execution.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
@@ -73,7 +73,7 @@ async function findPassingSeeds(
     const first = plans.filter(({ scenario }) => scenario === lastFailedScenario)
     const others = plans.filter(({ scenario }) => scenario !== lastFailedScenario)
     let failedScenario: string | undefined
-    const onOutcome = (outcome: PlanOutcome) => {
+    const onOutcome = (outcome: ConfirmedRun) => {
       if (outcome.kind === 'judged' && hasFailed(outcome.evaluation))
         failedScenario ??= outcome.evaluation.run.plan.scenario
     }

@@ -6,7 +6,7 @@ import { keepIfFair } from './fairness.ts'
 import { type EvaluationOptions, type ProgramUnderTest, runAndCheckEach } from './run-and-check.ts'
 import { listUnobservedKeys, observeFailingKeys } from './unobserved-keys.ts'
 
-export type PlanOutcome =
+export type ConfirmedRun =
   | { kind: 'judged'; evaluation: RunEvaluation }
   /** Our solution fails the plan too, so it says nothing about the program. */
   | { kind: 'unfair'; plan: Plan }
@@ -28,7 +28,7 @@ type ConfirmOptions = Pick<EvaluationOptions, 'getRunLimit' | 'selectChecks'> & 
 export async function runAndConfirmEach(
   subject: Subject,
   plans: Plan[],
-  onOutcome: (outcome: PlanOutcome, index: number) => void,
+  onOutcome: (outcome: ConfirmedRun, index: number) => void,
   options: ConfirmOptions = {},
 ): Promise<void> {
   const { getRunLimit = () => plans.length, abandonment } = options
@@ -40,7 +40,7 @@ export async function runAndConfirmEach(
   const needsConfirmation = (evaluation: RunEvaluation) =>
     canRerun && (mayBeUnfair(evaluation) || listUnobservedKeys(evaluation).length > 0)
   let reportedCount = 0
-  function report(outcome: PlanOutcome): void {
+  function report(outcome: ConfirmedRun): void {
     reportedCount++
     onOutcome(outcome, reportedCount - 1)
   }
@@ -61,7 +61,7 @@ export async function runAndConfirmEach(
     return unconfirmed
   }
 
-  async function confirm(failure: RunEvaluation): Promise<PlanOutcome> {
+  async function confirm(failure: RunEvaluation): Promise<ConfirmedRun> {
     const observed = await observeFailingKeys({ ...subject, grader: selectChecks(failure.run) }, failure)
     const evaluation = mayBeUnfair(observed) ? await keepIfFair(subject, observed) : observed
     return evaluation ? { kind: 'judged', evaluation } : { kind: 'unfair', plan: failure.run.plan }

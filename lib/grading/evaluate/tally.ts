@@ -15,7 +15,7 @@ import {
   type RunEvaluation,
   tryOr,
 } from './evaluate.ts'
-import type { PlanOutcome } from './run-and-confirm.ts'
+import type { ConfirmedRun } from './run-and-confirm.ts'
 import { computeMetrics } from './run-metrics.ts'
 import { classifyRun } from './run-outcome.ts'
 
@@ -73,7 +73,7 @@ export function createTally(grader: Grader, runs: PlannedRun[]): Tally {
   }
 }
 
-export function addOutcome(tally: Tally, planned: PlannedRun, outcome: PlanOutcome): Tally {
+export function addOutcome(tally: Tally, planned: PlannedRun, outcome: ConfirmedRun): Tally {
   switch (outcome.kind) {
     case 'judged':
       return addRun(tally, outcome.evaluation)

@@ -3,7 +3,7 @@ import type { Scenario } from '../../rules/grader/grader.ts'
 import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import { hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { type PlanOutcome, runAndConfirmEach } from '../evaluate/run-and-confirm.ts'
+import { type ConfirmedRun, runAndConfirmEach } from '../evaluate/run-and-confirm.ts'
 import { addRun, createTally } from '../evaluate/tally.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { buildJob, type GradeOptions } from './job.ts'
@@ -60,7 +60,7 @@ export async function fuzz(
     const length = Math.min(batchSize, maxRuns - first)
     const runs = Array.from({ length }, (_, offset) => planFuzzRun(options, first + offset))
     let failed: FailedRun | undefined
-    const onOutcome = (outcome: PlanOutcome, index: number) => {
+    const onOutcome = (outcome: ConfirmedRun, index: number) => {
       if (outcome.kind !== 'judged') unfairRuns++
       else if (hasFailed(outcome.evaluation))
         failed = { planned: runs[index] as PlannedRun, evaluation: outcome.evaluation }

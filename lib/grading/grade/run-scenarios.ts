@@ -2,7 +2,7 @@ import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import { isHeavyRun, isLimitRun, type PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { heavyWork } from '../../runtime/sandbox/run-in-order.ts'
 import { listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
-import { type PlanOutcome, runAndConfirmEach } from '../evaluate/run-and-confirm.ts'
+import { type ConfirmedRun, runAndConfirmEach } from '../evaluate/run-and-confirm.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
 import {
   addOutcome,
@@ -25,7 +25,7 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
   let tally = createTally(grader, runs)
   if (bundled.kind !== 'built') return tally
   let done = 0
-  const onOutcome = (outcome: PlanOutcome) => {
+  const onOutcome = (outcome: ConfirmedRun) => {
     tally = addOutcome(tally, runs[done++] as PlannedRun, outcome)
     if (outcome.kind === 'judged')
       onEvent({ kind: 'run', done, runs: runs.length, ...summarizeRun(job, outcome.evaluation) })
