@@ -11,7 +11,7 @@ import {
   type RunnerMessage,
   type WatchMode,
 } from './ipc.ts'
-import { startupJitFlags } from './jit-flags.ts'
+import { runnerJitFlags } from './jit-flags.ts'
 import { memoryLimitMb } from './limits.ts'
 
 const stderrLimit = 16_384
@@ -198,7 +198,7 @@ function getRunnerFlags(runnerFile: string): string[] {
     // With short-lived realms, V8's background threads cost more CPU time than they save (grading 24 programs for
     // task 4.1 on two cores: 27 s with them, 21 s without).
     '--single-threaded',
-    ...startupJitFlags,
+    ...runnerJitFlags,
     '--min-semi-space-size=8',
   ]
 }
