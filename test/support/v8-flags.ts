@@ -1,4 +1,4 @@
-import { jitFlags, runnerJitFlags } from '../../lib/runtime/sandbox/jit-flags.ts'
+import { jitFlags } from '../../lib/runtime/sandbox/jit-flags.ts'
 
 /**
  * Tests keep every core busy, so V8's background threads take their CPU time from other tests. These flags cut the work
@@ -6,7 +6,7 @@ import { jitFlags, runnerJitFlags } from '../../lib/runtime/sandbox/jit-flags.ts
  * grading's: by default, V8 lets garbage grow to four times the live heap.
  */
 export const v8Flags = [
-  ...new Set([...jitFlags, ...runnerJitFlags]),
+  ...jitFlags,
   '--single-threaded-gc',
   '--min-semi-space-size=16',
   '--heap-growing-percent=50',
