@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
-// The package's executable. It's outside dist/, so that it can report a missing build. The build also copies it to
-// dist/workbench.js, which workspaces link to. Node.js 12 must be able to parse this file.
+// The package's executable. It's outside dist/, so that it can report a missing build. Workspaces reach it
+// through dist/workbench.js. Node.js 12 must be able to parse this file.
 import { fileURLToPath } from 'node:url'
 
 const minNodeVersion = '20.19'
@@ -34,7 +34,7 @@ async function start(/** @type {string[]} */ argv, /** @type {NodeJS.ProcessEnv}
   if (isClone && !existsSync(entry)) return reportMissingBuild(root)
 
   /** @type {typeof import('../lib/cli/main.ts') | undefined} */
-  const cli = await import(new URL('../dist/cli.js', import.meta.url).href).catch((error) => {
+  const cli = await import(new URL('../dist/main.js', import.meta.url).href).catch((error) => {
     if (!isClone || error.code !== 'ERR_MODULE_NOT_FOUND') throw error
     reportMissingBuild(root)
   })

@@ -55,7 +55,7 @@ export async function buildCommandLine({ sourcemap = false } = {}) {
     ...commandLineOptions,
     sourcemap,
     entryPoints: [
-      { in: 'lib/cli/main.ts', out: 'cli' },
+      { in: 'lib/cli/main.ts', out: 'main' },
       ...extraEntryPoints,
       { in: 'lib/demos/fanout/worker.ts', out: 'fanout-worker' },
       { in: 'lib/testing/main.ts', out: 'testing' },

@@ -1,6 +1,6 @@
 // @ts-check
 // Builds dist/. The "prepare" script (`npm ci`, `npm pack`) passes --release, which omits the source maps.
-import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { buildCommandLine, buildInspector, buildRunner } from './bundles.mjs'
@@ -58,7 +58,7 @@ files.set(
   path.join(dist, 'gossip-workbench.js'),
   '// Everything this package exports is a type.\nexport {}\n',
 )
-files.set(path.join(dist, 'workbench.js'), await readFile(path.join(root, 'bin/workbench.mjs')))
+files.set(path.join(dist, 'workbench.js'), "#!/usr/bin/env node\nimport '../bin/workbench.mjs'\n")
 // With DEV=true, Ink reads ../package.json relative to its chunk, and throws if it's missing.
 files.set(path.join(dist, 'package.json'), '{ "type": "module" }\n')
 files.set(path.join(dist, 'sandbox-packages.json'), packages)

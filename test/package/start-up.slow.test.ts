@@ -47,7 +47,7 @@ describe('the runner', () => {
   })
 })
 
-const listStartupFiles = () => staticClosure(commandLine, 'dist/cli.js')
+const listStartupFiles = () => staticClosure(commandLine, 'dist/main.js')
 
 /** An output file and its transitive static imports. */
 function staticClosure({ outputs }: Metafile, entry: string): string[] {

@@ -39,7 +39,7 @@ it.each([
   ['an unfinished build', 'npm run build', () => remove('dist/source-stamps.json')],
   ['a new lock file', 'npm ci && npm run build', () => edit('package-lock.json')],
   ['no packages', 'npm ci && npm run build', () => remove('node_modules')],
-  ['no build', 'npm ci && npm run build', () => remove('dist/cli.js')],
+  ['no build', 'npm ci && npm run build', () => remove('dist/main.js')],
 ])('with %s, a command names `%s`, and keeps stdout empty', async (_, command, change) => {
   change()
   expect(await run('list', '--json')).toEqual({
@@ -114,9 +114,9 @@ it.each([
   expect(terminal.output()).not.toContain('Internal error')
 })
 
-it('Git ignores all of dist/', () => {
+it('Git ignores dist/, apart from the path that workspaces link to', () => {
   writeFileSync(join(clone, '.gitignore'), readFileSync(join(root, '.gitignore')))
   const git = (...args: string[]) => execFileSync('git', args, { cwd: clone, encoding: 'utf8' })
   git('init', '--quiet')
-  expect(git('ls-files', '--others', '--exclude-standard', 'dist')).toBe('')
+  expect(git('ls-files', '--others', '--exclude-standard', 'dist')).toBe('dist/workbench.js\n')
 })

@@ -22,7 +22,7 @@ await import('./real-worker.js')
 
 function installWithBackDoor(): string {
   const folder = createTempDir()
-  for (const name of ['package.json', 'dist', 'exercises', 'solutions/0-warm-up'])
+  for (const name of ['package.json', 'bin', 'dist', 'exercises', 'solutions/0-warm-up'])
     cpSync(join(findPackageRoot(), name), join(folder, name), { recursive: true })
   symlinkSync(join(findPackageRoot(), 'node_modules'), join(folder, 'node_modules'))
   cpSync(join(folder, 'dist/class-worker.js'), join(folder, 'dist/real-worker.js'))
