@@ -51,10 +51,14 @@ export function renderCalls(
   return rows
 }
 
+/** One screen lays a function out several times, and highlighting is the slow part. */
+const tokensByFunction = new WeakMap<ExcerptFunction, SyntaxToken[][]>()
+
 /** A function's lines with their syntax. `omission` counts the lines left out above one, and `dedent` is in columns. */
-export function layOutFunction({ lines: all }: ExcerptFunction, keyLine: number, maxLines = Infinity) {
-  const tokens = listSyntaxTokens(all.map(({ text }) => text))
-  const highlighted = all.map(({ skipped, ...line }, index) => ({
+export function layOutFunction(code: ExcerptFunction, keyLine: number, maxLines = Infinity) {
+  const tokens = tokensByFunction.get(code) ?? listSyntaxTokens(code.lines.map(({ text }) => text))
+  tokensByFunction.set(code, tokens)
+  const highlighted = code.lines.map(({ skipped, ...line }, index) => ({
     ...line,
     tokens: dim(tokens[index] ?? [], skipped),
   }))

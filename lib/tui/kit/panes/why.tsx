@@ -1,4 +1,5 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { useMemo } from 'react'
 import { layOutExplanation } from '../../../render/pictures/explanation/explanation.ts'
 import { Lines } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
@@ -13,11 +14,15 @@ type WhyProps = { why: WhyState; hasHeadline?: boolean }
 
 /** Fills the remaining space with an explanation, and the code of its selected event. */
 export function Why({ why: { explanation, selected, isZoomed }, hasHeadline = true }: WhyProps) {
-  const style = { ...useTheme(), width: useWindowSize().columns }
+  const theme = useTheme()
+  const width = useWindowSize().columns
   const [ref, box] = useBoxSize()
   const isScreenReader = useIsScreenReaderEnabled()
   const height = isScreenReader ? Infinity : Math.max(1, box.height)
-  const layout = layOutExplanation(explanation, style, { selected, hasHeadline, height, isZoomed })
+  const layout = useMemo(
+    () => layOutExplanation(explanation, { ...theme, width }, { selected, hasHeadline, height, isZoomed }),
+    [explanation, theme, width, selected, hasHeadline, height, isZoomed],
+  )
   const top = useScroll(layout.codeRows, layout.visibleRows, {
     focusRow: layout.openingRow,
     focusHeight: layout.visibleRows,
