@@ -169,7 +169,7 @@ function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBindin
     ),
     bindAction(
       requestSave(play),
-      'Save the plan to a file',
+      'Save this run to a file',
       getVerdict(play)?.kind === 'won' ? 'save' : undefined,
     ),
   ]

@@ -4,7 +4,7 @@ import { file } from '../../../../cli/options/shared-options.ts'
 export const reportCommand = {
   name: 'report',
   arguments: '[run]',
-  summary: 'write an HTML report of a failure',
+  summary: 'save a result as an HTML page',
   examples: {
     report: 'your latest result',
     'report 1.1 --out why.html': "a task's latest result",
