@@ -51,7 +51,7 @@ function renderTrials(result: ComparisonResult, style: RenderOptions): string[] 
   const metrics = trials.flatMap((trial) => trial.metrics)
   const method = [
     `Each figure is the mean of ${countRuns(result)} runs, measured just now. Every design got the same requests and faults (seed ${seed}).`,
-    'Designs within 5% tie. No winner is named if the leader lost any run, or if its lead could be chance.',
+    'Designs within 5% tie. No winner is named if a lower-ranked design won a run, or if the lead could be chance.',
     ...(metrics.some(({ unit }) => unit === 'bytes')
       ? ['Bytes depend on the encoding, so a lead in bytes counts only if the others send 50% more.']
       : []),
