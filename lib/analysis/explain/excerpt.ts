@@ -72,7 +72,7 @@ function buildExcerpt(call: RecordedCall, subject: Subject, calls: CallIndex): C
   }
 }
 
-/** The line that sent the blamed message, or else the last to compare something or drop the value, or else the last edit. */
+/** The last line to compare something, drop the failure's value or send the blamed message. Without one, the last edit. */
 function findKeyLine(call: RecordedCall, subject: Subject, calls: CallIndex): IndexedLine | undefined {
   const edits = calls.editsOf(call)
   const executed = calls.source.listInOrder(call.lines)
@@ -80,10 +80,10 @@ function findKeyLine(call: RecordedCall, subject: Subject, calls: CallIndex): In
     const lines = calls.source.listInOrder(actions.flatMap(({ line }) => line ?? []))
     return executed.findLast((line) => lines.includes(line))
   }
-  const blamed = call.sends.filter(({ eventId }) => eventId === subject.cause?.eventId)
   const decisive = [
     ...(call.locals ?? []).filter(({ isOperand }) => isOperand),
     ...edits.filter((edit) => removesSubject(edit, subject)),
+    ...call.sends.filter(({ eventId }) => eventId === subject.cause?.eventId),
   ]
-  return findLast(blamed) ?? findLast(decisive) ?? findLast(edits) ?? executed.at(-1)
+  return findLast(decisive) ?? findLast(edits) ?? executed.at(-1)
 }

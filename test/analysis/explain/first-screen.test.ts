@@ -124,9 +124,3 @@ it("shows the round that left a key out, rather than the sender's merge of what 
   })
   expect(draw()).toMatch(/─ n1's timer fires.*slice\(0, 2\)/s)
 })
-
-it("opens on the line that sent the dropped message, rather than on a helper's comparison", async () => {
-  const plan = buildScenarioPlan((await loadTask('5.6')).grader, 'overwrites', 1001)
-  const draw = await explain('5.6-no-room-for-envelope', plan)
-  expect(draw()).toMatch(/too large.*▌ +for \(const rows of pack/s)
-})
