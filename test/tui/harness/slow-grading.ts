@@ -31,9 +31,17 @@ const services = createServices(context, loadTrack(), { folder })
 
 const events: GradeEvent[] = []
 let grading: Promise<Report> | undefined
+let isClockRunning = true
 
 const grade: TuiServices['grade'] = async (task, onEvent, signal) => {
-  if (grading) return grading.finally(() => events.forEach((event) => void onEvent(event)))
+  if (grading) {
+    // On a busy machine, redrawing the spinner at this speed would starve the grading.
+    isClockRunning = false
+    const report = await grading
+    isClockRunning = true
+    for (const event of events) onEvent(event)
+    return report
+  }
   let isWithholding = false
   const forward: typeof onEvent = (event) => {
     events.push(event)
@@ -52,7 +60,7 @@ const grade: TuiServices['grade'] = async (task, onEvent, signal) => {
 
 // A stalled process misses intervals instead of catching up, so a slow machine still draws the intermediate frames.
 const clock = manualClock()
-setInterval(() => clock.advance(100 * playbackSpeed), 100)
+setInterval(() => isClockRunning && clock.advance(100 * playbackSpeed), 100)
 
 context.releaseSignalHandlers()
 process.exit(
