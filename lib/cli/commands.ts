@@ -8,7 +8,7 @@ import { doctorCommand } from './commands/doctor/command.ts'
 import { exploreCommand } from './commands/explore/command.ts'
 import { fanoutCommand } from './commands/fanout/command.ts'
 import { fuzzCommand } from './commands/fuzz/command.ts'
-import { gradeCommand } from './commands/grade/command.ts'
+import { gradeCommand, watchCommand } from './commands/grade/command.ts'
 import { hintCommand } from './commands/hint/command.ts'
 import { interviewCommand } from './commands/interview/command.ts'
 import { listCommand } from './commands/list/command.ts'
@@ -26,51 +26,50 @@ import { startCommand } from './commands/start/command.ts'
 import { statusCommand } from './commands/status/command.ts'
 import { tableCommand } from './commands/table/command.ts'
 import { extras } from './extras.ts'
-import { withHandler } from './options/definition.ts'
+import { type RunnableCommand, withHandler } from './options/definition.ts'
 
 // Every start loads each command.ts, so those import only constants. A run.ts loads only when its command runs.
 
-/** The public commands by heading, in the order that `--help` lists them. */
-export const helpGroups = {
-  Learn: [
-    withHandler(startCommand, () => import('./commands/start/run.ts')),
-    withHandler(listCommand, () => import('./commands/list/run.ts')),
-    withHandler(showCommand, () => import('./commands/show/run.ts')),
-    extras.grade ?? withHandler(gradeCommand, () => import('./commands/grade/run.ts')),
-    withHandler(hintCommand, () => import('./commands/hint/run.ts')),
-    withHandler(tableCommand, () => import('./commands/table/run.ts')),
-    withHandler(statusCommand, () => import('./commands/status/run.ts')),
-    withHandler(solutionCommand, () => import('./commands/solution/run.ts')),
-    withHandler(resetCommand, () => import('./commands/reset/run.ts')),
-  ],
-  Debug: [
-    withHandler(replayCommand, () => import('./commands/replay/run.ts')),
-    ...(extras.debugCommands ?? []),
-    withHandler(fuzzCommand, () => import('./commands/fuzz/run.ts')),
-    withHandler(exploreCommand, () => import('./commands/explore/run.ts')),
-  ],
-  Experiment: [
-    withHandler(playCommand, () => import('./commands/play/run.ts')),
-    withHandler(repairCommand, () => import('./commands/repair/run.ts')),
-    withHandler(fanoutCommand, () => import('./commands/fanout/run.ts')),
-    withHandler(compareCommand, () => import('./commands/compare/run.ts')),
-    withHandler(lwwDemoCommand, () => import('./commands/lww-demo/run.ts')),
-  ],
-  Study: [
-    withHandler(conceptsCommand, () => import('./commands/concepts/run.ts')),
-    withHandler(interviewCommand, () => import('./commands/interview/run.ts')),
-    withHandler(mistakesCommand, () => import('./commands/mistakes/run.ts')),
-    withHandler(readingCommand, () => import('./commands/reading/run.ts')),
-    withHandler(prerequisitesCommand, () => import('./commands/prerequisites/run.ts')),
-  ],
-  ...extras.helpGroups,
-  Setup: [
-    extras.doctor ?? withHandler(doctorCommand, () => import('./commands/doctor/run.ts')),
-    withHandler(completionCommand, () => import('./commands/completion/run.ts')),
-  ],
+const grade = extras.grade ?? withHandler(gradeCommand, () => import('./commands/grade/run.ts'))
+
+/** `watch` is another spelling of `grade --watch`. */
+const watch: RunnableCommand = {
+  ...watchCommand,
+  async load() {
+    const { run } = await grade.load()
+    return { run: (invocation) => run({ ...invocation, options: { ...invocation.options, watch: true } }) }
+  },
 }
 
-export const commands = Object.values(helpGroups).flat()
+/** The public commands, in the order that `--help` lists them. */
+export const commands = [
+  withHandler(startCommand, () => import('./commands/start/run.ts')),
+  withHandler(listCommand, () => import('./commands/list/run.ts')),
+  withHandler(showCommand, () => import('./commands/show/run.ts')),
+  grade,
+  watch,
+  withHandler(hintCommand, () => import('./commands/hint/run.ts')),
+  withHandler(tableCommand, () => import('./commands/table/run.ts')),
+  withHandler(statusCommand, () => import('./commands/status/run.ts')),
+  withHandler(solutionCommand, () => import('./commands/solution/run.ts')),
+  withHandler(resetCommand, () => import('./commands/reset/run.ts')),
+  withHandler(replayCommand, () => import('./commands/replay/run.ts')),
+  withHandler(fuzzCommand, () => import('./commands/fuzz/run.ts')),
+  withHandler(exploreCommand, () => import('./commands/explore/run.ts')),
+  withHandler(playCommand, () => import('./commands/play/run.ts')),
+  withHandler(repairCommand, () => import('./commands/repair/run.ts')),
+  withHandler(fanoutCommand, () => import('./commands/fanout/run.ts')),
+  withHandler(compareCommand, () => import('./commands/compare/run.ts')),
+  withHandler(lwwDemoCommand, () => import('./commands/lww-demo/run.ts')),
+  withHandler(conceptsCommand, () => import('./commands/concepts/run.ts')),
+  withHandler(interviewCommand, () => import('./commands/interview/run.ts')),
+  withHandler(mistakesCommand, () => import('./commands/mistakes/run.ts')),
+  withHandler(readingCommand, () => import('./commands/reading/run.ts')),
+  withHandler(prerequisitesCommand, () => import('./commands/prerequisites/run.ts')),
+  ...(extras.commands ?? []),
+  extras.doctor ?? withHandler(doctorCommand, () => import('./commands/doctor/run.ts')),
+  withHandler(completionCommand, () => import('./commands/completion/run.ts')),
+]
 
 export const devCommands = [
   withHandler(devCheckCommand, () => import('./commands/dev-check/run.ts')),

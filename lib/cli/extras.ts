@@ -13,24 +13,18 @@ type Extras = {
   /** Each of these two wraps the core's command of that name, and takes its place. */
   grade?: RunnableCommand
   doctor?: RunnableCommand
-  /** Further commands under the core's heading "Debug". */
-  debugCommands?: RunnableCommand[]
-  /** Further headings, with their commands. */
-  helpGroups?: Record<string, RunnableCommand[]>
+  /** The commands that the extras add. */
+  commands?: RunnableCommand[]
 }
 
 export const extras: Extras = {
   grade: withHandler(maelstromGradeCommand, () => import('../extras/maelstrom/commands/grade/run.ts')),
   doctor: withHandler(doctorCommand, () => import('../extras/classroom/commands/doctor/run.ts')),
-  debugCommands: [withHandler(reportCommand, () => import('../extras/web/commands/report/run.ts'))],
-  helpGroups: {
-    Teach: [
-      withHandler(classCommand, () => import('../extras/classroom/commands/class/run.ts')),
-      withHandler(autogradeCommand, () => import('../extras/classroom/commands/autograde/run.ts')),
-    ],
-    Maelstrom: [
-      withHandler(testCommand, () => import('../extras/maelstrom/commands/test/run.ts')),
-      withHandler(nodeCommand, () => import('../extras/maelstrom/commands/node/run.ts')),
-    ],
-  },
+  commands: [
+    withHandler(reportCommand, () => import('../extras/web/commands/report/run.ts')),
+    withHandler(classCommand, () => import('../extras/classroom/commands/class/run.ts')),
+    withHandler(autogradeCommand, () => import('../extras/classroom/commands/autograde/run.ts')),
+    withHandler(testCommand, () => import('../extras/maelstrom/commands/test/run.ts')),
+    withHandler(nodeCommand, () => import('../extras/maelstrom/commands/node/run.ts')),
+  ],
 }

@@ -15,14 +15,3 @@ export class UserError extends Error {
     this.exitCode = exitCode
   }
 }
-
-/** An argument that names nothing. The CLI follows the message with the command that was probably meant. */
-export class UnknownNameError extends UserError {
-  /** The most similar name that exists. */
-  readonly closest: string | undefined
-
-  constructor(code: string, message: string, closest?: string) {
-    super(code, message)
-    this.closest = closest
-  }
-}

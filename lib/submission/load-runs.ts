@@ -39,6 +39,13 @@ export function loadLastResult(task: Task, workspace: Workspace): SavedResult | 
   return { ...saved, report: { ...saved.report, file: taskFilePath(workspace, task) } }
 }
 
+/** The ID of the run that the task's latest grading failed on, if there is one. */
+export function findLastFailure(task: Task, workspace: Workspace): string | undefined {
+  const { report, run } = loadLastResult(task, workspace) ?? {}
+  const isFailure = report?.verdict !== 'passed' && report?.verdict !== 'inconclusive'
+  return run && isFailure ? runIdForPlan(task.number, run.plan) : undefined
+}
+
 /** Repeats the run that a saved report displays. The report refers to events by ID, so no other run will do. */
 export async function reproduceRun(
   sandbox: ProgramRunner,

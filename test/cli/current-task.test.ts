@@ -55,3 +55,8 @@ it('shows the solution of the task that just passed, and a hint for the next one
 it('grades nothing outside a workspace', async () => {
   expect(await runWorkbench('grade')).toMatchObject({ code: 2, errorCode: 'no-workspace' })
 })
+
+it("reads a part's number as its next task", async () => {
+  const { folder: cwd } = await createHistory([pass('2.1'), pass('2.3'), fail('1.1')])
+  expect(JSON.parse((await runWorkbench('hint 2 --json', { cwd })).stdout).task).toBe('2.2')
+})

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { commands, devCommands, helpGroups } from '../../lib/cli/commands.ts'
+import { commands, devCommands } from '../../lib/cli/commands.ts'
 import { runWorkbench } from './in-process.ts'
 import { escapeSequence, spawnWorkbench, version } from './workbench.ts'
 
@@ -17,16 +17,11 @@ describe('--help', () => {
     expect(stdout).toMatch(new RegExp(`^Examples:\n {2}npx workbench ${name}\\b`))
   })
 
-  it('lists the public commands in groups', async () => {
+  it('names every public command, and leaves room for the prompt in 24 lines', async () => {
     const { code, stdout } = await getHelp()
     expect(code).toBe(0)
-    expect(stdout).toMatch(/^Examples:\n {2}npx workbench start/)
-    const listed = stdout.slice(stdout.indexOf('Learn:')).match(/^\w+(?=:$)|(?<=^ {2})[a-z-]+/gm)
-    const expected = Object.entries(helpGroups).flatMap(([heading, group]) => [
-      heading,
-      ...group.map(({ name }) => name),
-    ])
-    expect(listed).toEqual([...expected, 'help'])
+    expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(commands.map(({ name }) => name)))
+    expect(stdout.trimEnd().split('\n').length).toBeLessThan(24)
   })
 
   it('has the first commands on its first screen', async () => {

@@ -43,11 +43,12 @@ export async function gradeAsJson(args: Args, options?: RunOptions) {
 
 /**
  * Asserts that a command exits with 2 and prints only a one-line error, which is returned. `expected` is a UserError
- * code, or a pattern for errors that come from Commander.
+ * code, or a pattern for errors that come from Commander. Those may be followed by a suggestion, and end by naming --help.
  */
 export async function expectUsageError(args: Args, expected: string | RegExp, cwd = tmpdir()) {
   const result = await runWorkbench(args, { cwd })
-  expect(result).toMatchObject({ code: 2, stdout: '', stderr: expect.stringMatching(/^.+\n$/) })
+  const shape = result.errorCode ? /^.+\n$/ : /^error: .+\n(.+\n)?See .+ --help\.\n$/
+  expect(result).toMatchObject({ code: 2, stdout: '', stderr: expect.stringMatching(shape) })
   if (typeof expected === 'string') expect(result.errorCode).toBe(expected)
   else expect(result.stderr.trimEnd()).toMatch(expected)
   return result.stderr

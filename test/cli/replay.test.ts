@@ -70,3 +70,15 @@ it("prints a problem's whole timeline only with --diagram", async () => {
   expect(await expectSuccess('replay 1.2-problem --diagram')).toContain('n1 started')
   expect(await expectSuccess('replay 1.2-problem')).not.toContain('n1 started')
 })
+
+it("replays a task's last failure, until the task passes", async () => {
+  const cwd = await createDirWithWorkspace()
+  const replayTask = () => runWorkbench('replay 1.1', { cwd })
+  expect(await replayTask()).toMatchObject({ code: 2, errorCode: 'no-failure' })
+  const { id, setProgram } = await gradeBuggyProgram(cwd)
+  expect(await replayTask()).toMatchObject({ code: 1, stdout: expect.stringContaining(id) })
+  setProgram('solution.ts')
+  expect(await replayTask()).toMatchObject({ code: 0 })
+  await gradeAsJson('1.1', { cwd })
+  expect(await replayTask()).toMatchObject({ code: 2, errorCode: 'no-failure' })
+})

@@ -2,12 +2,12 @@ import type { CliContext } from '../process/context.ts'
 
 export type CliCommand = {
   name: string
-  /** Short names that also run it. Looser synonyms, which only get a suggestion, are in `course/vocabulary.ts`. */
+  /** Other names that also run it. */
   aliases?: readonly string[]
   /** In Commander's syntax, such as "<task>" or "[task...]". */
   arguments?: string
-  /** An option whose value can be the first argument instead, as in `fanout 100`. */
-  subject?: 'task' | 'nodes'
+  /** Keeps Commander from suggesting the command for a typo. A wrong guess must never overwrite a file. */
+  isNeverSuggested?: true
   /** The task that the handler receives if the user names none. "unfinished" moves on once the current task passes. */
   defaultTask?: 'current' | 'unfinished'
   /** Maps each word that the handler accepts in place of the first argument to its description, for tab completion. */
@@ -26,6 +26,8 @@ export type CliCommand = {
 export type OptionSpec = {
   /** In Commander's syntax. Tab completion goes by the placeholder, such as <task>, <run>, <file> or <folder>. */
   flags: string
+  /** Other spellings of `flags`, which --help omits. */
+  aliases?: readonly string[]
   /** An option without help text is hidden. */
   help?: string
   /** Accepts an integer in this range, or the keyword. */
@@ -62,13 +64,13 @@ type OptionValue<Spec> = Spec extends { integer: { keyword: infer Keyword } }
         ? Choice
         : FlagValue<Spec>
 
-type FlagValue<Spec> = Spec extends { flags: `${string}<${infer Placeholder}>` }
-  ? Placeholder extends `${string}...`
-    ? string[]
-    : string
-  : Spec extends { flags: `${string}[${string}]` }
-    ? string | true
-    : true
+type FlagValue<Spec> = Spec extends { flags: `${string}...${string}` }
+  ? string[]
+  : Spec extends { flags: `${string}<${string}>` }
+    ? string
+    : Spec extends { flags: `${string}[${string}]` }
+      ? string | true
+      : true
 
 /** `run` resolves to 0 on success, or 1 if the learner's program fails. It throws a `UserError` for a usage error. */
 type HandlerLoader<Command extends CliCommand> = () => Promise<{

@@ -25,6 +25,7 @@ export const nodes = {
 } as const
 export const reference = {
   flags: '--reference',
+  aliases: ['--solution'],
   help: 'run the reference solution, without showing its source',
 } as const
 export const seconds = {
@@ -42,7 +43,7 @@ export const seeds = {
   help: 'number of seeds per program',
   integer: { min: 1, max: 100_000 },
 } as const
-export const task = { flags: '--task <task>', help: 'limit to one task' } as const
+export const task = { flags: '--task <task>', help: 'limit to one task or part' } as const
 export const trials = {
   flags: '--trials <n>',
   help: 'number of simulated runs',

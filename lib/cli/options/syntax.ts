@@ -11,10 +11,6 @@ export function findOption({ options }: CliCommand, flag = ''): OptionSpec | und
   return Object.values(options).find(({ flags }) => listFlagNames(flags).includes(flag))
 }
 
-export function takesValue(command: CliCommand, flag: string | undefined): boolean {
-  return findOption(command, flag)?.flags.includes('<') ?? false
-}
-
 /** The first placeholder, such as "task" in "[task...]". Empty if there is none. */
 export function getPlaceholder(syntax = ''): string {
   return /[<[]([^.>\]]+)/.exec(syntax)?.[1] ?? ''

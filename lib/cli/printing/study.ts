@@ -1,26 +1,47 @@
+import { UserError } from '../../common/user-error.ts'
 import { loadTrack, type Track } from '../../course/track/load.ts'
-import { requireTask } from '../../course/track/resolve-task.ts'
+import { requireTasks } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { StudyRenderOptions } from '../../render/study/study-entries.ts'
 import type { Invocation } from '../options/definition.ts'
 import type { CliContext } from '../process/context.ts'
 
-/** `task` is the --task filter, if any. */
-export type StudyScope = { root: string; track: Track; task: Task | undefined }
+/** `tasks` is the task or part to filter by, if any. `words` are the arguments that don't name it. */
+export type StudyScope = { root: string; track: Track; tasks: Task[] | undefined; words: string[] }
 
-export function resolveStudyScope({ options, context }: Invocation<{ task?: string }>): StudyScope {
+/**
+ * Reads the filter from --task or the first argument. A command that has other kinds of argument passes `taskPattern`,
+ * because `concepts anti-entropy` names a term, and `mistakes 1` a mistake.
+ */
+export function resolveStudyScope(
+  { args, options, context }: Invocation<{ task?: string }>,
+  taskPattern = /./,
+): StudyScope {
   const root = findPackageRoot()
   const track = loadTrack(root)
-  const task = options.task === undefined ? undefined : requireTask(track, options.task, context.cwd)
-  return { root, track, task }
+  const startsWithTask = taskPattern.test(args[0] ?? '')
+  if (startsWithTask && options.task !== undefined)
+    throw new UserError('two-tasks', 'Specify the task as an argument or with --task, not both.')
+  const name = startsWithTask ? args[0] : options.task
+  const tasks = name === undefined ? undefined : requireTasks(track, name, context.cwd)
+  return { root, track, tasks, words: startsWithTask ? args.slice(1) : args }
 }
+
+export const taskNumberPattern = /^\d+\.\d+$/
 
 export function filterByTask<Entry extends { tasks: string[] }>(
   entries: Entry[],
-  { task }: StudyScope,
+  { tasks }: StudyScope,
 ): Entry[] {
-  return task === undefined ? entries : entries.filter(({ tasks }) => tasks.includes(task.number))
+  if (tasks === undefined) return entries
+  return entries.filter((entry) => tasks.some(({ number }) => entry.tasks.includes(number)))
+}
+
+/** "task 1.1", "part 1" or "the course" */
+export function describeScope({ tasks: [first, second] = [] }: StudyScope): string {
+  if (first === undefined) return 'the course'
+  return second ? `part ${first.subtrack.number}` : `task ${first.number}`
 }
 
 export async function loadStudyStyle({ style }: Pick<CliContext, 'style'>): Promise<StudyRenderOptions> {

@@ -1,4 +1,4 @@
-import { UnknownNameError } from '../../common/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { resolveSubmission } from '../../course/workspace/submission.ts'
@@ -28,9 +28,9 @@ export async function resolveRun({
 }: Invocation<{ file?: string }>): Promise<ResolvedRun> {
   const run = parseRunId(id)
   if (run === undefined)
-    throw new UnknownNameError(
+    throw new UserError(
       'not-a-run',
-      `"${id}" isn't a run ID. Copy one from a report, such as 1.1-ring-of-6-s1001, or specify a .plan.json file.`,
+      `"${id}" isn't a run ID. Copy one from a report, such as 1.1-ring-of-6-s1001, or specify a task or a .plan.json file.`,
     )
   const submission = resolveSubmission(resolveTask(run.task, context), options.file, context)
   const { task, file } = submission

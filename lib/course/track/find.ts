@@ -24,6 +24,11 @@ export function findTaskByName(track: Track, name: string): Task | undefined {
   return allTasks(track).find((task) => getNames(task).includes(name.trim().toLowerCase()))
 }
 
+/** Returns the tasks of the part whose number is `name`, or none if there's no such part. */
+export function findPart(track: Track, name: string): Task[] {
+  return allTasks(track).filter(({ subtrack }) => String(subtrack.number) === name)
+}
+
 function getNames(task: Task): string[] {
   return [task.number, task.slug, basename(task.folder)]
 }

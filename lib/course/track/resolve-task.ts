@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
-import { UnknownNameError, UserError } from '../../common/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import { didYouMean } from './closest-matches.ts'
-import { findTask } from './find.ts'
+import { findPart, findTask } from './find.ts'
 import { loadTrack, type Track } from './load.ts'
 import type { Task } from './task.ts'
 
@@ -12,10 +12,21 @@ export function resolveTask(name: string, { cwd }: { cwd: string }): Task {
   return requireTask(loadTrack(), name, cwd)
 }
 
+/** Like `requireTask`, but also accepts a part's number, which means all of its tasks. */
+export function requireTasks(track: Track, name: string, cwd: string): Task[] {
+  const part = findPart(track, name)
+  return part.length > 0 ? part : [requireTask(track, name, cwd)]
+}
+
 /** Finds a task by number, slug or path. Throws a UserError with suggestions if none matches. */
 export function requireTask(track: Track, name: string, cwd: string): Task {
   const lookup = findTask(track, name, { cwd })
   if (lookup.kind !== 'unknown') return lookup.task
+  if (findPart(track, name).length > 0)
+    throw new UserError(
+      'unknown-task',
+      `${name} is a part, not a task. \`npx workbench list\` shows its tasks.`,
+    )
   if (/^3[a-e]$/i.test(name))
     throw new UserError(
       'unknown-task',
@@ -28,7 +39,7 @@ export function requireTask(track: Track, name: string, cwd: string): Task {
       'unknown-task',
       `${problem} To grade a file, put --file before it: npx workbench grade 1.1 --file ${quoteForShell(name)}`,
     )
-  throw new UnknownNameError(
+  throw new UserError(
     'unknown-task',
     `${problem} ${didYouMean(suggestions, '`npx workbench list` shows all tasks.')}`,
   )

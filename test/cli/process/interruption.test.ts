@@ -32,7 +32,7 @@ describe.skipIf(isWindows).concurrent('grade --watch', () => {
     const cwd = await createDirWithWorkspace()
     const file = join(cwd, learnerProgramPath)
     writeFileSync(file, readFileSync(solutionPath('mistakes/never-forwards.ts')))
-    const child = startWorkbench(['grade', '1.1', '--watch'], { cwd })
+    const child = startWorkbench(['watch', '1.1'], { cwd })
     const exited = waitForExit(child)
     await waitForOutput(child.stdout, /✗ 1\.1/)
     writeFileSync(file, '')

@@ -1,4 +1,4 @@
-import { UnknownNameError, UserError } from '../../../common/user-error.ts'
+import { UserError } from '../../../common/user-error.ts'
 import { didYouMean, findClosestMatches } from '../../../course/track/closest-matches.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
@@ -88,7 +88,7 @@ function requireComparison(all: Comparison[], name: string): Comparison {
   const slugs = all.map(({ slug }) => slug)
   const suggestions = findClosestMatches(query, slugs, (slug) => [slug]).slice(0, 1)
   const advice = didYouMean(suggestions, `Choose from ${slugs.join(', ')}.`)
-  throw new UnknownNameError('unknown-comparison', `Unknown comparison "${name}". ${advice}`, suggestions[0])
+  throw new UserError('unknown-comparison', `Unknown comparison "${name}". ${advice}`)
 }
 
 /** Results are means. One is null if any run has no value, such as the convergence time of a run that never converged. */

@@ -67,9 +67,12 @@ async function findCompletions(
     }))
     return { candidates, allowsPaths: true }
   }
-  const mayBeTask = !command.arguments || /^\d/.test(current)
-  if (!option && command.subject === 'task' && mayBeTask) return offerOnly(listTasks(current))
-  return completePlaceholder(option?.flags ?? command.arguments ?? '', current, cwd)
+  if (option) return completePlaceholder(option.flags, current, cwd)
+  const syntax = command.arguments ?? ''
+  const isTask = syntax === '[task|part]' || (syntax.startsWith('[task|') && /^\d/.test(current))
+  return isTask
+    ? offerOnly(listTasks(current))
+    : completePlaceholder(syntax.replace('task|', ''), current, cwd)
 }
 
 function offerOnly(candidates: Candidate[]): Completions {
@@ -91,8 +94,8 @@ function listOptions({ options }: CliCommand): Candidate[] {
 function findPendingOption(command: CliCommand, args: string[]): OptionSpec | undefined {
   const flag = args.findLast((word) => word.startsWith('-')) ?? ''
   const option = findOption(command, flag)
-  if (!option?.flags.includes('<')) return undefined
-  return args.at(-1) === flag || option.flags.includes('...') ? option : undefined
+  if (option?.flags.includes('...')) return option
+  return option?.flags.includes('<') && args.at(-1) === flag ? option : undefined
 }
 
 /** `syntax` is from a command's definition, such as "[task...]" or "--file <program>". */
@@ -101,14 +104,11 @@ async function completePlaceholder(syntax: string, current: string, cwd: string)
   switch (placeholder) {
     case 'task':
       return { candidates: listTasks(current), allowsPaths: true }
-    case 'run': {
-      // A command whose run is optional also accepts a task.
-      const tasks = syntax === '[run]' ? listTasks(current) : []
+    case 'run':
       return {
-        candidates: [...tasks, ...listSavedRuns(cwd), ...listPlanFiles(current, cwd)],
+        candidates: [...listTasks(current), ...listSavedRuns(cwd), ...listPlanFiles(current, cwd)],
         allowsPaths: true,
       }
-    }
     case 'challenge':
       return offerWords(
         (await listChallenges(loadTrack())).flatMap(({ spec }) => (spec.repair ? spec.slug : [])),

@@ -4,8 +4,7 @@ import { all, json, task } from '../../options/shared-options.ts'
 export const conceptsCommand = {
   name: 'concepts',
   aliases: ['glossary'],
-  arguments: '[term...]',
-  subject: 'task',
+  arguments: '[task|term...]',
   summary: 'look up a term',
   examples: {
     'concepts anti-entropy': 'a definition',

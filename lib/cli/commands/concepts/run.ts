@@ -1,4 +1,4 @@
-import { UnknownNameError } from '../../../common/user-error.ts'
+import { UserError } from '../../../common/user-error.ts'
 import { type Concept, loadConcepts } from '../../../course/study/concepts.ts'
 import { findConcept } from '../../../course/study/find-concept.ts'
 import { didYouMean } from '../../../course/track/closest-matches.ts'
@@ -8,11 +8,11 @@ import { filterByTask, loadStudyStyle, printEntries, resolveStudyScope } from '.
 import type { ConceptsInvocation } from './command.ts'
 
 export async function run(invocation: ConceptsInvocation): Promise<number> {
-  const { args, options, context } = invocation
-  const scope = resolveStudyScope(invocation)
+  const { options, context } = invocation
+  const scope = resolveStudyScope(invocation, /^\d+(\.\d+)?$/)
   const all = loadConcepts(scope.root, scope.track)
-  if (args.length > 0) await lookUp(all, args.join(' '), invocation)
-  else if (scope.task !== undefined || options.all || options.json)
+  if (scope.words.length > 0) await lookUp(all, scope.words.join(' '), invocation)
+  else if (scope.tasks !== undefined || options.all || options.json)
     await printEntries(filterByTask(all, scope), renderConcept, invocation)
   else {
     context.print(...renderConceptList(all, await loadStudyStyle(context)))
@@ -43,11 +43,7 @@ async function lookUp(all: Concept[], name: string, invocation: ConceptsInvocati
       const advice = mentions
         ? `It's mentioned under ${mentions}. ${listTip}`
         : didYouMean(found.suggestions, listTip)
-      throw new UnknownNameError(
-        'unknown-concept',
-        `Unknown concept "${name}". ${advice}`,
-        (found.suggestions[0] ?? found.mentions[0])?.toLowerCase(),
-      )
+      throw new UserError('unknown-concept', `Unknown concept "${name}". ${advice}`)
     }
   }
 }

@@ -3,7 +3,7 @@ import { setFlagsFromString } from 'node:v8'
 import { runDevCheck } from '../../../authoring/audit/dev-check.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
-import { requireTask } from '../../../course/track/resolve-task.ts'
+import { requireTasks } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { renderDevCheck } from '../../../render/print/dev-check-text.ts'
 import { graderFile } from '../../../rules/grader/load-grader.ts'
@@ -15,7 +15,7 @@ export async function run({ options, context }: DevCheckInvocation): Promise<num
   const { cwd, now, notify, print, signal } = context
   const root = findPackageRoot()
   const track = loadTrack(root)
-  const tasks = options.task === undefined ? allTasks(track) : [requireTask(track, options.task, cwd)]
+  const tasks = options.task === undefined ? allTasks(track) : requireTasks(track, options.task, cwd)
   const { seeds = 3 } = options
   const unbuilt = tasks.find((task) => !existsSync(graderFile(root, task)))
   if (unbuilt !== undefined)

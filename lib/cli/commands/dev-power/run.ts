@@ -3,7 +3,7 @@ import { type DetectionPower, measureDetectionPower } from '../../../authoring/a
 import { formatPortion } from '../../../common/format.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
-import { requireTask } from '../../../course/track/resolve-task.ts'
+import { requireTasks } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { listPrograms } from '../../../course/track/solutions.ts'
 import { checkProgramFile } from '../../../course/workspace/program-file.ts'
@@ -18,7 +18,7 @@ export async function run({ args: files, options, context }: DevPowerInvocation)
   if (files.length > 0 && options.task === undefined)
     throw new UserError('no-task', 'Specify the task for these files, such as --task 1.1.')
   for (const file of files) checkProgramFile(path.resolve(cwd, file))
-  const tasks = options.task === undefined ? allTasks(track) : [requireTask(track, options.task, cwd)]
+  const tasks = options.task === undefined ? allTasks(track) : requireTasks(track, options.task, cwd)
   const { seeds = 20 } = options
   const onProgram = (program: string) => notify(`Graded ${program}.`)
   const sandbox = openSandbox(context)

@@ -3,8 +3,10 @@ import { setFlagsFromString } from 'node:v8'
 import { pMapIterable } from 'p-map'
 import { UserError } from '../../../common/user-error.ts'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
+import { findPart } from '../../../course/track/find.ts'
 import { loadTrack, type Track } from '../../../course/track/load.ts'
-import { requireTask } from '../../../course/track/resolve-task.ts'
+import { requireTasks } from '../../../course/track/resolve-task.ts'
+import { solutionFile } from '../../../course/track/solutions.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { resolveSubmission, type TaskSubmission } from '../../../course/workspace/submission.ts'
 import { watchChanges } from '../../../course/workspace/watch.ts'
@@ -39,7 +41,10 @@ export async function run(invocation: GradeInvocation, grade?: GradeFunction): P
   // By default, V8 lets the heap grow to four times its live size before it collects the traces that we're done with.
   setFlagsFromString([...jitFlags, '--heap-growing-percent=50'].join(' '))
   const reporter = createReporter(invocation)
-  const isSummary = options.all && !options.verbose && !options.logs && reporter === undefined
+  const namesPart =
+    submissions.length > 1 && invocation.args.some((name) => findPart(loadTrack(), name).length > 0)
+  const isOverview = options.all === true || namesPart
+  const isSummary = isOverview && !options.verbose && !options.logs && reporter === undefined
   // The text renderers take about 50 ms to load, and --json needs none of them.
   const summary = isSummary && (await import('../../../render/print/result-lines.ts'))
   const reports: Report[] = []
@@ -58,7 +63,7 @@ export async function run(invocation: GradeInvocation, grade?: GradeFunction): P
       seed,
       onEvent,
       grade,
-      skipDebrief: options.all === true || options.reporter !== undefined,
+      skipDebrief: isOverview || options.reporter !== undefined,
       keepPass: createPassKeeper(submission, seed, context),
     })
     context.signal.throwIfAborted()
@@ -78,7 +83,7 @@ export async function run(invocation: GradeInvocation, grade?: GradeFunction): P
       if (nameCheck) lateSlips.push(() => nameCheck.printLate(report))
       if (completesTrack) await announceEnding(submission, sandbox, context)
     }
-    noteUnrecordedPass(submission, report, context)
+    if (!options.reference) noteUnrecordedPass(submission, report, context)
     reports.push(report)
     await reporter?.add(result)
   }
@@ -96,13 +101,15 @@ function selectSubmissions({ args, options, context }: GradeInvocation): TaskSub
     throw new UserError('one-task', '--file requires exactly one task.')
   if (tasks.length !== 1 && options.watch)
     throw new UserError('one-task', '--watch requires exactly one task.')
-  return tasks.map((task) => resolveSubmission(task, options.file, context))
+  return tasks.map((task) =>
+    resolveSubmission(task, options.reference ? solutionFile(task) : options.file, context),
+  )
 }
 
 function selectTasks(track: Track, names: string[], all: boolean, { cwd }: CliContext): Task[] {
   if (all && names.length > 0) throw new UserError('tasks-and-all', 'Specify tasks or --all, not both.')
   if (all) return track.tasks
-  return [...new Set(names.map((name) => requireTask(track, name, cwd)))]
+  return [...new Set(names.flatMap((name) => requireTasks(track, name, cwd)))]
 }
 
 /** Asks the journal whether the track is complete, because tasks that are graded together don't see each other's passes. */

@@ -4,8 +4,7 @@ import { all, json, task } from '../../options/shared-options.ts'
 export const interviewCommand = {
   name: 'interview',
   aliases: ['questions', 'question', 'quiz'],
-  arguments: '[number]',
-  subject: 'task',
+  arguments: '[task|number]',
   summary: 'practice interview questions',
   examples: {
     interview: 'a random question, then its answer',

@@ -1,4 +1,4 @@
-import { UnknownNameError, UserError } from '../../../common/user-error.ts'
+import { UserError } from '../../../common/user-error.ts'
 import {
   findFeaturedQuestion,
   type InterviewQuestion,
@@ -17,12 +17,18 @@ import { renderQuestion, renderQuestionWithAnswers } from '../../../render/study
 import type { StudyRenderOptions } from '../../../render/study/study-entries.ts'
 import { toShuffled } from '../../../rules/scenarios/sampling.ts'
 import { createRng } from '../../../simulator/random.ts'
-import { filterByTask, printEntries, resolveStudyScope, type StudyScope } from '../../printing/study.ts'
+import {
+  filterByTask,
+  printEntries,
+  resolveStudyScope,
+  type StudyScope,
+  taskNumberPattern,
+} from '../../printing/study.ts'
 import type { InterviewInvocation } from './command.ts'
 
 export async function run(invocation: InterviewInvocation): Promise<number> {
   const { options, context } = invocation
-  const scope = resolveStudyScope(invocation)
+  const scope = resolveStudyScope(invocation, taskNumberPattern)
   const all = loadInterviewQuestions(scope.root, scope.track)
   const selected = selectQuestions(all, scope, invocation)
   if (options.practice && !context.interactive)
@@ -65,25 +71,27 @@ export async function run(invocation: InterviewInvocation): Promise<number> {
 function selectQuestions(
   all: InterviewQuestion[],
   scope: StudyScope,
-  { args: [number], options, context }: InterviewInvocation,
+  { options, context }: InterviewInvocation,
 ): InterviewQuestion[] {
+  const [number] = scope.words
+  const [task] = scope.tasks ?? []
   if (number !== undefined) {
-    if (options.all || scope.task)
+    if (options.all || task)
       throw new UserError('number-and-filter', "A question number can't be combined with --task or --all.")
     return [requireQuestion(all, number)]
   }
   const questions = filterByTask(all, scope)
   const shuffled = toShuffled(createRng(Date.parse(context.date()), 'interview'), questions)
-  if (!scope.task) return options.all || options.practice ? questions : shuffled.slice(0, 1)
+  if (!task) return options.all || options.practice ? questions : shuffled.slice(0, 1)
   // A debrief quotes the featured question and links here, so that question comes first.
-  const featured = findFeaturedQuestion(questions, scope.task)
+  const featured = findFeaturedQuestion(questions, task)
   return featured ? [featured, ...questions.filter((other) => other !== featured)] : questions
 }
 
 function requireQuestion(all: InterviewQuestion[], number: string): InterviewQuestion {
   const question = /^\d+$/.test(number) ? all[Number(number) - 1] : undefined
   if (question) return question
-  throw new UnknownNameError(
+  throw new UserError(
     'unknown-question',
     `There is no question "${number}". Choose a number from 1 to ${all.length}, or a task such as 2.1.`,
   )

@@ -3,8 +3,7 @@ import { all, json, seed, task } from '../../options/shared-options.ts'
 
 export const mistakesCommand = {
   name: 'mistakes',
-  arguments: '[mistake]',
-  subject: 'task',
+  arguments: '[task|mistake] [mistake]',
   summary: 'browse common mistakes',
   examples: {
     mistakes: 'the top five, with their causes',

@@ -1,11 +1,10 @@
 import path from 'node:path'
 import { HarnessFailure } from '../../../common/harness-failure.ts'
-import { UnknownNameError, UserError } from '../../../common/user-error.ts'
+import { UserError } from '../../../common/user-error.ts'
 import { loadKeyMistakes } from '../../../course/study/key-mistakes.ts'
 import { didYouMean, findClosestMatches } from '../../../course/track/closest-matches.ts'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
 import { allTasks } from '../../../course/track/load.ts'
-import type { Task } from '../../../course/track/task.ts'
 import {
   renderExampleNotice,
   renderMistake,
@@ -17,21 +16,31 @@ import { type KnownMistake, loadKnownMistakes } from '../../../rules/grader/know
 import { gradeSubmission } from '../../../submission/grade-submission.ts'
 import { saveRuns } from '../../../submission/saved-runs.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
-import { loadStudyStyle, printEntries, resolveStudyScope } from '../../printing/study.ts'
+import {
+  describeScope,
+  filterByTask,
+  loadStudyStyle,
+  printEntries,
+  resolveStudyScope,
+  type StudyScope,
+  taskNumberPattern,
+} from '../../printing/study.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { MistakesInvocation } from './command.ts'
 
 export async function run(invocation: MistakesInvocation): Promise<number> {
-  const { args, options, context } = invocation
-  const { root, track, task } = resolveStudyScope(invocation)
+  const { options, context } = invocation
+  const scope = resolveStudyScope(invocation, taskNumberPattern)
+  const { root, track, tasks, words } = scope
+  if (words.length > 1) throw new UserError('one-mistake', 'Specify one mistake. A task goes before it.')
   const catalog = await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track))
-  const all = catalog.filter(({ tasks }) => task === undefined || tasks.includes(task.number))
+  const all = filterByTask(catalog, scope)
   const top = catalog.filter(({ whyItMatters }) => whyItMatters !== undefined)
-  const slug = top[Number(args[0]) - 1]?.slug ?? args[0]
-  const selected = slug === undefined ? all : selectBySlug(all, slug, task)
+  const slug = top[Number(words[0]) - 1]?.slug ?? words[0]
+  const selected = slug === undefined ? all : selectBySlug(all, slug, scope)
   if (options.run) await runAndPrint(requireSingle(selected, slug), invocation)
   else if (options.json) context.printJson(selected.map(toJson))
-  else if (slug !== undefined || task !== undefined) await printEntries(selected, renderMistake, invocation)
+  else if (slug !== undefined || tasks !== undefined) await printEntries(selected, renderMistake, invocation)
   else {
     const style = await loadStudyStyle(context)
     context.print(...(options.all ? renderMistakeList(all, style) : renderTopMistakes(top, style)))
@@ -55,19 +64,15 @@ async function runAndPrint(mistake: KnownMistake, invocation: MistakesInvocation
   print(...renderReport(report, { ...style, base: cwd, fileArg: program }))
 }
 
-function selectBySlug(all: KnownMistake[], name: string, task: Task | undefined): KnownMistake[] {
+function selectBySlug(all: KnownMistake[], name: string, scope: StudyScope): KnownMistake[] {
   const query = name.trim().toLowerCase()
   const found = all.filter(({ slug }) => slug === query)
   if (found.length > 0) return found
   const slugs = new Set(all.map(({ slug }) => slug))
   const suggestions = findClosestMatches(query, [...slugs], (slug) => [slug])
   const advice = didYouMean(suggestions, '`npx workbench mistakes --all` lists them all.')
-  const scope = task ? ` for task ${task.number}` : ''
-  throw new UnknownNameError(
-    'unknown-mistake',
-    `Unknown mistake "${name}"${scope}. ${advice}`,
-    suggestions[0],
-  )
+  const where = scope.tasks ? ` for ${describeScope(scope)}` : ''
+  throw new UserError('unknown-mistake', `Unknown mistake "${name}"${where}. ${advice}`)
 }
 
 function requireSingle(selected: KnownMistake[], slug: string | undefined): KnownMistake {

@@ -4,7 +4,7 @@ import { json, task } from '../../options/shared-options.ts'
 export const prerequisitesCommand = {
   name: 'prerequisites',
   aliases: ['prereqs'],
-  subject: 'task',
+  arguments: '[task|part]',
   summary: 'list the background the tasks assume',
   examples: {
     prerequisites: 'background and task dependencies',

@@ -11,20 +11,17 @@ export async function run(invocation: PrerequisitesInvocation): Promise<number> 
   const { options, context } = invocation
   const { style, print } = context
   const scope = resolveStudyScope(invocation)
-  const { root, track, task } = scope
+  const { root, track } = scope
   const prerequisites = filterByTask(loadPrerequisites(root, track), scope)
   if (options.json) {
-    const tasks = (task === undefined ? allTasks(track) : [task]).map((entry) => taskToJson(entry, track))
+    const tasks = (scope.tasks ?? allTasks(track)).map((entry) => taskToJson(entry, track))
     context.printJson({ prerequisites, tasks })
     return 0
   }
   await printEntries(prerequisites, renderPrerequisite, invocation)
   const tasks = allTasks(track)
-  print(
-    '',
-    '',
-    ...(task === undefined ? renderTaskOrder(tasks, style) : renderDependencies(task, tasks, style)),
-  )
+  const sections = scope.tasks?.map((task) => renderDependencies(task, tasks, style))
+  for (const lines of sections ?? [renderTaskOrder(tasks, style)]) print('', '', ...lines)
   return 0
 }
 

@@ -3,7 +3,7 @@ import { json, task } from '../../options/shared-options.ts'
 
 export const readingCommand = {
   name: 'reading',
-  subject: 'task',
+  arguments: '[task|part]',
   summary: 'list recommended reading',
   examples: {
     reading: 'papers and documentation',

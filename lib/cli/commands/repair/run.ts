@@ -1,7 +1,6 @@
 import { formatFullList } from '../../../common/format.ts'
 import { quoteForShell } from '../../../common/quote-for-shell.ts'
-import { UnknownNameError, UserError } from '../../../common/user-error.ts'
-import { findClosestMatches } from '../../../course/track/closest-matches.ts'
+import { UserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { watchChanges } from '../../../course/workspace/watch.ts'
@@ -26,11 +25,9 @@ export async function run({ args: [slug = ''], options, context }: RepairInvocat
   const { task } = challenges.find(({ spec }) => spec.slug === slug) ?? {}
   if (task === undefined) {
     const known = challenges.flatMap(({ spec }) => (spec.repair ? spec.slug : []))
-    const [closest] = findClosestMatches(slug, known, (name) => [name])
-    throw new UnknownNameError(
+    throw new UserError(
       'no-challenge',
       `No challenge is named "${slug}". You can repair ${formatFullList(known)}.`,
-      closest,
     )
   }
   const workspace = requireWorkspace(context)

@@ -3,9 +3,11 @@ import { file, logs } from '../../options/shared-options.ts'
 
 export const replayCommand = {
   name: 'replay',
-  arguments: '<run>',
+  arguments: '[run]',
+  defaultTask: 'current',
   summary: 'rerun a failed run',
   examples: {
+    'replay 1.1': "the task's last failure",
     'replay 1.1-ring-of-6-s1001': 'a run from a report',
     'replay 1.1-ring-of-6-s1001 --file a.js': 'with another file',
     'replay 1.2-problem': "a task's problem",

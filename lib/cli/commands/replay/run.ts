@@ -2,6 +2,8 @@ import { explainFailure } from '../../../analysis/explain/explain.ts'
 import { listTimeline } from '../../../analysis/explain/timeline.ts'
 import { buildNetworkView } from '../../../analysis/propagation/network-view.ts'
 import { UserError } from '../../../common/user-error.ts'
+import { findTask } from '../../../course/track/find.ts'
+import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { isPlanFilePath } from '../../../playground/play/plan-file.ts'
@@ -21,6 +23,7 @@ import type { Report } from '../../../report/report.ts'
 import { findLeadingCheck } from '../../../report/report.ts'
 import { Run } from '../../../rules/checks/run.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { findLastFailure } from '../../../submission/load-runs.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
@@ -37,7 +40,7 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
   if (isPlanFilePath(args[0] ?? '')) return replayPlanFile(invocation)
   const [, problemTask] = /^(.+)-problem$/.exec(args[0] ?? '') ?? []
   if (problemTask !== undefined) return replayProblem(problemTask, invocation)
-  const resolved = await resolveRun(invocation)
+  const resolved = await resolveRun({ ...invocation, args: [findRunId(invocation)] })
   const { report, featuredRun } = await (options.inspect
     ? inspectReplay(resolved, invocation)
     : resolved.rerun())
@@ -52,6 +55,20 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
     ),
   )
   return getExitCode([report])
+}
+
+/** Returns the argument or, if that names a task, the ID of the run that its last grading failed on. */
+function findRunId({ args: [name = ''], context }: ReplayInvocation): string {
+  const lookup = findTask(loadTrack(), name, context)
+  if (lookup.kind === 'unknown') return name
+  const { task } = lookup
+  const workspace = locateWorkspace(context.cwd)
+  const id = workspace && findLastFailure(task, workspace)
+  if (id !== undefined) return id
+  throw new UserError(
+    'no-failure',
+    `Task ${task.number} has no failed run to replay. A grading saves one when a run fails.`,
+  )
 }
 
 /** A report explains only a required check, but a replay may be of the run that missed a star. */

@@ -3,10 +3,11 @@ import type { CliCommand, InvocationOf } from '../../options/definition.ts'
 export const resetCommand = {
   name: 'reset',
   arguments: '<task>',
+  isNeverSuggested: true,
   summary: 'back up your file and restore the stub',
   examples: { 'reset 1.1': 'start the task over', 'reset 1.5 --from 1.1': 'start from your code for 1.1' },
   description:
-    'Replaces your file with the original stub, or with a copy of your code for another task, plus a placeholder for each new handler. Saves a backup of your version in the same folder. Your progress is unaffected.',
+    'Replaces your file with the original stub, or with a copy of your code for another task, plus a placeholder for each new handler. Saves a backup of your version in the same folder. To undo a reset, copy the backup over the file. Your progress is unaffected.',
   options: {
     from: {
       flags: '--from <task>',

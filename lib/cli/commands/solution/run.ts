@@ -1,6 +1,5 @@
 import { parse, relative } from 'node:path'
-import { UnknownNameError, UserError } from '../../../common/user-error.ts'
-import { findClosestMatches } from '../../../course/track/closest-matches.ts'
+import { UserError } from '../../../common/user-error.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { readDesigns, type SolutionDesign } from '../../../course/track/solutions.ts'
@@ -54,10 +53,8 @@ function findDesign({ number }: Task, designs: SolutionDesign[], name: string): 
   const design = designs.find((other) => other.name === parse(name).name)
   if (design) return design
   const names = designs.map((other) => other.name)
-  const [closest] = findClosestMatches(name, names, (other) => [other])
-  throw new UnknownNameError(
+  throw new UserError(
     'unknown-design',
     `${number} has no design named "${name}". Choose from: ${names.join(', ')}.`,
-    closest,
   )
 }

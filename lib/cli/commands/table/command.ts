@@ -3,7 +3,7 @@ import { file, reference, seed } from '../../options/shared-options.ts'
 
 export const tableCommand = {
   name: 'table',
-  aliases: ['propagation', 'watch'],
+  aliases: ['propagation'],
   arguments: '[task]',
   defaultTask: 'current',
   runsPrograms: true,

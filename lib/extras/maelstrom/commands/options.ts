@@ -1,7 +1,7 @@
 // The options that `test` and `grade` share.
 
 export const bin = {
-  flags: '--bin <command...>',
+  flags: '--bin [command...]',
   help: 'a program in any language, with its arguments (put flags after --); programs that run in real time are not sandboxed',
 } as const
 export const race = {

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, extname, join, resolve } from 'node:path'
-import { BinOptionError } from '../../../common/bin-option.ts'
+import { formatBinOption } from '../../../common/bin-option.ts'
 import { UserError } from '../../../common/user-error.ts'
 import {
   type FileFormat,
@@ -124,10 +124,9 @@ function resolveMissingFile(name: string, args: string[], shell: Shell): Resolve
     if (!(error instanceof UserError)) throw error
     const [first = '', ...rest] = splitCommandLine(name)
     if (rest.length > 0 && (findOnPath(first, shell) || isFile(resolve(shell.cwd, first))))
-      throw new BinOptionError(
+      throw new UserError(
         error.code,
-        '--bin takes a program and its arguments as separate words, so drop the quotes:',
-        [first, ...rest, ...args],
+        `--bin takes a program and its arguments as separate words. End the command with:\n  ${formatBinOption([first, ...rest, ...args])}`,
       )
     if (/[\\/]go[\\/]bin[\\/]/.test(name))
       throw new UserError(

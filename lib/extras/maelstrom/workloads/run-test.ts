@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
-import { BinOptionError } from '../../../common/bin-option.ts'
+import { formatBinOption } from '../../../common/bin-option.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { getExitReason } from '../../../report/exit-reason.ts'
 import { bundleProgram } from '../../../runtime/build/bundle.ts'
@@ -75,13 +75,12 @@ export async function prepareTest(program: TestProgram, context: TestContext): P
 async function prepareSimulation(file: string, context: TestContext): Promise<PlanRunner> {
   const sandbox = context.openSandbox()
   const bundled = await bundleProgram(file)
-  const toRuntimeError = (message: string, runtime: OtherRuntime | undefined) =>
-    runtime &&
-    new BinOptionError(
-      'unsupported',
-      `${message}\nTest it in real time, without the sandbox:`,
-      getRuntimeCommand(runtime, relative(context.cwd, file)),
-    )
+  const toRuntimeError = (message: string, runtime: OtherRuntime | undefined) => {
+    if (runtime === undefined) return undefined
+    const option = formatBinOption(getRuntimeCommand(runtime, relative(context.cwd, file)))
+    const advice = 'To test it in real time, without the sandbox, end the command with this --bin instead:'
+    return new UserError('unsupported', `${message}\n${advice}\n  ${option}`)
+  }
   if (bundled.kind === 'build-error')
     throw toRuntimeError(bundled.error.message, bundled.error.needsRuntime) ?? toUserError(bundled.error)
   return async (plan, onProgress) => {

@@ -1,12 +1,12 @@
-import { scoreText } from '../../../course/vocabulary.ts'
 import { bind, type KeyBinding, type Keymap, unavailable } from '../../kit/keys/keymap.ts'
 import { bindSelection } from '../../kit/keys/shared-bindings.ts'
 import { type ActionsState, actionsSlot } from './state.ts'
+import { scoreText } from './vocabulary.ts'
 
 /**
  * Each word of the query must start a word of the action. An action whose name is the query comes first, even if it's
  * unavailable, so that a name never runs another action. Then come the available ones, led by those without a key.
- * If nothing matches, it allows for typos, synonyms and extra words, as the command line does.
+ * If nothing matches, it allows for typos, synonyms and extra words.
  */
 export function listActions({ bindings }: Keymap, query: string): KeyBinding[] {
   const words = query.toLowerCase().trim().split(/\s+/)

@@ -24,10 +24,11 @@ export function isTopMistake(item: StudyItem): boolean {
   return 'whyItMatters' in item
 }
 
-export function getTitle(item: StudyItem): string {
+/** An item may belong to several tasks. It's labeled with `task` if the list is limited to that one. */
+export function getTitle(item: StudyItem, task?: string): string {
   if (isComparison(item)) return item.title
-  if ('question' in item) return `${item.tasks[0]} ${item.question}`
-  if ('slug' in item) return `${item.task.number} ${item.title}`
+  if ('question' in item) return `${task ?? item.tasks[0]} ${item.question}`
+  if ('slug' in item) return `${task ?? item.task.number} ${item.title}`
   if ('term' in item) return item.term
   return 'order' in item ? 'How the tasks build on each other' : item.title
 }

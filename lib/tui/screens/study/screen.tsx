@@ -81,7 +81,7 @@ function StudyScreen({ screen: study, state }: ScreenProps<StudyState>) {
             {!item && (
               <Text>{query ? 'No matches. Press esc to clear the search.' : `Task ${task} has none.`}</Text>
             )}
-            {!isScreenReader && <ItemList items={items} index={index} history={history} />}
+            {!isScreenReader && <ItemList items={items} index={index} task={task} history={history} />}
           </Pane>
         )}
         {item && showsReader && (
@@ -118,7 +118,9 @@ function ItemList({
   items,
   index,
   history,
+  task,
 }: {
+  task: string | undefined
   items: StudyItem[]
   index: number
   history: PracticeHistory
@@ -130,7 +132,8 @@ function ItemList({
     known: paint('good', symbols.passed),
   }
   const titles = items.map(
-    (item) => `${isQuestion(item) ? ` ${glyphs[getQuestionStatus(item, history)]}` : ''} ${getTitle(item)}`,
+    (item) =>
+      `${isQuestion(item) ? ` ${glyphs[getQuestionStatus(item, history)]}` : ''} ${getTitle(item, task)}`,
   )
   const topCount = items.filter(isTopMistake).length
   if (topCount === 0) return <SelectList items={titles} selected={index} />

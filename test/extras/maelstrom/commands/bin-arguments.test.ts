@@ -20,19 +20,17 @@ it.concurrent.each(['--bin node -- --no-warnings echo.cjs', '--bin -- node --no-
   },
 )
 
-const corrected = '--bin node -- --no-warnings echo.cjs'
-
 it.each([
-  [`${test} --bin node --no-warnings echo.cjs`, `${test} ${corrected}`],
-  ['test --bin node --no-warnings echo.cjs -w echo --seed=3', `test -w echo --seed=3 ${corrected}`],
-  ['test --bin=node --no-warnings -wecho -- echo.cjs', `test -wecho ${corrected}`],
-  ['test --bin node -w echo echo.cjs', 'test -w echo --bin node echo.cjs'],
-  ['grade 0.1 --bin node --no-warnings echo.cjs --no-color', `grade 0.1 --no-color ${corrected}`],
-  [['grade', '0.1', '--bin', 'node --no-warnings echo.cjs', '--json'], `grade 0.1 --json ${corrected}`],
-  [['test', '--bin', 'node echo.cjs', '-w', 'echo'], 'test -w echo --bin node echo.cjs'],
-  ['test --no-warnings --bin node echo.cjs', undefined],
-  ['fuzz 1.1 --bin node', undefined],
-])('corrects %j', async (args, expected) => {
+  [`${test} --bin node --no-warnings echo.cjs`, 'flags go after --'],
+  ['grade 0.1 --bin node --no-warnings echo.cjs --no-color', 'flags go after --'],
+  ['test --bin node -w echo echo.cjs', 'arguments go right after its name'],
+  [
+    ['grade', '0.1', '--bin', 'node --no-warnings echo.cjs', '--json'],
+    '--bin node -- --no-warnings echo.cjs',
+  ],
+  [['test', '--bin', 'node echo.cjs', '-w', 'echo'], '--bin node echo.cjs'],
+])('says how to correct %j', async (args, advice) => {
   const { code, stderr } = await runWorkbench(args, { cwd })
-  expect([code, /^ {2}npx workbench (.*)/m.exec(stderr)?.[1]]).toEqual([2, expected])
+  expect(code).toBe(2)
+  expect(stderr).toContain(advice)
 })

@@ -9,7 +9,7 @@ import { formatList } from '../../../../common/format.ts'
 import { UserError } from '../../../../common/user-error.ts'
 import { defaultSeed } from '../../../../course/track/default-seed.ts'
 import { loadTrack } from '../../../../course/track/load.ts'
-import { requireTask } from '../../../../course/track/resolve-task.ts'
+import { requireTask, requireTasks } from '../../../../course/track/resolve-task.ts'
 import { pluralize, sanitize } from '../../../../render/format/text.ts'
 import { type GradedClass, gradeClass } from '../../grade-class.ts'
 import { parsePoints } from '../../gradebook/gradebook.ts'
@@ -38,7 +38,7 @@ export async function gradeIntoReport(
   const isolation = await detectIsolation(context.env)
   const { manifest, learners, roster, newcomers } = await planClass({
     folder: resolveSymlinks(resolve(cwd, folder)),
-    tasks: tasks?.map(findTask),
+    tasks: tasks?.flatMap((name) => requireTasks(track, name, cwd)),
     mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
     emails: readWorksheets(worksheets.map((file) => resolve(cwd, file))),
     assignments: options.assignments,

@@ -12,7 +12,7 @@ export const maelstromGradeCommand = {
   },
   options: {
     ...gradeCommand.options,
-    bin: { ...bin, conflicts: ['all', 'file', 'watch'] },
+    bin: { ...bin, conflicts: ['all', 'file', 'reference', 'watch'] },
     race: { ...race, conflicts: ['all'] },
   },
 } as const satisfies CliCommand

@@ -13,6 +13,7 @@ export const maxTestNodes = 200
 
 export const testCommand = {
   name: 'test',
+  arguments: '[task...]',
   summary: 'run a Maelstrom workload against a node',
   examples: {
     'test -w broadcast --bin main.go --node-count 25': 'simulated',
@@ -20,7 +21,7 @@ export const testCommand = {
     'test -w echo --bin node.js --json': 'as JSON',
   },
   description:
-    "Sends client requests to a cluster, injects faults and checks the replies, using Maelstrom's flags and names. Go, JavaScript and TypeScript programs run in simulated time, where the same seed gives the same run. Other programs run as one process per node. Those processes are not sandboxed, and neither are programs run with --real or --race. Exits with code 0 if the result is valid.",
+    "Sends client requests to a cluster, injects faults and checks the replies, using Maelstrom's flags and names. Go, JavaScript and TypeScript programs run in simulated time, where the same seed gives the same run. Other programs run as one process per node. Those processes are not sandboxed, and neither are programs run with --real or --race. Exits with code 0 if the result is valid. Given a task, or no program, it runs `grade` instead.",
   options: {
     workload: {
       flags: '-w, --workload <name>',
@@ -76,6 +77,10 @@ export const testCommand = {
     ...maelstromOptions,
     open: { flags: '--open', help: 'open the run in the terminal UI', conflicts: ['json'] },
     json,
+    // These are `grade`'s, and apply only to a task.
+    all: { flags: '--all', conflicts: ['bin', 'file'] },
+    file: { flags: '--file <program>', conflicts: ['bin'] },
+    watch: { flags: '--watch', conflicts: ['bin', 'all', 'json'] },
   },
 } as const satisfies CliCommand
 

@@ -1,5 +1,6 @@
 import { setFlagsFromString } from 'node:v8'
 import { explainFailure } from '../../../../analysis/explain/explain.ts'
+import { supplyTask } from '../../../../cli/options/task-argument.ts'
 import { createStatusLine } from '../../../../cli/printing/status-line.ts'
 import { runInterruptible } from '../../../../cli/process/interruption.ts'
 import { openTestSandbox } from '../../../../cli/programs/open-sandbox.ts'
@@ -21,6 +22,8 @@ import { combineWithRaceCheck, listRacePlans, type TestRaceCheck } from '../../w
 import { computeTestResults } from '../../workloads/results.ts'
 import { prepareTest, type TestProgram, type TestRunner } from '../../workloads/run-test.ts'
 import type { TestSettings } from '../../workloads/settings.ts'
+import { maelstromGradeCommand } from '../grade/command.ts'
+import { run as grade } from '../grade/run.ts'
 import { openProcesses } from '../open-processes.ts'
 import { openRaceChecker } from '../open-race-checker.ts'
 import { describeProgramWarning, resolveProgram } from '../resolve-program.ts'
@@ -32,6 +35,15 @@ import { renderTestResults } from './workload-text.ts'
 export async function run(invocation: TestInvocation): Promise<number> {
   const { options, context } = invocation
   const { bin = [], json, real = false, open, testCount = 1 } = options
+  const hasWorkloadOptions = Object.keys(options).some((key) => !(key in maelstromGradeCommand.options))
+  const [task] = invocation.args
+  if (!hasWorkloadOptions && (task !== undefined || bin.length === 0))
+    return grade({ ...invocation, args: supplyTask(maelstromGradeCommand, invocation) })
+  if (task !== undefined)
+    throw new UserError(
+      'task-and-workload',
+      `A workload takes no argument, but got "${task}". Your program's arguments go right after its name.`,
+    )
   if (bin.length === 0)
     throw new UserError(
       'no-program',

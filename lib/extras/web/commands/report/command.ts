@@ -4,6 +4,7 @@ import { file } from '../../../../cli/options/shared-options.ts'
 export const reportCommand = {
   name: 'report',
   arguments: '[run]',
+  isNeverSuggested: true,
   summary: 'save a result as an HTML page',
   examples: {
     report: 'your latest result',

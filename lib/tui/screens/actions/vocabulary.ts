@@ -1,13 +1,12 @@
-// Matches the words that people type to the names of commands, options and the UI's actions.
+// Matches the words that people type to the names of the UI's actions.
 
-import { editDistance } from './track/closest-matches.ts'
+import { editDistance } from '../../../course/track/closest-matches.ts'
 
 const lostWrite = 'lww last writer wins lastwriterwins lose lost loss data dataloss conflict overwrite demo'
 
 /** Other words for a word in one of our names. */
 const synonyms = new Map(
   Object.entries({
-    // Commands and actions
     start: 'begin init new setup launch open run go learn course tutorial ui tui menu continue resume',
     show: 'view open start describe instructions task exercise lesson next',
     list: 'exercises lessons syllabus challenges',
@@ -25,15 +24,6 @@ const synonyms = new Map(
     mistakes: 'common pitfall bug',
     reading: 'paper book',
     quit: 'exit',
-    // Options
-    nodes: 'n size cluster count servers replicas',
-    target: 'p probability reliability confidence coverage delivery success',
-    rounds: 'r hops steps',
-    loss: 'drop failure',
-    crashed: 'failures failed dead',
-    level: 'n number',
-    file: 'f path program solution',
-    task: 'exercise ex lesson id',
   }).map(([name, words]) => [name, words.split(' ')]),
 )
 
@@ -45,15 +35,15 @@ const broadWords = splitWords(
   'watch live simulate visualize animate test tests check demo data loss compute explain explore replay answer nodes tasks exercises',
 )
 
-export function splitWords(text: string): string[] {
+function splitWords(text: string): string[] {
   return text.toLowerCase().match(/[a-z]+/g) ?? []
 }
 
 /** Whether the word names nothing by itself. */
-export const isVague = (word: string) => fillers.includes(word) || vagueWords.includes(word)
+const isVague = (word: string) => fillers.includes(word) || vagueWords.includes(word)
 
 /** How strongly a typed word points to the thing that `name` names or describes. 0 means that it doesn't. */
-export function scoreWord(word: string, name: string): number {
+function scoreWord(word: string, name: string): number {
   if (fillers.includes(word)) return 0
   const terms = splitWords(name).flatMap((term) => [term, ...(synonyms.get(term) ?? [])])
   return Math.max(0, ...terms.map((term) => scoreTerm(word, term)))

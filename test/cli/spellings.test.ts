@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest'
+import { commands } from '../../lib/cli/commands.ts'
+import { listAliases } from '../../lib/cli/options/command-names.ts'
+import { runJson, runWorkbench } from './in-process.ts'
+import { createDirWithWorkspace } from './workbench.ts'
+
+// A new user typed each of these without reading the docs. --trials only makes the demo faster.
+it.each([
+  'table',
+  'table 1.3',
+  'grade',
+  'hint',
+  'start 1',
+  'hints 1.1',
+  'fanout 100',
+  'fanout --nodes 100 --target 99%',
+  'lww --trials 1',
+  'questions',
+  'interview 2.1',
+  'mistakes 1',
+])('runs %s in a new workspace', async (args) => {
+  const { code } = await runWorkbench(args, { cwd: await createDirWithWorkspace() })
+  expect(code).toBe(args === 'grade' ? 1 : 0)
+})
+
+it.each([
+  ['fanout --rounds 4 10 --target 99.9%', 'fanout --nodes 10 --rounds 4 --target 0.999'],
+  ['min-fanout 10 --probability 0.9', 'fanout --nodes 10 --target 0.9'],
+  ['mistakes 1.1 no-dedup', 'mistakes no-dedup --task 1.1'],
+  ['questions 2.1', 'interview --task 2.1'],
+  ['reading basic-broadcast', 'reading --task 1.1'],
+])('reads %s as %s', async (short, long) => {
+  expect(await runJson(short)).toEqual(await runJson(long))
+})
+
+it.each([
+  ['grade 3', ['3.1', '3.2', '3.3', '3.4'], 1],
+  ['test 1.2', ['1.2'], 1],
+  ['test', ['1.1'], 1],
+  ['grade 0.1 --reference', ['0.1'], 0],
+  ['check 0.1 --solution', ['0.1'], 0],
+])('%s grades %j, and records no pass', async (args, tasks, exitCode) => {
+  const cwd = await createDirWithWorkspace()
+  const { code, stdout } = await runWorkbench(`${args} --json`, { cwd })
+  expect(code).toBe(exitCode)
+  expect(JSON.parse(stdout).reports).toMatchObject(tasks.map((task) => ({ task })))
+  expect(await runWorkbench(`solution ${tasks[0]}`, { cwd })).toMatchObject({ errorCode: 'not-passed' })
+})
+
+it("lists the reading for all of a part's tasks", async () => {
+  const all: { tasks: string[] }[] = await runJson('reading')
+  const inPart = all.filter(({ tasks }) => tasks.some((task) => task.startsWith('3.')))
+  expect(await runJson('reading 3')).toEqual(inPart)
+})
+
+it.each([
+  ['tabel --help', 'table'],
+  ['grade 1.2 --verbos', '--verbose'],
+  ['propogation 1.3', 'propagation'],
+  ['restore 1.1', undefined],
+  ['resume', undefined],
+  ['reset 1.1 --undo', undefined],
+  ['reset 1.1 --to 1.2', undefined],
+  ['reset hints', undefined],
+  ['reset 1', undefined],
+  ['help 1.2', undefined],
+])('answers %s with the suggestion %s, and runs nothing', async (args, expected) => {
+  const { code, stdout, stderr } = await runWorkbench(args, { cwd: await createDirWithWorkspace() })
+  expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
+  expect(/Did you mean (.*)\?/.exec(stderr)?.[1]).toBe(expected)
+})
+
+it('gives each name to only one command', () => {
+  const names = commands.flatMap((command) => [command.name, ...listAliases(command)])
+  expect([...new Set(names)]).toEqual(names)
+})
