@@ -41,11 +41,11 @@ it('grades a program that only tests for Bun and Deno', async () => {
 })
 
 it.each([
-  ['grade 0.1 --file writer.ts', 'grade 0.1 --bin bun writer.ts'],
-  ['grade 0.1 --file jsr.ts', 'grade 0.1 --bin deno -- run --allow-all jsr.ts'],
-  ['test --bin writer.ts -w echo', 'test -w echo --bin bun writer.ts'],
-  ['test --bin jsr.ts -w echo', 'test -w echo --bin deno -- run --allow-all jsr.ts'],
+  ['grade 0.1 --file writer.ts', 'npx workbench grade 0.1 --bin bun writer.ts'],
+  ['grade 0.1 --file jsr.ts', 'npx workbench grade 0.1 --bin deno -- run --allow-all jsr.ts'],
+  ['test --bin writer.ts -w echo', '  --bin bun writer.ts'],
+  ['test --bin jsr.ts -w echo', '  --bin deno -- run --allow-all jsr.ts'],
 ])('follows %s with the command for real time', async (args, command) => {
   const { stdout, stderr } = await runWorkbench(args, { cwd })
-  expect(stdout + stderr).toContain(`npx workbench ${command}\n`)
+  expect(stdout + stderr).toContain(`${command}\n`)
 })
