@@ -1,61 +1,75 @@
 import { buildNetworkView, hasReplicaState, type NetworkView } from '../analysis/propagation/network-view.ts'
-import { type SpreadSummary, summarizeSpread } from '../analysis/table/spread.ts'
+import { type BrokenRule, buildStory } from '../analysis/story/build-story.ts'
+import type { Story } from '../analysis/story/story.ts'
 import type { Task } from '../course/track/task.ts'
-import { hasFailed } from '../grading/evaluate/evaluate.ts'
-import { runAndCheckAll } from '../grading/evaluate/run-and-check.ts'
+import { evaluateCheck, listViolations } from '../grading/evaluate/evaluate.ts'
+import { runAndCheck } from '../grading/evaluate/run-and-check.ts'
+import { runProblemDesign } from '../grading/lesson/run-problem.ts'
 import { explainBuildError, explainExit, type FatalError } from '../report/fatal-error.ts'
+import type { Run } from '../rules/checks/run.ts'
 import { selectExecution } from '../rules/grader/execution.ts'
 import type { Grader } from '../rules/grader/grader.ts'
 import { buildSeededPlan } from '../rules/grader/planned-runs.ts'
-import { toRunSeed } from '../rules/scenarios/run-seeds.ts'
 import { bundleProgram } from '../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
-import type { Plan } from '../simulator/trace/plan.ts'
 
 /** Every kind but `own` is a reason to run our solution. */
 export type TableProgram = { kind: 'own' | 'reference' | 'stub' | 'no-workspace'; file: string }
 
 export type TableRun =
-  | { kind: 'finished'; network: NetworkView; passesChecks: boolean; spread: SpreadSummary }
+  | { kind: 'finished'; network: NetworkView; setup: string; story: Story; comparison: ExampleComparison }
   | { kind: 'error'; error: FatalError }
   /** A table of empty cells would claim that the nodes have nothing. */
   | { kind: 'unreadable'; node: string; detail: string }
   | { kind: 'no-state' }
 
-/**
- * The task's featured scenario, or else, if that's too heavy to wait for, the cluster with the fewest requests. The grader
- * must have a replica model.
- */
-export function planTableRun({ scenarios, featuredScenario }: Grader, seed: number): Plan {
-  const light = scenarios.filter(({ isHeavy, limit, faultModel }) => !isHeavy && !limit && !faultModel)
-  const featured = light.find(({ name }) => name === featuredScenario)
-  const [plan] = (featured ? [featured] : light)
-    .map((scenario) => buildSeededPlan(scenario, toRunSeed(seed, 0)))
-    .filter(({ nodes, replicas }) => nodes.length > 1 && replicas)
-    .sort((a, b) => a.operations.length - b.operations.length)
-  if (plan === undefined) throw new Error('The task has no light scenario with replicas.')
-  return plan
+/** The example's metrics, for the earlier design and for the program that ran. */
+export type ExampleComparison = {
+  headings: string[]
+  earlierDesign: string
+  earlier: string[]
+  current: string[]
 }
 
-/** Runs the program as a grading would, but reaches no verdict. */
+/** Runs the program on the task's example, which the grader must have. It reaches no verdict. */
 export async function runForTable(
   { task, grader, file }: { task: Task; grader: Grader; file: string },
   seed: number,
   sandbox: ProgramRunner,
 ): Promise<TableRun> {
+  const { example, problem } = grader
+  if (example === undefined || problem === undefined) throw new Error(`Task ${task.number} has no example.`)
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') return { kind: 'error', error: explainBuildError(bundled.error, file) }
   const execution = selectExecution(bundled)
   const subject = { program: bundled.bundle, grader: execution.adaptGrader(grader), sandbox, execution }
-  const [evaluation] = await runAndCheckAll(subject, [planTableRun(grader, seed)])
-  if (evaluation === undefined) throw new Error('The sandbox returned no trace')
-  const { run } = evaluation
+  const [{ run }, earlier] = await Promise.all([
+    runAndCheck(subject, buildSeededPlan({ name: 'example', plan: example.plan }, seed)),
+    runProblemDesign(task, problem, seed, sandbox),
+  ])
   const error = await explainExit(run, bundled.bundle, { task, file, execution })
   if (error) return { kind: 'error', error }
   const unreadable = run.trace.events.find((event) => event.kind === 'unreadable')
   if (unreadable) return { kind: 'unreadable', node: unreadable.node, detail: unreadable.detail }
   const network = buildNetworkView(run.trace)
   if (!hasReplicaState(network)) return { kind: 'no-state' }
-  const passesChecks = !hasFailed(evaluation)
-  return { kind: 'finished', network, passesChecks, spread: summarizeSpread(network, passesChecks) }
+  const { setup, metrics, earlierDesign } = example
+  const comparison = {
+    headings: metrics.map(({ heading }) => heading),
+    earlierDesign,
+    earlier: metrics.map(({ measure }) => measure(earlier)),
+    current: metrics.map(({ measure }) => measure(run)),
+  }
+  const story = buildStory(network, example.story ?? {}, findBrokenRule(subject.grader, run))
+  return { kind: 'finished', network, setup, story, comparison }
+}
+
+function findBrokenRule({ checks, example }: Grader, run: Run): BrokenRule | undefined {
+  const findings = checks
+    .filter(({ id }) => example?.checks?.includes(id))
+    .map((check) => ({ check, finding: evaluateCheck(check, run) }))
+  const [first] = listViolations({ run, findings })
+  if (first === undefined) return undefined
+  const { at, message } = first.failingRun.finding
+  return { at, name: first.check.name, message }
 }

@@ -1,12 +1,10 @@
 import { assert, expect, it } from 'vitest'
-import { buildTableFrame } from '../../lib/analysis/table/build-frame.ts'
-import { pickFrameTimes } from '../../lib/analysis/table/spread.ts'
-import { allTasks } from '../../lib/course/track/load.ts'
+import { sum } from '../../lib/common/collections.ts'
 import { resolveTask } from '../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { planTableRun, runForTable } from '../../lib/demos/table-run.ts'
+import { runForTable } from '../../lib/demos/table-run.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
-import { programPath, track } from '../cli/workbench.ts'
+import { programPath } from '../cli/workbench.ts'
 import { openSandbox } from '../runtime/sandbox/harness.ts'
 
 const root = findPackageRoot()
@@ -19,31 +17,45 @@ async function runProgram(number: string, name = 'solution.ts') {
   return run
 }
 
-it('plans a light run on a cluster for every task with replicas', async () => {
-  for (const task of allTasks(track)) {
-    const grader = await loadGrader(root, task)
-    if (grader.replicas === undefined) continue
-    const { nodes, operations } = planTableRun(grader, 1)
-    expect(nodes.length, task.number).toBeGreaterThan(2)
-    expect(operations.length, task.number).toBeLessThan(1000)
-  }
+it("counts a flood's copies, beside a tree's messages", async () => {
+  // A 3×3 grid has 12 edges, so a flood costs 2 × 12 − 8 messages. The far corner is 4 hops of 10 ms away.
+  const { story } = await runProgram('1.1')
+  expect(sum(story.rows.at(-1)?.cells.map(({ copies }) => copies) ?? [])).toBe(16)
+  expect(story.rows.find(({ cells }) => cells.every(({ entries }) => entries.length === 1))?.at).toBe(140)
+  expect((await runProgram('1.2')).comparison).toMatchObject({
+    earlier: ['9 of 9', '16'],
+    current: ['9 of 9', '8'],
+  })
 })
 
-it('measures a flood, and picks frames in which it is still spreading', async () => {
-  const { network, spread } = await runProgram('1.1')
-  // Each of 20 values costs 2E − (n − 1) messages on a 5×5 grid, whose corners are 8 hops of 10 ms apart.
-  expect(spread).toMatchObject({ kind: 'converged', messages: 20 * (2 * 40 - 24), slowestMs: 80 })
-  expect(spread.at).toBe(network.trace.events.findLast(({ kind }) => kind === 'learn')?.at)
-  const hasGaps = (at: number) =>
-    buildTableFrame(network, at).rows.some(({ cells }) => cells.some(({ state }) => state === 'absent'))
-  expect(pickFrameTimes(network, spread.at).map(hasGaps)).toEqual([true, true, true, false])
+it('marks the nodes that a value never reached', async () => {
+  const { story } = await runProgram('1.1', 'mistakes/never-forwards.ts')
+  expect(story.rows.at(-1)?.cells.map(({ isWrong }) => isWrong)).toEqual([false, ...Array(8).fill(true)])
 })
 
-it("reports that a program which never forwards doesn't converge", async () => {
-  const { spread } = await runProgram('1.1', 'mistakes/never-forwards.ts')
-  expect(spread).toMatchObject({ kind: 'incomplete', messages: 0, passesChecks: false })
+it.each([
+  ['3.4', 'blocks-outgoing-only'],
+  ['4.1', 'merge-overwrites-set'],
+  ['4.2', 'no-tombstones'],
+])('marks the rule of %s that %s breaks, once', async (task, mistake) => {
+  const { story } = await runProgram(task, `mistakes/${mistake}.ts`)
+  expect(story.rows.flatMap(({ events }) => events).filter(({ kind }) => kind === 'violation')).toHaveLength(
+    1,
+  )
 })
 
-it('claims convergence only for the keys that the run observes', async () => {
-  expect((await runProgram('5.6')).spread).toMatchObject({ kind: 'sample-converged', observedKeys: 3 })
+it('shows forward-once gossip missing a node, which breaks no rule', async () => {
+  const { story } = await runProgram('2.1')
+  expect(story.rows.at(-1)?.cells.some(({ entries }) => entries.length === 0)).toBe(true)
+  expect(story.violation).toBeUndefined()
+})
+
+it("shows a later write losing to a faster clock's, and an overwrite beating it", async () => {
+  const { story } = await runProgram('4.3')
+  const atN2 = story.rows.flatMap(({ cells }) => cells[1]?.entries ?? [])
+  expect([...new Set(atN2)]).toMatchObject([
+    { value: 'blue', version: 10 - 5 + 1.5 },
+    { value: 'red', version: 10 + 0.5 },
+    { value: 'pink', version: expect.closeTo(10.5) },
+  ])
 })

@@ -19,8 +19,9 @@ import { original } from '../original.ts'
 import { challenges } from './challenges.ts'
 import { limitsForwards, skipsSender } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios, script } from './scenarios.ts'
+import { limitRuns, scenarios, script } from './scenarios.ts'
 
 /** Flooding on a reliable network. A forward is any message between nodes other than a reply. */
 export default defineGrader({
@@ -54,6 +55,7 @@ export default defineGrader({
   mistakes,
   original,
   problem,
+  example,
   debrief,
   challenges,
   schedules,

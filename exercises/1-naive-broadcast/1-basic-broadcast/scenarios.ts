@@ -1,4 +1,3 @@
-import type { Problem } from '#checks'
 import {
   broadcastDefaults,
   broadcastRequest,
@@ -20,7 +19,6 @@ import {
   scriptRead,
   scriptSetup,
 } from '#scenarios'
-import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
 import {
   drawQueries,
   drawTopology,
@@ -147,10 +145,3 @@ export const limitRuns = createLimitRuns({
   plan: (script) =>
     plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), settleMs: 2000 }),
 })
-
-export const problem: Problem = {
-  name: 'Every value reaches every node',
-  expects: { convergesByEnd: true },
-  plan: () => plan({ topology: lineTopology(3), requests: [broadcastRequest(100, 'n1', 42)] }),
-  evaluate: (run) => checkNoLostValues(run, workload),
-}

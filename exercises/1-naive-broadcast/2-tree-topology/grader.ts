@@ -14,8 +14,9 @@ import { original } from '../original.ts'
 import { challenges } from './challenges.ts'
 import { limitsForwards, limitsHops } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios } from './scenarios.ts'
+import { limitRuns, scenarios } from './scenarios.ts'
 
 /** An echo, a value sent back to its sender, also exceeds the budget, but its finding is more specific. */
 const usesTree = (run: Run) => [checkNoEchoes(run, workload), applyRule(limitsForwards, run)]
@@ -52,6 +53,7 @@ export default defineGrader({
   mistakes,
   original,
   problem,
+  example,
   debrief,
   challenges,
   schedules,

@@ -1,4 +1,4 @@
-import { applyRule, type Problem, pairwise, type Run } from '#checks'
+import { pairwise, type Run } from '#checks'
 import { countEdges } from '#gossip'
 import {
   broadcastDefaults,
@@ -26,7 +26,6 @@ import {
   toBroadcastSetup,
 } from '../../shared/generated-broadcasts.ts'
 import { floodSchedules, searchScenario } from '../../shared/schedules.ts'
-import { limitsForwards } from './checks.ts'
 
 /**
  * The cap stops message storms: flooding every value through the full mesh takes 7,200 messages. A run ends 5.1 s after
@@ -100,16 +99,3 @@ export const limitRuns = createLimitRuns({
   plan: (script) =>
     plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), settleMs: 2000 }),
 })
-
-export const problem: Problem = {
-  task: '1.1',
-  name: 'Sends each node one copy of a value',
-  plan: () => plan({ topology: gridTopology(3), requests: [broadcastRequest(100, 'n1', 42)] }),
-  evaluate(run) {
-    const finding = applyRule(limitsForwards, run)
-    if (finding.kind !== 'fails') return finding
-    const { actual, expected } = finding
-    const message = `On a 3×3 grid, one value took ${actual} messages to reach ${expected} other nodes, so ${Number(actual) - Number(expected)} of them were redundant.`
-    return { ...finding, message, counted: { noun: 'message', messages: run.forwards({ carrying: 42 }) } }
-  },
-}

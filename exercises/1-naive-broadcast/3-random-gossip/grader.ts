@@ -15,8 +15,9 @@ import {
 import { challenges } from './challenges.ts'
 import { convergenceMs, idlePeriod, limitsForwardRate, limitsIdleTraffic } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { idleScenarios, limitRuns, problem, scenarios } from './scenarios.ts'
+import { idleScenarios, limitRuns, scenarios } from './scenarios.ts'
 
 const restartScenarios = ['restart', 'second-restart', 'generated-restarts']
 
@@ -73,6 +74,7 @@ export default defineGrader({
   teachesTopology: true,
   mistakes,
   problem,
+  example,
   debrief,
   answers: [
     { task: '1.2', slug: 'split-tree' },

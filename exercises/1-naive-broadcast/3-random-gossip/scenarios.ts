@@ -1,4 +1,3 @@
-import { format, type Problem } from '#checks'
 import {
   basicRuns,
   broadcastDefaults,
@@ -19,7 +18,6 @@ import {
   type Scenario,
   type Swarm,
 } from '#scenarios'
-import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
 import type { Topology } from '#trace'
 import {
   drawBroadcastsAroundCrashes,
@@ -219,22 +217,3 @@ export const limitRuns = createLimitRuns({
       lingerMs: 500,
     }),
 })
-
-export const problem: Problem = {
-  task: '1.2',
-  name: 'Every value reaches every node, even if a message is lost',
-  expects: { convergesByEnd: true },
-  plan() {
-    const topology = gridTopology(3)
-    // Any tree has to reach the center through one of its neighbors.
-    const deliveryDelays = Object.fromEntries((topology.n5 ?? []).map((neighbor) => [`${neighbor}>n5#1`, []]))
-    const requests = [broadcastRequest(100, 'n1', 42)]
-    return definePlans(broadcastDefaults)({ topology, requests, deliveryDelays })
-  },
-  evaluate(run) {
-    const finding = checkNoLostValues(run, workload)
-    const lost = run.messages().filter(({ deliveries }) => deliveries.length === 0)
-    const message = `On a 3×3 grid, the network lost ${format.count(lost.length, 'message')}, and ${format.list(run.replicas.nodesMissing(42), 8)} never got the value.`
-    return finding.kind === 'fails' ? { ...finding, message } : finding
-  },
-}

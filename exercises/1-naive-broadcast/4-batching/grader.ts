@@ -17,8 +17,9 @@ import {
   sendsOnlyBatches,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
 const crashes = ['crash-after-ack', 'generated-crash']
 const faultFree = { except: crashes }
@@ -77,6 +78,7 @@ export default defineGrader({
   mistakes,
   original,
   problem,
+  example,
   debrief,
   challenges,
 })

@@ -1,4 +1,4 @@
-import { fail, format, groupBy, type Problem, pairwise, step } from '#checks'
+import { groupBy, pairwise } from '#checks'
 import {
   broadcastContract,
   broadcastDefaults,
@@ -258,26 +258,3 @@ export const limitRuns = createLimitRuns({
   plan: (script) =>
     plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), settleMs: 3000 }),
 })
-
-export const problem: Problem = {
-  task: '1.1',
-  name: 'Sends values that arrive together in one message',
-  plan: () =>
-    definePlans(broadcastDefaults)({
-      topology: fullMeshTopology(4),
-      requests: times(6, (index) => broadcastRequest(100 + 5 * index, 'n1', index + 1)),
-    }),
-  *evaluate(run) {
-    const onLink = run.forwards({ from: 'n1', to: 'n2', since: 0 })
-    const first = onLink[0]
-    const last = onLink.at(-1)
-    const values = run.replicas.stored.size
-    if (first === undefined || last === undefined || onLink.length < values) return
-    yield fail({
-      reason: 'one-value-per-message',
-      message: `Four nodes sent ${run.forwards({ since: 0 }).length} messages for ${values} values. In ${format.time(last.event.at - first.event.at)}, n1 sent n2 ${onLink.length} messages that could have been one.`,
-      counted: { noun: 'message', messages: run.forwards({ since: 0 }) },
-      steps: onLink.map((sent) => step.sent(sent)),
-    })
-  },
-}

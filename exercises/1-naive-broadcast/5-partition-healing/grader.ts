@@ -20,8 +20,9 @@ import {
   replyWithinMs,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, scenarios, schedules } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 const convergesInTime = (run: Run) => checkConvergenceAfterHeal(run, workload, healWithinMs)
@@ -71,6 +72,7 @@ export default defineGrader({
     test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10, nemesis: 'partition' },
   },
   problem,
+  example,
   debrief,
   challenges,
   schedules,

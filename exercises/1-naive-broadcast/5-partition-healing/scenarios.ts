@@ -1,4 +1,3 @@
-import { format, type Problem } from '#checks'
 import {
   broadcastDefaults,
   broadcastRequest,
@@ -14,7 +13,6 @@ import {
   nodeIds,
   partition,
   partitionBetween,
-  partitionInHalf,
   pickRandom,
   type Rng,
   randInt,
@@ -26,7 +24,6 @@ import {
   standardRuns,
   toShuffled,
 } from '#scenarios'
-import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
 import type { Topology } from '#trace'
 import { toBroadcastSetup } from '../../shared/generated-broadcasts.ts'
 import { broadcastSchedules, searchScenario } from '../../shared/schedules.ts'
@@ -247,24 +244,3 @@ export const limitRuns = createLimitRuns({
       lingerMs: 1100,
     }),
 })
-
-export const problem: Problem = {
-  task: '1.1',
-  name: 'Converges after a partition heals',
-  expects: { convergesByEnd: true },
-  plan: () =>
-    plan({
-      topology: lineTopology(4),
-      requests: [broadcastRequest(200, 'n1', 7), broadcastRequest(300, 'n4', 8)],
-      faults: [partition('halves', 100, 500, partitionInHalf(nodeIds(4)))],
-    }),
-  evaluate(run) {
-    const finding = checkNoLostValues(run, workload)
-    const gaps = [7, 8].flatMap((value) => {
-      const missing = run.replicas.nodesMissing(value)
-      return missing.length > 0 ? `${format.list(missing)} never got ${value}` : []
-    })
-    const message = `A partition healed after only 400 ms, but ${gaps.join(', and ')}.`
-    return finding.kind === 'fails' ? { ...finding, message } : finding
-  },
-}

@@ -11,9 +11,10 @@ import {
   sendsOnlyGossip,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { selectsIndependently, selectsUniformlyForEachSender } from './independence.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
 /** A statistic is about the whole run, however early the choices that illustrate it. */
 const judgedAtEnd =
@@ -73,6 +74,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   playground: { nodes: 8, defaults: { configure: () => ({ fanout: 3 }) } },
 })

@@ -1,6 +1,4 @@
-import { fail, type Problem, step } from '#checks'
 import {
-  broadcastDefaults,
   broadcastRequest,
   type ClientRequest,
   createLimitRuns,
@@ -169,30 +167,3 @@ export const limitRuns = createLimitRuns({
   plan: (script) =>
     plan({ ...toBroadcastSetup(script), topology: fullMeshTopology(script.nodes.length), settleMs: 2000 }),
 })
-
-export const problem: Problem = {
-  task: '1.3',
-  name: 'Stops sending once every node has the value',
-  plan: () =>
-    definePlans(broadcastDefaults)({
-      topology: fullMeshTopology(8),
-      requests: [broadcastRequest(100, 'n1', 42)],
-    }),
-  *evaluate(run) {
-    const last = run.events('learn').at(-1)
-    const sent = run.messages({ since: run.requests('broadcast')[0]?.invokedAt ?? 0 })
-    const later = sent.filter(({ event }) => last && event.at > last.at)
-    const final = later.at(-1)?.event
-    if (!last || !final || later.length < run.nodes.length) return
-    yield fail({
-      reason: 'keeps-sending',
-      message: `The nodes sent ${sent.length} messages to spread one value to ${run.nodes.length} nodes, and ${later.length} of those after every node had it.`,
-      value: 42,
-      counted: { noun: 'message', messages: sent },
-      steps: [
-        step.event(last, `${last.node} was the last node to get 42.`, 42),
-        step.event(final, `${final.src} was still sending.`),
-      ],
-    })
-  },
-}

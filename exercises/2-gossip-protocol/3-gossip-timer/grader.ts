@@ -15,8 +15,9 @@ import {
 import { challenges } from './challenges.ts'
 import { deadlineMs, idleForwards, keepsInterval, pullDeadlineMs, sendsOnlyRounds } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios } from './scenarios.ts'
+import { limitRuns, scenarios } from './scenarios.ts'
 
 const restarts = ['late-join', 'restart', 'second-restart', 'generated-restarts']
 const convergence = 'Converges within 5 s despite 30% message loss, and after partitions'
@@ -78,6 +79,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   answers: [{ task: '1.3', slug: 'no-neighbors' }],
   challenges,

@@ -1,4 +1,3 @@
-import { fail, format, type Problem, step } from '#checks'
 import {
   basicRuns,
   broadcastRequest,
@@ -190,31 +189,3 @@ export const limitRuns = createLimitRuns({
   hasPartitions: true,
   plan: (script) => plan({ ...toBroadcastSetup(script), readAt: afterDeadline(script.quietAt) }),
 })
-
-export const problem: Problem = {
-  task: '2.1',
-  name: 'A node that starts late catches up',
-  expects: { convergesByEnd: true },
-  plan: () =>
-    plan({
-      nodes: nodeIds(4),
-      requests: [broadcastRequest(100, 'n1', 42)],
-      faults: [{ kind: 'crash', node: 'n4', at: 1, restartAt: 1000 }],
-      until: 1000 + deadlineMs,
-    }),
-  *evaluate(run) {
-    const start = run.events('start').at(-1)
-    const last = run.messages().at(-1)
-    if (start === undefined || last === undefined || last.event.at >= start.at) return
-    yield fail({
-      reason: 'value-missing',
-      message: `n4 started at ${format.time(start.at)} and never got 42. The other nodes had stopped gossiping at ${format.time(last.event.at)}.`,
-      value: 42,
-      steps: [
-        step.event(last.event, `${last.event.src} sent the last message of the run.`, 42),
-        step.event(start, 'n4 started.'),
-        step.missing(run.trace.end.at, 'No node ever sent 42 again.', { node: 'n4', value: 42 }),
-      ],
-    })
-  },
-}

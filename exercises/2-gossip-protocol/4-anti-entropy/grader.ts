@@ -19,8 +19,9 @@ import {
   trafficInSync,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
 const restarts = ['restart', 'second-restart', 'generated-restarts']
 const pushPull = 'An exchange repairs both nodes, not just one'
@@ -93,6 +94,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   challenges,
 })

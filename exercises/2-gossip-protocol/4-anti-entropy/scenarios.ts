@@ -1,4 +1,3 @@
-import { fail, format, type Problem, step, sum } from '#checks'
 import {
   basicRuns,
   broadcastContract,
@@ -24,7 +23,7 @@ import {
   times,
   toShuffled,
 } from '#scenarios'
-import type { Contract, SentMessage, Value } from '#trace'
+import type { Contract, Value } from '#trace'
 import {
   drawBroadcastsAroundCrashes,
   drawQueries,
@@ -34,7 +33,7 @@ import {
   toBroadcasts,
 } from '../../shared/generated-broadcasts.ts'
 import { divergenceGoal, secondRestartScenario } from '../../shared/scenarios.ts'
-import { deadlineMs, idle, sizeOf } from './checks.ts'
+import { deadlineMs, idle } from './checks.ts'
 
 const { topology: _request, ...baseContract } = broadcastContract
 const { topology: _reply, ...baseReplySchemas } = broadcastReplySchemas
@@ -316,29 +315,3 @@ export const limitRuns = createLimitRuns({
     })
   },
 })
-
-export const problem: Problem = {
-  task: '2.3',
-  name: 'Stops sending values once the nodes are in sync',
-  picture: 'bytes',
-  plan() {
-    const requests = times(10, (index) => broadcastRequest(10 + index, 'n1', 40 + index))
-    return plan({ nodes: nodeIds(3), requests, until: 3000 })
-  },
-  *evaluate(run) {
-    const last = run.events('learn').at(-1)
-    const later = run.messages().filter(({ event }) => event.at > (last?.at ?? 0))
-    const countValues = ({ event }: SentMessage) => run.replicas.countValuesIn(event.body)
-    const final = later.findLast((sent) => countValues(sent) > 0)?.event
-    if (last === undefined || final === undefined) return
-    yield fail({
-      reason: 'redundant-state-transfer',
-      message: `After all 3 nodes had all ${run.replicas.stored.size} values, they sent each other ${format.number(sum(later.map(countValues)))} more copies (${format.bytes(sum(later.map(sizeOf)))}) in under 3 s. None was new.`,
-      counted: { noun: 'message', messages: later, sizeOf },
-      steps: [
-        step.event(last, `${last.node} stored its last value. The nodes were in sync.`),
-        step.event(final, `${final.src} was still sending values that ${final.dest} had.`),
-      ],
-    })
-  },
-}

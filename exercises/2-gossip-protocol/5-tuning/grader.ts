@@ -7,9 +7,10 @@ import {
 } from '../../shared/checks.ts'
 import { fullLoad, healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
 import { followsConfiguration } from './rounds.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
 const isCheap = (run: Run) => limitsCost(run, limits.perOp)
 const isCheaperAndFast = (run: Run) => [
@@ -74,5 +75,6 @@ export default defineGrader({
     test: { workload: 'broadcast', nodeCount: 25, timeLimit: 20, rate: 100, latency: 100 },
   },
   problem,
+  example,
   debrief,
 })

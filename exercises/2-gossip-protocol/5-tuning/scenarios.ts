@@ -1,4 +1,3 @@
-import { fail, format, type Problem, step } from '#checks'
 import {
   broadcastContract,
   broadcastObserver,
@@ -29,7 +28,7 @@ import {
 } from '#scenarios'
 import { drawQueries, sortByTime, toBroadcastSetup, toBroadcasts } from '../../shared/generated-broadcasts.ts'
 import { listEdgeFanouts } from '../../shared/settings.ts'
-import { healWithinMs, limits } from './checks.ts'
+import { healWithinMs } from './checks.ts'
 
 export const contract = { ...broadcastContract, ...periodicContract, gossip_stats: {} }
 
@@ -220,25 +219,3 @@ export const limitRuns = createLimitRuns({
     })
   },
 })
-
-export const problem: Problem = {
-  task: '2.3',
-  name: `Reaches every node in under ${limits.medianMs} ms`,
-  expects: { latency: { maxMs: limits.medianMs } },
-  plan: () => plan({ nodes: nodeIds(9), requests: [broadcastRequest(10, 'n1', 42)], until: 2000 }),
-  *evaluate(run) {
-    const learns = run.events('learn')
-    const first = learns[0]
-    const last = learns[run.nodes.length - 1]
-    if (first === undefined || last === undefined || last.at - first.at < limits.medianMs) return
-    yield fail({
-      reason: 'latency-too-high',
-      message: `42 took ${format.duration(last.at - first.at)} to reach just 9 nodes. This task allows a median of ${limits.medianMs} ms for 25.`,
-      value: 42,
-      steps: [
-        step.event(first, `${first.node} stored 42.`),
-        step.event(last, `${last.node} was the last node to get 42.`),
-      ],
-    })
-  },
-}

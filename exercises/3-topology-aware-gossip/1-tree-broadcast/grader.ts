@@ -10,8 +10,9 @@ import {
 import { challenges } from './challenges.ts'
 import { sendsOneCopyPerNode, treeEdges, usesOnlyTreeEdges } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
 const inClusters: CheckOptions = { except: ['one-node'], modes: ['partial-runs'] }
 const onCopies: CheckOptions = { ...inClusters, modes: ['partial-runs', 'searches-messages'] }
@@ -57,6 +58,7 @@ export default defineGrader({
   teachesTopology: true,
   mistakes,
   problem,
+  example,
   debrief,
   challenges,
   playground: { nodes: 7 },

@@ -1,8 +1,5 @@
-import { fail, format, type Problem, step } from '#checks'
-import { findFirstArrivals, getPropagationPath } from '#gossip'
 import {
   broadcastContract,
-  broadcastDefaults,
   broadcastObserver,
   broadcastReplySchemas,
   broadcastRequest,
@@ -177,29 +174,3 @@ export const limitRuns = createLimitRuns({
   startAt: treeReadyAt + 100,
   plan: (script) => planTree(fullMeshTopology(script.nodes.length), toBroadcastSetup(script).requests),
 })
-
-export const problem: Problem = {
-  task: '1.2',
-  name: 'Reaches every node in a few hops',
-  picture: 'tree',
-  plan: () =>
-    definePlans(broadcastDefaults)({
-      topology: lineTopology(12),
-      requests: [broadcastRequest(100, 'n1', 42)],
-    }),
-  *evaluate(run) {
-    const arrivals = findFirstArrivals(run)
-    const last = arrivals.get('n12 42')
-    if (last === undefined || last.hops < 11) return
-    yield fail({
-      reason: 'deep-tree',
-      nodes: [last.node],
-      message: `On a line of 12 nodes, 42 took ${last.hops} hops and ${format.time(last.delivery.at - 100)} to get from n1 to n12. A direct message takes 10 ms.`,
-      value: 42,
-      steps: getPropagationPath(arrivals, last).map(({ node, from, hops, delivery }) => {
-        const text = from ? `Hop ${hops}: ${node} got 42 from ${from}.` : `A client broadcast 42 to ${node}.`
-        return step.event(delivery, text, 42)
-      }),
-    })
-  },
-}

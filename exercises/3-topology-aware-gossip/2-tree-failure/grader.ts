@@ -13,8 +13,9 @@ import {
   valuesFromPeers,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
 const faultFree = ['fault-free', 'fault-free-100', 'generated-fault-free']
 
@@ -69,6 +70,7 @@ export default defineGrader({
   teachesTopology: true,
   mistakes,
   problem,
+  example,
   debrief,
   answers: [{ task: '3.1', slug: 'one-message' }],
   challenges,

@@ -1,4 +1,3 @@
-import { fail, format, type Problem, step } from '#checks'
 import {
   basicRuns,
   broadcastContract,
@@ -9,7 +8,6 @@ import {
   definePlans,
   drawValues,
   type FaultModel,
-  fullMeshTopology,
   generatedScenario,
   type LimitRuns,
   nodeIds,
@@ -29,7 +27,7 @@ import {
 import type { Contract, Fault, Value } from '#trace'
 import { routeRepeatsToOrigin } from '../../shared/repeated-values.ts'
 import { secondRestartScenario } from '../../shared/scenarios.ts'
-import { deliveryDeadlineMs, describeOutages } from './checks.ts'
+import { deliveryDeadlineMs } from './checks.ts'
 
 export const contract: Contract = { ...broadcastContract, tree_info: {} }
 
@@ -348,35 +346,5 @@ export const limitRuns: LimitRuns = {
         ],
       })
     },
-  },
-}
-
-export const problem: Problem = {
-  task: '3.1',
-  name: 'Every live node gets the value',
-  expects: { convergesByEnd: true },
-  plan: () =>
-    plan({
-      topology: fullMeshTopology(9),
-      requests: [broadcastRequest(1200, 'n2', 42)],
-      faults: [{ kind: 'crash', node: 'n1', at: 1100 }], // n1 is the root of most trees.
-    }),
-  *evaluate(run) {
-    const missing = run.replicas.nodesMissing(42)
-    const [write] = run.requests('broadcast')
-    const [lost] = run.messages({ to: 'n1', carrying: 42 })
-    if (missing.length === 0 || write === undefined || lost === undefined) return
-    yield fail({
-      reason: 'subtree-cut-off',
-      nodes: missing,
-      message: `n1 crashed, and ${missing.length} of the 8 live nodes never got 42: ${format.list(missing, 6)}.`,
-      value: 42,
-      steps: [
-        ...describeOutages(run, write.invokedAt),
-        step.requested(write, 42),
-        step.cause(step.sent(lost, 42)),
-        step.note(run.trace.end.at, `${format.list(missing, 6)} could only have gotten 42 through n1.`),
-      ],
-    })
   },
 }

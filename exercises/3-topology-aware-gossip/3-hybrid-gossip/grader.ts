@@ -15,8 +15,9 @@ import {
   treeBeatsGossip,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios } from './scenarios.ts'
+import { limitRuns, scenarios } from './scenarios.ts'
 
 const faultFree = ['line-3', 'fault-free-25', 'shuffled-10']
 /** Speed is promised for every value. Costs are averages, which mean little over a few values, or writes timed to race gossip. */
@@ -79,6 +80,7 @@ export default defineGrader({
   teachesTopology: true,
   mistakes,
   problem,
+  example,
   debrief,
   answers: [{ task: '3.2', slug: 'lost-twice' }],
   challenges,

@@ -1,4 +1,3 @@
-import { fail, format, type Problem, step } from '#checks'
 import {
   basicRuns,
   broadcastDefaults,
@@ -14,7 +13,6 @@ import {
   nodeIds,
   partition,
   partitionBetween,
-  partitionInHalf,
   pickInTurn,
   pickRandom,
   type Rng,
@@ -345,37 +343,3 @@ export const limitRuns = createLimitRuns({
       readAt: script.quietAt + repairMs + 200,
     }),
 })
-
-export const problem: Problem = {
-  task: '3.2',
-  name: 'Every node gets the value once the network heals',
-  expects: { convergesByEnd: true },
-  plan: () =>
-    plan({
-      topology: fullMeshTopology(6),
-      latency: { kind: 'constant', ms: 10 },
-      requests: [broadcastRequest(1200, 'n1', 42)],
-      faults: [partition('halves', 1100, 3100, partitionInHalf(nodeIds(6)))],
-      readAt: 7000,
-    }),
-  *evaluate(run) {
-    const missing = run.replicas.nodesMissing(42)
-    const [target = ''] = missing
-    const sends = run.messages({ to: target, carrying: 42 })
-    const last = sends.at(-1)?.event
-    const heal = run.events('heal')[0]
-    if (last === undefined) return
-    const text = `No node sent 42 to ${target} again.`
-    yield fail({
-      reason: 'fallback-lost',
-      nodes: missing,
-      message: `A 2 s partition dropped every copy of 42 for ${format.list(missing)}. Five seconds after it healed, 42 was still missing there.`,
-      value: 42,
-      steps: [
-        ...sends.slice(0, 3).map((sent) => step.sent(sent, 42)),
-        heal && step.fault(heal),
-        step.missing((heal ?? last).at, text, { node: last.src, value: 42 }),
-      ],
-    })
-  },
-}

@@ -17,8 +17,9 @@ import {
   valuesDueIn,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios } from './scenarios.ts'
+import { limitRuns, scenarios } from './scenarios.ts'
 
 const eachSideConverges = (run: Run) => converges(run, 'group')
 const clusterConverges = (run: Run) => converges(run, 'cluster')
@@ -59,6 +60,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   playground: {
     defaults: { partition: ({ node, nodes }) => ({ blocked: nodes.filter((other) => other !== node) }) },

@@ -1,4 +1,3 @@
-import { fail, type Problem, step } from '#checks'
 import {
   basicRuns,
   broadcastObserver,
@@ -22,7 +21,6 @@ import {
   type Swarm,
   toShuffled,
 } from '#scenarios'
-import { describeArrival } from '#sets'
 import { toBroadcastSetup } from '../../shared/generated-broadcasts.ts'
 import { contract, convergeWithinMs } from './checks.ts'
 
@@ -258,30 +256,3 @@ export const limitRuns = createLimitRuns({
     })
   },
 })
-
-export const problem: Problem = {
-  name: 'A node hears nothing from a peer that it has blocked',
-  plan: () =>
-    planMesh(2, [
-      partitionRequest(100, 'n1', ['n2']),
-      broadcastRequest(200, 'n2', 22),
-      readRequest(350, 'n1'),
-    ]),
-  *evaluate(run) {
-    const [block, write, read] = run.requests('partition', 'broadcast', 'read')
-    const leak = run.replicas.learned(22).get('n1')
-    if (!block || !write || !read || !leak) return
-    yield fail({
-      reason: 'partition-leaks',
-      message:
-        'n1 blocked n2, but still read a value that was then written to n2. A real partition would make that read stale; this test hides it.',
-      at: read.invokedAt,
-      steps: [
-        step.requested(block),
-        step.requested(write, 22),
-        step.cause(describeArrival(run, leak)),
-        step.replied(read),
-      ],
-    })
-  },
-}

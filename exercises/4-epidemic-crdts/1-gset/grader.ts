@@ -9,8 +9,9 @@ import {
 } from '../../shared/checks.ts'
 import { contract, laws, neverShrinks, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, scenarios, schedules } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
 const obeysLaws = (run: Run) => checkMergeLaws(run, laws)
@@ -55,6 +56,7 @@ export default defineGrader({
     test: { workload: 'g-set', timeLimit: 20, rate: 10, nemesis: 'partition' },
   },
   problem,
+  example,
   debrief,
   schedules,
 })

@@ -1,4 +1,3 @@
-import { fail, format, type Problem, step } from '#checks'
 import {
   type ClientRequest,
   convergeWithinMs,
@@ -33,7 +32,7 @@ import { contract } from './checks.ts'
 
 const plan = definePlans({ ...replicaDefaults, contract })
 
-const merge = (elements: Value[]): Body => ({ type: 'merge', elements })
+export const merge = (elements: Value[]): Body => ({ type: 'merge', elements })
 
 const script = [
   merge([]),
@@ -164,30 +163,3 @@ export const scenarios: Scenario[] = [
 ]
 
 export const limitRuns = createSetLimitRuns(plan, { canRemove: false })
-
-export const problem: Problem = {
-  name: 'Every node ends up with every element',
-  expects: { convergesByEnd: true },
-  plan: () =>
-    plan({
-      nodes: ['n1', 'n2', 'n3'],
-      requests: ['a', 'b', 'c'].map((element, i) => ({ at: 100, node: `n${i + 1}`, body: add(element) })),
-    }),
-  *evaluate(run) {
-    for (const write of run.requests('add')) {
-      const value = write.request.element as Value
-      const last = run.events('forget').findLast((event) => event.value === value)
-      if (!last || run.replicas.nodesMissing(value).length < run.nodes.length) continue
-      const label = format.value(value)
-      yield fail({
-        reason: 'element-overwritten',
-        message: `Every message arrived, but ${label} vanished from every node. Each kept only the set that happened to arrive last.`,
-        value,
-        steps: [
-          step.requested(write, value),
-          step.event(last, `Gossip overwrote the last copy of ${label}, on ${last.node}.`),
-        ],
-      })
-    }
-  },
-}

@@ -20,8 +20,9 @@ import {
   workload,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, scenarios, schedules } from './scenarios.ts'
 
 const withoutGossip = ['script', 'permutations', 'random-histories']
 
@@ -79,6 +80,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   challenges,
   schedules,

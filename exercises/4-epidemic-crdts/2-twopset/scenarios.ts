@@ -1,4 +1,4 @@
-import { fail, type Problem, type Run, step } from '#checks'
+import type { Run } from '#checks'
 import {
   type ClientRequest,
   type CoverageGoal,
@@ -31,7 +31,7 @@ import {
   removeRequest as remove,
   toSetRequests,
 } from '../../shared/sets.ts'
-import { contract, findResurrections, workload } from './checks.ts'
+import { contract, workload } from './checks.ts'
 
 export const plan = definePlans({ ...replicaDefaults, contract })
 
@@ -223,31 +223,3 @@ export const scenarios: Scenario[] = [
 ]
 
 export const limitRuns = createSetLimitRuns(plan, { canRemove: true })
-
-export const problem: Problem = {
-  name: 'A removed element stays removed',
-  expects: { convergesByEnd: true },
-  plan: () =>
-    plan({
-      nodes: ['n1', 'n2', 'n3'],
-      requests: [
-        { at: 100, node: 'n1', body: add('x') },
-        { at: 700, node: 'n1', body: remove('x') },
-      ],
-    }),
-  *evaluate(run) {
-    for (const { node, value, removal, reappearance } of findResurrections(run)) {
-      const { from, message: gossip } = run.triggerOf(reappearance)
-      yield fail({
-        reason: 'element-resurrected',
-        message: `${node} removed "x", and gossip from ${from} brought it back. To ${node}, that old copy looked just like a new add.`,
-        value,
-        steps: [
-          step.event(removal, `${node} deleted "x", and kept no record of it.`),
-          gossip && step.received(gossip, value),
-          step.event(reappearance, `${node} had "x" again.`),
-        ],
-      })
-    }
-  },
-}

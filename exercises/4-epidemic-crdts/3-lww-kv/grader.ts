@@ -22,8 +22,9 @@ import {
   writesWin,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios, shiftTimestamps } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios, shiftTimestamps } from './scenarios.ts'
 
 /** These scenarios isolate their nodes, so every reply can be compared with a reference model. */
 const isolated = ['script', 'clock-jump', 'merge-orders']
@@ -86,6 +87,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   challenges,
   shiftTimestamps,

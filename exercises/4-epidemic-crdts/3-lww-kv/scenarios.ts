@@ -1,4 +1,3 @@
-import { fail, type Problem, step } from '#checks'
 import {
   type ClientRequest,
   convergeWithinMs,
@@ -33,7 +32,6 @@ import {
   twoReplicaScenarios,
 } from '#scenarios'
 import { type Body, type Contract, epochMs, type Json, type ObserverConfig } from '#trace'
-import { baseWorkload } from '../../shared/sets.ts'
 
 export const contract: Contract = {
   write: { key: 'string', value: 'any' },
@@ -352,32 +350,5 @@ export const limitRuns: LimitRuns = {
       ]
       return planCluster({ nodes: nodeIds(2), requests }, ['x', 'y'])
     },
-  },
-}
-
-export const problem: Problem = {
-  task: '4.1',
-  replicas: { kind: 'value-set', workload: baseWorkload },
-  name: 'A read returns only the latest value',
-  plan: () =>
-    plan({
-      ...replicaDefaults,
-      contract: { add: { element: 'value' }, read: {} },
-      nodes: nodeIds(3),
-      requests: [
-        { at: 100, node: 'n1', body: { type: 'add', element: 'red' } },
-        { at: 1000, node: 'n2', body: { type: 'add', element: 'blue' } },
-      ],
-    }),
-  *evaluate(run) {
-    const read = run.requests('read').at(-1)
-    const elements = read?.reply?.body.elements
-    if (!read || !Array.isArray(elements) || elements.length < 2) return
-    yield fail({
-      reason: 'keeps-old-value',
-      message: `Clients added "red" and then "blue". ${read.node} returned both, and nothing in the set says which one is current.`,
-      value: 'red',
-      steps: [...run.requests('add').map((add) => step.requested(add)), step.replied(read)],
-    })
   },
 }

@@ -25,8 +25,9 @@ import {
   storesAckedWrites,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios, schedules } from './scenarios.ts'
+import { limitRuns, scenarios, schedules } from './scenarios.ts'
 
 const lwwScenarios = scenarios.map(({ name }) => name).filter((name) => name.endsWith('-lww'))
 const inVvMode = { except: lwwScenarios }
@@ -87,6 +88,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   schedules,
   repairPlan: repairContexts,

@@ -1,5 +1,3 @@
-import { fail, type Problem } from '#checks'
-import { toLwwKvPlan } from '#demos'
 import {
   basicRuns,
   convergeWithinMs,
@@ -35,16 +33,8 @@ import {
   VersionedWorkload,
   versionsContract,
 } from '#scenarios'
-import {
-  type ConflictMode,
-  describeStoreChange,
-  describeWrite,
-  getStoreHistory,
-  mergeVectors,
-  type VersionVector,
-} from '#stores'
-import type { Fault } from '#trace'
-import { findStoreWrites, type Json } from '#trace'
+import { type ConflictMode, mergeVectors, type VersionVector } from '#stores'
+import type { Fault, Json } from '#trace'
 import { faultyNetwork, searchScenario, searchScenarioName } from '../../shared/schedules.ts'
 
 const lingerMs = 100
@@ -369,27 +359,5 @@ export const limitRuns: LimitRuns = {
       write(resolvedAt + 500, count - 1, last, workload.contextAt('n1', 'x'))
       return planReadsAfter(workload, resolvedAt + 500, ['x'])
     },
-  },
-}
-
-export const problem: Problem = {
-  task: '4.3',
-  name: 'Keeps a write until a client that has seen it overwrites it',
-  expects: { convergesByEnd: true },
-  plan: () => toLwwKvPlan(planCartRace('lww')),
-  *evaluate(run) {
-    const [milk, bread] = findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' })
-    const discarded = milk && getStoreHistory(run).spansOfEntry(milk.node, milk).at(-1)?.endEvent
-    if (!milk || !bread || discarded?.kind !== 'forget') return
-    yield fail({
-      reason: 'acknowledged-write-lost',
-      message: `n1 acknowledged "milk", and later replaced it with "bread" from a client that never saw it. The milk is gone, with no error.`,
-      value: milk.entryId,
-      steps: [
-        describeWrite(milk, ', which acknowledged it'),
-        describeWrite(bread, ' on the other side of a partition'),
-        describeStoreChange(run, discarded),
-      ],
-    })
   },
 }

@@ -17,8 +17,9 @@ import {
   writesAreVisible,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
 const convergenceTime = 'Reports convergence time: its median, 95th percentile and maximum'
 
@@ -72,5 +73,6 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
 })

@@ -1,4 +1,3 @@
-import { fail, format, type Problem, step } from '#checks'
 import {
   type ClientRequest,
   convergeWithinMs,
@@ -29,8 +28,7 @@ import {
   toShuffled,
   twoReplicaScenarios,
 } from '#scenarios'
-import { describeWrite } from '#stores'
-import { type Contract, type Fault, findStoreWrites, type Json } from '#trace'
+import type { Contract, Fault, Json } from '#trace'
 
 export const contract: Contract = {
   bench_write: { key: 'string', value: 'any' },
@@ -279,37 +277,3 @@ export const limitRuns = createLimitRuns({
     return planReadsAfter(quietAt, nodes, [...requests, ...finalReports], observed, faults)
   },
 })
-
-export const problem: Problem = {
-  task: '4.3',
-  name: 'A read returns the latest acknowledged write',
-  plan: () =>
-    plan({
-      contract: { write: { key: 'string', value: 'any' }, kv_read: { key: 'string' } },
-      observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: ['x'] },
-      nodes: nodeIds(5),
-      requests: [
-        { at: 100, node: 'n1', body: { type: 'write', key: 'x', value: 3 } },
-        // Sooner than any message can arrive.
-        { at: 104, node: 'n5', body: { type: 'kv_read', key: 'x' } },
-      ],
-      until: 3000,
-    }),
-  *evaluate(run) {
-    const [write] = findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' })
-    const [read] = run.requests('kv_read')
-    const last = run.events('learn').at(-1)
-    if (!write || !last || read?.reply?.body.type !== 'error') return
-    yield fail({
-      reason: 'stale-read',
-      message: `n5 missed a write that n1 had acknowledged. The write spread for ${format.duration(last.at - write.received.at)}, and the nodes sent ${run.messages({ since: 0 }).length} messages in ${format.duration(run.plan.until)}.`,
-      value: write.entryId,
-      steps: [
-        describeWrite(write, ', which acknowledged it'),
-        step.requested(read),
-        step.replied(read),
-        step.event(last, `${last.node} was the last node to store the write.`),
-      ],
-    })
-  },
-}

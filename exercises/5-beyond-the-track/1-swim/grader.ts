@@ -13,8 +13,9 @@ import {
   trustsReachableNodes,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
 /** Failures aren't shrunk, because a smaller cluster would behave differently throughout. */
 const modes: CheckOptions['modes'] = ['no-shrink']
@@ -72,6 +73,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   playground: { latency: { kind: 'uniform', min: 10, max: 50 } },
 })

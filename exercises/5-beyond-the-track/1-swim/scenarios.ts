@@ -1,4 +1,3 @@
-import type { Problem } from '#checks'
 import {
   basicRuns,
   definePlans,
@@ -20,7 +19,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Contract, Fault } from '#trace'
-import { dropWithinMs, rejoinWithinMs, suspicionMs, trustsReachableNodes } from './checks.ts'
+import { dropWithinMs, rejoinWithinMs, suspicionMs } from './checks.ts'
 
 const columns = ['node', 'state', 'incarnation']
 
@@ -228,19 +227,5 @@ export const limitRuns: LimitRuns = {
       planOutages(
         ['n2', 'n4'].map((node, index) => ({ node, at: (index + 1) * recoveryMs, downMs: 1000 * seconds })),
       ),
-  },
-}
-
-export const problem: Problem = {
-  name: 'One broken link causes no suspicion',
-  plan() {
-    const faults = [partition('one link', 500, 4000, partitionBetween(['n1'], ['n2']))]
-    return plan({ nodes: nodeIds(6), faults, readAt: 3500 })
-  },
-  evaluate(run) {
-    const finding = trustsReachableNodes(run)
-    const inOneSecond = run.messages({ since: 0 }).filter(({ event }) => event.at < 1000)
-    const load = `Each of ${run.nodes.length} nodes sent ${inOneSecond.length / run.nodes.length} heartbeats a second.`
-    return finding && { ...finding, message: `${load} Still, ${finding.message}` }
   },
 }

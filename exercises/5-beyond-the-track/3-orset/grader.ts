@@ -10,8 +10,9 @@ import {
 import { rejectsRemovesOfAbsentElements } from '../../shared/sets.ts'
 import { contract, limitsMessageGrowth, orSet, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
-import { limitRuns, problem, scenarios } from './scenarios.ts'
+import { limitRuns, scenarios } from './scenarios.ts'
 
 // Phantoms come first, because a number that comes back as a string would otherwise look like a lost element.
 const hasValidReads = readValidator((run) => [checkNoPhantoms(run, workload), checkSetReads(run, orSet)])
@@ -56,6 +57,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   answers: [{ task: '4.2', slug: 'late-tombstone' }],
 })

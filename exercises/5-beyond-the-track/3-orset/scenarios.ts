@@ -1,4 +1,3 @@
-import { fail, type Problem, step } from '#checks'
 import {
   convergeWithinMs,
   definePlans,
@@ -105,32 +104,3 @@ export const scenarios: Scenario[] = [
 ]
 
 export const limitRuns = createSetLimitRuns(plan, { canRemove: true })
-
-export const problem: Problem = {
-  task: '4.2',
-  name: 'An element can be added again',
-  expects: { convergesByEnd: true },
-  plan: () =>
-    plan({
-      nodes: ['n1', 'n2', 'n3'],
-      requests: [add, remove, add].map((update, i) => ({
-        at: 100 + 600 * i,
-        node: 'n1',
-        body: update('milk'),
-      })),
-    }),
-  *evaluate(run) {
-    if (!run.replicas.stored.has('milk') || run.replicas.nodesMissing('milk').length < run.nodes.length)
-      return
-    yield fail({
-      reason: 'add-lost',
-      message:
-        'n1 acknowledged a second add of "milk", but it never came back. The tombstone hides it forever.',
-      value: 'milk',
-      steps: [
-        ...run.requests('add', 'remove').map((update) => step.requested(update, 'milk')),
-        step.missing(run.trace.end.at, 'n1 still didn\'t have "milk".', { node: 'n1', value: 'milk' }),
-      ],
-    })
-  },
-}

@@ -1,4 +1,3 @@
-import type { Problem } from '#checks'
 import {
   backlogScenario,
   createLimitRuns,
@@ -18,7 +17,7 @@ import {
   times,
 } from '#scenarios'
 import type { Contract } from '#trace'
-import { convergesToTotal, convergeWithinMs } from './checks.ts'
+import { convergeWithinMs } from './checks.ts'
 
 export const contract: Contract = { add: { delta: 'integer' }, read: {} }
 
@@ -29,9 +28,9 @@ export const replySchemas: ReplySchemas = {
 
 const settleMs = convergeWithinMs + 500
 const observe = { request: { type: 'read' }, reply: 'read_ok', field: 'value', keys: ['sum'], isSingle: true }
-const plan = definePlans({ contract, observe, settleMs, lingerMs: 2000 })
+export const plan = definePlans({ contract, observe, settleMs, lingerMs: 2000 })
 
-const add = (at: number, node: string, delta: number) => ({ at, node, body: { type: 'add', delta } })
+export const add = (at: number, node: string, delta: number) => ({ at, node, body: { type: 'add', delta } })
 
 /** Sends each node one add at about the same time, before it can hear about the others. */
 const addToEach = (rng: Rng, at: number, nodes: string[], sign: number) =>
@@ -132,10 +131,3 @@ export const limitRuns = createLimitRuns({
       requests: writes.map(({ at, node }, index) => add(at, node, index % 3 === 2 ? -1 : 2)),
     }),
 })
-
-export const problem: Problem = {
-  name: 'Counts every add',
-  expects: { convergesByEnd: true },
-  plan: () => plan({ nodes: nodeIds(2), requests: [add(100, 'n1', 3), add(100, 'n2', 5)] }),
-  evaluate: convergesToTotal,
-}

@@ -10,9 +10,10 @@ import {
   timestampsFollowClock,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
 import { convergeWithinMs } from './model.ts'
-import { contract, limitRuns, problem, replySchemas, scenarios } from './scenarios.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
 const restarts = ['restart', 'large-restart']
 const writesToSpread = subjects.writesToSpread('write')
@@ -55,6 +56,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  example,
   debrief,
   challenges,
 })

@@ -1,4 +1,3 @@
-import type { Problem } from '#checks'
 import {
   type ClientRequest,
   createLimitRuns,
@@ -23,7 +22,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Contract, Fault, Json } from '#trace'
-import { converges, fairWithinMs, idleWindowMs } from './checks.ts'
+import { fairWithinMs, idleWindowMs } from './checks.ts'
 import { convergeWithinMs, listQuietIntervals, maxPacketBytes } from './model.ts'
 
 export const contract: Contract = { write: { key: 'string', value: 'any' }, kv_read: { key: 'string' } }
@@ -272,15 +271,3 @@ export const limitRuns: LimitRuns = {
 
 /** The deadline of task 4.3. */
 export const earlierDeadlineMs = 5000
-
-export const problem: Problem = {
-  task: '4.3',
-  name: 'Every node gets every key',
-  expects: { convergeWithinMs: earlierDeadlineMs },
-  plan(rng) {
-    const nodes = nodeIds(2)
-    const faults = [partition('halves', 50, 500, partitionInHalf(nodes))]
-    return planWrites(drawWrites(rng, 60, 100, ['n1']), { nodes, faults, until: 600 + earlierDeadlineMs })
-  },
-  evaluate: (run) => converges(run, earlierDeadlineMs),
-}

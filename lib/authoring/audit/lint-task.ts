@@ -33,7 +33,15 @@ export function lintTask(
     checks,
     problem,
     debrief,
-  }: { checks: { name: string; isStar?: boolean }[]; problem?: object; debrief?: object },
+    replicas,
+    example,
+  }: {
+    checks: { name: string; isStar?: boolean }[]
+    problem?: object
+    debrief?: object
+    replicas?: object
+    example?: object
+  },
 ): string[] {
   const coversTask = (entries: { tasks: string[] }[]) =>
     entries.some(({ tasks }) => tasks.includes(task.number))
@@ -62,6 +70,9 @@ export function lintTask(
     sections.checks.filter(({ isStar }) => !isStar).length > maxRequiredChecks + 1 &&
       `The task has more than ${maxRequiredChecks} required checks. Remove some, or make them stars.`,
     problem === undefined && 'Set `problem` in grader.ts: a run in which an earlier design falls short.',
+    replicas !== undefined &&
+      example === undefined &&
+      'Set `example` in grader.ts: the run that `table` plays.',
     debrief === undefined && 'Set `debrief` in grader.ts: what a passing program shows.',
     unchanged.length > 0 && `Replace or delete the unchanged template files: ${unchanged.join(', ')}.`,
     hints < minHints &&

@@ -22,5 +22,11 @@ export { findSettledIntervals } from '../../rules/checks/settled-intervals.ts'
 export { type Step, step } from '../../rules/checks/steps.ts'
 export { subjects } from '../../rules/checks/subjects.ts'
 export { type CheckOptions, check, defineGrader, star } from '../../rules/grader/define-grader.ts'
-export { type DebriefSpec, type Problem, ungradedRuns } from '../../rules/grader/lesson.ts'
+export {
+  type DebriefSpec,
+  type Example,
+  type ExampleMetric,
+  type Problem,
+  ungradedRuns,
+} from '../../rules/grader/lesson.ts'
 export type { Mistake } from '../../rules/mistakes/mistake.ts'

@@ -35,7 +35,7 @@ export async function runProblem(
     return { program, file, failure, trace: run.trace }
   }
   if (problem.task === undefined) {
-    const file = path.join(solutionsFolder(task), 'problem.ts')
+    const file = getProblemFile(task)
     return describe({ kind: 'example' }, file, await runOurProgram(file, plan, context.sandbox))
   }
   const { run, file, isOwn } = await runEarlierProgram(
@@ -46,3 +46,17 @@ export async function runProblem(
   )
   return describe({ kind: isOwn ? 'own' : 'solution', task: problem.task }, file, run)
 }
+
+/** Runs our version of the problem's design. On another seed than the problem's own, it may happen to do well. */
+export async function runProblemDesign(
+  task: Task,
+  problem: Problem,
+  seed: number,
+  sandbox: ProgramRunner,
+): Promise<Run> {
+  const plan = buildSeededPlan({ name: 'problem', plan: problem.plan }, seed)
+  if (problem.task === undefined) return runOurProgram(getProblemFile(task), plan, sandbox)
+  return (await runEarlierProgram(problem.task, plan, { passed: new Map(), sandbox })).run
+}
+
+const getProblemFile = (task: Task) => path.join(solutionsFolder(task), 'problem.ts')

@@ -41,6 +41,8 @@ export function defineGrader(spec: Omit<Grader, 'checks'> & { checks: CheckSpec[
   ].find((name) => !names.includes(name))
   if (unknown !== undefined)
     throw new Error(`Unknown scenario "${unknown}". The grader has ${names.join(', ')}.`)
+  const unknownCheck = spec.example?.checks?.find((id) => !spec.checks.some((check) => check.id === id))
+  if (unknownCheck !== undefined) throw new Error(`The example names an unknown check, "${unknownCheck}".`)
   const unlessAmbiguous = (evaluate: Check['evaluate']) => (run: Run) =>
     isGeneratedPlan(spec, run.plan) && listPlanValues(run.plan).some(isAmbiguousValue)
       ? skip("this run's values can't be told from other fields of a message")

@@ -15,7 +15,7 @@ import type { FaultModel } from '../scenarios/fault-model.ts'
 import type { LimitRuns } from '../scenarios/limit-runs.ts'
 import type { ScenarioRun } from '../scenarios/run-seeds.ts'
 import type { Challenge } from './challenge.ts'
-import type { DebriefSpec, Problem } from './lesson.ts'
+import type { DebriefSpec, Example, Problem } from './lesson.ts'
 
 /** Defines how a task is graded, using only data and pure functions. */
 export type Grader = {
@@ -24,7 +24,7 @@ export type Grader = {
   replySchemas: ReplySchemas
   /** What a node's state is, and what it should be. The checks and the table both use it. Without it, there's no table. */
   replicas?: ReplicaSpec
-  /** The scenario whose first run is shown after a pass and, unless it's heavy, by `table`. */
+  /** The scenario whose first run is shown after a pass. */
   featuredScenario: string
   /** Set if the links that a value takes are the task's lesson. Its runs then have a Network tab. */
   teachesTopology?: boolean
@@ -39,6 +39,8 @@ export type Grader = {
   mistakes: Mistake[]
   original?: OriginalExercise
   problem?: Problem
+  /** Required if the task has `replicas`. */
+  example?: Example
   debrief?: DebriefSpec
   /** The first one is offered after a pass. */
   challenges?: Challenge[]

@@ -23,6 +23,44 @@ export type Problem = {
   picture?: PictureKind
 }
 
+/**
+ * A small, hand-written run that shows the task's idea. `table` plays it, and compares it with the task's problem, which
+ * must be the same run on the earlier design.
+ */
+export type Example = {
+  /** Describes the plan in a sentence or two. It must be true whichever program runs. */
+  setup: string
+  plan(): PlanDraft
+  /** When a replica that differs from the task's model is marked. */
+  expects?: ReplicaRules
+  /** The IDs of the grader's checks that also make sense on this plan. The table marks their first violation. */
+  checks?: string[]
+  story?: StoryOptions
+  /** The name of the problem's design, such as "Flooding (1.1)". */
+  earlierDesign: string
+  /** The figures that the table ends with. Each is measured on both designs. */
+  metrics: ExampleMetric[]
+}
+
+export type ExampleMetric = { heading: string; measure(run: Run): string }
+
+/** What a table shows besides requests, faults and changes of state. */
+export type StoryOptions = {
+  /** Cells count the copies that each node has received. The plan must have a single value. */
+  countsCopies?: true
+  /**
+   * `types` names the message that changed a node. `values` adds every message that names a value, and `all` adds the
+   * others too. `totals` counts the messages of each row, and needs `stepMs`.
+   */
+  messages?: 'types' | 'values' | 'all' | 'totals'
+  /** Gathers the events of this many ms into one row. */
+  stepMs?: number
+  /** In a membership task, the member whose entry the cells show. */
+  member?: string
+  /** A field to quote from the replies that have it. */
+  replyField?: string
+}
+
 /** Measures a passing program, to show what the task was about. */
 export type DebriefSpec = {
   /** The scenarios whose graded runs `measure` reads. Prefer these to extra runs: they're free, and match the verdict. */

@@ -13,7 +13,7 @@ import { resolveSubmission } from '../../../course/workspace/submission.ts'
 import { runForTable, type TableProgram } from '../../../demos/table-run.ts'
 import { renderSuggestedCommand } from '../../../render/format/suggested-command.ts'
 import { wrap } from '../../../render/format/text.ts'
-import { describeSpread, describeTableSetup, renderTableRun } from '../../../render/print/table-run.ts'
+import { describeTableSetup, renderTableRun } from '../../../render/print/table-run.ts'
 import { formatFileOption } from '../../../render/wording/commands.ts'
 import { loadGrader } from '../../../rules/grader/load-grader.ts'
 import { getExitCode } from '../../process/exit-code.ts'
@@ -42,10 +42,10 @@ export async function run(invocation: TableInvocation): Promise<number> {
     const table = { task: task.number, title, setup, program, spread, trace: network.trace }
     const exitCode = await ui.playTable(table, context)
     if (exitCode !== 0) return exitCode
-    print(...heading, ...wrap(describeSpread(spread), style.width))
-  } else print(...heading, '', ...renderTableRun(result, style))
+    print(...heading)
+  } else print(...heading, '', ...renderTableRun(program, result, style))
 
-  if (program.kind === 'own' && (result.kind !== 'finished' || !result.passesChecks)) {
+  if (program.kind === 'own' && (result.kind !== 'finished' || result.story.violation)) {
     const seedOption = options.seed === undefined ? '' : ` --seed ${options.seed}`
     const command = `npx workbench grade ${task.number}${formatFileOption(options.file)}${seedOption}`
     print(

@@ -1,6 +1,5 @@
 import { Box, Text } from 'ink'
 import { sanitize } from '../../../render/format/text.ts'
-import { describeSpread } from '../../../render/print/table-run.ts'
 import { formatProblemProgram } from '../../../render/print/task-overview.ts'
 import { formatFailureCount, formatShrinkage } from '../../../render/wording/check-wording.ts'
 import {

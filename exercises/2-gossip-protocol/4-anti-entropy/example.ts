@@ -1,0 +1,53 @@
+import { type Example, type ExampleMetric, fail, format, type Problem, step, sum } from '#checks'
+import { broadcastObserver, broadcastRequest, definePlans, nodeIds } from '#scenarios'
+import { usesCustomEncoding } from '#sets'
+import type { SentMessage } from '#trace'
+import { sizeOf } from './checks.ts'
+import { contract } from './scenarios.ts'
+
+const idleCopies: ExampleMetric = {
+  heading: 'values sent in the last 3 s of the run',
+  measure(run) {
+    if (usesCustomEncoding(run)) return "can't be counted"
+    const sent = run.messages({ since: run.endsAt - 3000 })
+    return format.number(sum(sent.map(({ event }) => run.replicas.countValuesIn(event.body))))
+  },
+}
+
+export const example: Example = {
+  setup: 'Two nodes, and every message between them. Only n1 gets the writes.',
+  plan: () =>
+    definePlans({ contract, observe: broadcastObserver })({
+      nodes: nodeIds(2),
+      latency: { kind: 'constant', ms: 10 },
+      requests: [41, 42, 43].map((value) => broadcastRequest(100, 'n1', value)),
+      until: 5100,
+    }),
+  expects: { convergesByEnd: true },
+  story: { messages: 'all' },
+  earlierDesign: 'Sending the whole set (2.3)',
+  metrics: [idleCopies],
+}
+
+export const problem: Problem = {
+  task: '2.3',
+  name: 'Stops sending values once the nodes are in sync',
+  picture: 'bytes',
+  plan: example.plan,
+  *evaluate(run) {
+    const last = run.events('learn').at(-1)
+    const later = run.messages().filter(({ event }) => event.at > (last?.at ?? 0))
+    const countValues = ({ event }: SentMessage) => run.replicas.countValuesIn(event.body)
+    const final = later.findLast((sent) => countValues(sent) > 0)?.event
+    if (last === undefined || final === undefined) return
+    yield fail({
+      reason: 'redundant-state-transfer',
+      message: `After both nodes had all ${run.replicas.stored.size} values, they sent each other ${format.number(sum(later.map(countValues)))} more copies (${format.bytes(sum(later.map(sizeOf)))}) in under 5 s. None was new.`,
+      counted: { noun: 'message', messages: later, sizeOf },
+      steps: [
+        step.event(last, `${last.node} stored its last value. The nodes were in sync.`),
+        step.event(final, `${final.src} was still sending values that ${final.dest} had.`),
+      ],
+    })
+  },
+}

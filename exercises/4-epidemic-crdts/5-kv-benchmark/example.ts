@@ -1,0 +1,78 @@
+import { type Example, type ExampleMetric, fail, format, type Problem, step } from '#checks'
+import { type ClientRequest, definePlans, isolateNode, nodeIds, partition } from '#scenarios'
+import { describeWrite } from '#stores'
+import { type Contract, findStoreWrites } from '#trace'
+import { contract } from './scenarios.ts'
+
+const writeAt = 200
+
+/** The same run for this task's store and for 4.3's, whose requests have other names. */
+function planStore(storeContract: Contract, writeType: string, readType: string, reports: ClientRequest[]) {
+  return definePlans({ contract: storeContract })({
+    nodes: nodeIds(3),
+    latency: { kind: 'constant', ms: 10 },
+    observe: { request: { type: readType }, reply: `${readType}_ok`, field: 'value', keys: ['color'] },
+    faults: [partition('n3 isolated', 100, 1000, isolateNode(nodeIds(3), 'n3'))],
+    requests: [
+      { at: writeAt, node: 'n1', body: { type: writeType, key: 'color', value: 'red' } },
+      { at: 500, node: 'n3', body: { type: readType, key: 'color' } },
+      ...reports,
+    ],
+    until: 7000,
+  })
+}
+
+const actualDelay: ExampleMetric = {
+  heading: "n3's real delay",
+  measure(run) {
+    const arrival = run.events('learn').find(({ node }) => node === 'n3')
+    return arrival ? format.duration(arrival.at - writeAt) : 'never got it'
+  },
+}
+
+const reportedDelay: ExampleMetric = {
+  heading: 'n3 reports',
+  measure(run) {
+    const summary = run.exchanges('bench_report').find(({ node }) => node === 'n3')?.reply.convergence_ms
+    const max = (summary as { max?: unknown } | null | undefined)?.max
+    return typeof max === 'number' ? format.duration(max) : 'nothing'
+  },
+}
+
+export const example: Example = {
+  setup: 'n3 is cut off during a write. Later, each replica is asked how many ms the write took to reach it.',
+  plan: () =>
+    planStore(contract, 'bench_write', 'bench_read', [
+      { at: 6000, node: 'n2', body: { type: 'bench_report' } },
+      { at: 6100, node: 'n3', body: { type: 'bench_report' } },
+    ]),
+  expects: { convergesByEnd: true },
+  checks: ['metrics', 'convergence-time'],
+  story: { replyField: 'convergence_ms' },
+  earlierDesign: 'No metrics (4.3)',
+  metrics: [actualDelay, reportedDelay],
+}
+
+export const problem: Problem = {
+  task: '4.3',
+  name: 'A read returns the latest acknowledged write',
+  plan: () =>
+    planStore({ write: { key: 'string', value: 'any' }, kv_read: { key: 'string' } }, 'write', 'kv_read', []),
+  *evaluate(run) {
+    const [write] = findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' })
+    const [read] = run.requests('kv_read')
+    const last = run.events('learn').at(-1)
+    if (!write || !last || read?.reply?.body.type !== 'error') return
+    yield fail({
+      reason: 'stale-read',
+      message: `n3 missed a write that n1 had acknowledged. The write spread for ${format.duration(last.at - write.received.at)}, and the nodes sent ${run.messages({ since: 0 }).length} messages in ${format.duration(run.plan.until)}.`,
+      value: write.entryId,
+      steps: [
+        describeWrite(write, ', which acknowledged it'),
+        step.requested(read),
+        step.replied(read),
+        step.event(last, `${last.node} was the last node to store the write.`),
+      ],
+    })
+  },
+}

@@ -1,0 +1,155 @@
+import { isAck } from '../../../analysis/propagation/traffic.ts'
+import { getWritten } from '../../../analysis/story/moments.ts'
+import type { Story, StoryEvent, StoryRow } from '../../../analysis/story/story.ts'
+import { compareNaturally, groupBy } from '../../../common/collections.ts'
+import { formatList, formatMetric, pluralize } from '../../../common/format.ts'
+import { sanitize } from '../../../common/sanitize.ts'
+import { type Body, isHeader, isRecord, type Json } from '../../../simulator/protocol/message.ts'
+import { formatStoryValue } from './values.ts'
+
+type EventGroup<Kind extends StoryEvent['kind']> = Extract<StoryEvent, { kind: Kind }>[]
+
+const maxNamedNodes = 4
+/** In a larger cluster, a caption counts nodes and messages instead of naming them. */
+export const maxSmallStoryNodes = 12
+
+/** One phrase for each thing that happened in a row. Events that differ only in their nodes share a phrase. */
+export function listCaptions({ events }: StoryRow, story: Story): string[] {
+  const groups = groupBy(events, (event) => JSON.stringify([event.kind, getGroupKey(event, story)]))
+  const rank = ([{ kind }]: [StoryEvent, ...StoryEvent[]]) =>
+    ['change', 'duplicate', 'drop', 'send', 'traffic'].indexOf(kind)
+  return [...groups.values()]
+    .sort((a, b) => rank(a) - rank(b))
+    .map((group) => sanitize(describeGroup(group, story)))
+}
+
+function getGroupKey(event: StoryEvent, { cellKind }: Story): unknown {
+  if (event.kind === 'change')
+    return [event.gained, event.dropped, event.isReturn, event.keepsOthers, event.via]
+  // Acks converge on one node, and other messages fan out from one.
+  if (event.kind === 'send') return [event.body.type, event.values, isAck(event.body) ? event.to : event.from]
+  if (event.kind === 'request' && cellKind === 'size') return [event.node, event.body.type, event.outcome]
+  return event.kind === 'drop' ? event.isFiltered : event
+}
+
+function describeGroup(group: [StoryEvent, ...StoryEvent[]], story: Story): string {
+  const [event] = group
+  switch (event.kind) {
+    case 'request': {
+      const request =
+        group.length > 1
+          ? `${pluralize(group.length, event.body.type)} at ${event.node}`
+          : describeRequest(event)
+      return request + outcomes[event.outcome]
+    }
+    case 'change':
+      return (
+        describeChange(event, group as EventGroup<'change'>, story) +
+        (event.via ? `, via "${event.via}"` : '')
+      )
+    case 'send':
+      return describeSend(event, group as EventGroup<'send'>)
+    case 'drop':
+      if (group.length > 1 || story.nodes.length > maxSmallStoryNodes)
+        return `${group.length} ${event.isFiltered ? 'discarded' : 'lost'}`
+      if (event.isFiltered) return `${event.to} discards ${listValues(event.values)} from ${event.from}`
+      return `${event.from}'s message to ${event.to} is lost`
+    case 'duplicate':
+      return pluralize(group.length, 'duplicate')
+    case 'traffic':
+      return `${pluralize(event.messages, 'message')} sent`
+    case 'partition':
+      return `partition: ${event.sides
+        .map((side) => side.join(' '))
+        .sort()
+        .join(' | ')}`
+    case 'heal':
+      return 'the partition heals'
+    case 'crash':
+      return `${event.node} crashes`
+    case 'restart':
+      return `${event.node} restarts`
+    case 'violation':
+      return `breaks the rule "${event.rule}"`
+  }
+}
+
+const outcomes = { ok: '', 'no-change': ': no change', error: ': rejected', 'no-reply': ': no reply' }
+
+function describeRequest({ client, node, body, quoted }: EventGroup<'request'>[number]): string {
+  if (Array.isArray(body.blocked)) return `${node} is told to block ${body.blocked.join(', ')}`
+  if (body.type === 'heal') return `${node} is told to heal`
+  if (quoted !== undefined) return `${node} reports ${describeMetrics(quoted)}`
+  // A store's requests have a prefix, as in vv_write.
+  const verb = body.type.replace(/^[a-z]+_/, '')
+  const written = getWritten(body)
+  const action = written === undefined ? '' : ` ${formatStoryValue(written)}`
+  // A version vector counts each client's writes, so there it matters which client this is.
+  return body.type.startsWith('vv_') ? `${client} ${verb}s${action}` : `${verb}${action} at ${node}`
+}
+
+function describeMetrics(metrics: Json): string {
+  if (!isRecord(metrics)) return formatStoryValue(metrics)
+  const format = (value: Json) => (typeof value === 'number' ? formatMetric(value) : formatStoryValue(value))
+  return Object.entries(metrics)
+    .map(([name, value]) => `${name} = ${format(value as Json)}`)
+    .join(', ')
+}
+
+function describeChange(
+  change: EventGroup<'change'>[number],
+  group: EventGroup<'change'>,
+  story: Story,
+): string {
+  const nodes = [...new Set(group.map(({ node }) => node))]
+  if (story.nodes.length > maxSmallStoryNodes && change.dropped.length === 0)
+    return `reaches ${nodes.length} more`
+  const act = (verb: string) => `${listNodes(nodes)} ${verb}${nodes.length === 1 ? 's' : ''}`
+  const hasOneSource = change.from !== undefined && group.every(({ from }) => from === change.from)
+  const from = hasOneSource ? ` from ${change.from}` : ''
+  const onHearing = from && `, on hearing${from}`
+  const list = (values: Json[]) =>
+    story.cellKind === 'size' ? pluralize(values.length, 'value') : listValues(values)
+  const gained = list(change.gained)
+  const dropped = list(change.dropped)
+
+  if (story.model === 'counter' && gained) return `${act('now read')} ${gained}${onHearing}`
+  if (story.model === 'membership')
+    return gained ? `${act('list')} it as ${gained}${onHearing}` : `${act('drop')} it${onHearing}`
+  if (change.gained.length === 0) return `${act('drop')} ${dropped}${onHearing}`
+  if (change.dropped.length > 0) return `${act('replace')} ${dropped} with ${gained}`
+  if (change.isReturn) return `${act('get')} ${gained} back${from}`
+  const isSibling = story.model === 'register-store' && story.cellKind === 'entries' && change.keepsOthers
+  return isSibling ? `${act('keep')} ${gained} too` : `${act('learn')} ${gained}${from}`
+}
+
+function describeSend(
+  { body, values, isReply }: EventGroup<'send'>[number],
+  group: EventGroup<'send'>,
+): string {
+  const senders = [...new Set(group.map(({ from }) => from))]
+  const receivers = listNodes([...new Set(group.map(({ to }) => to))])
+  const isSingle = senders.length === 1
+  const content = values.length > 0 ? listValues(values) : describeFields(body)
+  if (isReply) return `${listNodes(senders)} ${isSingle ? 'replies' : 'reply'} with ${content}`
+  if (isAck(body)) return `${listNodes(senders)} ${isSingle ? 'acks' : 'ack'} to ${receivers}`
+  return `${listNodes(senders)} sends ${content} to ${receivers}${values.length > 1 ? ', in one message' : ''}`
+}
+
+/** For example, `digest "5f3a"` or `64 items in "hashes"`. */
+function describeFields(body: Body): string {
+  const fields = Object.entries(body)
+    .filter(([name]) => !isHeader(name))
+    .map(([name, value = null]) =>
+      Array.isArray(value)
+        ? `${pluralize(value.length, 'item')} in "${name}"`
+        : `${name} ${formatStoryValue(value)}`,
+    )
+  return fields.length === 0 ? `an empty "${body.type}"` : formatList(fields)
+}
+
+function listNodes(nodes: string[]): string {
+  return nodes.length > maxNamedNodes ? `${nodes.length} nodes` : nodes.sort(compareNaturally).join(', ')
+}
+
+const listValues = (values: Json[]) => values.map(formatStoryValue).sort(compareNaturally).join(', ')

@@ -1,0 +1,118 @@
+import type { Story, StoryRow } from '../../../analysis/story/story.ts'
+import { groupBy } from '../../../common/collections.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { screenReaderSymbols } from '../../format/symbols.ts'
+import { makeNonBreaking, measureWidth, padEnd, pluralize, wrap } from '../../format/text.ts'
+import { listCaptions, maxSmallStoryNodes } from './captions.ts'
+import { formatCell, hasSymbols, listLegend } from './cells.ts'
+
+/** `rows` has the lines of each of the story's rows, so that a player can reveal them one at a time. */
+export type StoryText = { header: string[]; rows: string[][]; legend: string[] }
+
+/** With less room beside the cells, a caption goes on a line of its own, above them. */
+const minCaptionWidth = 20
+
+export function renderStory(story: Story, style: RenderOptions): StoryText {
+  const { width, paint, symbols } = style
+  const { nodes, rows } = story
+  const texts = rows.map(({ cells }) => cells.map((cell) => formatCell(cell, story, symbols)))
+  const isLarge = nodes.length > maxSmallStoryNodes
+  const gap = hasSymbols(story) ? ' ' : '  '
+  const timeWidth = Math.max('ms'.length, ...rows.map((row) => formatRowTime(row).length))
+  const widths = nodes.map((node, column) => {
+    const lines = texts.flatMap((cells) => cells[column] ?? [])
+    return Math.max(isLarge ? 1 : node.length, ...lines.map(measureWidth))
+  })
+  const everCut = new Set(rows.flatMap(({ cutBefore }) => cutBefore))
+
+  function joinCells(time: string, cells: string[], cutBefore: string[]): string {
+    const columns = nodes.map((node, column) => {
+      const divider = cutBefore.includes(node) ? paint('warn', symbols.network.partition) : ' '
+      return (everCut.has(node) ? divider + gap : '') + padEnd(cells[column] ?? '', widths[column] ?? 0)
+    })
+    return `${paint('quiet', time.padStart(timeWidth))}  ${columns.join(gap)}`
+  }
+
+  const tableWidth = measureWidth(joinCells('', [], []))
+  if (symbols === screenReaderSymbols || tableWidth > width) return renderAsSentences(story, style)
+  const captionWidth = width - tableWidth - 2
+  const indent = ' '.repeat(timeWidth + 2)
+
+  function renderRow(row: StoryRow, index: number): string[] {
+    const cells = (texts[index] ?? []).map((lines, column) =>
+      lines.map((line) => {
+        if (row.cells[column]?.isWrong) return paint('bad', line)
+        if (line === symbols.empty) return paint('quiet', line)
+        return texts[index - 1]?.[column]?.includes(line) ? line : paint('title', line)
+      }),
+    )
+    const isBeside = captionWidth >= minCaptionWidth
+    const beside = isBeside ? renderCaption(row, story, { ...style, width: captionWidth }) : []
+    const above = isBeside ? [] : renderCaption(row, story, { ...style, width: width - indent.length })
+    const time = formatRowTime(row)
+    const height = Math.max(beside.length, ...cells.map(({ length }) => length))
+    const lines = Array.from({ length: height }, (_, line) => {
+      const table = joinCells(
+        line === 0 && isBeside ? time : '',
+        cells.map((cell) => cell[line] ?? ''),
+        row.cutBefore,
+      )
+      return `${table}  ${beside[line] ?? ''}`.trimEnd()
+    })
+    const timeLabel = `${paint('quiet', time.padStart(timeWidth))}  `
+    return [
+      ...describeOmission(row).map((line) => indent + paint('quiet', line)),
+      ...above.map((line, number) => (number === 0 ? timeLabel : indent) + line),
+      ...lines,
+    ]
+  }
+
+  // One-character columns have room for the names of only the first and last nodes.
+  const lastNode = nodes.at(-1) ?? ''
+  const header = isLarge
+    ? `${'ms'.padStart(timeWidth)}  ${nodes[0]}`.padEnd(tableWidth - lastNode.length) + lastNode
+    : joinCells('ms', nodes, []).trimEnd()
+  return {
+    header: [paint('strong', header)],
+    rows: rows.map(renderRow),
+    legend: renderLegend(listLegend(story, symbols), style),
+  }
+}
+
+/** The phrases share a line if they fit, and otherwise each starts its own. */
+function renderCaption(row: StoryRow, story: Story, { width, paint, symbols }: RenderOptions): string[] {
+  const captions = listCaptions(row, story)
+  const joined = captions.join('; ')
+  if (row.events.some(({ kind }) => kind === 'violation'))
+    return wrap(paint('bad', `${symbols.failed} ${joined}`), width)
+  return measureWidth(joined) <= width ? [joined] : captions.flatMap((caption) => wrap(caption, width))
+}
+
+/** For a screen reader, or a terminal that is too narrow for the columns. Nodes in the same state are named together. */
+function renderAsSentences(story: Story, style: RenderOptions): StoryText {
+  const spelledOut: Story = hasSymbols(story) ? { ...story, cellKind: 'entries' } : story
+  const symbols = { ...style.symbols, empty: 'nothing', failed: 'wrong' }
+  const rows = story.rows.map((row) => {
+    const texts = row.cells.map((cell) => formatCell(cell, spelledOut, symbols).join(' and '))
+    const states = [...groupBy(story.nodes, (node) => texts[story.nodes.indexOf(node)])].map(
+      ([text, nodes]) => `${nodes.length > 4 ? `${nodes.length} nodes` : nodes.join(', ')}: ${text}.`,
+    )
+    const caption = listCaptions(row, story).join('; ')
+    return [
+      ...describeOmission(row),
+      ...wrap(`At ${formatRowTime(row)} ms, ${caption}. ${states.join(' ')}`, style.width),
+    ]
+  })
+  const withoutDividers = { ...spelledOut, rows: story.rows.map((row) => ({ ...row, cutBefore: [] })) }
+  return { header: [], rows, legend: renderLegend(listLegend(withoutDividers, symbols), style) }
+}
+
+function renderLegend(entries: string[], { width, paint }: RenderOptions): string[] {
+  return entries.length === 0 ? [] : wrap(paint('quiet', entries.map(makeNonBreaking).join('   ')), width)
+}
+
+function describeOmission({ omittedBefore }: StoryRow): string[] {
+  return omittedBefore === 0 ? [] : [`(${pluralize(omittedBefore, 'row')} left out)`]
+}
+
+const formatRowTime = ({ at }: StoryRow) => String(Math.round(at))

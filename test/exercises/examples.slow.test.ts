@@ -1,0 +1,107 @@
+import { join } from 'node:path'
+import { afterAll, assert, describe, expect, it } from 'vitest'
+import { buildNetworkView } from '../../lib/analysis/propagation/network-view.ts'
+import { buildStory } from '../../lib/analysis/story/build-story.ts'
+import type { Story } from '../../lib/analysis/story/story.ts'
+import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
+import { runForTable } from '../../lib/demos/table-run.ts'
+import { runOurProgram } from '../../lib/grading/lesson/programs.ts'
+import { runProblemDesign } from '../../lib/grading/lesson/run-problem.ts'
+import { paintPlain } from '../../lib/render/format/paint.ts'
+import { screenReaderSymbols, unicodeSymbols } from '../../lib/render/format/symbols.ts'
+import { listCaptions } from '../../lib/render/pictures/story/captions.ts'
+import { renderStory } from '../../lib/render/pictures/story/story-text.ts'
+import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
+import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import type { Body, Json } from '../../lib/simulator/protocol/message.ts'
+import { listReadRequests, type Plan } from '../../lib/simulator/trace/plan.ts'
+
+const sandbox = new Sandbox(join(findPackageRoot(), 'dist'), 1)
+afterAll(() => sandbox.close())
+
+const graded = await Promise.all(
+  allTasks(loadTrack()).map(async (task) => ({ task, grader: await loadGrader(findPackageRoot(), task) })),
+)
+
+/** The values in a reply to any task's read. In 5.1, that's the state of one member. */
+function listReadValues(reply: Body, member: string | undefined): unknown[] {
+  const members = reply.members as { node: string; state: string }[] | undefined
+  if (members) return members.filter(({ node }) => node === member).map(({ state }) => state)
+  if (reply.values) return (reply.values as { value: Json }[]).map(({ value }) => value)
+  return reply.type === 'error' ? [] : ((reply.messages ?? reply.elements ?? [reply.value]) as Json[])
+}
+
+const toSorted = (values: unknown[]) => values.map((value) => JSON.stringify(value)).sort()
+
+/** Repeats the run with a client that reads each live node just after each row. */
+async function expectCellsToMatchReads(file: string, plan: Plan, story: Story, member: string | undefined) {
+  assert(plan.observe)
+  const requests = listReadRequests(plan.observe)
+  const cells = story.rows
+    .flatMap(({ at, cells }) =>
+      cells.map((cell, column) => ({ ...cell, at, node: String(story.nodes[column]) })),
+    )
+    .filter(({ isDown }) => !isDown)
+    .map((cell, index) => ({ ...cell, client: `c${10_000 + index}` }))
+  const reads = cells.flatMap(({ at, node, client }) =>
+    requests.map((body) => ({ at: at + 0.001, node, client, body })),
+  )
+  const run = await runOurProgram(file, { ...plan, operations: [...plan.operations, ...reads] }, sandbox)
+  for (const { at, node, client, entries } of cells) {
+    const replies = run
+      .requests()
+      .flatMap((read) => (read.client === client && read.reply ? read.reply.body : []))
+    expect(replies).toHaveLength(requests.length)
+    const read = replies.flatMap((reply) => listReadValues(reply, member))
+    expect(toSorted(entries.map(({ value }) => value)), `${file}: ${node} at ${at} ms`).toEqual(
+      toSorted(read),
+    )
+  }
+}
+
+describe.each(graded.filter(({ grader }) => grader.replicas))(
+  'the example of $task.number',
+  ({ task, grader }) => {
+    const { example, problem } = grader
+    assert(example && problem)
+
+    async function play(file: string) {
+      const run = await runForTable({ task, grader, file }, 1, sandbox)
+      assert(run.kind === 'finished', file)
+      return run
+    }
+
+    it("is the problem's run, and looks different for the earlier design", async () => {
+      const { story, comparison, network } = await play(solutionFile(task))
+      const earlier = await runProblemDesign(task, problem, 1, sandbox)
+      const { nodes, faults, latency, until } = network.trace.plan
+      expect(earlier.plan).toMatchObject({ nodes, faults, latency, until })
+      const listEvents = ({ rows }: Story) => rows.flatMap(({ events }) => events)
+      expect(listEvents(buildStory(buildNetworkView(earlier.trace), example.story ?? {}))).not.toEqual(
+        listEvents(story),
+      )
+      expect(comparison.earlier).not.toEqual(comparison.current)
+    })
+
+    it('marks no correct program, and shows what its clients would read', async () => {
+      for (const file of [solutionFile(task), ...listPrograms(task, 'variants')]) {
+        const { story, network } = await play(file)
+        expect(story.violation, file).toBeUndefined()
+        await expectCellsToMatchReads(file, network.trace.plan, story, example.story?.member)
+      }
+    })
+
+    it('keeps every word of its captions at 60 columns, and for a screen reader', async () => {
+      const { story } = await play(solutionFile(task))
+      for (const symbols of [unicodeSymbols, screenReaderSymbols]) {
+        const { header, rows, legend } = renderStory(story, { width: 60, paint: paintPlain, symbols })
+        expect([...header, ...rows.flat(), ...legend].filter((line) => line.length > 60)).toEqual([])
+        for (const [index, row] of story.rows.entries())
+          for (const word of listCaptions(row, story).join(' ').split(' '))
+            expect(rows[index]?.join(' ')).toContain(word)
+      }
+    })
+  },
+)
