@@ -11,6 +11,8 @@ export const example: Example = {
       allowsAnyLink: true,
       requests: [broadcastRequest(1200, 'n2', 42)],
       faults: [{ kind: 'crash', node: 'n1', at: 1100 }],
+      // The task lets a program use this request as its timer.
+      polls: [{ from: 500, everyMs: 500, rounds: [[{ type: 'check_acks' }]] }],
       settleMs: 2000,
       lingerMs: 100,
     }),
@@ -24,7 +26,7 @@ export const problem: Problem = {
   task: '3.1',
   name: 'Every live node gets the value',
   expects: { convergesByEnd: true },
-  plan: example.plan,
+  plan: () => ({ ...example.plan(), polls: [] }),
   *evaluate(run) {
     const missing = run.replicas.nodesMissing(42)
     const [write] = run.requests('broadcast')
