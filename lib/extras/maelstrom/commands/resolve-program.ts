@@ -126,7 +126,7 @@ function resolveMissingFile(name: string, args: string[], shell: Shell): Resolve
     if (rest.length > 0 && (findOnPath(first, shell) || isFile(resolve(shell.cwd, first))))
       throw new UserError(
         error.code,
-        `--bin takes a program and its arguments as separate words. End the command with:\n  ${formatBinOption([first, ...rest, ...args])}`,
+        `--bin takes a program and its arguments as separate words, so drop the quotes. End the command with:\n  ${formatBinOption([first, ...rest, ...args])}`,
       )
     if (/[\\/]go[\\/]bin[\\/]/.test(name))
       throw new UserError(
