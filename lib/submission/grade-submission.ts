@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { findPackageRoot } from '../course/track/root.ts'
 import { isUntouchedStub } from '../course/track/stubs.ts'
-import { tryRefreshTypes } from '../course/workspace/create.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
-import { recordAttempt } from '../course/workspace/record.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import type { Workspace } from '../course/workspace/workspace.ts'
 import type { GradeFunction } from '../grading/grade/grade.ts'
@@ -13,8 +11,7 @@ import type { Report } from '../report/report.ts'
 import type { Grader } from '../rules/grader/grader.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
-import { findProgressWorkspace, recordOtherLanguage } from './other-languages.ts'
-import { saveRuns } from './saved-runs.ts'
+import { findProgressWorkspace } from './other-languages.ts'
 
 /** Grades a submission without recording the attempt. */
 export async function gradeSubmission(
@@ -71,33 +68,6 @@ async function tryRematch(workspace: Workspace, grader: Grader, bundle: Bundle, 
   const { task, verdict } = rematch
   const isBroken = verdict.kind === 'won'
   return { task, isBroken, outcome: isBroken ? verdict.symptom.message : verdict.reason }
-}
-
-/** Saves the failing runs and, for an edited workspace file or Go program, records the attempt. Throws a UserError if recording fails. */
-export function recordGrading(
-  submission: TaskSubmission,
-  result: GradeResult,
-  seed: number,
-  session: UserSession,
-): void {
-  saveRuns(submission, result, session)
-  recordOtherLanguage(submission, result.report, seed, session)
-  const { workspace } = submission
-  if (workspace === undefined) return
-  const { report } = result
-  const { task, verdict, stars } = report
-  tryRefreshTypes(workspace)
-  if (!report.isStub) recordAttempt(workspace, { task, at: session.date(), verdict, stars, seed })
-}
-
-/** Like `recordGrading`, but returns any error instead of throwing it. */
-export function tryToRecord(...args: Parameters<typeof recordGrading>): unknown {
-  try {
-    recordGrading(...args)
-    return undefined
-  } catch (recordError) {
-    return recordError
-  }
 }
 
 export function isPassed({ verdict }: Report): boolean {

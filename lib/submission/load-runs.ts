@@ -7,7 +7,7 @@ import type { Task } from '../course/track/task.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import { readRun } from '../course/workspace/runs.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
-import { cachePath, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
+import { getResultKey, lastResultPath, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { runBundle } from '../rules/grader/run-plans.ts'
 import { bundleProgram, hashBundle } from '../runtime/build/bundle.ts'
@@ -15,7 +15,7 @@ import type { Bundle } from '../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import { type SavedRun, savedResultSchema, savedRunSchema } from './saved-run-schemas.ts'
-import { findWorkspaceForRuns, getResultKey, getRunKey, hashBuild, hashTrace } from './saved-runs.ts'
+import { findWorkspaceForRuns, getRunKey, hashBuild, hashTrace } from './saved-runs.ts'
 
 /** `run` is undefined if the program didn't build. */
 export type SavedResult = z.infer<typeof savedResultSchema>
@@ -66,9 +66,7 @@ async function tryBundle(file: string): Promise<Bundle | undefined> {
 
 export function findLastGradedTask(tasks: Task[], workspace: Workspace): Task | undefined {
   const graded = tasks.flatMap((task) => {
-    const stats = statSync(cachePath(workspace, 'runs', `${getResultKey(task.number)}.json`), {
-      throwIfNoEntry: false,
-    })
+    const stats = statSync(lastResultPath(workspace, task), { throwIfNoEntry: false })
     return stats === undefined ? [] : [{ task, at: stats.mtimeMs }]
   })
   return graded.sort((a, b) => b.at - a.at)[0]?.task

@@ -7,7 +7,7 @@ import { locateWorkspace } from '../course/workspace/find.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import { saveRun } from '../course/workspace/runs.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
-import type { Workspace } from '../course/workspace/workspace.ts'
+import { getResultKey, type Workspace } from '../course/workspace/workspace.ts'
 import type { GradeResult } from '../grading/grade/result.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
@@ -78,8 +78,6 @@ export function hashTrace({ events, end }: Trace): string {
 }
 
 const hash = (text: string) => createHash('sha256').update(text).digest('hex')
-
-export const getResultKey = (task: string) => `${task}-last`
 
 /** Adds a hash of the path for non-workspace files, so that their runs don't overwrite the learner's. */
 export function getRunKey(id: string, { workspace, file }: TaskSubmission): string {

@@ -33,10 +33,11 @@ const pass = (task: string): Activity => ['passed', task]
 it.each([
   ['nothing', [], '1.1', '1.1'],
   ['an edit', [fail('2.1'), edit('1.3')], '1.3', '1.3'],
-  ['a grading', [edit('2.1'), fail('1.3')], '1.3', '1.3'],
+  ['a grading', [edit('1.3'), edit('2.1'), fail('1.3')], '1.3', '1.3'],
+  ["a stub's failure", [edit('1.3'), fail('3.4')], '1.3', '1.3'],
   ['a hint', [edit('2.1'), hint('0.1')], '0.1', '0.1'],
   ['a pass', [pass('2.2'), pass('2.1')], '2.1', '2.3'],
-  ['a regression', [pass('2.1'), fail('2.1')], '2.1', '2.1'],
+  ['a regression', [edit('2.1'), pass('2.1'), fail('2.1')], '2.1', '2.1'],
 ])('finds the current and the unfinished task after %s', async (_, history, current, unfinished) => {
   const workspace = await createHistory(history)
   expect(findCurrentTask(track, workspace).number).toBe(current)

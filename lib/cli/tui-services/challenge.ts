@@ -9,6 +9,7 @@ import { createChallengePlan } from '../../playground/challenges/rules.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { outlineSource } from '../../runtime/recording/outline-source.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
+import { loadLastResult } from '../../submission/load-runs.ts'
 import type { ChallengeRequest, PlaygroundSetup } from '../../tui/kit/store/playground-services.ts'
 
 /** Finds a solution, and sets up the playground on the program that it breaks. Throws a UserError if there's no challenge. */
@@ -53,5 +54,8 @@ export async function loadChallenge(
 function findPassedProgram(task: Task, workspace: Workspace): string | undefined {
   const latest = readAttempts(workspace, task.number).findLast(({ program }) => program === undefined)
   const file = taskFilePath(workspace, task)
+  // A save that fails isn't an attempt, but it does replace the saved result.
+  const verdict = loadLastResult(task, workspace)?.report.verdict
+  if (verdict !== undefined && verdict !== 'passed') return undefined
   return latest?.verdict === 'passed' && existsSync(file) ? file : undefined
 }

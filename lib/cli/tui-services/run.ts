@@ -5,11 +5,22 @@ import type { CliContext } from '../process/context.ts'
 /** Hands the process's terminal to the UI, and resolves to the UI's exit code. */
 export function runTerminalUi(
   services: TuiServices,
-  { env, releaseSignalHandlers }: CliContext,
+  { env, signal, releaseSignalHandlers }: CliContext,
   options: Partial<Pick<AppOptions, 'inline' | 'only' | 'playground' | 'table' | 'task'>>,
 ): Promise<number> {
   const { stdin, stdout, stderr } = process
-  // The UI handles signals itself, because it must restore the terminal first.
+  signal.throwIfAborted()
+  const exitCode = runApp(services, {
+    stdin,
+    stdout,
+    stderr,
+    env,
+    signals: process,
+    inline: false,
+    ...options,
+  })
+  // The UI handles signals itself, because it must restore the terminal first. It has to be listening by now, because
+  // Node.js discards a queued signal when its last listener is removed.
   releaseSignalHandlers()
-  return runApp(services, { stdin, stdout, stderr, env, signals: process, inline: false, ...options })
+  return exitCode
 }

@@ -26,9 +26,9 @@ import { calculateInWorker } from '../../demos/fanout/calculate-in-worker.ts'
 import { runRace } from '../../demos/lww/demo.ts'
 import { getReferenceStore } from '../../demos/lww/stores.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
-import { recordUiGrading } from '../../submission/automatic-grading.ts'
-import { gradeSubmission, tryToRecord } from '../../submission/grade-submission.ts'
+import { gradeSubmission } from '../../submission/grade-submission.ts'
 import { isCurrentResult, loadLastResult, reproduceRun } from '../../submission/load-runs.ts'
+import { recordGrading, tryToRecord } from '../../submission/record-grading.ts'
 import type { TuiServices } from '../../tui/kit/store/services.ts'
 import type { CliContext } from '../process/context.ts'
 import { openSandbox } from '../programs/open-sandbox.ts'
@@ -52,7 +52,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     getProgress(task) {
       const progress = readProgress(workspace)
       const { attempts, hintsSeen } = getTaskProgress(progress, task)
-      return { ...summarizeProgress(progress, task), attempts, hints: hintsSeen }
+      return { ...summarizeProgress({ workspace, progress }, task), attempts, hints: hintsSeen }
     },
     readTask: readTaskSections,
     runProblem: async (task) => {
@@ -109,12 +109,15 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
         seed: defaultSeed,
         onEvent,
         pause: pauseForInput,
-        keepPass: { signal, save: (passed) => void tryToRecord(submission, passed, defaultSeed, context) },
+        keepPass: {
+          signal,
+          save: (passed) => void tryToRecord(submission, passed, defaultSeed, context, trigger),
+        },
         ...(shrinkSignal && { shrinkSignal }),
         ...(rerunPlan && { rerunPlan }),
       })
       signal.throwIfAborted()
-      recordUiGrading(submission, result, trigger, context)
+      recordGrading(submission, result, defaultSeed, context, trigger)
       return result.report
     },
     async gradeExample({ task, program }, onEvent, signal, shrinkSignal) {
@@ -183,8 +186,8 @@ function createStudyServices({ context, track, workspace, getSandbox }: ServiceS
 function createChallengeServices({ context, track, workspace, getSandbox }: ServiceScope) {
   return {
     listChallenges: async () => (await import('../../playground/challenges/list.ts')).listChallenges(track),
-    openRepair: async (task, slug) =>
-      (await import('../../playground/repair/open-repair.ts')).openRepair(workspace, task, slug),
+    openRepair: async (task, slug, options) =>
+      (await import('../../playground/repair/open-repair.ts')).openRepair(workspace, task, slug, options),
     async checkRepair(repair, signal, onProgress) {
       const runner = getSandbox().reserve(signal)
       const { checkRepair, judgeRepair } = await import('../../playground/repair/check-repair.ts')

@@ -1,10 +1,10 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { readCourseFile } from '../installation/build-guard.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { findPackageRoot } from '../track/root.ts'
-import { readStub } from '../track/stubs.ts'
+import { isOutdatedStub, readStub } from '../track/stubs.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
 import { nodeCryptoTypes, workspaceFiles } from './templates.ts'
@@ -42,6 +42,24 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
   const missing = files.filter(({ path }) => !existsSync(path))
   for (const { path, text } of missing) writeFileAtomic(workspace, path, text(), { durable: false })
   return missing.map(({ path }) => path)
+}
+
+/** Replaces the untouched stubs of earlier releases with the current ones. Returns the replaced paths. */
+export function updateStubs(workspace: Workspace, track: Track): string[] {
+  const updated: string[] = []
+  for (const task of allTasks(track)) {
+    const path = taskFilePath(workspace, task)
+    try {
+      const isOutdated = lstatSync(path).isFile() && isOutdatedStub(readFileSync(path, 'utf8'), task)
+      if (!isOutdated) continue
+      writeFileAtomic(workspace, path, readStub(task), { durable: false })
+      updated.push(path)
+    } catch (error) {
+      // An old stub still works, so a file that we can't read or replace stays as it is.
+      if (!(error instanceof UserError) && getErrorCode(error) === undefined) throw error
+    }
+  }
+  return updated
 }
 
 /** A workspace is also recognized by its type declarations, so an older, read-only one can do without the marker. */

@@ -3,8 +3,9 @@ import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
 import { isTaskStarted } from './is-task-started.ts'
-import { readJournal } from './journal.ts'
-import { getTaskProgress, readProgress } from './progress.ts'
+import { type JournalEntry, readJournal } from './journal.ts'
+import { loadLearner, summarizeProgress } from './learner.ts'
+import { getTaskProgress } from './progress.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 
 /** The task that the learner last edited, graded or took a hint for. Before any of those, it's the first task. */
@@ -17,23 +18,31 @@ export function findCurrentTask(track: Track, workspace: Workspace | undefined):
 /** The current task or, once that has passed, the next one that hasn't. */
 export function findUnfinishedTask(track: Track, workspace: Workspace | undefined): Task {
   const current = findCurrentTask(track, workspace)
-  const progress = workspace && readProgress(workspace)
-  if (getTaskProgress(progress, current).setback) return current
+  const learner = workspace && loadLearner(workspace)
+  if (summarizeProgress(learner, current).setback) return current
   const later = track.tasks.slice(track.tasks.indexOf(current) + 1)
   const candidates = [current, ...later, ...track.tasks]
-  return candidates.find((task) => getTaskProgress(progress, task).status !== 'passed') ?? current
+  return candidates.find((task) => getTaskProgress(learner?.progress, task).status !== 'passed') ?? current
 }
 
 function findLastActiveTask(track: Track, workspace: Workspace): Task | undefined {
   const entries = readJournal(workspace)
   const activity = allTasks(track).flatMap((task) => {
-    const last = entries.findLast(
-      (entry) => (entry.kind === 'attempt' || entry.kind === 'hint') && entry.task === task.number,
-    )
-    const times = [last && Date.parse(last.at), readEditTime(workspace, task)]
+    const editTime = readEditTime(workspace, task)
+    const isStub = editTime === undefined
+    const last = entries.findLast((entry) => isWorkOn(task, entry, isStub))
+    const times = [last && Date.parse(last.at), editTime]
     return times.flatMap((at) => (at ? { task, at } : []))
   })
   return activity.sort((a, b) => a.at - b.at).at(-1)?.task
+}
+
+/** A stub's failures don't count, because 2.0.0 recorded one for each stub that a formatter changed. */
+function isWorkOn(task: Task, entry: JournalEntry, isStub: boolean): boolean {
+  if (entry.kind === 'hint') return entry.task === task.number
+  if (entry.kind !== 'attempt' || entry.task !== task.number) return false
+  const hasFileFailed = entry.verdict !== 'passed' && entry.program === undefined
+  return !(isStub && hasFileFailed)
 }
 
 function readEditTime(workspace: Workspace, task: Task): number | undefined {

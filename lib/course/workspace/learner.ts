@@ -1,8 +1,16 @@
+import { existsSync } from 'node:fs'
 import { UserError } from '../../common/user-error.ts'
 import type { Task } from '../track/task.ts'
 import { locateWorkspace } from './find.ts'
-import { countEarnedStars, getTaskProgress, type Progress, readProgress } from './progress.ts'
-import type { Workspace } from './workspace.ts'
+import { isTaskStarted } from './is-task-started.ts'
+import {
+  countEarnedStars,
+  getTaskProgress,
+  type Progress,
+  readProgress,
+  type TaskProgress,
+} from './progress.ts'
+import { lastResultPath, taskFilePath, type Workspace } from './workspace.ts'
 
 /** The parts of the running process that the CLI passes to lower layers. */
 export type UserSession = {
@@ -35,18 +43,39 @@ export function requireWorkspace({ cwd }: UserSession): Workspace {
   return workspace
 }
 
-function loadLearner(workspace: Workspace): Learner {
+export function loadLearner(workspace: Workspace): Learner {
   return { workspace, progress: readProgress(workspace) }
 }
 
 /** Pairs each task with the learner's progress. Without a learner, every task is new. */
 export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
-  return tasks.map((task) => ({ task, ...summarizeProgress(learner?.progress, task) }))
+  return tasks.map((task) => ({ task, ...summarizeProgress(learner, task) }))
 }
 
-export function summarizeProgress(progress: Progress | undefined, task: Task) {
-  const { status, setback, isPartial, challenges, repairs } = getTaskProgress(progress, task)
-  return { status, setback, isPartial, challenges, repairs, stars: countEarnedStars(progress, task) }
+export function summarizeProgress(learner: Learner | undefined, task: Task) {
+  const recorded = getTaskProgress(learner?.progress, task)
+  const { status, setback } = learner ? reconcileWithFile(recorded, learner.workspace, task) : recorded
+  const { isPartial, challenges, repairs } = recorded
+  return { status, setback, isPartial, challenges, repairs, stars: countEarnedStars(learner?.progress, task) }
+}
+
+/**
+ * The journal records neither a reset nor a save that fails. So a failure is dropped while the file is a stub, and a task
+ * counts as started once a save of it has been graded. Other tasks' files aren't read, to keep `list` fast.
+ */
+function reconcileWithFile(recorded: TaskProgress, workspace: Workspace, task: Task): TaskProgress {
+  const { status, setback, failedWith } = recorded
+  const hasFileFailed = setback !== undefined && failedWith === undefined
+  const hasUnrecordedResult = status === 'new' && existsSync(lastResultPath(workspace, task))
+  try {
+    if (hasFileFailed && existsSync(taskFilePath(workspace, task)) && !isTaskStarted(workspace, task))
+      return { ...recorded, status: status === 'passed' ? 'passed' : 'new', setback: undefined }
+    if (hasUnrecordedResult && isTaskStarted(workspace, task)) return { ...recorded, status: 'started' }
+  } catch (error) {
+    // One unreadable file must not block the other tasks.
+    if (!(error instanceof UserError)) throw error
+  }
+  return recorded
 }
 
 export const noWorkspaceMessage =

@@ -14,6 +14,8 @@ export type TaskProgress = {
   status: 'new' | 'started' | 'passed'
   /** Set if the latest attempt didn't pass. An earlier pass still counts. */
   setback?: Setback | undefined
+  /** The Go file or `--bin` command that had the latest setback. Absent for the task's workspace file. */
+  failedWith?: string | undefined
   /** Set once the task's workspace file has passed. */
   hasFilePassed?: true
   /** A Go file or `--bin` command that has passed. */
@@ -71,7 +73,7 @@ function applyEntry(before: TaskProgress, entry: TaskEntry): TaskProgress {
       const attempts = before.attempts + 1
       if (entry.verdict !== 'passed') {
         const setback = entry.verdict === 'inconclusive' ? 'inconclusive' : 'failed'
-        return { ...before, status, setback, attempts }
+        return { ...before, status, setback, failedWith: entry.program, attempts }
       }
       return {
         ...before,

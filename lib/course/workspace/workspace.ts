@@ -29,6 +29,13 @@ export function cachePath(workspace: Workspace, cache: 'runs' | 'tmp', ...parts:
   return statePath(workspace, workspace.isShared ? `gossip-${cache}` : cache, ...parts)
 }
 
+/** The ID of the saved run that holds a task's latest report. */
+export const getResultKey = (task: string) => `${task}-last`
+
+export function lastResultPath(workspace: Workspace, task: Task): string {
+  return cachePath(workspace, 'runs', `${getResultKey(task.number)}.json`)
+}
+
 /** A folder that has this file is a workspace. */
 export function markerPath(workspace: Workspace): string {
   return statePath(workspace, 'gossip-workbench.txt')

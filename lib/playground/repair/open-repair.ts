@@ -4,7 +4,7 @@ import type { Task } from '../../course/track/task.ts'
 import { checkProgramFile } from '../../course/workspace/program-file.ts'
 import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import { recordChallenge } from '../../course/workspace/record.ts'
-import { ensureRepairFile } from '../../course/workspace/repair-file.ts'
+import { ensureRepairFile, repairFilePath } from '../../course/workspace/repair-file.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'
 import type { Challenge } from '../../rules/grader/challenge.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
@@ -20,10 +20,21 @@ export type Repair = {
   spec: Challenge & Required<Pick<Challenge, 'repair'>>
   file: string
   attacks: [Plan, ...Plan[]]
-}
+} & RepairOptions
+
+/**
+ * `isAfterSave` means that a change to the copy started this check. That change may be Git's, so the check neither restores
+ * a missing copy nor records a broken one.
+ */
+export type RepairOptions = { isAfterSave?: boolean | undefined }
 
 /** Makes the learner's copy if it's missing. Throws a UserError unless they've broken the program, and it has a repair. */
-export async function openRepair(workspace: Workspace, task: Task, slug: string): Promise<Repair> {
+export async function openRepair(
+  workspace: Workspace,
+  task: Task,
+  slug: string,
+  { isAfterSave }: RepairOptions = {},
+): Promise<Repair> {
   const grader = await loadGrader(findPackageRoot(), task)
   const spec = requireChallenge(task, grader, slug)
   if (!hasRepair(spec))
@@ -38,9 +49,17 @@ export async function openRepair(workspace: Workspace, task: Task, slug: string)
       'not-broken',
       `There is no winning attack to replay. Break the program first: npx workbench play ${task.number} --challenge ${slug}`,
     )
-  const file = ensureRepairFile(workspace, task, slug, getChallengeProgram(task, spec))
-  checkProgramFile(file)
-  return { task, grader, spec, file, attacks: [attack, ...(await loadRepairAttacks(workspace, id))] }
+  const file = repairFilePath(workspace, task, slug)
+  if (!isAfterSave) ensureRepairFile(workspace, task, slug, getChallengeProgram(task, spec))
+  checkProgramFile(file, 'To start over with a new copy, open the repair again.')
+  return {
+    task,
+    grader,
+    spec,
+    file,
+    isAfterSave,
+    attacks: [attack, ...(await loadRepairAttacks(workspace, id))],
+  }
 }
 
 const hasRepair = (spec: Challenge): spec is Repair['spec'] => spec.repair !== undefined
@@ -48,15 +67,16 @@ const hasRepair = (spec: Challenge): spec is Repair['spec'] => spec.repair !== u
 /** `inconclusive` means that a limit of ours stopped the check. */
 export type RepairVerdict = 'repaired' | 'broken' | 'inconclusive'
 
-/** Records a change between broken and repaired, so the status is that of the copy's latest verdict. */
+/** Records a change between broken and repaired. */
 export function recordRepair(
   workspace: Workspace,
-  { task, spec: { slug } }: { task: Task; spec: Challenge },
+  { task, spec: { slug }, isAfterSave }: { task: Task; spec: Challenge } & RepairOptions,
   verdict: RepairVerdict,
   at: string,
 ): void {
   if (verdict === 'inconclusive') return
   const isRepaired = verdict === 'repaired'
+  if (isAfterSave && !isRepaired) return
   const { repairs = [] } = getTaskProgress(readProgress(workspace), task)
   if (isRepaired !== repairs.includes(slug))
     recordChallenge(workspace, { task: task.number, at, slug }, isRepaired ? 'repair' : 'challenge')

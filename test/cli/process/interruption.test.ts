@@ -28,12 +28,14 @@ describe.skipIf(isWindows).concurrent('grade --watch', () => {
     expect(readdirSync(join(cwd, 'gossip-workspace', '.workbench'))).not.toContain('attempts.jsonl')
   })
 
-  it('regrades on save, starting with the failed run, and records each attempt', async () => {
+  it('regrades on save, starting with the failed run, and records the first grading and the pass', async () => {
     const cwd = await createDirWithWorkspace()
     const file = join(cwd, learnerProgramPath)
     writeFileSync(file, readFileSync(solutionPath('mistakes/never-forwards.ts')))
     const child = startWorkbench(['grade', '1.1', '--watch'], { cwd })
     const exited = waitForExit(child)
+    await waitForOutput(child.stdout, /✗ 1\.1/)
+    writeFileSync(file, 'export default function () {}')
     await waitForOutput(child.stdout, /✗ 1\.1/)
     writeFileSync(file, '')
     await waitForOutput(child.stderr, /is empty/)

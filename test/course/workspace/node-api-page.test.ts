@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
-import { isUntouchedStub, readStub } from '../../../lib/course/track/stubs.ts'
+import { readStub } from '../../../lib/course/track/stubs.ts'
 import { getDeclarationsPath } from '../../../lib/submission/compiler/run-compiler.ts'
 import { readCodeBlock, readDoc } from '../../package/docs.ts'
 import { typeCheck } from './type-check.ts'
@@ -18,13 +18,7 @@ export const listed: Record<keyof Node, 1> = { ${members.map((name) => `${name}:
   expect(await typeCheck(readFileSync(getDeclarationsPath(), 'utf8'), files)).toBe('')
 })
 
-it('is named by every stub, and a stub with an older pointer still counts as untouched', () => {
+it('is named by every stub', () => {
   const pointer = '// The node API is documented in ../.workbench/types/node-api.md.\n'
-  for (const task of allTasks(loadTrack())) {
-    const stub = readStub(task)
-    expect(stub).toContain(pointer)
-    expect(isUntouchedStub(stub.replace('node-api.md', 'gossip-workbench.d.ts'), task)).toBe(true)
-    expect(isUntouchedStub(stub.replace(pointer, ''))).toBe(true)
-    expect(isUntouchedStub(stub.replace(pointer, `${pointer}let count = 0\n`), task)).toBe(false)
-  }
+  for (const task of allTasks(loadTrack())) expect(readStub(task)).toContain(pointer)
 })

@@ -11,6 +11,7 @@ import {
   programPath,
   track,
 } from '../../cli/workbench.ts'
+import { isWindows } from '../../support/platform.ts'
 import { keys } from '../harness/keys.ts'
 import { killAllTerminals, startInTerminal } from '../harness/terminal.ts'
 
@@ -38,6 +39,23 @@ async function start(programs: Record<string, string>) {
 }
 
 describe.concurrent('in a real terminal', () => {
+  it.skipIf(isWindows)('quits on a Ctrl-C that arrives while the UI takes over the signals', async () => {
+    const interruptAtHandover = `const { off } = process
+      process.off = (name, listener) => {
+        if (name === 'SIGINT') {
+          process.off = off
+          process.kill(process.pid, name)
+        }
+        return off.call(process, name, listener)
+      }`
+    const preload = `data:text/javascript,${encodeURIComponent(interruptAtHandover)}`
+    const args = ['--import', preload, executable, 'start', '1.1']
+    const cwd = await createDirWithWorkspace()
+    const terminal = startInTerminal(process.execPath, args, { columns: 80, rows: 24 }, createCleanEnv(), cwd)
+    expect(await terminal.exited).toMatchObject({ exitCode: 130 })
+    expect(terminal.isAlternateScreen()).toBe(false)
+  })
+
   it('grades the next task after a challenge', async () => {
     const { pressAndWait, cwd } = await start({ '1.1': 'solution.ts', '1.2': 'solution.ts' })
     await pressAndWait('g', 'a challenge')

@@ -1,6 +1,7 @@
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createServices } from '../../../lib/cli/tui-services/services.ts'
+import { defaultSeed } from '../../../lib/course/track/default-seed.ts'
 import { allTasks, type Track } from '../../../lib/course/track/load.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
@@ -8,7 +9,7 @@ import { journalPath } from '../../../lib/course/workspace/journal.ts'
 import { getWorkspaceSubmission } from '../../../lib/course/workspace/submission.ts'
 import { taskFilePath } from '../../../lib/course/workspace/workspace.ts'
 import type { GradeEvent } from '../../../lib/report/grade-event.ts'
-import { type GradingTrigger, recordUiGrading } from '../../../lib/submission/automatic-grading.ts'
+import { type GradingTrigger, recordGrading } from '../../../lib/submission/record-grading.ts'
 import type { LeaveRequest } from '../../../lib/tui/app/input.ts'
 import { createSession } from '../../../lib/tui/app/session.ts'
 import type { TuiServices } from '../../../lib/tui/kit/store/services.ts'
@@ -140,7 +141,13 @@ export async function createWorlds() {
       async grade(task, onEvent, signal, _shrinkSignal, _rerunPlan, trigger = 'request') {
         const events = recordEvents([readProgram(task)], (emit) => real.grade(task, emit, never))
         const { report } = await replay(events, task, onEvent, signal, trigger)
-        recordUiGrading(getWorkspaceSubmission(task, workspace), { report, failures: [] }, trigger, context)
+        recordGrading(
+          getWorkspaceSubmission(task, workspace),
+          { report, failures: [] },
+          defaultSeed,
+          context,
+          trigger,
+        )
         return report
       },
       async gradeExample(mistake, onEvent, signal) {
@@ -167,7 +174,7 @@ export async function createWorlds() {
       checkRepair: (repair) => once([repair.file], () => real.checkRepair(repair, never, () => {})),
       listChallenges: async () =>
         (await once(['challenges'], real.listChallenges)).filter(({ task }) => task.number in buggyPrograms),
-      openRepair: (task, slug) => watchWork(real.openRepair(task, slug)),
+      openRepair: (...args) => watchWork(real.openRepair(...args)),
       watchRecord: () => () => {},
       watch(file, onChange) {
         watchers.set(onChange, file)

@@ -16,8 +16,9 @@ import type { Report } from '../../../report/report.ts'
 import { jitFlags } from '../../../runtime/sandbox/jit-flags.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
-import { gradeSubmission, isPassed, tryToRecord } from '../../../submission/grade-submission.ts'
+import { gradeSubmission, isPassed } from '../../../submission/grade-submission.ts'
 import { findProgressWorkspace } from '../../../submission/other-languages.ts'
+import { type GradingTrigger, tryToRecord } from '../../../submission/record-grading.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import type { CliContext } from '../../process/context.ts'
@@ -59,14 +60,14 @@ export async function run(invocation: GradeInvocation, grade?: GradeFunction): P
       onEvent,
       grade,
       skipDebrief: options.all === true || options.reporter !== undefined,
-      keepPass: createPassKeeper(submission, seed, context),
+      keepPass: createPassKeeper(submission, seed, context, 'request'),
     })
     context.signal.throwIfAborted()
     return { submission, result, nameCheck }
   }
   const results = pMapIterable(submissions, gradeTask, { concurrency: concurrentTasks })
   for await (const { submission, result, nameCheck } of results) {
-    const { recordError, completesTrack } = recordResult(submission, result, seed, context)
+    const { recordError, completesTrack } = recordResult(submission, result, seed, context, 'request')
     if (recordError !== undefined) recordErrors.push(recordError)
     const { report } = result
     // A reporter prints nothing until the last task is done.
@@ -106,13 +107,19 @@ function selectTasks(track: Track, names: string[], all: boolean, { cwd }: CliCo
 }
 
 /** Asks the journal whether the track is complete, because tasks that are graded together don't see each other's passes. */
-function recordResult(submission: TaskSubmission, result: GradeResult, seed: number, context: CliContext) {
+function recordResult(
+  submission: TaskSubmission,
+  result: GradeResult,
+  seed: number,
+  context: CliContext,
+  trigger: GradingTrigger,
+) {
   const isComplete = () => {
     const passed = listPassedPrograms(findProgressWorkspace(submission, context.cwd))
     return loadTrack().tasks.every(({ number }) => passed.has(number))
   }
   const wasComplete = isComplete()
-  const recordError = tryToRecord(submission, result, seed, context)
+  const recordError = tryToRecord(submission, result, seed, context, trigger)
   return { recordError, completesTrack: !wasComplete && isComplete() }
 }
 
@@ -127,12 +134,15 @@ function createPassKeeper(
   submission: TaskSubmission,
   seed: number,
   context: CliContext,
+  trigger: GradingTrigger,
   signal = context.signal,
 ) {
   return {
     signal,
     save(result: GradeResult) {
-      const note = tryToRecord(submission, result, seed, context) ? ", and the pass couldn't be recorded" : ''
+      const note = tryToRecord(submission, result, seed, context, trigger)
+        ? ", and the pass couldn't be recorded"
+        : ''
       context.notify(`${submission.task.number} passed. The debrief was skipped${note}.`)
       noteUnrecordedPass(submission, result.report, context)
     },
@@ -160,6 +170,7 @@ async function watchAndGrade(
   const unreported = reportOnInterrupt(invocation)
   const quit = listenForQuit(context)
   let exitCode = 1
+  let trigger: GradingTrigger = 'request'
   /** The most recent failing run, which is rerun first after a save. */
   let failingPlan: Plan | undefined
   let nameCheck: ReturnType<typeof startNameCheck> | undefined
@@ -178,12 +189,12 @@ async function watchAndGrade(
       seed,
       onEvent,
       grade,
-      keepPass: createPassKeeper(submission, seed, context, AbortSignal.any([context.signal, quit])),
+      keepPass: createPassKeeper(submission, seed, context, trigger, AbortSignal.any([context.signal, quit])),
       ...(failingPlan && { rerunPlan: failingPlan }),
     }).finally(() => unreported.forget(submission.task.number))
     context.signal.throwIfAborted()
     quit.throwIfAborted()
-    const { recordError, completesTrack } = recordResult(submission, result, seed, context)
+    const { recordError, completesTrack } = recordResult(submission, result, seed, context, trigger)
     const { report, featuredRun } = result
     await printReport(nameCheck.amend(report), featuredRun, invocation.options, context)
     if (completesTrack) await announceEnding(submission, sandbox, context)
@@ -209,6 +220,7 @@ async function watchAndGrade(
       context.notify(error.message)
     }
     if (quit.aborted || context.isStdoutClosed()) break
+    trigger = 'save'
     context.notify(context.interactive ? 'Watching. Save to regrade, or press q to quit.' : '')
   }
   return exitCode

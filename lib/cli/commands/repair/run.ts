@@ -48,8 +48,10 @@ export async function run({ args: [slug = ''], options, context }: RepairInvocat
   const suggestOption = (label: string, option: string) =>
     renderSuggestedCommand(label, `npx workbench repair ${slug} ${option}`, style)
 
+  let isAfterSave = false
   const check = async (): Promise<number> => {
-    const repair = await openRepair(workspace, task, slug)
+    const repair = await openRepair(workspace, task, slug, { isAfterSave })
+    isAfterSave = true
     print(...wrap(style.paint('title', `Repair: ${task.number} ${repair.spec.title}`), style.width))
     print(`Your copy: ${formatPath(file, context.cwd)}`, '')
     const result = await checkRepair(repair, { sandbox, now, signal })

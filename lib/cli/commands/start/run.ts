@@ -4,7 +4,7 @@ import { allTasks, loadTrack, type Track } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { chooseNewFolder, locateStatelessWorkspace } from '../../../course/workspace/choose-folder.ts'
-import { createWorkspace, ensureWorkspace } from '../../../course/workspace/create.ts'
+import { createWorkspace, ensureWorkspace, updateStubs } from '../../../course/workspace/create.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { buildTrackEntries, findLearner } from '../../../course/workspace/learner.ts'
 import { inspectLink } from '../../../course/workspace/link.ts'
@@ -12,7 +12,7 @@ import { declareLink, manifestPath } from '../../../course/workspace/npm-manifes
 import { describeSharedWorkspace } from '../../../course/workspace/ownership.ts'
 import { upgradeWorkspace } from '../../../course/workspace/upgrade.ts'
 import type { Workspace } from '../../../course/workspace/workspace.ts'
-import { formatPath } from '../../../render/format/text.ts'
+import { formatPath, pluralize } from '../../../render/format/text.ts'
 import type { CliContext } from '../../process/context.ts'
 import { describeTerminalObstacles } from '../../process/terminal-obstacles.ts'
 import type { StartInvocation } from './command.ts'
@@ -68,6 +68,8 @@ function openWorkspace(root: string, track: Track, { cwd, notify }: CliContext):
   }
   for (const file of ensureWorkspace(workspace, track, source))
     notify(`Added missing file ${formatPath(file, cwd)}.`)
+  const updated = updateStubs(workspace, track)
+  if (updated.length > 0) notify(`Updated ${pluralize(updated.length, 'stub')} that you haven't edited.`)
   return workspace
 }
 

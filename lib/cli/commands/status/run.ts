@@ -1,5 +1,4 @@
 import { loadTrack } from '../../../course/track/load.ts'
-import type { Task } from '../../../course/track/task.ts'
 import { readTaskHints } from '../../../course/track/task-text.ts'
 import { buildTrackEntries, type Learner, requireLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
@@ -26,7 +25,7 @@ export async function run({ context }: Invocation): Promise<number> {
   print(...wrapIndented('', formatTrackSummary(entries), style.width), '')
   for (const entry of entries) {
     print(renderTaskLine(entry, style))
-    for (const line of describeProgress(entry.task, learner, context))
+    for (const line of describeProgress(entry, learner, context))
       print(...wrapIndented('      ', line, style.width))
   }
   const next = entries.find(({ status }) => status !== 'passed')
@@ -36,10 +35,16 @@ export async function run({ context }: Invocation): Promise<number> {
   return 0
 }
 
-function describeProgress(task: Task, { workspace, progress }: Learner, { cwd }: CliContext): string[] {
+function describeProgress(
+  { task, setback }: TrackEntry,
+  { workspace, progress }: Learner,
+  { cwd }: CliContext,
+): string[] {
   const { attempts, hintsSeen } = getTaskProgress(progress, task)
   const last = readAttempts(workspace, task.number).at(-1)
-  const outcome = last === undefined ? '' : ` (latest: ${formatVerdictLabel(last.verdict)})`
+  const isObsoleteFailure = last?.verdict !== 'passed' && setback === undefined
+  const outcome =
+    last === undefined || isObsoleteFailure ? '' : ` (latest: ${formatVerdictLabel(last.verdict)})`
   return [
     last?.program ? sanitize(last.program) : formatPath(taskFilePath(workspace, task), cwd),
     `${pluralize(attempts, 'attempt')}${outcome}; ${hintsSeen.length} of ${pluralize(readTaskHints(task).length, 'hint')} seen`,

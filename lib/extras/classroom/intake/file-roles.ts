@@ -74,7 +74,7 @@ export function isTooling(file: NamedFile, reader: SourceReader): boolean {
   return !(isEntryPoint && handlesMessages)
 }
 
-/** The task number in the name of a workspace's copy of a challenge's program. See `ensureRepairFile`. */
+/** The task number in the name of a workspace's copy of a challenge's program. See `repairFilePath`. */
 export const findRepairedTask = (name: string) => /\/repairs\/(\d+\.\d+)-[^/]+$/.exec(name)?.[1]
 
 /** The tasks that a file or the folders around it are named after. If there are none, it might answer any task. */

@@ -15,7 +15,7 @@ import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import type { ListedChallenge } from '../../../playground/challenges/list.ts'
 import type { RepairResult } from '../../../playground/repair/check-repair.ts'
-import type { Repair } from '../../../playground/repair/open-repair.ts'
+import type { Repair, RepairOptions } from '../../../playground/repair/open-repair.ts'
 import type { Ending } from '../../../render/print/ending-text.ts'
 import type { TrackEntry } from '../../../render/print/track-text.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
@@ -25,8 +25,8 @@ import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import type { GradingTrigger } from '../../../submission/automatic-grading.ts'
 import type { SavedResult } from '../../../submission/load-runs.ts'
+import type { GradingTrigger } from '../../../submission/record-grading.ts'
 import type { PlaygroundServices } from './playground-services.ts'
 
 /** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
@@ -104,7 +104,7 @@ export type TuiServices = {
   openEditor(file: string, line?: number): Promise<boolean>
   listChallenges(): Promise<ListedChallenge[]>
   /** Makes the learner's copy of a challenge's program if it's missing. */
-  openRepair(task: Task, slug: string): Promise<Repair>
+  openRepair(task: Task, slug: string, options?: RepairOptions): Promise<Repair>
   /** Records the outcome. Rejects soon after `signal` aborts. */
   checkRepair(
     repair: Repair,

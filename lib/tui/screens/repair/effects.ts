@@ -46,7 +46,7 @@ export function createRepairEffects(store: AppStore) {
       }
       try {
         // The learner may have won again since, or deleted the copy to start over.
-        const repair = await services.openRepair(task, spec.slug)
+        const repair = await services.openRepair(task, spec.slug, { isAfterSave: getRepair()?.isAfterSave })
         show({ repair, result: await services.checkRepair(repair, signal, (result) => show({ result })) })
         refreshProgress(store)
       } catch (error) {

@@ -10,6 +10,8 @@ export type RepairState = {
   isStale?: boolean
   /** The editor is saving every keystroke, so the check also waits for a pause. */
   isTyping?: boolean
+  /** The learner didn't request the current check. */
+  isAfterSave?: boolean | undefined
   showsFix?: boolean
   result?: RepairResult | undefined
   /** Why the check couldn't finish. */
@@ -18,8 +20,9 @@ export type RepairState = {
 
 export const repairSlot = createSlot<RepairState>('repair')
 
-export const recheck = repairSlot.update(({ revision }) => ({
+export const recheck = repairSlot.update(({ revision, isStale }) => ({
   revision: revision + 1,
+  isAfterSave: isStale,
   isStale: false,
   result: undefined,
   error: undefined,

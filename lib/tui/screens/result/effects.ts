@@ -1,7 +1,7 @@
 import type { Task } from '../../../course/track/task.ts'
 import type { Report } from '../../../report/report.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
-import type { GradingTrigger } from '../../../submission/automatic-grading.ts'
+import type { GradingTrigger } from '../../../submission/record-grading.ts'
 import type { AppStore } from '../../kit/store/store.ts'
 import { type RunAction, reduceRun, startRun } from '../run/reduce.ts'
 import { getRun, runSlot, sendToRun } from '../run/slot.ts'

@@ -23,7 +23,7 @@ export function openTask({ task }: { task: Task }, store: AppStore): void {
       text: store.services.readTask(task),
       hints: store.services.readHints(task),
       progress,
-      page: progress.attempts === 0 ? 'Problem' : 'Goal',
+      page: progress.status === 'new' ? 'Problem' : 'Goal',
       watchId: Symbol(),
       run: kept?.run,
       isOutdated: kept?.isOutdated ?? false,

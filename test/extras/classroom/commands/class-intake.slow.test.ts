@@ -1,9 +1,8 @@
-import { createHash } from 'node:crypto'
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
-import { normalizeStub, readStub } from '../../../../lib/course/track/stubs.ts'
+import { listStubVersions } from '../../../../lib/course/track/stubs.ts'
 import { readRoster } from '../../../../lib/extras/classroom/intake/roster.ts'
 import { expectUsageError, runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
@@ -178,15 +177,8 @@ it.each([
   }
 })
 
-// Workspaces keep their old stubs. Before you change one, make `isUntouchedStub` recognize its released text too.
-it.each([
-  ['1.0.0', 'bcff1d0e5e62f6107c027fd9ac0ac83d26c9e0a3f26a57771f9e259e57548c95'],
-  ['1.2.0', 'e24697773d5b8f00ac02c86735f10fae3bcc1ef60b61664d9805f6339d54bc3f'],
-])('still has the stubs that %s added', (release, hash) => {
-  const stubs = allTasks(loadTrack())
-    .filter(({ number }) => (number === '5.6' ? '1.2.0' : '1.0.0') === release)
-    .map(readStub)
-    .map(normalizeStub)
-    .join('')
-  expect(createHash('sha256').update(stubs).digest('hex')).toBe(hash)
+it("takes an earlier release's reformatted stub for a missing submission", async () => {
+  const [oldStub = ''] = allTasks(loadTrack()).flatMap(listStubVersions)
+  const cwd = createTempDir({ 'in/ada/0.1.ts': oldStub.replaceAll("'", '"'), 'in/bo/0.1.ts': passing })
+  expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'missing', bo: 'passed' })
 })

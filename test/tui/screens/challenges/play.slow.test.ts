@@ -1,4 +1,4 @@
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createServices } from '../../../../lib/cli/tui-services/services.ts'
@@ -330,6 +330,15 @@ it('repairs an outage: checks each save, shows the new attack, and records the r
   await perform('w')
   await press('esc')
   expect(getRepair()?.revision).toBe(revision)
+  // A save may be Git's, so only a requested check takes the repair away, or restores a deleted copy.
+  expect(getTaskProgress(readProgress(workspace), task).repairs).toEqual(['zombie'])
+  const copy = getRepair()?.repair.file ?? ''
+  clock.advance(typingPauseMs)
+  rmSync(copy)
+  await waitUntil(() => getRepair()?.error)
+  expect(existsSync(copy)).toBe(false)
+  await press('g')
+  await check()
   expect(await press('esc')).toMatch(/The deleted element returns +broken/)
   expect(readFileSync(taskFilePath(workspace, task), 'utf8')).toBe(ownProgram)
 })

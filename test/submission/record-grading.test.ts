@@ -4,7 +4,7 @@ import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { readAttempts } from '../../lib/course/workspace/record.ts'
 import { getWorkspaceSubmission } from '../../lib/course/workspace/submission.ts'
 import type { Report } from '../../lib/report/report.ts'
-import { type GradingTrigger, recordUiGrading } from '../../lib/submission/automatic-grading.ts'
+import { type GradingTrigger, recordGrading } from '../../lib/submission/record-grading.ts'
 import { createCapturingContext } from '../cli/harness/context.ts'
 import { createDirWithWorkspace, track } from '../cli/workbench.ts'
 import { brokenReport, passedReport, violatedReport } from '../render/reports.ts'
@@ -26,27 +26,28 @@ const cases: [string, GradingTrigger, [second: number, Report][], number][] = [
     2,
   ],
   [
-    'no save that fails within a minute',
+    'no save that fails',
     'save',
     [
       [1, edited],
-      [59, crashed],
+      [600, crashed],
     ],
     0,
   ],
-  ['a changed program after a minute', 'save', [[60, edited]], 1],
   ['no unchanged program', 'save', [[600, violatedReport]], 0],
   ["no save that doesn't build", 'save', [[600, halfTyped]], 0],
   [
-    'every change in progress',
+    'only the saves that gain a pass or a star',
     'save',
     [
       [1, passedReport],
       [2, passedReport],
       [3, starred],
       [4, edited],
+      [5, passedReport],
+      [6, starred],
     ],
-    3,
+    2,
   ],
   [
     'only a pass when a task opens',
@@ -66,10 +67,13 @@ it.each(cases)('counts %s', async (_, trigger, gradings, count) => {
   const { context } = createCapturingContext(cwd, {}, onTestFinished)
   const submission = getWorkspaceSubmission(requireTask(track, '1.1', cwd), workspace)
   const record = (why: GradingTrigger, second: number, report: Report) =>
-    recordUiGrading(submission, { report, failures: [] }, why, {
-      ...context,
-      date: () => new Date(second * 1000).toISOString(),
-    })
+    recordGrading(
+      submission,
+      { report, failures: [] },
+      1,
+      { ...context, date: () => new Date(second * 1000).toISOString() },
+      why,
+    )
   record('request', 0, violatedReport)
   for (const [second, report] of gradings) record(trigger, second, report)
   expect(readAttempts(workspace, '1.1')).toHaveLength(1 + count)

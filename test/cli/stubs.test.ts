@@ -1,0 +1,59 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { requireTask } from '../../lib/course/track/resolve-task.ts'
+import { listStubVersions, readStub } from '../../lib/course/track/stubs.ts'
+import { recordAttempt } from '../../lib/course/workspace/record.ts'
+import { expectSuccess, runJson, runWorkbench } from './in-process.ts'
+import { createDirWithWorkspace, learnerProgramPath, track } from './workbench.ts'
+
+const task = requireTask(track, '1.1', '.')
+const [oldStub = ''] = listStubVersions(task)
+const commented = `${oldStub}// Ask about this.\n`
+
+async function setUp(source: string) {
+  const cwd = await createDirWithWorkspace()
+  const file = join(cwd, learnerProgramPath)
+  writeFileSync(file, source)
+  return { cwd, file, workspace: { folder: join(cwd, 'gossip-workspace') } }
+}
+
+it('updates an untouched old stub on start', async () => {
+  const { cwd, file } = await setUp(oldStub)
+  expect((await runWorkbench('start', { cwd })).stderr).toContain('Updated 1 stub ')
+  expect(readFileSync(file, 'utf8')).toBe(readStub(task))
+})
+
+it("keeps an old stub with the learner's comment, and backs it up on a reset", async () => {
+  const { cwd, file } = await setUp(commented)
+  await runWorkbench('start', { cwd })
+  expect(readFileSync(file, 'utf8')).toBe(commented)
+  await runWorkbench('reset 1.1', { cwd })
+  expect(readFileSync(`${file}.backup-1`, 'utf8')).toBe(commented)
+})
+
+it.each([
+  [['violated'], 'new'],
+  [['passed', 'violated'], 'passed'],
+])('lists a stub with the attempts %j as %s', async (verdicts, status) => {
+  const { cwd, workspace } = await setUp('export default function () {}')
+  for (const verdict of verdicts)
+    recordAttempt(workspace, { task: '1.1', at: '', verdict, stars: 0, seed: 1 })
+  expect((await runJson('list', { cwd }))[0]).toMatchObject({ setback: 'failed' })
+  await runWorkbench('reset 1.1', { cwd })
+  expect((await runJson('list', { cwd }))[0]).toMatchObject({ status, setback: null })
+  expect(await expectSuccess('status', { cwd })).not.toMatch(/failed|latest/)
+})
+
+it("lists a Go program's failure, although the task's file is a stub", async () => {
+  const { cwd, workspace } = await setUp(oldStub)
+  recordAttempt(workspace, {
+    task: '1.1',
+    at: '',
+    verdict: 'violated',
+    stars: 0,
+    seed: 1,
+    program: 'main.go',
+  })
+  expect((await runJson('list', { cwd }))[0]).toMatchObject({ setback: 'failed' })
+})
