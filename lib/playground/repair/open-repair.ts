@@ -20,20 +20,20 @@ export type Repair = {
   spec: Challenge & Required<Pick<Challenge, 'repair'>>
   file: string
   attacks: [Plan, ...Plan[]]
-} & RepairOptions
+} & OpenRepairOptions
 
 /**
  * `isAfterSave` means that a change to the copy started this check. That change may be Git's, so the check neither restores
  * a missing copy nor records a broken one.
  */
-export type RepairOptions = { isAfterSave?: boolean | undefined }
+export type OpenRepairOptions = { isAfterSave?: boolean | undefined }
 
 /** Makes the learner's copy if it's missing. Throws a UserError unless they've broken the program, and it has a repair. */
 export async function openRepair(
   workspace: Workspace,
   task: Task,
   slug: string,
-  { isAfterSave }: RepairOptions = {},
+  { isAfterSave }: OpenRepairOptions = {},
 ): Promise<Repair> {
   const grader = await loadGrader(findPackageRoot(), task)
   const spec = requireChallenge(task, grader, slug)
@@ -70,7 +70,7 @@ export type RepairVerdict = 'repaired' | 'broken' | 'inconclusive'
 /** Records a change between broken and repaired. */
 export function recordRepair(
   workspace: Workspace,
-  { task, spec: { slug }, isAfterSave }: { task: Task; spec: Challenge } & RepairOptions,
+  { task, spec: { slug }, isAfterSave }: { task: Task; spec: Challenge } & OpenRepairOptions,
   verdict: RepairVerdict,
   at: string,
 ): void {

@@ -15,7 +15,7 @@ import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import type { ListedChallenge } from '../../../playground/challenges/list.ts'
 import type { RepairResult } from '../../../playground/repair/check-repair.ts'
-import type { Repair, RepairOptions } from '../../../playground/repair/open-repair.ts'
+import type { OpenRepairOptions, Repair } from '../../../playground/repair/open-repair.ts'
 import type { Ending } from '../../../render/print/ending-text.ts'
 import type { TrackEntry } from '../../../render/print/track-text.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
@@ -104,7 +104,7 @@ export type TuiServices = {
   openEditor(file: string, line?: number): Promise<boolean>
   listChallenges(): Promise<ListedChallenge[]>
   /** Makes the learner's copy of a challenge's program if it's missing. */
-  openRepair(task: Task, slug: string, options?: RepairOptions): Promise<Repair>
+  openRepair(task: Task, slug: string, options?: OpenRepairOptions): Promise<Repair>
   /** Records the outcome. Rejects soon after `signal` aborts. */
   checkRepair(
     repair: Repair,

@@ -332,13 +332,13 @@ it('repairs an outage: checks each save, shows the new attack, and records the r
   expect(getRepair()?.revision).toBe(revision)
   // A save may be Git's, so only a requested check takes the repair away, or restores a deleted copy.
   expect(getTaskProgress(readProgress(workspace), task).repairs).toEqual(['zombie'])
+  await press('g')
+  await check()
   const copy = getRepair()?.repair.file ?? ''
   clock.advance(typingPauseMs)
   rmSync(copy)
   await waitUntil(() => getRepair()?.error)
   expect(existsSync(copy)).toBe(false)
-  await press('g')
-  await check()
   expect(await press('esc')).toMatch(/The deleted element returns +broken/)
   expect(readFileSync(taskFilePath(workspace, task), 'utf8')).toBe(ownProgram)
 })
