@@ -7,13 +7,23 @@ const fanout = (args: string) => expectSuccess(`fanout ${args}`)
 const solve = (args: string) => runJson(`fanout ${args}`)
 
 describe('workbench fanout', () => {
-  it('prints the answer, the inputs, and the same probabilities in the chart and the table', async () => {
+  it('prints the inputs, each probability once, and then the answer', async () => {
     const text = await fanout('--nodes 25 --target 0.99 --rounds 5')
-    expect(text).toMatch(/^K = 3 .*25 nodes.*by fanout.*73\.40% +99\.47% +99\.99% +>99\.99%/s)
+    expect(text).toMatch(/^25 nodes.*73\.40%.*99\.47%.* 99\.99%.*>99\.99%.*\nK = 3 is[^\n]*\n$/s)
+    expect(text.match(/99\.47%/g)).toHaveLength(1)
     expect(text).toMatch(/103 +73\.40%.*\n +▸ 3 +196 +99\.47% +0\.00527/)
     expect(text).not.toMatch(/one-sender|estimate|sampling/)
     expect(measureWidth(text)).toBeLessThanOrEqual(80)
   })
+
+  it.each(['100', '1000000', '100 --interval 50 --latency 300', '99 --preset memberlist'])(
+    'fits "%s" and the next prompt in 80×24',
+    async (args) => {
+      const { stdout, stderr } = await runWorkbench(`fanout ${args}`)
+      expect((stderr + stdout).split('\n').length).toBeLessThanOrEqual(24)
+      expect(measureWidth(stdout)).toBeLessThanOrEqual(80)
+    },
+  )
 
   it('adds the textbook estimates with --formulas', async () => {
     const text = await fanout('--nodes 25 --target 0.99 --rounds 5 --formulas')
@@ -105,7 +115,7 @@ describe('workbench fanout', () => {
       meetsTarget: false,
     })
     const text = await fanout(`${line} --formulas`)
-    expect(text).toMatch(/96\.30% of the time.*▸ 2 +8 +96\.30% +0\.0370 +99\.07% +88\.89%.*Not modeled/s)
+    expect(text).toMatch(/Not modeled.*▸ 2 +8 +96\.30% +0\.0370 +99\.07% +88\.89%.*96\.30% of the time/s)
     // The bound is 8/9, which is 2/27 too low.
     expect(text).toMatch(/suggests\sK\s=\s3\..*88\.89% +7\.41\n/s)
   })
@@ -127,7 +137,7 @@ describe('workbench fanout', () => {
 
   it('cites a preset, and recommends anti-entropy if no setting is enough', async () => {
     expect(await fanout('--nodes 99 --preset memberlist --rounds inf --trials 200')).toMatch(
-      /97\.11%.*No fanout or number of rounds.*Anti-entropy.*median.*p99.*DefaultLANConfig/s,
+      /DefaultLANConfig.*median.*p99.*97\.11%.*No fanout or number of rounds.*Anti-entropy/s,
     )
   })
 
@@ -168,8 +178,8 @@ describe('workbench fanout', () => {
 
   it("doesn't claim a target that its sample can't confirm", async () => {
     const text = await fanout('--nodes 25 --interval 100 --deadline 400 --target 0.9999 --trials 200')
-    expect(text).toMatch(/may be the smallest.*66,344 runs.*~100%.*enough.*\?/s)
-    expect(text).not.toContain('✓')
+    expect(text).toMatch(/~100%.*may be the smallest.*66,344 runs/s)
+    expect(text).not.toContain('is the smallest')
   })
 
   it('reports an unreachable target', async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { runJson } from './in-process.ts'
+import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
 
 it('prints the documented JSON fields', async () => {
   const result = await runJson('fanout --nodes 25 --target 0.99 --rounds 5')
@@ -24,4 +24,35 @@ it('prints the documented JSON fields', async () => {
     messages: expect.closeTo(195.7, 1),
     independent: expect.closeTo((1 - 3 / 24) ** 5, 12),
   })
+})
+
+it('reads arguments and formulas, and shows what a formula gave', async () => {
+  const { stdout, stderr } = await runWorkbench('min-fanout 1e2 99.9% --fanout ceil(log(N))+2 --json')
+  expect(JSON.parse(stdout)).toMatchObject({ nodes: 100, target: 0.999, fanout: 7 })
+  expect(stderr).toContain('--fanout ceil(log(N))+2 = 7')
+})
+
+it.each([
+  ['100 99% --target 0.9', 'given-twice'],
+  ['100 --fanout ceil(', 'invalid-number'],
+  ['N+1', 'invalid-number'],
+])('rejects "%s" in one line', async (args, error) => {
+  await expectUsageError(`fanout ${args}`, error)
+})
+
+it('assumes a deadline of five hops, each with its latency', async () => {
+  const result = await runJson('fanout 2 --interval 50ms --latency 0.3s --trials 100')
+  expect(result).toMatchObject({ deadlineMs: 5 * (50 + 300), minFanout: 1 })
+})
+
+// Each round misses the only peer with probability 1/2, and 2^-7 is the first power below 1%.
+it('shows the rounds that a small fanout needs, if it assumed the rounds', async () => {
+  expect(await expectSuccess('fanout 2 --loss 50%')).toContain('With 7 rounds instead of 5, K = 1 is enough.')
+  expect(await expectSuccess('fanout 2 --loss 50% --rounds 5')).not.toContain('instead of')
+})
+
+// memberlist sends 2 × RetransmitMult times here. About 99 · e^-sends nodes are missed: 0.033 for 8, and 0.004 for 10.
+it("advises one of memberlist's own settings", async () => {
+  const text = await expectSuccess('fanout 99 --preset memberlist --trials 100')
+  expect(text.replaceAll('\n', ' ')).toContain('RetransmitMult that works is 5, with GossipNodes = 3')
 })

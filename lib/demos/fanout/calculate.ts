@@ -4,6 +4,7 @@ import { getMaxFanout } from '../../theory/exact/send-limit.ts'
 import { findMinFanout, listNearbyFanouts, meetsTarget, type ReachGoal } from '../../theory/minimum-fanout.ts'
 import { findMinRounds, meetsTargetEventually } from '../../theory/minimum-rounds.ts'
 import { compareFormulas, type FormulaComparison } from './formulas.ts'
+import { getRetransmitScale } from './memberlist.ts'
 import {
   countDeliveryTrials,
   type MonteCarloResult,
@@ -26,6 +27,8 @@ export type FanoutQuery = Omit<ReachGoal, 'rounds'> &
   Timers & {
     preset?: 'memberlist' | undefined
     showsFormulas: boolean
+    /** Also asks how many rounds a small fanout needs. */
+    showsTradeOff?: boolean
   } & (
     | { solve: 'fanout'; rounds: RoundLimit }
     | { solve: 'rounds'; fanout: number; maxRounds: number | undefined }
@@ -44,7 +47,7 @@ type Solution = FanoutRow & { rounds: RoundLimit; reach: SampledReach; isMet: bo
 /** What must grow to meet the target. "sends" means that no fanout or round count can, and "network" that nothing arrives. */
 type Shortfall = 'rounds' | 'fanout' | 'sends' | 'network'
 
-/** The cheapest setting that meets a target which the query misses. */
+/** Another setting that meets the query's target. */
 type FanoutAdvice = Pick<Solution, 'fanout' | 'rounds' | 'reach'> & {
   /** Undefined if the query's send limit can stay. */
   maxSends: number | undefined
@@ -59,7 +62,10 @@ export type FanoutResults = Solution & {
   shortfall: Shortfall | undefined
   /** The smallest send limit that meets the target, if the query's limit is what misses it. */
   minSends: MinSends | undefined
+  /** The cheapest setting that meets a target which the query misses. */
   advice: FanoutAdvice | undefined
+  /** A small fanout that meets the target in more rounds than the query allows. */
+  tradeOff: FanoutAdvice | undefined
   /** Whether sampling error could change the answer. */
   isTooClose: boolean
   time: SpreadTime | undefined
@@ -87,7 +93,8 @@ export function calculateFanout(query: FanoutQuery): FanoutResults {
       method === 'simulated' ? undefined : getErrorBounds(setting, method, delivery.byRound.length - 1),
     shortfall,
     minSends,
-    advice: shortfall && findAdvice(query, shortfall, minSends),
+    advice: shortfall && findAdvice(query, shortfall, roundUpForPreset(query, minSends)),
+    tradeOff: query.showsTradeOff ? findTradeOff(query, solution) : undefined,
     isTooClose: isTooClose(query, solution),
     time: intervalMs === undefined ? undefined : measureSpreadTime(setting, intervalMs),
     trials: reportTrials(setting, reach),
@@ -106,10 +113,31 @@ function findAdvice(
   const anyFanout = { ...query, solve: 'fanout' } as const
   const withSameLimit = shortfall === 'sends' ? undefined : solveForAdvice(anyFanout)
   if (withSameLimit) return withSameLimit
-  const limit = findMinSends(query, true)
+  const limit = roundUpForPreset(query, findMinSends(query, true))
   if (limit === undefined) return undefined
   // If the query's own fanout works with that limit, another would save no messages.
   return solveForAdvice(limit.maxSends === minSends?.maxSends ? query : anyFanout, limit)
+}
+
+/** Raises a send limit to the next one that the preset's library can be configured to use. */
+function roundUpForPreset({ preset, nodes }: FanoutQuery, limit: MinSends | undefined): MinSends | undefined {
+  if (preset === undefined || limit === undefined) return limit
+  const scale = getRetransmitScale(nodes)
+  return { ...limit, maxSends: scale * Math.ceil(limit.maxSends / scale) }
+}
+
+/** The default fanout of memberlist and of Hyperledger Fabric. */
+const typicalFanout = 3
+/** Under heavy loss, a longer search would take far more time than the answer itself. */
+const maxTradeOffRounds = 60
+
+/** Finds the rounds for the query's own fanout if that misses the target, and otherwise for a smaller one. */
+function findTradeOff(query: FanoutQuery, answer: Solution): FanoutAdvice | undefined {
+  const smallFanout = Math.min(typicalFanout, answer.isMet ? answer.fanout - 1 : answer.fanout)
+  const fanout = query.solve === 'probability' && !answer.isMet ? query.fanout : smallFanout
+  if (fanout < 1 || answer.rounds === 'inf') return undefined
+  const slower = solveForAdvice({ ...query, solve: 'rounds', fanout, maxRounds: maxTradeOffRounds })
+  return slower && Number(slower.rounds) > answer.rounds ? slower : undefined
 }
 
 /** Solves the advised query, so that the advice has the numbers that following it would show. */

@@ -3,5 +3,8 @@
  * `DefaultLANConfig` in config.go, and `retransmitLimit` in util.go.
  */
 export function getMemberlistDefaults(nodes: number) {
-  return { fanout: Math.min(3, nodes - 1), intervalMs: 200, maxSends: 4 * Math.ceil(Math.log10(nodes + 1)) }
+  return { fanout: Math.min(3, nodes - 1), intervalMs: 200, maxSends: 4 * getRetransmitScale(nodes) }
 }
+
+/** memberlist has no setting for the send limit, which is always RetransmitMult times this number. */
+export const getRetransmitScale = (nodes: number) => Math.ceil(Math.log10(nodes + 1))

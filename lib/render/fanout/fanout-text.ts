@@ -22,35 +22,48 @@ import {
   describePreset,
   describeShortfall,
   describeTime,
+  describeTradeOff,
   describeTrials,
   suggestTrials,
 } from './sentences.ts'
 
-/** `fraction` is P(all) as an exact fraction, if it's short enough to print. */
+/**
+ * The answer comes last, because a terminal shows the end of a long output. `fraction` is P(all) as an exact fraction,
+ * if it's short enough to print.
+ */
 export function renderFanoutReport(
   results: FanoutResults,
   style: RenderOptions,
   fraction?: string,
 ): string[] {
-  const { width, paint } = style
   return joinSections(style, [
-    wrapSimple(describeAnswer(results), width).map((line) => paint('title', line)),
-    describeShortfall(results),
-    suggestTrials(results),
-    describeAssumptions(results),
-    renderChart(results, style, 11),
+    wrapParagraphs(style, [
+      describeAssumptions(results),
+      describePreset(results),
+      describeOmissions(results),
+    ]),
+    results.query.solve === 'rounds' ? renderRounds(results, style) : renderDetails(results, style),
     fraction === undefined ? '' : `P(all) with K = ${results.fanout} is exactly ${fraction}.`,
     describeTrials(results),
-    results.query.solve === 'rounds' ? renderRounds(results, style) : renderDetails(results, style),
     describeTime(results),
-    describePreset(results),
-    describeOmissions(results),
+    [...renderFanoutAnswer(results, style), ...wrapParagraphs(style, [suggestTrials(results)])],
   ])
 }
 
-function renderChart(results: FanoutResults, style: RenderOptions, height: number): string[] {
+export function renderFanoutAnswer(results: FanoutResults, style: RenderOptions): string[] {
+  return [
+    ...wrapSimple(describeAnswer(results), style.width).map((line) => style.paint('title', line)),
+    ...wrapParagraphs(style, [describeShortfall(results), describeTradeOff(results)]),
+  ]
+}
+
+function wrapParagraphs({ width }: RenderOptions, paragraphs: string[]): string[] {
+  return paragraphs.filter((text) => text !== '').flatMap((text) => wrapSimple(text, width))
+}
+
+function renderChart(results: FanoutResults, style: RenderOptions): string[] {
   if (results.rows.length <= 1) return []
-  const canvas = { ...style, width: Math.min(style.width, 64), height }
+  const canvas = { ...style, width: Math.min(style.width, 64), height: 10 }
   return [style.paint('strong', fanoutChartTitle), ...renderFanoutChart(results, canvas)]
 }
 
@@ -59,7 +72,7 @@ export function renderSettingDetails(results: FanoutResults, style: RenderOption
   const { 'P(all)': _, ...cells } = formatReach(results.reach, results)
   const metrics = { ...cells, 'mean messages': formatMetric(Math.round(results.delivery.messages)) }
   return joinSections(style, [
-    renderChart(results, style, 10),
+    renderChart(results, style),
     [
       ...(results.rows.length > 1 ? [`With K = ${results.fanout}:`] : []),
       ...Object.entries(metrics).map(([label, value]) => `${capitalize(label)}: ${value}`),
@@ -72,15 +85,11 @@ export function renderSettingDetails(results: FanoutResults, style: RenderOption
 }
 
 /** Wraps each paragraph, and puts a blank line between the sections that aren't empty. */
-function joinSections({ width }: RenderOptions, sections: (string | string[])[]): string[] {
+function joinSections(style: RenderOptions, sections: (string | string[])[]): string[] {
   return sections
-    .filter(({ length }) => length > 0)
-    .flatMap((section) => [
-      '',
-      ...(typeof section === 'string'
-        ? section.split('\n').flatMap((line) => wrapSimple(line, width))
-        : section),
-    ])
+    .map((section) => (typeof section === 'string' ? wrapParagraphs(style, section.split('\n')) : section))
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines) => ['', ...lines])
     .slice(1)
 }
 
@@ -93,15 +102,17 @@ export function renderDetails(results: FanoutResults, style: RenderOptions): str
   ])
   const head = ['K', 'mean messages', ...Object.keys(formatReach(results.reach, results))]
   return joinSections(style, [
-    renderTable({ head, rows }, style.width, style.paint),
+    [
+      ...renderTable({ head, rows }, style.width, style.paint),
+      ...wrapSimple(describeAccuracy(results), style.width),
+    ],
     describeOneSenderFanout(results),
     renderEstimates(results, style),
     describeSamplingStrategies(results),
-    describeAccuracy(results),
   ])
 }
 
-const maxRoundRows = 20
+const maxRoundRows = 5
 
 /** The rounds leading up to the answer. */
 function renderRounds(results: FanoutResults, style: RenderOptions): string[] {
@@ -117,10 +128,12 @@ function renderRounds(results: FanoutResults, style: RenderOptions): string[] {
     ])
   const head = ['R', ...Object.keys(formatReach(results.reach, results))]
   return joinSections(style, [
-    renderTable({ head, rows }, style.width, style.paint),
+    [
+      ...renderTable({ head, rows }, style.width, style.paint),
+      ...wrapSimple(describeAccuracy(results), style.width),
+    ],
     query.showsFormulas ? oneSenderBound : '',
     renderRoundCurve(informed, alive, style, { height: 8, caption: 'nodes informed, expected' }),
-    describeAccuracy(results),
   ])
 }
 

@@ -2,7 +2,7 @@
 
 import { formatDuration, formatFullList, formatMetric, pluralize } from '../../common/format.ts'
 import type { FanoutResults } from '../../demos/fanout/calculate.ts'
-import { getMemberlistDefaults } from '../../demos/fanout/memberlist.ts'
+import { getMemberlistDefaults, getRetransmitScale } from '../../demos/fanout/memberlist.ts'
 import { dependsOnTimers, getDeadlineMs } from '../../demos/fanout/time-model.ts'
 import type { QuantileEstimate } from '../../theory/statistics/quantile-interval.ts'
 import { formatInterval, formatPAll, formatProbability } from './format.ts'
@@ -49,11 +49,8 @@ export function describeShortfall(results: FanoutResults): string {
 
 function describeAdvice({ advice, query }: FanoutResults): string {
   if (advice === undefined) return ''
-  const { maxSends, fanout, rounds, reach, messages, isTooClose } = advice
-  const setting =
-    maxSends === undefined
-      ? `The smallest fanout that works is K = ${fanout}`
-      : `The smallest send limit that works is ${maxSends}, with K = ${fanout}`
+  const { rounds, reach, messages, isTooClose } = advice
+  const setting = describeAdvisedSetting(query, advice.fanout, advice.maxSends)
   const cost =
     query.solve === 'rounds'
       ? `after ${pluralize(Number(rounds), query.intervalMs === undefined ? 'round' : 'interval')}`
@@ -61,14 +58,38 @@ function describeAdvice({ advice, query }: FanoutResults): string {
   return `${setting}: P(all) is ${formatPAll(reach, query.target)}, ${cost}.${isTooClose ? ' Sampling error could change that choice.' : ''}`
 }
 
-function describeObstacle({ shortfall, query, isTooClose }: FanoutResults): string {
+/** A preset's advice uses the names of its library's settings. */
+function describeAdvisedSetting(
+  { preset, nodes }: FanoutResults['query'],
+  fanout: number,
+  maxSends: number | undefined,
+): string {
+  const fanoutSetting = preset ? `GossipNodes = ${fanout}` : `K = ${fanout}`
+  if (maxSends === undefined) return `The smallest fanout that works is ${fanoutSetting}`
+  if (preset === undefined) return `The smallest send limit that works is ${maxSends}, with ${fanoutSetting}`
+  const multiplier = maxSends / getRetransmitScale(nodes)
+  return `The smallest RetransmitMult that works is ${multiplier}, with ${fanoutSetting}`
+}
+
+export function describeTradeOff({ tradeOff, query, rounds }: FanoutResults): string {
+  if (tradeOff === undefined) return ''
+  const deadlineMs = getDeadlineMs({ ...query, rounds: tradeOff.rounds })
+  const limit =
+    deadlineMs === undefined
+      ? `${tradeOff.rounds} rounds instead of ${rounds}`
+      : `a deadline of ${formatDeadline(deadlineMs)}`
+  const verdict = tradeOff.isTooClose ? 'may be enough' : 'is enough'
+  return `With ${limit}, K = ${tradeOff.fanout} ${verdict}.`
+}
+
+function describeObstacle({ shortfall, query, isTooClose, tradeOff }: FanoutResults): string {
   const time = dependsOnTimers(query) ? 'deadline' : 'number of rounds'
   const repair = 'Anti-entropy (task 2.4) closes the gap.'
   switch (shortfall) {
     case undefined:
       return ''
     case 'rounds':
-      if (isTooClose || query.solve === 'rounds') return ''
+      if (isTooClose || tradeOff || query.solve === 'rounds') return ''
       // A shorter interval may not make up for slow hops.
       if (query.latencyMs) return 'A later deadline would meet the target.'
       if (dependsOnTimers(query))
@@ -130,7 +151,7 @@ export function describeTime({ time, query, fanout, rounds }: FanoutResults): st
         `Time to reach ${nameEveryNode(query)}${rounds === 'inf' ? '' : ', with no deadline'}:`,
         `median ${formatQuantile(median)}`,
         p99 === null ? `no p99: ${describeUnfinished(pNever)}` : `p99 ${formatQuantile(p99)}`,
-        `The ranges are 99% confidence intervals from ${runs}, with K = ${fanout}, on independent ${formatMetric(query.intervalMs ?? 0)} ms timers.`,
+        `The ranges are 99% confidence intervals from ${runs} with K = ${fanout}.`,
       ].join('\n')
     }
   }

@@ -1,4 +1,4 @@
-import { bindAction, hide, type Keymap, withoutKey } from '../kit/keys/keymap.ts'
+import { bindAction, hide, type KeyBinding, type Keymap, withoutKey } from '../kit/keys/keymap.ts'
 import { openComparisons, openInterview } from '../kit/keys/shared-bindings.ts'
 import { openCalculator } from '../screens/fanout/keys.ts'
 import { openLostWrite } from '../screens/lww/keys.ts'
@@ -18,8 +18,10 @@ const globalBindings = [
 export function addGlobalKeys(keymap: Keymap): Keymap {
   const taken = new Set(keymap.bindings.map(({ meaning }) => meaning))
   if (!taken.has('actions')) return keymap
+  // A form that takes typing needs the letters, as in ceil(log(N)).
+  const isTaken = ({ meaning }: KeyBinding) => keymap.typed !== undefined || taken.has(meaning)
   const added = globalBindings
     .filter((binding) => !keymap.bindings.includes(binding))
-    .map((binding) => (taken.has(binding.meaning) ? withoutKey(binding) : hide(binding)))
+    .map((binding) => (isTaken(binding) ? withoutKey(binding) : hide(binding)))
   return { ...keymap, bindings: [...keymap.bindings, ...added] }
 }

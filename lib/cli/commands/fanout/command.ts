@@ -1,64 +1,56 @@
 import type { CliCommand, InvocationOf } from '../../options/definition.ts'
-import { json, loss, maxNodes, nodes, seed, trials } from '../../options/shared-options.ts'
+import { json, loss, nodes, seed, trials } from '../../options/shared-options.ts'
 
 export const fanoutCommand = {
   name: 'fanout',
-  aliases: ['calc'],
-  subject: 'nodes',
+  aliases: ['calc', 'min-fanout'],
+  arguments: '[nodes] [target]',
   summary: 'calculate a minimum fanout, or evaluate yours',
   examples: {
     'fanout 100': 'for 100 nodes',
-    'fanout 25 --target 99.9% --rounds 4': 'a stricter goal',
+    'fanout 25 99.9% --rounds 4': 'a stricter goal',
     'fanout 25 --fanout 3 --rounds 5': 'your setting',
-    'fanout 300 --interval 200 --deadline 1000': 'by a deadline',
+    'fanout 300 --interval 200ms --deadline 1s': 'by a deadline',
     'fanout 99 --preset memberlist': 'real defaults',
   },
   description:
-    'Calculates the smallest fanout that reaches every live node with the target probability. With --fanout, it evaluates that setting instead. Rounds are synchronous, and the result is exact unless an error bound is shown. With --interval, nodes run on independent timers instead, and --rounds counts intervals. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
+    'Calculates the smallest fanout that reaches every live node with the target probability. With --fanout, it evaluates that setting instead. Rounds are synchronous, and the result is exact unless an error bound is shown. With --interval, nodes run on independent timers instead, and --rounds counts intervals. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout. A time is in milliseconds, unless it ends in s. A number may be a formula, such as 2^10 or "ceil(log(N))+2", where N is the number of nodes and log is the natural logarithm.',
   options: {
-    nodes,
+    nodes: { flags: nodes.flags, help: nodes.help },
     target: {
       flags: '--target <p>',
       help: 'required probability of reaching every live node',
-      decimal: { min: 0, max: 1 },
     },
     rounds: {
       flags: '--rounds <n>',
       help: 'number of rounds, or "inf" to run until no node sends',
-      integer: { min: 1, max: 1000, keyword: 'inf' },
     },
-    loss,
+    loss: { flags: loss.flags, help: loss.help },
     crashed: {
       flags: '--crashed <n>',
       help: 'number of crashed nodes; peers still contact them but get no reply',
-      integer: { min: 0, max: maxNodes },
     },
     model: { flags: '--model <name>', help: 'gossip model (see above)', suggestions: ['forever', 'once'] },
     solve: { flags: '--solve <what>', help: 'the quantity to solve for', choices: ['fanout', 'rounds'] },
     fanout: {
       flags: '--fanout <k>',
       help: 'number of peers each node picks per round',
-      integer: { min: 0, max: maxNodes },
     },
     maxSends: {
       flags: '--max-sends <n>',
       help: 'messages a node sends before it stops; simulated unless --rounds is inf',
-      integer: { min: 1, max: 1000 },
     },
     interval: {
-      flags: '--interval <ms>',
+      flags: '--interval <time>',
       help: "time between a node's rounds, on its own timer",
-      integer: { min: 1, max: 3_600_000 },
     },
     deadline: {
-      flags: '--deadline <ms>',
+      flags: '--deadline <time>',
       help: 'time allowed to reach every node; requires --interval or --preset',
-      integer: { min: 1, max: 86_400_000 },
     },
     latency: {
-      flags: '--latency <ms>',
+      flags: '--latency <time>',
       help: 'delay of each hop; requires --interval or --preset',
-      integer: { min: 0, max: 60_000 },
     },
     preset: {
       flags: '--preset <name>',
@@ -66,7 +58,7 @@ export const fanoutCommand = {
       choices: ['memberlist'],
     },
     formulas: { flags: '--formulas', help: 'compare the result with textbook formulas' },
-    trials,
+    trials: { flags: trials.flags, help: trials.help },
     seed,
     json,
   },

@@ -1,14 +1,19 @@
 import { UserError } from '../../../common/user-error.ts'
 import { type FanoutQuery, isTooLargeToSimulate } from '../../../demos/fanout/calculate.ts'
 import { getMemberlistDefaults } from '../../../demos/fanout/memberlist.ts'
-import { dependsOnTimers, getDeadlineMs, maxLatencyInIntervals } from '../../../demos/fanout/time-model.ts'
-import type { FanoutInvocation } from './command.ts'
+import {
+  dependsOnTimers,
+  getDeadlineMs,
+  getLatencyInIntervals,
+  maxLatencyInIntervals,
+} from '../../../demos/fanout/time-model.ts'
+import { defaultNodes, type FanoutOptions } from './read-options.ts'
 
-type Options = FanoutInvocation['options']
+const defaultRounds = 5
 
 /** Lists the defaults that the answer depends on. An evaluated probability doesn't depend on the target. */
 export function describeAssumedDefaults(
-  { nodes, target, rounds, deadline }: Options,
+  { nodes, target, rounds, deadline }: FanoutOptions,
   query: FanoutQuery,
 ): string | undefined {
   const deadlineMs = getDeadlineMs(query)
@@ -24,7 +29,7 @@ export function describeAssumedDefaults(
 }
 
 /** Options override the preset. Throws a UserError if they contradict each other, or would take too long. */
-export function parseFanoutQuery(options: Options): FanoutQuery {
+export function parseFanoutQuery(options: FanoutOptions): FanoutQuery {
   const query = buildQuery(options)
   if (query.trials !== undefined && query.nodes > 1_000_000)
     throw new UserError('too-many-nodes', '--trials supports up to 1,000,000 nodes.')
@@ -43,8 +48,8 @@ export function parseFanoutQuery(options: Options): FanoutQuery {
   return query
 }
 
-function buildQuery(options: Options): FanoutQuery {
-  const { nodes = 25, target = 0.99, crashed = 0, loss = 0, solve, preset, trials, seed } = options
+function buildQuery(options: FanoutOptions): FanoutQuery {
+  const { nodes = defaultNodes, target = 0.99, crashed = 0, loss = 0, solve, preset, trials, seed } = options
   const { model = 'forever' } = options
   if (model !== 'forever' && model !== 'once')
     throw new UserError('no-such-model', `Unknown model "${model}". Choose forever or once.`)
@@ -88,8 +93,12 @@ function buildQuery(options: Options): FanoutQuery {
   if (solve === 'fanout' && options.fanout !== undefined)
     throw new UserError('fanout-given', "--solve fanout can't be used with --fanout. Omit one of them.")
   const stopsSending = model === 'once' || maxSends !== undefined
-  const defaultRounds = stopsSending ? 'inf' : 5
-  const rounds = deadline ?? options.rounds ?? defaultRounds
+  // On timers, a value may wait a whole interval at each hop, and then spends the latency in flight.
+  const intervalsPerHop = 1 + getLatencyInIntervals(common)
+  const assumedRounds = stopsSending ? 'inf' : defaultRounds * intervalsPerHop
+  const givenRounds = deadline ?? options.rounds
+  const rounds = givenRounds ?? assumedRounds
+  const showsTradeOff = givenRounds === undefined && !options.json
   if (rounds === 'inf' && !stopsSending)
     throw new UserError(
       'never-ends',
@@ -100,13 +109,13 @@ function buildQuery(options: Options): FanoutQuery {
       'too-long',
       `--rounds must be at most ${maxRounds} at this cluster size and loss rate.`,
     )
-  if (solve === 'fanout' || fanout === undefined) return { ...common, solve: 'fanout', rounds }
-  return { ...common, solve: 'probability', fanout, rounds }
+  if (solve === 'fanout' || fanout === undefined) return { ...common, solve: 'fanout', rounds, showsTradeOff }
+  return { ...common, solve: 'probability', fanout, rounds, showsTradeOff }
 }
 
 /** Returns the deadline in intervals. */
 function parseDeadline(
-  { deadline, rounds, solve }: Options,
+  { deadline, rounds, solve }: FanoutOptions,
   intervalMs: number | undefined,
 ): number | undefined {
   if (deadline === undefined) return undefined
@@ -133,7 +142,7 @@ function validateLatency(latencyMs: number, intervalMs: number | undefined): voi
     )
 }
 
-function validateSendLimit({ maxSends, preset, model, formulas }: Options): void {
+function validateSendLimit({ maxSends, preset, model, formulas }: FanoutOptions): void {
   if (maxSends === undefined && preset === undefined) return
   const flag = maxSends === undefined ? '--preset' : '--max-sends'
   if (model === 'once')
@@ -155,5 +164,8 @@ function validateCrashed(crashed: number, nodes: number): void {
 
 function validateFanout(fanout: number, nodes: number): void {
   if (fanout >= nodes)
-    throw new UserError('fanout-too-large', `--fanout must be at most ${nodes - 1}, the number of peers.`)
+    throw new UserError(
+      'fanout-too-large',
+      `--fanout must be at most ${nodes - 1}, the number of peers, but it's ${fanout}.`,
+    )
 }

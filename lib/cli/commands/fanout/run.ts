@@ -3,16 +3,24 @@ import { calculateInWorker } from '../../../demos/fanout/calculate-in-worker.ts'
 import type { FanoutInvocation } from './command.ts'
 import { fanoutToJson } from './json.ts'
 import { describeAssumedDefaults, parseFanoutQuery } from './query.ts'
+import { readFanoutOptions } from './read-options.ts'
 
-export async function run({ options, context }: FanoutInvocation): Promise<number> {
+export async function run(invocation: FanoutInvocation): Promise<number> {
+  const { context } = invocation
+  const { options, equations } = await readFanoutOptions(invocation)
   const query = parseFanoutQuery(options)
+  if (equations.length > 0) context.notify(`Evaluated: ${equations.join(', ')}.`)
   const assumptions = describeAssumedDefaults(options, query)
   if (assumptions !== undefined) context.notify(assumptions)
-  const results = await calculateInWorker(query, context.signal)
+  const calculation = calculateInWorker(query, context.signal)
   if (options.json) {
-    context.printJson(fanoutToJson(results))
+    context.printJson(fanoutToJson(await calculation))
   } else {
-    const { renderFanoutReport } = await import('../../../render/fanout/fanout-text.ts')
+    // The renderer loads while the worker calculates.
+    const [results, { renderFanoutReport }] = await Promise.all([
+      calculation,
+      import('../../../render/fanout/fanout-text.ts'),
+    ])
     context.print(...renderFanoutReport(results, context.style, await findExactFraction(results)))
   }
   return 0

@@ -1,4 +1,5 @@
 import { getMemberlistDefaults } from '../../../demos/fanout/memberlist.ts'
+import { type Quantity, readQuantity } from '../../../demos/fanout/quantity.ts'
 import { formatMetric } from '../../../render/format/text.ts'
 import type { InfectionModel } from '../../../theory/delivery.ts'
 
@@ -47,10 +48,10 @@ const counts = Array.from({ length: 30 }, (_, index) => index + 1)
 /** The values that the arrow keys step through. The first and the last also limit typed numbers. */
 const presets: Record<NumberField, number[]> = {
   target: [0.5, 0.9, 0.95, 0.99, 0.999, 0.9999, 0.99999, 0.999999],
-  nodes: [2, 3, 4, 5, 7, 10, 15, 25, 50, 100, 200, 500, 1000],
+  nodes: [2, 3, 4, 5, 7, 10, 15, 25, 50, 100, 200, 500, 1000, 10_000, 100_000, 1_000_000],
   rounds: [unset, ...counts],
   loss: [0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5],
-  fanout: [unset, ...counts],
+  fanout: [unset, ...counts, 40, 50, 100],
   deadlineMs: [unset, 100, 200, 300, 400, 500, 750, 1000, 1500, 2000, 3000, 5000, 10_000, 60_000, 600_000],
   maxSends: [unset, ...counts, 40, 50, 100],
   intervalMs: [unset, 1, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 60_000],
@@ -92,21 +93,18 @@ export function formatSetting(settings: FanoutSettings, field: FanoutField): str
   return settings[field] === unset ? (unsetLabels[field] ?? 'no limit') : formatMetric(settings[field])
 }
 
-type ParsedInput = { kind: 'valid'; value: number } | { kind: 'invalid'; message: string }
+const quantityKinds: Partial<Record<NumberField, Quantity['kind']>> = {
+  target: 'probability',
+  loss: 'probability',
+  deadlineMs: 'duration',
+  intervalMs: 'duration',
+  latencyMs: 'duration',
+}
 
-/** A probability may be typed as 0.999 or as 99.9%, and a count as 1000 or as 1,000. */
-export function parseInput(field: NumberField, text: string): ParsedInput {
+/** `nodes` is the value of N in a formula. */
+export function parseInput(field: NumberField, text: string, nodes?: number) {
+  const kind = quantityKinds[field] ?? 'count'
   const min = Math.min(...presets[field])
   const max = Math.max(...presets[field])
-  const isProbability = field === 'target' || field === 'loss'
-  const pattern = isProbability ? /^\d*\.?\d+%?$/ : /^\d+(,\d{3})*$/
-  // Dividing by 100 would turn 99.9% into 0.9990000000000001.
-  const value = Number(text.replace('%', 'e-2').replaceAll(',', ''))
-  if (pattern.test(text) && value >= min && value <= max) return { kind: 'valid', value }
-  const expected = isProbability
-    ? `a probability from ${min} to ${max}`
-    : `a whole number from ${min} to ${formatMetric(max)}`
-  const lacksPercentSign = !text.endsWith('%') && parseInput(field, `${text}%`).kind === 'valid'
-  const advice = lacksPercentSign ? ' End a percentage with %.' : ''
-  return { kind: 'invalid', message: `${fieldLabels[field]} must be ${expected}, not "${text}".${advice}` }
+  return readQuantity(text, { kind, min, max }, nodes)
 }

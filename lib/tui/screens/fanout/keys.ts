@@ -1,17 +1,28 @@
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
 import { appKeys, back, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
-import type { AppAction } from '../../kit/store/reduce.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { type AppStore, formatError } from '../../kit/store/store.ts'
+import { taskSlot } from '../task/state.ts'
 import { type NumberField, parseInput } from './inputs.ts'
 import { type FanoutAction, type FanoutState, fanoutSlot, openFanout } from './state.ts'
+import { taskModels } from './task-models.ts'
 
 const { send } = fanoutSlot
 
 export const openCalculator = bind(
   'fanout',
-  fanoutSlot.raise((state) => fanoutSlot.findClosed(state) ?? openFanout()),
+  fanoutSlot.raise(restoreOrOpen),
   'Open the fanout calculator',
   'fanout',
 )
+
+/** The form reopens as the learner left it, unless the open task has another model. */
+function restoreOrOpen(state: AppState): FanoutState {
+  const taskModel = taskModels.find(({ task }) => task === taskSlot.find(state)?.task.number)
+  const closed = fanoutSlot.findClosed(state)
+  if (taskModel && taskModel !== closed?.taskModel) return openFanout(taskModel)
+  return closed ?? openFanout()
+}
 
 const common: KeyBinding[] = [
   bindPair('tab', (by) => send({ kind: 'fanout-tab', by }), 'view'),
@@ -36,25 +47,33 @@ export function getFanoutKeymap(fanout: FanoutState): Keymap {
       bindings,
       typed: () => ({ kind: 'notice', text: 'Change this input with the left and right arrows.' }),
     }
-  if (draft !== '') return getDraftKeymap(field, draft)
-  const notANumber: Intent = { kind: 'notice', text: 'Type a number, then press enter.' }
-  return { bindings, typed: (character) => (/[\d.-]/.test(character) ? setDraft(character) : notANumber) }
+  if (draft !== '') return getDraftKeymap(field, draft, fanout.settings.nodes)
+  const notANumber: Intent = { kind: 'notice', text: 'Type a number or a formula, then press enter.' }
+  return { bindings, typed: (character) => (/[\w.(-]/.test(character) ? setDraft(character) : notANumber) }
 }
 
-function getDraftKeymap(field: NumberField, draft: string): Keymap {
-  const input = parseInput(field, draft)
-  const apply: AppAction =
-    input.kind === 'valid'
-      ? send({ kind: 'fanout-apply', field, value: input.value })
-      : { kind: 'notice', text: input.message }
+function getDraftKeymap(field: NumberField, draft: string, nodes: number): Keymap {
+  async function applyDraft({ dispatch, notify, getState }: AppStore): Promise<void> {
+    const reading = parseInput(field, draft, nodes)
+    // A plain number applies before the next key. A formula waits for its parser, and the learner may type on.
+    const input = reading instanceof Promise ? await reading : reading
+    if (input.kind === 'invalid') return notify(`"${draft}" is invalid. ${input.reason}`)
+    if (fanoutSlot.find(getState())?.draft === draft) dispatch(setDraft(''))
+    dispatch(send({ kind: 'fanout-apply', field, value: input.value }))
+    if (input.equation) notify(input.equation)
+  }
+  const apply = (store: AppStore) => void applyDraft(store).catch((error) => store.notify(formatError(error)))
   // An invalid number is dropped, so that the next one isn't appended to it.
   const applyAnd = (...moves: FanoutAction[]): Intent => ({
     kind: 'fanout-accept',
-    perform: ({ dispatch }) => dispatch(apply, setDraft(''), ...moves.map(send)),
+    perform(store) {
+      apply(store)
+      store.dispatch(setDraft(''), ...moves.map(send))
+    },
   })
   return {
     bindings: [
-      bind('open', apply, 'Apply the number', 'apply'),
+      bind('open', { kind: 'fanout-accept', perform: apply }, 'Apply the number', 'apply'),
       bind('back', setDraft(''), 'Keep the previous value', 'cancel'),
       bind('erase', setDraft(draft.replace(/.$/u, '')), 'Delete the last character'),
       bindPair('move', (by) => applyAnd({ kind: 'fanout-field', by })),
@@ -65,5 +84,5 @@ function getDraftKeymap(field: NumberField, draft: string): Keymap {
   }
 }
 
-/** Longer text wouldn't fit next to its label. */
-const maxDraftLength = 9
+/** An error quotes the text, and has to fit above the footer. */
+const maxDraftLength = 40

@@ -4,7 +4,7 @@ import type { FanoutResults } from '../../../demos/fanout/calculate.ts'
 import { fanoutChartTitle, renderFanoutChart } from '../../../render/fanout/fanout-chart.ts'
 import {
   renderDetails,
-  renderFanoutReport,
+  renderFanoutAnswer,
   renderSettingDetails,
 } from '../../../render/fanout/fanout-text.ts'
 import { formatProbability, formatSmallProbability, keepUncertain } from '../../../render/fanout/format.ts'
@@ -39,8 +39,8 @@ type TabProps = { fanout: FanoutState; results: FanoutResults | undefined; place
 
 function FanoutScreen({ screen: fanout }: ScreenProps<FanoutState>) {
   const { tab, outcome, pending } = fanout
-  const results = outcome.kind === 'solved' ? outcome.results : undefined
-  const placeholder = outcome.kind === 'error' && !pending ? outcome.message : 'Calculating...'
+  const results = outcome?.kind === 'solved' ? outcome.results : undefined
+  const placeholder = outcome?.kind === 'error' && !pending ? outcome.message : 'Calculating...'
   const props = { fanout, results, placeholder }
   // Times are simulated even if the probability is exact, so the details label each.
   const mixesMethods = results?.time && results.method !== 'simulated'
@@ -78,6 +78,17 @@ function omitFormulas(results: FanoutResults): FanoutResults {
   return { ...results, query: { ...results.query, showsFormulas: false }, formulas: undefined }
 }
 
+/** Starts with how the task differs from the calculator, while the form still has the task's model. */
+function renderFormDetails(
+  { taskModel }: FanoutState,
+  results: FanoutResults,
+  style: RenderOptions,
+): string[] {
+  const details = renderSettingDetails(omitFormulas(results), style)
+  if (!taskModel?.difference || taskModel.settings.model !== results.query.model) return details
+  return [...wrap(taskModel.difference, style.width), '', ...details]
+}
+
 function Calculator(props: TabProps) {
   const { fanout, results } = props
   const { columns, rows } = useWindowSize()
@@ -110,10 +121,7 @@ function Calculator(props: TabProps) {
         )}
         {hasDetails && (
           <Pane title="Details">
-            <ScrollText
-              scrollKeys={pageKeys}
-              render={(style) => renderSettingDetails(omitFormulas(results), style)}
-            />
+            <ScrollText scrollKeys={pageKeys} render={(style) => renderFormDetails(fanout, results, style)} />
           </Pane>
         )}
       </Box>
@@ -140,7 +148,7 @@ function SmallCalculator({ fanout, results, placeholder }: TabProps) {
         scrollKeys={pageKeys}
         render={(style) =>
           results && !fanout.pending
-            ? renderFanoutReport(omitFormulas(results), style)
+            ? [...renderFanoutAnswer(results, style), '', ...renderFormDetails(fanout, results, style)]
             : wrap(placeholder, style.width)
         }
       />
@@ -162,6 +170,9 @@ function AnswerPane({ fanout: { pending }, results, placeholder, note }: TabProp
   )
 }
 
+/** How many typed characters fit in a row. A formula takes the label's place, and then scrolls. */
+const draftWidths = { besideLabel: 9, alone: 22 }
+
 function InputsPane({ settings, field: selected, draft, maxFields }: FanoutState & { maxFields: number }) {
   const { paint, symbols } = useTheme()
   const fields = listFields(settings)
@@ -171,9 +182,10 @@ function InputsPane({ settings, field: selected, draft, maxFields }: FanoutState
   return (
     <Pane title={`Inputs${hint} (type a number)`} fitsContent isFocused>
       {fields.slice(first, first + maxFields).map((field) => {
-        const label = fieldLabels[field]
         const isSelected = field === selected
-        const value = isSelected && draft !== '' ? `${draft}_` : formatSetting(settings, field)
+        const typed = isSelected ? draft.slice(-draftWidths.alone) : ''
+        const label = typed.length > draftWidths.besideLabel ? '' : fieldLabels[field]
+        const value = typed === '' ? formatSetting(settings, field) : `${typed}_`
         return (
           <Box key={field} justifyContent="space-between" aria-state={{ selected: isSelected }}>
             <Text>{isSelected ? paint('title', `${symbols.pointer} ${label}`) : `  ${label}`}</Text>

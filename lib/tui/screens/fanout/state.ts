@@ -1,4 +1,9 @@
-import { calculateFanout, type FanoutQuery, type FanoutResults } from '../../../demos/fanout/calculate.ts'
+import {
+  calculateFanout,
+  type FanoutQuery,
+  type FanoutResults,
+  isTooLargeToSimulate,
+} from '../../../demos/fanout/calculate.ts'
 import {
   dependsOnTimers,
   getLatencyInIntervals,
@@ -14,6 +19,7 @@ import {
   type NumberField,
   unset,
 } from './inputs.ts'
+import type { TaskModel } from './task-models.ts'
 
 export const fanoutTabs = ['Calculator', 'Formulas'] as const
 type FanoutTab = (typeof fanoutTabs)[number]
@@ -28,7 +34,9 @@ export type FanoutState = {
   draft: string
   /** The query being calculated. Until it's done, `outcome` is the previous one. */
   pending: FanoutQuery | undefined
-  outcome: FanoutOutcome
+  outcome: FanoutOutcome | undefined
+  /** The task that the form took its first settings from. */
+  taskModel: TaskModel | undefined
 }
 
 export type FanoutAction =
@@ -53,23 +61,27 @@ export function listFields({ intervalMs }: FanoutSettings): FanoutField[] {
   ]
 }
 
-/** Starts with the cluster size that most tasks use, which is small enough to solve at once. */
-export function openFanout(): FanoutState {
-  const settings: FanoutSettings = {
-    target: 0.99,
-    nodes: 25,
-    rounds: 5,
-    loss: 0,
-    model: 'forever',
-    preset: undefined,
-    fanout: unset,
-    deadlineMs: 1000,
-    maxSends: unset,
-    intervalMs: unset,
-    latencyMs: unset,
-  }
-  const outcome = { kind: 'solved', results: calculateFanout(toQuery(settings)) } as const
-  return { tab: 'Calculator', settings, field: 'nodes', draft: '', pending: undefined, outcome }
+/** Most tasks use this cluster size, which is small enough to solve at once. */
+const defaultSettings: FanoutSettings = {
+  target: 0.99,
+  nodes: 25,
+  rounds: 5,
+  loss: 0,
+  model: 'forever',
+  preset: undefined,
+  fanout: unset,
+  deadlineMs: 1000,
+  maxSends: unset,
+  intervalMs: unset,
+  latencyMs: unset,
+}
+
+export function openFanout(taskModel?: TaskModel): FanoutState {
+  const settings = { ...defaultSettings, ...taskModel?.settings }
+  const form = { tab: 'Calculator', settings, field: 'nodes', draft: '', taskModel } as const
+  const query = toQuery(settings)
+  if (dependsOnTimers(query)) return { ...form, pending: query, outcome: undefined }
+  return { ...form, pending: undefined, outcome: { kind: 'solved', results: calculateFanout(query) } }
 }
 
 export const fanoutSlot = createSlot('fanout', reduceFanout)
@@ -95,7 +107,7 @@ export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutSt
 }
 
 function applySettings(state: FanoutState, settings: FanoutSettings): FanoutState {
-  const applied = { ...state, settings, draft: '' }
+  const applied = { ...state, settings }
   const query = toQuery(settings)
   const message = findContradiction(query)
   return message === undefined
@@ -117,6 +129,8 @@ function findContradiction(query: FormQuery): string | undefined {
     return 'Nodes that send once already have a send limit. Set Max sends to 0, or send every round.'
   if (model === 'forever' && rounds === 'inf' && maxSends === undefined)
     return `${intervalMs === undefined ? 'Limit the rounds or' : 'Set a deadline or limit'} the sends, or the nodes never stop sending.`
+  if (isTooLargeToSimulate(query))
+    return 'This setting sends too many messages to simulate. Use fewer nodes, or set Interval and Max sends to 0.'
   return undefined
 }
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { calculateFanout } from '../../../../lib/demos/fanout/calculate.ts'
 import { parseInput } from '../../../../lib/tui/screens/fanout/inputs.ts'
 import { openFanout, reduceFanout } from '../../../../lib/tui/screens/fanout/state.ts'
+import { taskSlot } from '../../../../lib/tui/screens/task/state.ts'
 import { renderApp } from '../../render.tsx'
 import { inspect, startSession } from '../../start-session.ts'
 
@@ -39,6 +40,32 @@ describe('fanout screen', () => {
     const { session, press } = startSession({ calculateFanout: () => new Promise(() => {}) })
     press('f', ...first, ...'100', 'down', 'down', ...last, 'right')
     expect(inspect(session).fanout).toMatchObject({ settings, draft: '' })
+  })
+
+  it('takes a formula that starts with a letter, and shows its value', async () => {
+    const { session, press } = startSession()
+    press('f', ...Array(7).fill('down'), ...'ceil(log(N))+2', 'enter')
+    // ln 25 is 3.2.
+    await expect.poll(() => inspect(session).notice, { timeout: 20_000 }).toBe('ceil(log(N))+2 = 6')
+    expect(inspect(session).fanout).toMatchObject({ settings: { fanout: 6 }, draft: '' })
+  })
+
+  it("starts with the open task's model, says how the task differs, and then keeps the learner's changes", async () => {
+    const { press, session } = await renderApp()
+    await press('f', 'esc', 'enter')
+    session.dispatch(taskSlot.update(({ task }) => ({ task: { ...task, number: '2.1' } })))
+    expect(await press('f')).toMatch(/In task 2\.1.*Rounds \(R\) +no limit.*Nodes send +once/s)
+    expect(await press('right', 'esc', 'f')).toMatch(/Nodes \(N\) +50/)
+  })
+
+  it("doesn't mark a fanout as enough if its sample can't confirm the target", async () => {
+    const { press } = await renderApp(
+      { calculateFanout: async (query) => calculateFanout({ ...query, target: 0.9999, trials: 200 }) },
+      { columns: 120, rows: 40 },
+    )
+    const frame = await press('f', ...Array(5).fill('down'), ...'250', 'enter')
+    expect(frame).toMatch(/enough.*\?/)
+    expect(frame).not.toContain('✓')
   })
 
   it('shows the mean nodes reached by round', async () => {
@@ -90,10 +117,10 @@ describe('fanout screen', () => {
     ['target', '100', false],
     ['target', '0.3', false],
     ['loss', '60%', false],
-    ['nodes', '5000', false],
-  ] as const)('suggests a percent sign for %s %s: %s', (field, text, isSuggested) => {
-    const input = parseInput(field, text)
-    expect(input.kind === 'invalid' && input.message.includes('End a percentage')).toBe(isSuggested)
+    ['nodes', '5000000', false],
+  ] as const)('suggests a percent sign for %s %s: %s', async (field, text, isSuggested) => {
+    const input = await parseInput(field, text)
+    expect(input.kind === 'invalid' && input.reason.includes('End a percentage')).toBe(isSuggested)
   })
 
   it('takes keys during a calculation, and discards an answer that comes too late', async () => {
@@ -110,7 +137,7 @@ describe('fanout screen', () => {
   it('keeps the answer while the typed text is invalid', async () => {
     const { press, session } = await renderApp()
     expect(await press('f', 'down', ...'99', 'enter')).toContain(
-      'must be a probability from 0.5 to 0.999999, not "99".',
+      '"99" is invalid. Expected a probability from 0.5 to 0.999999.',
     )
     await press('esc')
     expect(inspect(session)).toMatchObject({
@@ -129,6 +156,8 @@ describe('fanout screen', () => {
     ['target', '99.9%', 0.999],
     ['loss', '.25', 0.25],
     ['nodes', '1,000', 1000],
+    ['nodes', '1e6', 1_000_000],
+    ['deadlineMs', '2s', 2000],
   ] as const)('reads %s %s', (field, text, value) => {
     expect(parseInput(field, text)).toEqual({ kind: 'valid', value })
   })
@@ -142,7 +171,7 @@ describe('fanout screen', () => {
     ['nodes', '1'],
     ['rounds', '5%'],
   ] as const)('rejects %s %s', (field, text) => {
-    expect(parseInput(field, text).kind).toBe('invalid')
+    expect(parseInput(field, text)).toMatchObject({ kind: 'invalid' })
   })
 
   it.each([

@@ -1,0 +1,68 @@
+// Reads a value that was typed into the calculator, on the command line or in the form.
+
+/** A duration's range is in milliseconds. Counts and durations are whole numbers. The caller reads `keyword`. */
+export type Quantity = {
+  kind: 'count' | 'probability' | 'duration'
+  min: number
+  max: number
+  keyword?: string
+}
+
+/** `equation` shows the value that a formula gave, such as "2^10 = 1024". */
+export type QuantityReading =
+  | { kind: 'valid'; value: number; equation?: string }
+  | { kind: 'invalid'; reason: string }
+
+/** Each unit is a power of ten. Moving the exponent is exact, but 99.9 ÷ 100 is 0.9990000000000001. */
+const unitExponents: Record<Quantity['kind'], Record<string, number>> = {
+  count: { '': 0 },
+  probability: { '': 0, '%': -2 },
+  duration: { '': 0, ms: 0, s: 3 },
+}
+
+const literalPattern = /^(-?[\d,.]+)(?:e([+-]?\d+))? *(%|ms|s)?$/i
+const thousandsPattern = /^[1-9]\d*(,\d{3})+$/
+
+/**
+ * Reads a number, such as 1e6, 99.9% or 2s, or a formula in which N is `nodes`. Only a formula returns a promise,
+ * because it has to load the parser.
+ */
+export function readQuantity(
+  text: string,
+  quantity: Quantity,
+  nodes?: number,
+): QuantityReading | Promise<QuantityReading> {
+  const literal = literalPattern.exec(text.trim())
+  if (literal === null) return readFormula(text, quantity, nodes)
+  const [, digits = '', exponent = 0, unit = ''] = literal
+  const mantissa = thousandsPattern.test(digits) ? digits.replaceAll(',', '') : digits
+  const unitExponent = unitExponents[quantity.kind][unit] ?? Number.NaN
+  const value = Number(`${mantissa}e${Number(exponent) + unitExponent}`)
+  if (isAllowed(value, quantity)) return { kind: 'valid', value }
+  const mayBePercentage = quantity.kind === 'probability' && unit === '' && isAllowed(value / 100, quantity)
+  const advice = mayBePercentage ? ' End a percentage with %.' : ''
+  return { kind: 'invalid', reason: `Expected ${describeQuantity(quantity)}.${advice}` }
+}
+
+async function readFormula(text: string, quantity: Quantity, nodes?: number): Promise<QuantityReading> {
+  const { evaluateFormula } = await import('./evaluate-formula.ts')
+  const result = evaluateFormula(text, nodes)
+  const expected = `Expected ${describeQuantity(quantity)}.`
+  if (result.kind === 'invalid') return { kind: 'invalid', reason: `${result.reason} ${expected}` }
+  const { value } = result
+  if (isAllowed(value, quantity)) return { kind: 'valid', value, equation: `${text} = ${value}` }
+  const advice = isInRange(value, quantity) ? 'Round it with ceil() or floor().' : expected
+  return { kind: 'invalid', reason: `It gives ${value}. ${advice}` }
+}
+
+const isInRange = (value: number, { min, max }: Quantity) => value >= min && value <= max
+
+function isAllowed(value: number, quantity: Quantity): boolean {
+  return isInRange(value, quantity) && (quantity.kind === 'probability' || Number.isInteger(value))
+}
+
+function describeQuantity({ kind, min, max, keyword }: Quantity): string {
+  const nouns = { count: 'an integer', probability: 'a probability', duration: 'whole milliseconds' }
+  const range = `${nouns[kind]} from ${min} to ${max}`
+  return keyword ? `${range}, or ${keyword}` : range
+}
