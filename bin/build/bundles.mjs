@@ -64,6 +64,12 @@ export async function buildCommandLine({ sourcemap = false } = {}) {
   })
 }
 
+/** A bundle of its own, because shared chunks would make every grader that uses mathjs load its parser too. */
+export async function buildFormulaParser({ sourcemap = false } = {}) {
+  const entryPoints = [{ in: 'lib/demos/fanout/evaluate-formula.ts', out: 'evaluate-formula' }]
+  return build({ ...sharedOptions, sourcemap, entryPoints })
+}
+
 /** The runner must be a single file, because its process has no permission to read other scripts. */
 export const buildRunner = ({ sourcemap = false } = {}) => buildRealmHost('runner', sourcemap)
 

@@ -3,7 +3,7 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { buildCommandLine, buildInspector, buildRunner } from './bundles.mjs'
+import { buildCommandLine, buildFormulaParser, buildInspector, buildRunner } from './bundles.mjs'
 import { buildDeclarations } from './declarations.mjs'
 import { extraFileBuilders } from './extras.mjs'
 import { collectThirdPartyLicenses } from './licenses.mjs'
@@ -41,8 +41,9 @@ async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files
   }
 }
 
-const [commandLine, runner, inspector, types, packages, extraFiles] = await Promise.all([
+const [commandLine, parser, runner, inspector, types, packages, extraFiles] = await Promise.all([
   buildCommandLine({ sourcemap }),
+  buildFormulaParser({ sourcemap }),
   buildRunner({ sourcemap }),
   buildInspector({ sourcemap }),
   buildDeclarations(),
@@ -52,7 +53,7 @@ const [commandLine, runner, inspector, types, packages, extraFiles] = await Prom
 
 /** @type {Map<string, string | Uint8Array>} */
 const files = new Map()
-for (const file of [...commandLine.outputFiles, ...runner.outputFiles, ...inspector.outputFiles])
+for (const file of [commandLine, parser, runner, inspector].flatMap(({ outputFiles }) => outputFiles))
   files.set(file.path, file.contents)
 files.set(
   path.join(dist, 'gossip-workbench.js'),
@@ -66,7 +67,12 @@ for (const { name, contents } of extraFiles) files.set(path.join(dist, name), co
 files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
 files.set(
   path.join(dist, 'THIRD-PARTY-LICENSES.txt'),
-  await collectThirdPartyLicenses([commandLine.metafile, runner.metafile, ...scriptMetafiles]),
+  await collectThirdPartyLicenses([
+    commandLine.metafile,
+    parser.metafile,
+    runner.metafile,
+    ...scriptMetafiles,
+  ]),
 )
 for (const [file, text] of await buildTestingDeclarations()) files.set(path.join(dist, 'types', file), text)
 // Last in the map, so that an interrupted build keeps the old stamps.

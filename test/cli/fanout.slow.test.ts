@@ -49,7 +49,11 @@ describe('workbench fanout', () => {
       runWorkbench('fanout'),
       runWorkbench('fanout --nodes 25 --target 0.99 --rounds 5'),
     ])
-    expect(implicit).toEqual({ ...explicit, stderr: 'Assumed: --nodes 25 --target 0.99 --rounds 5.\n' })
+    expect(implicit).toEqual({
+      ...explicit,
+      stdout: `${explicit.stdout}With 7 rounds instead of 5, K = 2 is enough.\n`,
+      stderr: 'Assumed: --nodes 25 --target 0.99 --rounds 5.\n',
+    })
     const { stderr } = await runWorkbench('fanout --nodes 25 --model once --target 0.9')
     expect(stderr).toBe('Assumed: --rounds inf.\n')
   })

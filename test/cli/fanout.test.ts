@@ -41,18 +41,19 @@ it.each([
 })
 
 it('assumes a deadline of five hops, each with its latency', async () => {
-  const result = await runJson('fanout 2 --interval 50ms --latency 0.3s --trials 100')
-  expect(result).toMatchObject({ deadlineMs: 5 * (50 + 300), minFanout: 1 })
+  const result = await runWorkbench('fanout 2 --interval 50ms --latency 0.3s --trials 100 --json')
+  expect(JSON.parse(result.stdout)).toMatchObject({ deadlineMs: 5 * (50 + 300), minFanout: 1 })
 })
 
 // Each round misses the only peer with probability 1/2, and 2^-7 is the first power below 1%.
 it('shows the rounds that a small fanout needs, if it assumed the rounds', async () => {
-  expect(await expectSuccess('fanout 2 --loss 50%')).toContain('With 7 rounds instead of 5, K = 1 is enough.')
-  expect(await expectSuccess('fanout 2 --loss 50% --rounds 5')).not.toContain('instead of')
+  const { stdout } = await runWorkbench('fanout 2 --loss 50%')
+  expect(stdout).toContain('With 7 rounds instead of 5, K = 1 is enough.')
+  expect(await expectSuccess('fanout 2 99% --loss 50% --rounds 5')).not.toContain('instead of')
 })
 
 // memberlist sends 2 × RetransmitMult times here. About 99 · e^-sends nodes are missed: 0.033 for 8, and 0.004 for 10.
 it("advises one of memberlist's own settings", async () => {
-  const text = await expectSuccess('fanout 99 --preset memberlist --trials 100')
+  const text = await expectSuccess('fanout 99 --preset memberlist --rounds inf --trials 100')
   expect(text.replaceAll('\n', ' ')).toContain('RetransmitMult that works is 5, with GossipNodes = 3')
 })

@@ -1,4 +1,4 @@
-// mathjs's parser takes about 0.1 s to load, so import this file lazily.
+// The entry point of dist/evaluate-formula.js. mathjs's parser is slow to load, so quantity.ts imports it on demand.
 
 import {
   addDependencies,

@@ -1,7 +1,11 @@
 // Reads a value that was typed into the calculator, on the command line or in the form.
 
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { findPackageRoot } from '../../course/track/root.ts'
+
 /** A duration's range is in milliseconds. Counts and durations are whole numbers. The caller reads `keyword`. */
-export type Quantity = {
+export type QuantitySpec = {
   kind: 'count' | 'probability' | 'duration'
   min: number
   max: number
@@ -14,7 +18,7 @@ export type QuantityReading =
   | { kind: 'invalid'; reason: string }
 
 /** Each unit is a power of ten. Moving the exponent is exact, but 99.9 ÷ 100 is 0.9990000000000001. */
-const unitExponents: Record<Quantity['kind'], Record<string, number>> = {
+const unitExponents: Record<QuantitySpec['kind'], Record<string, number>> = {
   count: { '': 0 },
   probability: { '': 0, '%': -2 },
   duration: { '': 0, ms: 0, s: 3 },
@@ -29,7 +33,7 @@ const thousandsPattern = /^[1-9]\d*(,\d{3})+$/
  */
 export function readQuantity(
   text: string,
-  quantity: Quantity,
+  quantity: QuantitySpec,
   nodes?: number,
 ): QuantityReading | Promise<QuantityReading> {
   const literal = literalPattern.exec(text.trim())
@@ -44,8 +48,9 @@ export function readQuantity(
   return { kind: 'invalid', reason: `Expected ${describeQuantity(quantity)}.${advice}` }
 }
 
-async function readFormula(text: string, quantity: Quantity, nodes?: number): Promise<QuantityReading> {
-  const { evaluateFormula } = await import('./evaluate-formula.ts')
+async function readFormula(text: string, quantity: QuantitySpec, nodes?: number): Promise<QuantityReading> {
+  const bundle = pathToFileURL(path.join(findPackageRoot(), 'dist', 'evaluate-formula.js'))
+  const { evaluateFormula }: typeof import('./evaluate-formula.ts') = await import(bundle.href)
   const result = evaluateFormula(text, nodes)
   const expected = `Expected ${describeQuantity(quantity)}.`
   if (result.kind === 'invalid') return { kind: 'invalid', reason: `${result.reason} ${expected}` }
@@ -55,13 +60,13 @@ async function readFormula(text: string, quantity: Quantity, nodes?: number): Pr
   return { kind: 'invalid', reason: `It gives ${value}. ${advice}` }
 }
 
-const isInRange = (value: number, { min, max }: Quantity) => value >= min && value <= max
+const isInRange = (value: number, { min, max }: QuantitySpec) => value >= min && value <= max
 
-function isAllowed(value: number, quantity: Quantity): boolean {
+function isAllowed(value: number, quantity: QuantitySpec): boolean {
   return isInRange(value, quantity) && (quantity.kind === 'probability' || Number.isInteger(value))
 }
 
-function describeQuantity({ kind, min, max, keyword }: Quantity): string {
+function describeQuantity({ kind, min, max, keyword }: QuantitySpec): string {
   const nouns = { count: 'an integer', probability: 'a probability', duration: 'whole milliseconds' }
   const range = `${nouns[kind]} from ${min} to ${max}`
   return keyword ? `${range}, or ${keyword}` : range

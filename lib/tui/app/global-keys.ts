@@ -1,6 +1,5 @@
 import { bindAction, hide, type KeyBinding, type Keymap, withoutKey } from '../kit/keys/keymap.ts'
-import { openComparisons, openInterview } from '../kit/keys/shared-bindings.ts'
-import { openCalculator } from '../screens/fanout/keys.ts'
+import { openCalculator, openComparisons, openInterview } from '../kit/keys/shared-bindings.ts'
 import { openLostWrite } from '../screens/lww/keys.ts'
 
 const globalBindings = [

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { type Quantity, readQuantity } from '../../../lib/demos/fanout/quantity.ts'
+import { type QuantitySpec, readQuantity } from '../../../lib/demos/fanout/quantity.ts'
 
-const read = (kind: Quantity['kind'], text: string) => readQuantity(text, { kind, min: 0, max: 1e9 }, 100)
+const read = (kind: QuantitySpec['kind'], text: string) => readQuantity(text, { kind, min: 0, max: 1e9 }, 100)
 
 it.each([
   ['count', '1e6', 1_000_000],

@@ -36,6 +36,7 @@ export function checkInstallation(extraFiles: string[] = []): HealthStatus {
     'runner.cjs',
     'sandbox-packages.json',
     ...extraFiles,
+    'evaluate-formula.js',
     'fanout-worker.js',
     join('types', 'gossip-workbench.d.ts'),
   ]

@@ -1,5 +1,5 @@
 import { UserError } from '../../../common/user-error.ts'
-import { type Quantity, readQuantity } from '../../../demos/fanout/quantity.ts'
+import { type QuantitySpec, readQuantity } from '../../../demos/fanout/quantity.ts'
 import type { RoundLimit } from '../../../theory/delivery.ts'
 import { maxNodes, trials } from '../../options/shared-options.ts'
 import { type FanoutInvocation, fanoutCommand } from './command.ts'
@@ -19,7 +19,7 @@ const quantities = {
   deadline: { kind: 'duration', min: 1, max: 86_400_000 },
   latency: { kind: 'duration', min: 0, max: 60_000 },
   trials: { kind: 'count', ...trials.integer },
-} satisfies Record<string, Quantity>
+} satisfies Record<string, QuantitySpec>
 
 type NumberOption = keyof typeof quantities
 type Numbers = { [Name in NumberOption]?: Name extends 'rounds' ? RoundLimit : number }

@@ -25,7 +25,7 @@ type SessionCommand =
 
 /** Navigation has loops, and imports can't. A screen that can't import its destination sends one of these, like a link. */
 export type ScreenRequest =
-  | { kind: 'help' | 'actions' | 'last-result' }
+  | { kind: 'help' | 'actions' | 'last-result' | 'calculator' }
   | { kind: 'open-task'; task: Task }
   | { kind: 'hint'; level: number; reveals: boolean }
   /** If a task is open, shows only the material about it. */

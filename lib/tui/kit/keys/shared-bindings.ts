@@ -17,6 +17,8 @@ export const openInterview = bind(
   'interview',
 )
 
+export const openCalculator = bind('fanout', { kind: 'calculator' }, 'Open the fanout calculator', 'fanout')
+
 export const openComparisons = bind(
   'compare',
   { kind: 'study', tab: 'comparisons' },

@@ -1,5 +1,5 @@
 import { getMemberlistDefaults } from '../../../demos/fanout/memberlist.ts'
-import { type Quantity, readQuantity } from '../../../demos/fanout/quantity.ts'
+import { type QuantitySpec, readQuantity } from '../../../demos/fanout/quantity.ts'
 import { formatMetric } from '../../../render/format/text.ts'
 import type { InfectionModel } from '../../../theory/delivery.ts'
 
@@ -93,7 +93,7 @@ export function formatSetting(settings: FanoutSettings, field: FanoutField): str
   return settings[field] === unset ? (unsetLabels[field] ?? 'no limit') : formatMetric(settings[field])
 }
 
-const quantityKinds: Partial<Record<NumberField, Quantity['kind']>> = {
+const quantityKinds: Partial<Record<NumberField, QuantitySpec['kind']>> = {
   target: 'probability',
   loss: 'probability',
   deadlineMs: 'duration',

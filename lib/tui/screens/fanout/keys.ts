@@ -1,28 +1,10 @@
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
 import { appKeys, back, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
-import type { AppState } from '../../kit/store/state.ts'
 import { type AppStore, formatError } from '../../kit/store/store.ts'
-import { taskSlot } from '../task/state.ts'
 import { type NumberField, parseInput } from './inputs.ts'
-import { type FanoutAction, type FanoutState, fanoutSlot, openFanout } from './state.ts'
-import { taskModels } from './task-models.ts'
+import { type FanoutAction, type FanoutState, fanoutSlot } from './state.ts'
 
 const { send } = fanoutSlot
-
-export const openCalculator = bind(
-  'fanout',
-  fanoutSlot.raise(restoreOrOpen),
-  'Open the fanout calculator',
-  'fanout',
-)
-
-/** The form reopens as the learner left it, unless the open task has another model. */
-function restoreOrOpen(state: AppState): FanoutState {
-  const taskModel = taskModels.find(({ task }) => task === taskSlot.find(state)?.task.number)
-  const closed = fanoutSlot.findClosed(state)
-  if (taskModel && taskModel !== closed?.taskModel) return openFanout(taskModel)
-  return closed ?? openFanout()
-}
 
 const common: KeyBinding[] = [
   bindPair('tab', (by) => send({ kind: 'fanout-tab', by }), 'view'),

@@ -23,11 +23,12 @@ import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { createFanoutCalculator } from './effects.ts'
 import { fieldLabels, formatSetting } from './inputs.ts'
 import { getFanoutKeymap } from './keys.ts'
-import { type FanoutState, fanoutSlot, fanoutTabs, listFields } from './state.ts'
+import { type FanoutState, fanoutSlot, fanoutTabs, listFields, restoreOrOpenFanout } from './state.ts'
 
 export const fanoutScreen = defineScreen(fanoutSlot, {
   View: FanoutScreen,
   getKeymap: getFanoutKeymap,
+  opensOn: { calculator: (_, { dispatch }) => dispatch(fanoutSlot.raise(restoreOrOpenFanout)) },
   effects: [createFanoutCalculator],
 })
 
@@ -78,14 +79,16 @@ function omitFormulas(results: FanoutResults): FanoutResults {
   return { ...results, query: { ...results.query, showsFormulas: false }, formulas: undefined }
 }
 
-/** Starts with how the task differs from the calculator, while the form still has the task's model. */
+/** Starts with how the task differs from the calculator, while the form still has the task's cluster and model. */
 function renderFormDetails(
   { taskModel }: FanoutState,
   results: FanoutResults,
   style: RenderOptions,
 ): string[] {
   const details = renderSettingDetails(omitFormulas(results), style)
-  if (!taskModel?.difference || taskModel.settings.model !== results.query.model) return details
+  const { nodes, model } = results.query
+  const matchesTask = taskModel?.settings.nodes === nodes && taskModel.settings.model === model
+  if (!matchesTask || !taskModel.difference) return details
   return [...wrap(taskModel.difference, style.width), '', ...details]
 }
 

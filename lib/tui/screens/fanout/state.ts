@@ -11,6 +11,8 @@ import {
 } from '../../../demos/fanout/time-model.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import { createSlot } from '../../kit/store/slot.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { taskSlot } from '../task/state.ts'
 import {
   adjustSetting,
   changeSetting,
@@ -19,7 +21,7 @@ import {
   type NumberField,
   unset,
 } from './inputs.ts'
-import type { TaskModel } from './task-models.ts'
+import { type TaskModel, taskModels } from './task-models.ts'
 
 export const fanoutTabs = ['Calculator', 'Formulas'] as const
 type FanoutTab = (typeof fanoutTabs)[number]
@@ -85,6 +87,14 @@ export function openFanout(taskModel?: TaskModel): FanoutState {
 }
 
 export const fanoutSlot = createSlot('fanout', reduceFanout)
+
+/** The form reopens as the learner left it, unless the open task has another model. */
+export function restoreOrOpenFanout(state: AppState): FanoutState {
+  const taskModel = taskModels.find(({ task }) => task === taskSlot.find(state)?.task.number)
+  const closed = fanoutSlot.findClosed(state)
+  if (taskModel && taskModel !== closed?.taskModel) return openFanout(taskModel)
+  return closed ?? openFanout()
+}
 
 export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutState {
   const { field, settings } = state

@@ -3,17 +3,25 @@ import { type FanoutSettings, unset } from './inputs.ts'
 /** The settings of a task's debrief. `difference` says why the calculator's numbers don't match it, if they don't. */
 export type TaskModel = { task: string; settings: Partial<FanoutSettings>; difference?: string }
 
-/** The tasks whose debriefs measure how random gossip spreads. */
+/** The tasks whose debriefs measure how random gossip spreads. Where the learner chooses K and the interval, these are 2.3's. */
 export const taskModels: TaskModel[] = [
   {
     task: '1.3',
-    settings: { nodes: 25, model: 'forever', loss: 0.2, intervalMs: 200, latencyMs: 12, deadlineMs: 5000 },
+    settings: {
+      nodes: 25,
+      model: 'forever',
+      loss: 0.2,
+      fanout: 2,
+      intervalMs: 200,
+      latencyMs: 12,
+      deadlineMs: 5000,
+    },
     difference:
       "Task 1.3's debrief runs your own protocol on a grid. Here, a node can pick any peer, so the times differ.",
   },
   {
     task: '2.1',
-    settings: { nodes: 25, model: 'once', rounds: unset },
+    settings: { nodes: 25, model: 'once', fanout: 2, rounds: unset },
     difference:
       'In task 2.1, a node never sends a value back to its sender. Here it may, so the same K reaches fewer nodes than in the debrief.',
   },
@@ -34,7 +42,7 @@ export const taskModels: TaskModel[] = [
   },
   {
     task: '2.5',
-    settings: { nodes: 25, model: 'forever', intervalMs: 50, latencyMs: 100, deadlineMs: 600 },
+    settings: { nodes: 25, model: 'forever', fanout: 2, intervalMs: 200, latencyMs: 100, deadlineMs: 600 },
     difference:
       'Here, nodes only push one value. In task 2.5, values share messages, and your nodes may also pull, so costs and times differ.',
   },

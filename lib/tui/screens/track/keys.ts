@@ -5,11 +5,11 @@ import {
   bindPlayground,
   bindSelection,
   editDescription,
+  openCalculator,
   openComparisons,
   openInterview,
 } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
-import { openCalculator } from '../fanout/keys.ts'
 import { openLostWrite } from '../lww/keys.ts'
 import { getSelectedEntry, type TrackState, trackSlot } from './state.ts'
 

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { calculateFanout } from '../../../../lib/demos/fanout/calculate.ts'
 import { parseInput } from '../../../../lib/tui/screens/fanout/inputs.ts'
 import { openFanout, reduceFanout } from '../../../../lib/tui/screens/fanout/state.ts'
-import { taskSlot } from '../../../../lib/tui/screens/task/state.ts'
 import { renderApp } from '../../render.tsx'
 import { inspect, startSession } from '../../start-session.ts'
 
@@ -51,9 +50,8 @@ describe('fanout screen', () => {
   })
 
   it("starts with the open task's model, says how the task differs, and then keeps the learner's changes", async () => {
-    const { press, session } = await renderApp()
-    await press('f', 'esc', 'enter')
-    session.dispatch(taskSlot.update(({ task }) => ({ task: { ...task, number: '2.1' } })))
+    const { press } = await renderApp()
+    await press('f', 'esc', ...Array(5).fill('down'), 'enter')
     expect(await press('f')).toMatch(/In task 2\.1.*Rounds \(R\) +no limit.*Nodes send +once/s)
     expect(await press('right', 'esc', 'f')).toMatch(/Nodes \(N\) +50/)
   })
