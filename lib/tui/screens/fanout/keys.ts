@@ -35,27 +35,25 @@ export function getFanoutKeymap(fanout: FanoutState): Keymap {
 }
 
 function getDraftKeymap(field: NumberField, draft: string, nodes: number): Keymap {
-  async function applyDraft({ dispatch, notify, getState }: AppStore): Promise<void> {
+  async function applyDraft({ dispatch, notify }: AppStore): Promise<void> {
     const reading = parseInput(field, draft, nodes)
-    // A plain number applies before the next key. A formula waits for its parser, and the learner may type on.
+    // A plain number applies before the next key. A formula waits for its parser.
     const input = reading instanceof Promise ? await reading : reading
     if (input.kind === 'invalid') return notify(`"${draft}" is invalid. ${input.reason}`)
-    if (fanoutSlot.find(getState())?.draft === draft) dispatch(setDraft(''))
     dispatch(send({ kind: 'fanout-apply', field, value: input.value }))
     if (input.equation) notify(input.equation)
   }
-  const apply = (store: AppStore) => void applyDraft(store).catch((error) => store.notify(formatError(error)))
   // An invalid number is dropped, so that the next one isn't appended to it.
   const applyAnd = (...moves: FanoutAction[]): Intent => ({
     kind: 'fanout-accept',
     perform(store) {
-      apply(store)
+      applyDraft(store).catch((error) => store.notify(formatError(error)))
       store.dispatch(setDraft(''), ...moves.map(send))
     },
   })
   return {
     bindings: [
-      bind('open', { kind: 'fanout-accept', perform: apply }, 'Apply the number', 'apply'),
+      bind('open', applyAnd(), 'Apply the number', 'apply'),
       bind('back', setDraft(''), 'Keep the previous value', 'cancel'),
       bind('erase', setDraft(draft.replace(/.$/u, '')), 'Delete the last character'),
       bindPair('move', (by) => applyAnd({ kind: 'fanout-field', by })),

@@ -137,7 +137,8 @@ describe('fanout screen', () => {
     expect(await press('f', 'down', ...'99', 'enter')).toContain(
       '"99" is invalid. Expected a probability from 0.5 to 0.999999.',
     )
-    await press('esc')
+    expect(inspect(session).fanout?.draft).toBe('')
+    await press(...'90%', 'esc')
     expect(inspect(session)).toMatchObject({
       screen: 'fanout',
       fanout: { draft: '', settings: { target: 0.99 } },
