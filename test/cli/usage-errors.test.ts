@@ -58,7 +58,7 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   ['reading 2.1 --task 2.2', 'two-tasks'],
   ['interview 999', 'unknown-question'],
   ['interview --task 2.1 --all', /cannot be used with option '--task/],
-  ['fanout 100 --nodes 5', /^Too many arguments/],
+  ['fanout 100 --nodes 5', 'given-twice'],
   ['fanout --target 101%', /'101%' is invalid/],
   ['interview 3 --all', 'number-and-filter'],
   ['interview --task 9.9', 'unknown-task'],

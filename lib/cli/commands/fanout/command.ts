@@ -19,6 +19,7 @@ export const fanoutCommand = {
     nodes: { flags: nodes.flags, help: nodes.help },
     target: {
       flags: '--target <p>',
+      aliases: ['--probability <p>'],
       help: 'required probability of reaching every live node',
     },
     rounds: {
