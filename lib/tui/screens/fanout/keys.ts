@@ -1,17 +1,10 @@
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
 import { appKeys, back, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
-import type { AppAction } from '../../kit/store/reduce.ts'
+import { type AppStore, formatError } from '../../kit/store/store.ts'
 import { type NumberField, parseInput } from './inputs.ts'
-import { type FanoutAction, type FanoutState, fanoutSlot, openFanout } from './state.ts'
+import { type FanoutAction, type FanoutState, fanoutSlot } from './state.ts'
 
 const { send } = fanoutSlot
-
-export const openCalculator = bind(
-  'fanout',
-  fanoutSlot.raise((state) => fanoutSlot.findClosed(state) ?? openFanout()),
-  'Open the fanout calculator',
-  'fanout',
-)
 
 const common: KeyBinding[] = [
   bindPair('tab', (by) => send({ kind: 'fanout-tab', by }), 'view'),
@@ -36,25 +29,31 @@ export function getFanoutKeymap(fanout: FanoutState): Keymap {
       bindings,
       typed: () => ({ kind: 'notice', text: 'Change this input with the left and right arrows.' }),
     }
-  if (draft !== '') return getDraftKeymap(field, draft)
-  const notANumber: Intent = { kind: 'notice', text: 'Type a number, then press enter.' }
-  return { bindings, typed: (character) => (/[\d.-]/.test(character) ? setDraft(character) : notANumber) }
+  if (draft !== '') return getDraftKeymap(field, draft, fanout.settings.nodes)
+  const notANumber: Intent = { kind: 'notice', text: 'Type a number or a formula, then press enter.' }
+  return { bindings, typed: (character) => (/[\w.(-]/.test(character) ? setDraft(character) : notANumber) }
 }
 
-function getDraftKeymap(field: NumberField, draft: string): Keymap {
-  const input = parseInput(field, draft)
-  const apply: AppAction =
-    input.kind === 'valid'
-      ? send({ kind: 'fanout-apply', field, value: input.value })
-      : { kind: 'notice', text: input.message }
+function getDraftKeymap(field: NumberField, draft: string, nodes: number): Keymap {
+  async function applyDraft({ dispatch, notify }: AppStore): Promise<void> {
+    const reading = parseInput(field, draft, nodes)
+    // A plain number applies before the next key. A formula waits for its parser.
+    const input = reading instanceof Promise ? await reading : reading
+    if (input.kind === 'invalid') return notify(`"${draft}" is invalid. ${input.reason}`)
+    dispatch(send({ kind: 'fanout-apply', field, value: input.value }))
+    if (input.equation) notify(input.equation)
+  }
   // An invalid number is dropped, so that the next one isn't appended to it.
   const applyAnd = (...moves: FanoutAction[]): Intent => ({
     kind: 'fanout-accept',
-    perform: ({ dispatch }) => dispatch(apply, setDraft(''), ...moves.map(send)),
+    perform(store) {
+      applyDraft(store).catch((error) => store.notify(formatError(error)))
+      store.dispatch(setDraft(''), ...moves.map(send))
+    },
   })
   return {
     bindings: [
-      bind('open', apply, 'Apply the number', 'apply'),
+      bind('open', applyAnd(), 'Apply the number', 'apply'),
       bind('back', setDraft(''), 'Keep the previous value', 'cancel'),
       bind('erase', setDraft(draft.replace(/.$/u, '')), 'Delete the last character'),
       bindPair('move', (by) => applyAnd({ kind: 'fanout-field', by })),
@@ -65,5 +64,5 @@ function getDraftKeymap(field: NumberField, draft: string): Keymap {
   }
 }
 
-/** Longer text wouldn't fit next to its label. */
-const maxDraftLength = 9
+/** An error quotes the text, and has to fit above the footer. */
+const maxDraftLength = 40

@@ -41,6 +41,31 @@ describe('fanout screen', () => {
     expect(inspect(session).fanout).toMatchObject({ settings, draft: '' })
   })
 
+  it('takes a formula that starts with a letter, and shows its value', async () => {
+    const { session, press } = startSession()
+    press('f', ...Array(7).fill('down'), ...'ceil(log(N))+2', 'enter')
+    // ln 25 is 3.2.
+    await expect.poll(() => inspect(session).notice, { timeout: 20_000 }).toBe('ceil(log(N))+2 = 6')
+    expect(inspect(session).fanout).toMatchObject({ settings: { fanout: 6 }, draft: '' })
+  })
+
+  it("starts with the open task's model, says how the task differs, and then keeps the learner's changes", async () => {
+    const { press } = await renderApp()
+    await press('f', 'esc', ...Array(5).fill('down'), 'enter')
+    expect(await press('f')).toMatch(/In task 2\.1.*Rounds \(R\) +no limit.*Nodes send +once/s)
+    expect(await press('right', 'esc', 'f')).toMatch(/Nodes \(N\) +50/)
+  })
+
+  it("doesn't mark a fanout as enough if its sample can't confirm the target", async () => {
+    const { press } = await renderApp(
+      { calculateFanout: async (query) => calculateFanout({ ...query, target: 0.9999, trials: 200 }) },
+      { columns: 120, rows: 40 },
+    )
+    const frame = await press('f', ...Array(5).fill('down'), ...'250', 'enter')
+    expect(frame).toMatch(/enough.*\?/)
+    expect(frame).not.toContain('✓')
+  })
+
   it('shows the mean nodes reached by round', async () => {
     const { press } = await renderApp()
     // Round 1 informs 4 nodes. Each of the other 21 then escapes with probability (7/8)^4.
@@ -90,10 +115,10 @@ describe('fanout screen', () => {
     ['target', '100', false],
     ['target', '0.3', false],
     ['loss', '60%', false],
-    ['nodes', '5000', false],
-  ] as const)('suggests a percent sign for %s %s: %s', (field, text, isSuggested) => {
-    const input = parseInput(field, text)
-    expect(input.kind === 'invalid' && input.message.includes('End a percentage')).toBe(isSuggested)
+    ['nodes', '5000000', false],
+  ] as const)('suggests a percent sign for %s %s: %s', async (field, text, isSuggested) => {
+    const input = await parseInput(field, text)
+    expect(input.kind === 'invalid' && input.reason.includes('End a percentage')).toBe(isSuggested)
   })
 
   it('takes keys during a calculation, and discards an answer that comes too late', async () => {
@@ -110,9 +135,10 @@ describe('fanout screen', () => {
   it('keeps the answer while the typed text is invalid', async () => {
     const { press, session } = await renderApp()
     expect(await press('f', 'down', ...'99', 'enter')).toContain(
-      'must be a probability from 0.5 to 0.999999, not "99".',
+      '"99" is invalid. Expected a probability from 0.5 to 0.999999.',
     )
-    await press('esc')
+    expect(inspect(session).fanout?.draft).toBe('')
+    await press(...'90%', 'esc')
     expect(inspect(session)).toMatchObject({
       screen: 'fanout',
       fanout: { draft: '', settings: { target: 0.99 } },
@@ -129,6 +155,8 @@ describe('fanout screen', () => {
     ['target', '99.9%', 0.999],
     ['loss', '.25', 0.25],
     ['nodes', '1,000', 1000],
+    ['nodes', '1e6', 1_000_000],
+    ['deadlineMs', '2s', 2000],
   ] as const)('reads %s %s', (field, text, value) => {
     expect(parseInput(field, text)).toEqual({ kind: 'valid', value })
   })
@@ -142,7 +170,7 @@ describe('fanout screen', () => {
     ['nodes', '1'],
     ['rounds', '5%'],
   ] as const)('rejects %s %s', (field, text) => {
-    expect(parseInput(field, text).kind).toBe('invalid')
+    expect(parseInput(field, text)).toMatchObject({ kind: 'invalid' })
   })
 
   it.each([
