@@ -17,7 +17,14 @@ import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
 export type TableProgram = { kind: 'own' | 'reference' | 'stub' | 'no-workspace'; file: string }
 
 export type TableRun =
-  | { kind: 'finished'; network: NetworkView; setup: string; story: Story; comparison: ExampleComparison }
+  | {
+      kind: 'finished'
+      network: NetworkView
+      setup: string
+      solutionNote?: string | undefined
+      story: Story
+      comparison: ExampleComparison
+    }
   | { kind: 'error'; error: FatalError }
   /** A table of empty cells would claim that the nodes have nothing. */
   | { kind: 'unreadable'; node: string; detail: string }
@@ -53,7 +60,7 @@ export async function runForTable(
   if (unreadable) return { kind: 'unreadable', node: unreadable.node, detail: unreadable.detail }
   const network = buildNetworkView(run.trace)
   if (!hasReplicaState(network)) return { kind: 'no-state' }
-  const { setup, metrics, earlierDesign } = example
+  const { setup, solutionNote, metrics, earlierDesign } = example
   const comparison = {
     headings: metrics.map(({ heading }) => heading),
     earlierDesign,
@@ -61,7 +68,7 @@ export async function runForTable(
     current: metrics.map(({ measure }) => measure(run)),
   }
   const story = buildStory(network, example.story ?? {}, findBrokenRule(subject.grader, run))
-  return { kind: 'finished', network, setup, story, comparison }
+  return { kind: 'finished', network, setup, solutionNote, story, comparison }
 }
 
 function findBrokenRule({ checks, example }: Grader, run: Run): BrokenRule | undefined {

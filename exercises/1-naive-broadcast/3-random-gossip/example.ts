@@ -5,6 +5,7 @@ import { messagesSent, nodesReached } from '../../shared/metrics.ts'
 
 export const example: Example = {
   setup: 'One value on a 5×5 grid that loses 20% of its messages.',
+  solutionNote: 'Every 200 ms, a node tells up to 3 random neighbors.',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: gridTopology(5),

@@ -12,6 +12,7 @@ import { contract } from './scenarios.ts'
 
 export const example: Example = {
   setup: 'One value, and nine nodes that can all reach each other. No message is lost.',
+  solutionNote: 'It forwards once, so it may miss some nodes.',
   plan: () =>
     definePlans({ ...broadcastDefaults, contract })({
       nodes: nodeIds(9),

@@ -6,16 +6,17 @@ import { sizeOf } from './checks.ts'
 import { contract } from './scenarios.ts'
 
 const idleCopies: ExampleMetric = {
-  heading: 'values sent in the last 3 s of the run',
+  heading: 'values sent from 2 s to 5 s',
   measure(run) {
     if (usesCustomEncoding(run)) return "can't be counted"
-    const sent = run.messages({ since: run.endsAt - 3000 })
+    const sent = run.messages({ since: 2000 }).filter(({ event }) => event.at < 5000)
     return format.number(sum(sent.map(({ event }) => run.replicas.countValuesIn(event.body))))
   },
 }
 
 export const example: Example = {
-  setup: 'Two nodes, and every message between them. Only n1 gets the writes.',
+  setup: 'Two nodes, and their first exchanges. Only n1 gets the writes.',
+  solutionNote: 'It has a digest for the set, and for each of 64 buckets.',
   plan: () =>
     definePlans({ contract, observe: broadcastObserver })({
       nodes: nodeIds(2),

@@ -11,6 +11,7 @@ const messageRate: ExampleMetric = {
 
 export const example: Example = {
   setup: 'One value on 25 nodes. Each message takes 100 ms.',
+  solutionNote: 'Its fanout is 8, and its interval is 110 ms.',
   plan: () =>
     definePlans({ contract, observe: broadcastObserver, allowsAnyLink: true })({
       topology: gridTopology(5),

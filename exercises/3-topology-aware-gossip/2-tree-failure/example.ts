@@ -4,7 +4,8 @@ import { nodesReached, timeToReachAll } from '../../shared/metrics.ts'
 import { describeOutages } from './checks.ts'
 
 export const example: Example = {
-  setup: 'Seven nodes. n1, which is the root of most trees, crashes before a write.',
+  setup: 'Seven nodes. n1 crashes just before a write.',
+  solutionNote: 'Its root is n1, and it waits 500 ms for acks.',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: fullMeshTopology(7),
@@ -18,7 +19,7 @@ export const example: Example = {
     }),
   expects: { convergesByEnd: true },
   story: { messages: 'values' },
-  earlierDesign: 'A tree alone (3.1)',
+  earlierDesign: 'Another tree, without acks (3.1)',
   metrics: [nodesReached, timeToReachAll],
 }
 

@@ -12,6 +12,7 @@ import { timeAfterHeal } from '../../shared/metrics.ts'
 
 export const example: Example = {
   setup: 'Six nodes. A partition hides a write from half of them for 2 s.',
+  solutionNote: 'It runs a tree, and gossips with random peers.',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: fullMeshTopology(6),
@@ -24,7 +25,7 @@ export const example: Example = {
     }),
   expects: { convergesByEnd: true },
   story: { messages: 'types' },
-  earlierDesign: 'A tree with a fallback (3.2)',
+  earlierDesign: 'A tree that resends once (3.2)',
   metrics: [timeAfterHeal],
 }
 

@@ -7,7 +7,7 @@ import { contract } from './checks.ts'
 import { merge } from './scenarios.ts'
 
 export const example: Example = {
-  setup: "Each node gets a different element. Later, a stale copy of n1's set reaches n3.",
+  setup: 'Each node gets a different element. Later, n3 merges a stale set with only a.',
   plan: () =>
     definePlans({ ...replicaDefaults, contract })({
       latency: { kind: 'constant', ms: 10 },
@@ -21,7 +21,7 @@ export const example: Example = {
     }),
   expects: { convergesByEnd: true },
   checks: ['grow-only'],
-  earlierDesign: 'Keeping the set that arrived last',
+  earlierDesign: 'Replacing instead of merging',
   metrics: [finalRead],
 }
 

@@ -1,6 +1,5 @@
 import { type Example, type ExampleMetric, fail, type Problem, step } from '#checks'
 import { definePlans, isolateNode, nodeIds, partition, replicaDefaults } from '#scenarios'
-import { finalRead } from '../../shared/metrics.ts'
 import { addRequest as add, removeRequest as remove } from '../../shared/sets.ts'
 import { contract, findResurrections } from './checks.ts'
 
@@ -10,7 +9,8 @@ const resurrections: ExampleMetric = {
 }
 
 export const example: Example = {
-  setup: 'n3 is cut off while x is removed, so it still has x when the partition heals.',
+  setup: 'n3 is cut off while x is removed. Later, a client adds x again.',
+  solutionNote: 'In a 2P-Set, a removal is permanent.',
   plan: () =>
     definePlans({ ...replicaDefaults, contract })({
       latency: { kind: 'constant', ms: 10 },
@@ -25,7 +25,7 @@ export const example: Example = {
   expects: { convergesByEnd: true },
   checks: ['stays-removed'],
   earlierDesign: 'Deleting from a G-Set',
-  metrics: [resurrections, finalRead],
+  metrics: [resurrections],
 }
 
 export const problem: Problem = {

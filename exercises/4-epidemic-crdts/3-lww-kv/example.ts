@@ -30,6 +30,7 @@ const cluster: PlanSetup = {
 
 export const example: Example = {
   setup: "Three writes to one key. n1's clock starts at 10 s, and n2's is 5 s behind.",
+  solutionNote: 'It stamps a write later than the value that it replaces.',
   plan: () =>
     definePlans({ ...cluster, contract })({
       observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: ['color'] },

@@ -26,7 +26,7 @@ export const example: Example = {
       requests: [
         { ...c1, at: 500, body: write(['milk']) },
         { ...c2, at: 1000, body: write(['tea']) },
-        { ...c1, at: 3000, body: { type: 'vv_read', key: 'cart' } },
+        { ...c1, at: 2900, body: { type: 'vv_read', key: 'cart' } },
         // c1 writes back whatever it read, plus eggs.
         { ...c1, at: 3000, body: write([]), appends: ['eggs'] },
         { ...c2, at: 5000, body: write(['tea', 'jam']) },

@@ -49,7 +49,7 @@ export const example: Example = {
   expects: { convergesByEnd: true },
   checks: ['metrics', 'convergence-time'],
   story: { replyField: 'convergence_ms' },
-  earlierDesign: 'No metrics (4.3)',
+  earlierDesign: 'Another store, without metrics (4.3)',
   metrics: [actualDelay, reportedDelay],
 }
 

@@ -50,6 +50,7 @@ export function buildStory(network: NetworkView, options: StoryOptions, failedCh
     nodes: run.nodes,
     model,
     cellKind: chooseCellKind(run, moments, options),
+    stepMs: options.stepMs,
     rows,
     violation: broken?.message,
   }

@@ -7,6 +7,8 @@ export type Story = {
   model: ReplicaSpec['kind']
   /** A run with one value needs only a symbol or a count of copies in a cell. One with many can only count its entries. */
   cellKind: 'symbol' | 'copies' | 'entries' | 'size'
+  /** Set if a row gathers the events of this many ms. */
+  stepMs?: number | undefined
   rows: StoryRow[]
   /** The first rule that the run breaks. */
   violation: string | undefined

@@ -17,7 +17,9 @@ export function describeTableSetup(program: TableProgram, run: TableRun): string
     stub: 'our solution, because your file is still the stub',
     'no-workspace': 'our solution',
   }[program.kind]
-  return run.kind === 'finished' ? `${run.setup}\nThis is ${name}.` : `This is ${name}.`
+  if (run.kind !== 'finished') return `This is ${name}.`
+  const note = program.kind !== 'own' && run.solutionNote ? ` ${run.solutionNote}` : ''
+  return `${run.setup}\nThis is ${name}.${note}`
 }
 
 /** What follows the story's last row: the task's metrics for both designs, and the rule that the run broke, if any. */

@@ -30,6 +30,8 @@ export type Problem = {
 export type Example = {
   /** Describes the plan in a sentence or two. It must be true whichever program runs. */
   setup: string
+  /** A fact about our solution that the trace can't show. It appears only when our solution runs, on any seed. */
+  solutionNote?: string
   plan(): PlanDraft
   /** When a replica that differs from the task's model is marked. */
   expects?: ReplicaRules

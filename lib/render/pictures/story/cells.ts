@@ -15,7 +15,7 @@ export function formatCell(cell: StoryCell, story: Story, symbols: Symbols): str
     if (isDown) return [down]
     if (isWrong) return [symbols.failed]
     if (entries.length === 0) return [symbols.empty]
-    if (isOrigin) return [origin]
+    if (isOrigin) return [story.cellKind === 'copies' && copies > 0 ? origin + copies : origin]
     return [story.cellKind === 'copies' ? String(copies) : present]
   }
   if (isDown) return ['down']
@@ -51,7 +51,8 @@ export function listLegend(story: Story, { network }: Symbols): string[] {
     story.cellKind === 'symbol' && `${network.present} has it`,
     story.cellKind === 'copies' && 'a number counts the copies received',
     hasSymbols(story) && cells.some(({ isDown }) => isDown) && `${network.down} down`,
-    story.nodes.length > maxSmallStoryNodes && hasDrops && 'lost: messages to nodes that lacked it',
+    story.nodes.length > maxSmallStoryNodes && hasDrops && 'losses count only if the receiver lacked it',
+    story.stepMs !== undefined && `times are rounded up to ${story.stepMs} ms`,
     hasRemovals && '( ) had it, and no longer returns it',
     versions.some((version) => typeof version === 'number') && "@ the write's timestamp, in seconds",
     versions.some(isVersionVector) && "{ } the write's version vector",
