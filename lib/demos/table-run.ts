@@ -1,5 +1,5 @@
 import { buildNetworkView, hasReplicaState, type NetworkView } from '../analysis/propagation/network-view.ts'
-import { type BrokenRule, buildStory } from '../analysis/story/build-story.ts'
+import { buildStory, type StoryViolation } from '../analysis/story/build-story.ts'
 import type { Story } from '../analysis/story/story.ts'
 import type { Task } from '../course/track/task.ts'
 import { evaluateCheck, listViolations } from '../grading/evaluate/evaluate.ts'
@@ -71,7 +71,7 @@ export async function runForTable(
   return { kind: 'finished', network, setup, solutionNote, story, comparison }
 }
 
-function findBrokenRule({ checks, example }: Grader, run: Run): BrokenRule | undefined {
+function findBrokenRule({ checks, example }: Grader, run: Run): StoryViolation | undefined {
   const findings = checks
     .filter(({ id }) => example?.checks?.includes(id))
     .map((check) => ({ check, finding: evaluateCheck(check, run) }))

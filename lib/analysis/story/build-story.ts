@@ -9,7 +9,7 @@ import { emptyState, listMoments, type StoryMoment } from './moments.ts'
 import type { NodeState, Story, StoryEvent, StoryRow } from './story.ts'
 
 /** A rule that the run breaks at the simulated time `at`. `message` says how. */
-export type BrokenRule = { at: number; name: string; message: string }
+export type StoryViolation = { at: number; name: string; message: string }
 
 type RowDraft = { at: number; events: StoryEvent[]; states: NodeState[] }
 
@@ -21,7 +21,7 @@ const idleMessages = 4
 const idleSteps = 2
 
 /** Tells a finished run that has replica state. `failedCheck` is the first violation that the task's checks found in it. */
-export function buildStory(network: NetworkView, options: StoryOptions, failedCheck?: BrokenRule): Story {
+export function buildStory(network: NetworkView, options: StoryOptions, failedCheck?: StoryViolation): Story {
   const run = new Run(network.trace, network.index)
   const all = listMoments(run, options)
   const moments = trimIdleMoments(all)
@@ -98,7 +98,7 @@ function addTotals(rows: RowDraft[], stepMs: number, run: Run): void {
 }
 
 /** The first moment at which a replica differs from the task's model in a way that can't be excused. */
-function findBrokenReplica(network: NetworkView, rows: RowDraft[]): BrokenRule | undefined {
+function findBrokenReplica(network: NetworkView, rows: RowDraft[]): StoryViolation | undefined {
   const repeat = network.trace.events.find((event) => event.kind === 'repeat')
   if (repeat)
     return {
