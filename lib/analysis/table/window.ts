@@ -21,7 +21,10 @@ type WindowOptions = {
   isFollowing?: boolean | undefined
 }
 
-/** The newest items, or those around the selected one, in the run's order. The worst one is always among them. */
+/**
+ * The newest items, or those around the selected one, in the run's order. The worst one is always among them. An item that
+ * every node has shows the least, so it gives its row to one that is stranded or still spreading, oldest first.
+ */
 export function pickItems(
   comparison: ReplicaComparison,
   { maxRows, selected, marked, isFollowing }: WindowOptions,
@@ -32,11 +35,15 @@ export function pickItems(
     (isFollowing || selected === undefined) && items.some(({ entries }) => entries.length > 0)
   const all = items.filter((item) => item.exists || (item === selected && !followsNewest))
   if (all.length <= maxRows + 1) return all
-  const inOrder = (picked: ComparedItem[]) => all.filter((item) => picked.includes(item))
+  const keepFirst = (ranked: ComparedItem[]) => {
+    const kept = [...new Set(ranked)].slice(0, maxRows)
+    return all.filter((item) => kept.includes(item))
+  }
+  const incomplete = all.filter((item) => !isComplete(item))
   const isOnlyLate = marked.every((item) => item.marked?.mark === 'late')
   // Once playback reaches a failure, the items that it affects matter more than the newest.
   if (followsNewest && failure && !isOnlyLate)
-    return inOrder([...new Set([...marked, ...all.toReversed()])].slice(0, maxRows))
+    return keepFirst([...marked, ...incomplete, ...all.toReversed()])
 
   // Under load, the newest few values have barely left their origin. A sample of them shows every stage of the spread.
   const concurrency = followsNewest && model.isWriteOnce ? measureConcurrency(network) : 0
@@ -53,7 +60,10 @@ export function pickItems(
   const worst = isTimed ? maxBy(all, (item) => measureSpread(comparison, item)) : marked[0]
   const listed = pick(maxRows)
   const isWorstHidden = worst !== undefined && !listed.includes(worst)
-  return isWorstHidden && maxRows >= 3 ? inOrder([worst, ...pick(maxRows - 1)]) : listed
+  const picked = isWorstHidden && maxRows >= 3 ? [worst, ...pick(maxRows - 1)] : listed
+  const isPinned = (item: ComparedItem) => item === worst || (item === selected && !followsNewest)
+  const notable = picked.filter((item) => isPinned(item) || item.marked || !isComplete(item))
+  return keepFirst([...notable, ...incomplete, ...picked.toReversed()])
 }
 
 /** For example, "6 more values, of which 1 is everywhere". */

@@ -44,6 +44,22 @@ describe('a flood on a line of three nodes, 10 ms apart', () => {
   })
 })
 
+describe('a value that a partition strands, among nine that reach every node', () => {
+  const links = [{ from: ['n2'], to: ['n3'] }]
+  const writes = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((value) => broadcast(100 * value, 'n1', value))
+  const faults: Plan['faults'] = [{ kind: 'partition', name: 'p', from: 490, to: 550, links }]
+  const network = buildNetworkView(floodTrace(line(3), writes, { faults, until: 2000 }))
+
+  it.each([
+    [{ isFollowing: true }, ['5', '9', '10']],
+    [{ item: '1' }, ['1', '3', '5']],
+  ])('keeps its row with %j', (options, labels) => {
+    const frame = buildTableFrame(network, 1100, { ...options, maxRows: 3 })
+    expect(frame.marks).toEqual([])
+    expect(frame.rows.map(({ label }) => label)).toEqual(labels)
+  })
+})
+
 describe('the rounds of three nodes that gossip to each other every 100 ms', () => {
   function frameAt(at: number, plan: Partial<Plan>) {
     const { trace } = simulateProgram(createFullStateProgram(100), {
