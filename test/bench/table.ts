@@ -1,6 +1,8 @@
+import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { promisify } from 'node:util'
 import { median } from 'mathjs'
 import { startInTerminal } from '../tui/harness/terminal.ts'
 import { formatMs, formatTarget, print } from './measure.ts'
@@ -25,4 +27,19 @@ export async function benchTable(root: string): Promise<void> {
     print(`table ${task}, first frame`, formatMs(ms), formatTarget(ms <= 1200, '1.2 s'))
   }
   rmSync(folder, { recursive: true })
+
+  const exampleMs = await timePipedTable(root, ['1.1', '--reference'])
+  const gossipMs = await timePipedTable(root, ['--nodes', '1000', '--fanout', '3'])
+  const target = formatTarget(gossipMs <= 3 * exampleMs, `3 × ${formatMs(exampleMs)} for table 1.1`)
+  print('table --nodes 1000, in a pipe', formatMs(gossipMs), target)
+}
+
+async function timePipedTable(root: string, args: string[]): Promise<number> {
+  const times: number[] = []
+  while (times.length < startsPerTask) {
+    const startedAt = performance.now()
+    await promisify(execFile)(process.execPath, [path.join(root, 'dist/workbench.js'), 'table', ...args])
+    times.push(performance.now() - startedAt)
+  }
+  return median(times)
 }

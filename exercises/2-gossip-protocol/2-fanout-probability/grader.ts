@@ -63,6 +63,7 @@ export default defineGrader({
   ],
   mistakes,
   problem,
+  plainGossip: { nodes: 25, fanout: 3, loss: 0 },
   debrief,
   playground: { nodes: 1 },
 })

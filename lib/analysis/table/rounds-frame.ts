@@ -1,5 +1,6 @@
+import { sum } from '../../common/collections.ts'
 import { formatDuration, formatObserved, formatPercent, formatPortion } from '../../common/format.ts'
-import { detectSchedule, listRounds, predictReach } from '../propagation/gossip-rounds.ts'
+import { detectSchedule, listRounds, predictReach, type RoundActivity } from '../propagation/gossip-rounds.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import type { PropagatedValue } from '../propagation/propagation.ts'
 import type { ReachModel } from '../propagation/sample-reach.ts'
@@ -14,47 +15,68 @@ export function buildRoundsFrame(
   value: PropagatedValue,
   maxRows: number,
 ): TableFrame {
-  const size = network.propagation.nodes.length
-  const rounds = listRounds(network, value)
+  const nodes = network.propagation.nodes.length
   const { model, reach } = predictReach(network, value) ?? {}
   const count = (times: number[]) => times.filter((time) => time <= at).length
-  const current = rounds.findLastIndex(({ arrivals, sends }) => count(arrivals) + count(sends) > 0)
-  const createColumn = (label: string, isSummary = true): FrameColumn => ({
+  const rounds = listRounds(network, value).map(({ sends, arrivals, duplicates, drops }) => ({
+    sends: count(sends),
+    arrivals: count(arrivals),
+    duplicates: count(duplicates),
+    drops: count(drops),
+  }))
+  const current = rounds.findLastIndex(({ arrivals, sends }) => arrivals + sends > 0)
+  const reached = sum(rounds.map(({ arrivals }) => arrivals))
+  const inFlight = network.index.serverMessages.filter(
+    (message) =>
+      message.event.at <= at && deliveryStatusAt(message, at) === 'in flight' && carriesValue(message, value),
+  ).length
+  return {
+    ...layOutRounds({ nodes, rounds, reach, current }, maxRows),
+    headline: `Value ${formatObserved(value)} reached ${reached} of ${nodes} nodes${inFlight > 0 ? `, with ${inFlight} in flight` : ''}`,
+    caption: describeModel(network, model),
+  }
+}
+
+export type RoundCounts = Record<keyof RoundActivity, number>
+
+/** `reach` is the predicted number of nodes after each round, and `current` is the last round that has begun. */
+type CountedRounds = { nodes: number; rounds: RoundCounts[]; reach: number[] | undefined; current: number }
+
+export function layOutRounds(
+  { nodes, rounds, reach, current }: CountedRounds,
+  maxRows: number,
+): Omit<TableFrame, 'headline'> {
+  const createColumn = (label: string, width = 5): FrameColumn => ({
     label,
-    width: Math.max(label.length, 5),
-    isSummary,
+    width: Math.max(label.length, width),
+    isSummary: true,
     isNumeric: true,
   })
   let reached = 0
   const rows = rounds.map(({ arrivals, sends, duplicates, drops }, round): FrameRow => {
-    reached += count(arrivals)
+    reached += arrivals
     const predicted = reach?.[round]
-    const prediction = predicted === undefined ? [] : [{ text: formatPortion(predicted, size, 1) }]
+    const prediction = predicted === undefined ? [] : [{ text: formatPortion(predicted, nodes, 1) }]
     const label = String(round)
     if (round > current) return { label, cells: [{}, ...prediction] }
     return {
       label,
       isSelected: round === current,
       cells: [
-        { text: `${reached}/${size}` },
+        { text: `${reached}/${nodes}` },
         ...prediction,
-        ...[sends, arrivals, duplicates, drops].map((times) => ({ text: String(count(times)) })),
-        { bar: { length: reached / size, line: predicted && predicted / size } },
+        ...[sends, arrivals, duplicates, drops].map((count) => ({ text: String(count) })),
+        { bar: { length: reached / nodes, line: predicted && predicted / nodes } },
       ],
     }
   })
   const { before, visible, after } = sliceAround(rows, current, Math.max(1, maxRows))
-  const inFlight = network.index.serverMessages.filter(
-    (message) =>
-      message.event.at <= at && deliveryStatusAt(message, at) === 'in flight' && carriesValue(message, value),
-  ).length
   return {
-    headline: `Value ${formatObserved(value)} reached ${reached} of ${size} nodes${inFlight > 0 ? `, with ${inFlight} in flight` : ''}`,
     marks: [],
     corner: 'round',
     labelWidth: 0,
     columns: [
-      createColumn('reached', false),
+      { ...createColumn('reached', `${nodes}/${nodes}`.length), isSummary: false },
       ...[...(reach ? ['predicted'] : []), 'sent', 'new', 'dups', 'dropped'].map((label) =>
         createColumn(label),
       ),
@@ -64,7 +86,6 @@ export function buildRoundsFrame(
     isCompact: false,
     omittedColumns: [0, 0],
     omittedRows: before + after > 0 ? `${visible.length} of ${rows.length} rounds` : '',
-    caption: describeModel(network, model),
   }
 }
 

@@ -10,6 +10,8 @@ export type CliCommand = {
   isNeverSuggested?: true
   /** The task that the handler receives if the user names none. "unfinished" moves on once the current task passes. */
   defaultTask?: 'current' | 'unfinished'
+  /** With any of these options, the command gets no default task. */
+  optionsInPlaceOfTask?: readonly string[]
   /** Maps each word that the handler accepts in place of the first argument to its description, for tab completion. */
   subcommands?: Record<string, string>
   /** Shown in the command list. */

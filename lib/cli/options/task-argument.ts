@@ -19,6 +19,7 @@ export function supplyTask(command: CliCommand, { args, options, context }: Invo
   const takesSeveral = command.arguments === '[task...]' && !('watch' in options || 'bin' in options)
   if (name !== undefined) return takesSeveral ? args : [chooseFromPart(name, context) ?? name, ...rest]
   if (command.defaultTask === undefined || (takesSeveral && 'all' in options)) return []
+  if (command.optionsInPlaceOfTask?.some((key) => key in options)) return []
 
   const workspace = locateWorkspace(context.cwd)
   const findTask = command.defaultTask === 'unfinished' ? findUnfinishedTask : findCurrentTask

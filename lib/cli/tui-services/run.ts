@@ -6,7 +6,7 @@ import type { CliContext } from '../process/context.ts'
 export function runTerminalUi(
   services: TuiServices,
   { env, signal, releaseSignalHandlers }: CliContext,
-  options: Partial<Pick<AppOptions, 'inline' | 'only' | 'playground' | 'table' | 'task'>>,
+  options: Partial<Pick<AppOptions, 'gossip' | 'inline' | 'only' | 'playground' | 'table' | 'task'>>,
 ): Promise<number> {
   const { stdin, stdout, stderr } = process
   signal.throwIfAborted()

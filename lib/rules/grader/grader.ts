@@ -41,6 +41,8 @@ export type Grader = {
   problem?: Problem
   /** Required if the task has `replicas`. */
   example?: Example
+  /** What `table` shows if the task has no cluster of its own, and so no example. */
+  plainGossip?: PlainGossip
   debrief?: DebriefSpec
   /** The first one is offered after a pass. */
   challenges?: Challenge[]
@@ -91,6 +93,9 @@ export type RequestDefaultsContext = {
   /** The node's wall clock in Unix milliseconds, including its skew. */
   clockMs: number
 }
+
+/** Push gossip of one value in synchronous rounds. `loss` is the probability that a message is dropped. */
+export type PlainGossip = { nodes: number; fanout: number; loss: number }
 
 /** The network model and client requests that the model checker explores. */
 export type ScheduleSpace = {

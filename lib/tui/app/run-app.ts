@@ -2,6 +2,7 @@ import type { EventEmitter } from 'node:events'
 import { render } from 'ink'
 import { createElement } from 'react'
 import type { Task } from '../../course/track/task.ts'
+import type { GossipRun } from '../../demos/fanout/gossip-run.ts'
 import { paintAnsi, paintPlain, shouldUseColor } from '../../render/format/paint.ts'
 import { detectSymbols, screenReaderSymbols } from '../../render/format/symbols.ts'
 import { renderBriefReport } from '../../render/print/brief-report.ts'
@@ -34,6 +35,8 @@ export type AppOptions = TerminalStreams & {
   table?: PlayedTable
   /** Opens this playground instead of the track. */
   playground?: PlaygroundSetup
+  /** Plays this run of plain gossip instead of opening the track. */
+  gossip?: GossipRun
   env: { readonly [name: string]: string | undefined }
   /** Emits signals and uncaught errors. It's `process`, except in tests. */
   signals: Pick<EventEmitter, 'on' | 'off'>
@@ -63,6 +66,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
     task: options.task,
     table: options.table,
     playground: options.playground,
+    gossip: options.gossip,
     onLeave: exits.offer,
     onSuspend: () => terminal.isEntered() && jobControl.suspend(),
   })

@@ -6,6 +6,7 @@ import { actionsScreen } from '../screens/actions/screen.tsx'
 import { challengesScreen } from '../screens/challenges/screen.tsx'
 import { endingScreen } from '../screens/ending/screen.tsx'
 import { fanoutScreen } from '../screens/fanout/screen.tsx'
+import { gossipScreen } from '../screens/gossip/screen.tsx'
 import { helpScreen } from '../screens/help/screen.tsx'
 import { hintsScreen } from '../screens/hints/screen.tsx'
 import { lwwScreen } from '../screens/lww/screen.tsx'
@@ -34,6 +35,7 @@ export const screens = [
   practiceScreen,
   endingScreen,
   fanoutScreen,
+  gossipScreen,
   playScreen,
   challengesScreen,
   repairScreen,

@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events'
 import type { Task } from '../../course/track/task.ts'
+import type { GossipRun } from '../../demos/fanout/gossip-run.ts'
 import type { SessionView } from '../kit/hooks/use-session.ts'
 import { createOpener } from '../kit/store/open.ts'
 import type { PlaygroundSetup } from '../kit/store/playground-services.ts'
@@ -7,6 +8,7 @@ import { type AppAction, reduce } from '../kit/store/reduce.ts'
 import type { TuiServices } from '../kit/store/services.ts'
 import type { AppState, TerminalSize } from '../kit/store/state.ts'
 import { type AppStore, formatError, type StoreEffect } from '../kit/store/store.ts'
+import { openGossip } from '../screens/gossip/state.ts'
 import { showPlayground } from '../screens/playground/reduce.ts'
 import { createGrading } from '../screens/result/effects.ts'
 import { createSaveEffects } from '../screens/result/grade-on-save.ts'
@@ -31,6 +33,8 @@ type SessionOptions = Pick<AppState, 'size' | 'isScreenReader'> & {
   table?: PlayedTable | undefined
   /** Opens this playground instead of the track. */
   playground?: PlaygroundSetup | undefined
+  /** Plays this run of plain gossip instead of opening the track. */
+  gossip?: GossipRun | undefined
   onLeave: (request: LeaveRequest) => void
   /** Called on Ctrl-Z. */
   onSuspend?: () => void
@@ -39,7 +43,7 @@ type SessionOptions = Pick<AppState, 'size' | 'isScreenReader'> & {
 /** Owns the UI state, and connects it to the keyboard and to background work. */
 export function createSession(
   services: TuiServices,
-  { size, isScreenReader, only, task, table, playground, onLeave, onSuspend }: SessionOptions,
+  { size, isScreenReader, only, task, table, playground, gossip, onLeave, onSuspend }: SessionOptions,
 ) {
   const { editorError, base: baseFolder } = services
   const events: SessionView['events'] = new EventEmitter()
@@ -83,6 +87,7 @@ export function createSession(
   if (only) dispatch(runSlot.push({ run: restoreRun(only, 0), title: `Test of ${only.report.task}` }))
   else if (table) dispatch(runSlot.push({ run: startTableRun(table), title: table.title }))
   else if (playground) dispatch(showPlayground(playground, state))
+  else if (gossip) dispatch(openGossip(gossip, state))
   else
     dispatch(
       trackSlot.push(openTrack(services.track.subtracks, tryOrNotify(() => loadEntries(services)) ?? [])),

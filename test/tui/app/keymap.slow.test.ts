@@ -122,6 +122,7 @@ it('reaches every screen, and the tabs of a run', () => {
     'play',
     'challenges',
     'fanout',
+    'gossip',
     'lww',
     'study',
     'practice',

@@ -438,6 +438,7 @@ const routes: Record<string, string[]> = {
   play: ['enter', 'p'],
   challenges: ['a'],
   repair: [':mistakes', '/', ...'no-dedup', 'enter', 'a', ...(attacks['no-dedup'] ?? []), 'e'],
+  gossip: ['f', 'space'],
   lww: ['l'],
   help: ['enter', '?'],
   actions: [':'],

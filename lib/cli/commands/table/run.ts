@@ -19,12 +19,16 @@ import { loadGrader } from '../../../rules/grader/load-grader.ts'
 import { getExitCode } from '../../process/exit-code.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { TableInvocation } from './command.ts'
+import { rejectGossipOptions, showGossip } from './gossip.ts'
 
 export async function run(invocation: TableInvocation): Promise<number> {
   const { args, options, context } = invocation
   const { print, style } = context
+  if (args.length === 0) return showGossip(invocation)
   const task = resolveTask(args[0] ?? '', context)
   const grader = await loadGrader(findPackageRoot(), task)
+  if (grader.plainGossip) return showGossip(invocation, grader.plainGossip)
+  rejectGossipOptions(invocation)
   if (grader.replicas === undefined) throw await createNoTableError(task)
   const program = selectProgram(task, invocation)
   const [result, ui] = await Promise.all([

@@ -1,6 +1,7 @@
 import type { InterviewQuestion } from '../../../course/study/interview.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { Symbols } from '../../../render/format/symbols.ts'
+import type { PlainGossip } from '../../../rules/grader/grader.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { AppAction } from '../store/reduce.ts'
@@ -36,6 +37,7 @@ export type ScreenRequest =
   /** Selects the task's first challenge, if it has one. */
   | { kind: 'challenge-list'; task: Task | undefined }
   | { kind: 'repair'; task: Task; slug: string }
+  | ({ kind: 'open-gossip' } & PlainGossip)
 
 /** One row of a screen's keymap. The footer, the help, the action list and the key handler all read these rows. */
 export type KeyBinding = {

@@ -1,4 +1,13 @@
-import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
+import { formatNumber } from '../../../common/format.ts'
+import { gossipLimits } from '../../../demos/fanout/gossip-run.ts'
+import {
+  bind,
+  bindPair,
+  type Intent,
+  type KeyBinding,
+  type Keymap,
+  unavailable,
+} from '../../kit/keys/keymap.ts'
 import { appKeys, back, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
 import { type AppStore, formatError } from '../../kit/store/store.ts'
 import { type NumberField, parseInput } from './inputs.ts'
@@ -23,7 +32,8 @@ const setDraft = (draft: string) => send({ kind: 'fanout-draft', draft })
 export function getFanoutKeymap(fanout: FanoutState): Keymap {
   if (fanout.tab === 'Formulas') return { bindings: [...common, ...scrolling] }
   const { field, draft } = fanout
-  const bindings = [...calculator, ...common]
+  const watch = bind('play', requestRun(fanout), 'Watch a run with these settings', 'watch')
+  const bindings = [...calculator, watch, ...common]
   if (field === 'model' || field === 'preset')
     return {
       bindings,
@@ -32,6 +42,23 @@ export function getFanoutKeymap(fanout: FanoutState): Keymap {
   if (draft !== '') return getDraftKeymap(field, draft, fanout.settings.nodes)
   const notANumber: Intent = { kind: 'notice', text: 'Type a number or a formula, then press enter.' }
   return { bindings, typed: (character) => (/[\w.(-]/.test(character) ? setDraft(character) : notANumber) }
+}
+
+/** Opens a run with the answer's fanout, if the form describes plain gossip. */
+function requestRun({ pending, outcome }: FanoutState) {
+  if (pending || outcome?.kind !== 'solved') return unavailable("There's no answer to watch yet.")
+  const { fanout, query } = outcome.results
+  const { nodes, loss, model, intervalMs, maxSends } = query
+  if (model === 'once') return unavailable('You can only watch nodes that send every round.')
+  if (intervalMs !== undefined)
+    return unavailable('You can only watch synchronous rounds. Set Interval to 0.')
+  if (maxSends !== undefined)
+    return unavailable('You can only watch nodes that keep sending. Set Max sends to 0.')
+  if (nodes > gossipLimits.nodes)
+    return unavailable(`You can watch at most ${formatNumber(gossipLimits.nodes)} nodes.`)
+  if (fanout > gossipLimits.fanout)
+    return unavailable(`You can watch a fanout of at most ${gossipLimits.fanout}.`)
+  return { kind: 'open-gossip', nodes, fanout, loss } as const
 }
 
 function getDraftKeymap(field: NumberField, draft: string, nodes: number): Keymap {

@@ -1,0 +1,51 @@
+import { Box, Text } from 'ink'
+import { defaultSeed } from '../../../course/track/default-seed.ts'
+import { runGossip } from '../../../demos/fanout/gossip-run.ts'
+import {
+  buildGossipFrame,
+  describeGossipOutcome,
+  describeGossipRule,
+  formatGossipTitle,
+  renderGossipRun,
+} from '../../../render/fanout/gossip-text.ts'
+import { describeFrame } from '../../../render/pictures/table/frame-text.ts'
+import { Screen } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { createRoundTicker } from './effects.ts'
+import { getGossipKeymap } from './keys.ts'
+import { type GossipState, getLastRound, gossipSlot, openGossip } from './state.ts'
+
+export const gossipScreen = defineScreen(gossipSlot, {
+  View: GossipScreen,
+  getKeymap: getGossipKeymap,
+  opensOn: {
+    'open-gossip': ({ nodes, fanout, loss }, { dispatch, getState }) =>
+      dispatch(openGossip(runGossip({ nodes, fanout, loss }, defaultSeed), getState())),
+  },
+  effects: [createRoundTicker],
+})
+
+/** The rule, a blank line, the headline and the headings. A narrow window has one more, which still keeps the round in view. */
+const linesAboveRounds = 5
+
+function GossipScreen({ screen, state }: ScreenProps<GossipState>) {
+  const { gossipRun, round } = screen
+  const focusRow = round === getLastRound(gossipRun) ? Infinity : linesAboveRounds + round
+  return (
+    <Screen title={formatGossipTitle(gossipRun)}>
+      <Box flexDirection="column" flexGrow={1} flexBasis={0} paddingX={1}>
+        {state.isScreenReader ? (
+          <Text>{describeScreen(screen)}</Text>
+        ) : (
+          <ScrollText focusRow={focusRow} render={(style) => renderGossipRun(gossipRun, round, style)} />
+        )}
+      </Box>
+    </Screen>
+  )
+}
+
+function describeScreen({ gossipRun, round }: GossipState): string {
+  const table = describeFrame(buildGossipFrame(gossipRun, round))
+  return [describeGossipRule(gossipRun), table, ...describeGossipOutcome(gossipRun)].join(' ')
+}
