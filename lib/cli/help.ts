@@ -31,7 +31,7 @@ export function formatOverview(commands: CliCommand[], wrap: (text: string) => s
     formatExamples(Object.fromEntries(described)),
     wrap(`Also: ${others.join(', ')}`),
     '',
-    wrap('Name a task (1.1) or a part (1), or omit it to use your current task.'),
+    wrap('grade, show and hint take a task (1.1) or a part (1), or use your current task.'),
     wrap('Every command has --help. The global options are --version and --no-color.'),
   ].join('\n')
 }

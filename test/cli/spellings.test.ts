@@ -35,7 +35,7 @@ it.each([
 
 it.each([
   ['grade 3', ['3.1', '3.2', '3.3', '3.4'], 1],
-  ['test 1.2', ['1.2'], 1],
+  ['test 1.2 --verbose', ['1.2'], 1],
   ['test', ['1.1'], 1],
   ['grade 0.1 --reference', ['0.1'], 0],
   ['check 0.1 --solution', ['0.1'], 0],
@@ -62,6 +62,7 @@ it.each([
   ['reset 1.1 --undo', undefined],
   ['reset 1.1 --to 1.2', undefined],
   ['reset hints', undefined],
+  ['reset basic', undefined],
   ['reset 1', undefined],
   ['help 1.2', undefined],
 ])('answers %s with the suggestion %s, and runs nothing', async (args, expected) => {

@@ -69,5 +69,6 @@ function isAllowed(value: number, quantity: QuantitySpec): boolean {
 function describeQuantity({ kind, min, max, keyword }: QuantitySpec): string {
   const nouns = { count: 'an integer', probability: 'a probability', duration: 'whole milliseconds' }
   const range = `${nouns[kind]} from ${min} to ${max}`
+  if (kind === 'duration') return `${range}, such as 200ms or 2s`
   return keyword ? `${range}, or ${keyword}` : range
 }

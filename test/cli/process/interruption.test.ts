@@ -28,6 +28,21 @@ describe.skipIf(isWindows).concurrent('grade --watch', () => {
     expect(readdirSync(join(cwd, 'gossip-workspace', '.workbench'))).not.toContain('attempts.jsonl')
   })
 
+  it("doesn't record the pass of a program that was replaced during its grading", async () => {
+    const cwd = await createDirWithWorkspace()
+    const file = join(cwd, learnerProgramPath)
+    writeFileSync(file, readFileSync(solutionPath('solution.ts')))
+    const child = startWorkbench(['watch', '1.1'], { cwd, env: { WORKBENCH_PROGRESS_SECONDS: '0.01' } })
+    const exited = waitForExit(child)
+    await waitForOutput(child.stderr, /^Still grading /m)
+    writeFileSync(file, readFileSync(solutionPath('mistakes/never-forwards.ts')))
+    await waitForOutput(child.stdout, /✗ 1\.1/)
+    child.kill('SIGINT')
+    await exited
+    const attempts = readAttempts({ folder: join(cwd, 'gossip-workspace') }, '1.1')
+    expect(attempts.filter(({ verdict }) => verdict === 'passed')).toEqual([])
+  })
+
   it('regrades on save, starting with the failed run, and records the first grading and the pass', async () => {
     const cwd = await createDirWithWorkspace()
     const file = join(cwd, learnerProgramPath)

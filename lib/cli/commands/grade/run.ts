@@ -15,6 +15,7 @@ import type { GradeResult } from '../../../grading/grade/result.ts'
 import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { Report } from '../../../report/report.ts'
+import { bundleProgram, hashBundle } from '../../../runtime/build/bundle.ts'
 import { jitFlags } from '../../../runtime/sandbox/jit-flags.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
@@ -201,6 +202,9 @@ async function watchAndGrade(
     }).finally(() => unreported.forget(submission.task.number))
     context.signal.throwIfAborted()
     quit.throwIfAborted()
+    // The program changed during the grading, perhaps in a `git stash`. That change starts the next one.
+    const current = hashBundle(await bundleProgram(submission.file))
+    if (current !== result.report.programHash) return
     const { recordError, completesTrack } = recordResult(submission, result, seed, context, trigger)
     const { report, featuredRun } = result
     await printReport(nameCheck.amend(report), featuredRun, invocation.options, context)

@@ -1,3 +1,6 @@
+import { UserError } from '../../../common/user-error.ts'
+import { findTask } from '../../../course/track/find.ts'
+import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { tryRefreshTypes } from '../../../course/workspace/create.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
@@ -7,7 +10,14 @@ import type { ResetInvocation } from './command.ts'
 
 export async function run({ args: [name = ''], options, context }: ResetInvocation): Promise<number> {
   const { cwd, print } = context
-  const task = resolveTask(name, context)
+  const lookup = findTask(loadTrack(), name, context)
+  // Other commands suggest the nearest task. Here, a wrong guess would replace the wrong file.
+  if (lookup.kind === 'unknown')
+    throw new UserError(
+      'unknown-task',
+      `reset needs an exact task, but got "${name}". \`npx workbench list\` shows them.`,
+    )
+  const { task } = lookup
   const from = options.from === undefined ? undefined : resolveTask(options.from, context)
   const workspace = requireWorkspace(context)
   const { file, backup } = resetTask(workspace, task, from)

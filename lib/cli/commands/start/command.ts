@@ -2,7 +2,7 @@ import type { CliCommand, InvocationOf } from '../../options/definition.ts'
 
 export const startCommand = {
   name: 'start',
-  aliases: ['init', 'open'],
+  aliases: ['open', 'init'],
   arguments: '[task]',
   summary: 'open the course in the terminal',
   examples: {

@@ -80,6 +80,9 @@ export const testCommand = {
     // These are `grade`'s, and apply only to a task.
     all: { flags: '--all', conflicts: ['bin', 'file'] },
     file: { flags: '--file <program>', conflicts: ['bin'] },
+    reference: { flags: '--reference', conflicts: ['bin', 'file', 'watch'] },
+    verbose: { flags: '--verbose', conflicts: ['bin'] },
+    logs: { flags: '--logs', conflicts: ['bin', 'json'] },
     watch: { flags: '--watch', conflicts: ['bin', 'all', 'json'] },
   },
 } as const satisfies CliCommand

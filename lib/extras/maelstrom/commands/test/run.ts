@@ -42,7 +42,7 @@ export async function run(invocation: TestInvocation): Promise<number> {
   if (task !== undefined)
     throw new UserError(
       'task-and-workload',
-      `A workload takes no argument, but got "${task}". Your program's arguments go right after its name.`,
+      `Unexpected argument "${task}". Maelstrom's options don't apply to a task, and a program's arguments go right after its name.`,
     )
   if (bin.length === 0)
     throw new UserError(
