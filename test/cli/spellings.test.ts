@@ -25,7 +25,7 @@ it.each([
 
 it.each([
   ['fanout --rounds 4 10 --target 99.9%', 'fanout --nodes 10 --rounds 4 --target 0.999'],
-  ['min-fanout 10 --probability 0.9', 'fanout --nodes 10 --target 0.9'],
+  ['min-fanout 10 --probability 0.9 --rounds 4', 'fanout --nodes 10 --target 0.9 --rounds 4'],
   ['mistakes 1.1 no-dedup', 'mistakes no-dedup --task 1.1'],
   ['questions 2.1', 'interview --task 2.1'],
   ['reading basic-broadcast', 'reading --task 1.1'],
