@@ -25,7 +25,7 @@ it.each([
 
 it.each([
   ['fanout --rounds 4 10 --target 99.9%', 'fanout --nodes 10 --rounds 4 --target 0.999'],
-  ['min-fanout 10 --probability 0.9', 'fanout --nodes 10 --target 0.9'],
+  ['min-fanout 10 --probability 0.9 --rounds 4', 'fanout --nodes 10 --target 0.9 --rounds 4'],
   ['mistakes 1.1 no-dedup', 'mistakes no-dedup --task 1.1'],
   ['questions 2.1', 'interview --task 2.1'],
   ['reading basic-broadcast', 'reading --task 1.1'],
@@ -35,7 +35,7 @@ it.each([
 
 it.each([
   ['grade 3', ['3.1', '3.2', '3.3', '3.4'], 1],
-  ['test 1.2', ['1.2'], 1],
+  ['test 1.2 --verbose', ['1.2'], 1],
   ['test', ['1.1'], 1],
   ['grade 0.1 --reference', ['0.1'], 0],
   ['check 0.1 --solution', ['0.1'], 0],
@@ -62,6 +62,7 @@ it.each([
   ['reset 1.1 --undo', undefined],
   ['reset 1.1 --to 1.2', undefined],
   ['reset hints', undefined],
+  ['reset basic', undefined],
   ['reset 1', undefined],
   ['help 1.2', undefined],
 ])('answers %s with the suggestion %s, and runs nothing', async (args, expected) => {
