@@ -5,6 +5,7 @@ import { statSync } from 'node:fs'
 import type { z } from 'zod'
 import type { Task } from '../course/track/task.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
+import { resolveLinks } from '../course/workspace/paths.ts'
 import { readRun } from '../course/workspace/runs.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import { getResultKey, lastResultPath, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
@@ -41,9 +42,25 @@ export function loadLastResult(task: Task, workspace: Workspace): SavedResult | 
 
 /** The ID of the run that the task's latest grading failed on, if there is one. */
 export function findLastFailure(task: Task, workspace: Workspace): string | undefined {
-  const { report, run } = loadLastResult(task, workspace) ?? {}
-  const isFailure = report?.verdict !== 'passed' && report?.verdict !== 'inconclusive'
-  return run && isFailure ? runIdForPlan(task.number, run.plan) : undefined
+  const run = loadFailedResult(task, workspace)?.run
+  return run && runIdForPlan(task.number, run.plan)
+}
+
+/** The task's latest result, if it has a failing run, and `file` is the graded file and hasn't changed since. */
+export async function findCurrentFailure(
+  task: Task,
+  file: string,
+  workspace: Workspace,
+): Promise<SavedResult | undefined> {
+  const result = loadFailedResult(task, workspace)
+  if (result?.run === undefined || resolveLinks(file) !== resolveLinks(result.report.file)) return undefined
+  return (await isCurrentResult(result)) ? result : undefined
+}
+
+function loadFailedResult(task: Task, workspace: Workspace): SavedResult | undefined {
+  const result = loadLastResult(task, workspace)
+  const verdict = result?.report.verdict
+  return verdict === 'passed' || verdict === 'inconclusive' ? undefined : result
 }
 
 /** Repeats the run that a saved report displays. The report refers to events by ID, so no other run will do. */

@@ -16,7 +16,7 @@ if (name === 'verdict') await benchVerdict(root)
 else if (name === 'why') await benchWhy(root, argument && path.resolve(argument))
 else if (name === 'grade' && argument !== undefined) await benchGrade(root, path.resolve(argument))
 else if (name === 'fanout') await benchFanout(root)
-else if (name === 'table') await benchTable(root)
+else if (name === 'table') await benchTable(root, argument && path.resolve(argument))
 else if (name === 'nodes') await benchNodes(root)
 else if (name === 'messages') await benchMessages(root)
 else if (name === 'heavy') await benchHeavy(root)
@@ -25,7 +25,7 @@ else if (name === 'memory') await benchMemory(root)
 else if (name === 'screens') await benchScreens(root)
 else {
   console.error(
-    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | fanout | table | heavy | race | nodes | messages | memory | screens',
+    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | fanout | table [another built checkout] | heavy | race | nodes | messages | memory | screens',
   )
   process.exitCode = 2
 }

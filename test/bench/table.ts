@@ -5,24 +5,35 @@ import { median } from 'mathjs'
 import { startInTerminal } from '../tui/harness/terminal.ts'
 import { formatMs, formatTarget, print } from './measure.ts'
 
-const startsPerTask = 3
+const startsPerTask = 7
 
-/** Times `table` from its start to its first frame in a terminal. Times are wall-clock, so use a quiet machine. */
-export async function benchTable(root: string): Promise<void> {
+/**
+ * Times `table` from its start to its first frame in a terminal. With another checkout, the two take turns, so that a
+ * busy machine slows both alike.
+ */
+export async function benchTable(root: string, otherRoot: string | undefined): Promise<void> {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
   for (const task of ['1.1', '2.5', '4.3', '5.1']) {
-    const args = [path.join(root, 'dist/workbench.js'), 'table', task]
     const times: number[] = []
+    const otherTimes: number[] = []
     while (times.length < startsPerTask) {
-      const startedAt = performance.now()
-      const terminal = startInTerminal(process.execPath, args, { columns: 120, rows: 40 }, {}, folder)
-      await terminal.waitForText(/reach|correct/)
-      times.push(performance.now() - startedAt)
-      terminal.press('q')
-      await terminal.exited
+      times.push(await timeFirstFrame(root, [task], folder))
+      if (otherRoot) otherTimes.push(await timeFirstFrame(otherRoot, [task], folder))
     }
     const ms = median(times)
-    print(`table ${task}, first frame`, formatMs(ms), formatTarget(ms <= 1200, '1.2 s'))
+    const targetMs = otherRoot ? median(otherTimes) : 1200
+    print(`table ${task}, first frame`, formatMs(ms), formatTarget(ms <= targetMs, formatMs(targetMs)))
   }
   rmSync(folder, { recursive: true })
+}
+
+async function timeFirstFrame(root: string, tableArgs: string[], folder: string): Promise<number> {
+  const args = [path.join(root, 'dist/workbench.js'), 'table', ...tableArgs]
+  const startedAt = performance.now()
+  const terminal = startInTerminal(process.execPath, args, { columns: 120, rows: 40 }, {}, folder)
+  await terminal.waitForText(/\bn1\b.*space pause/s)
+  const ms = performance.now() - startedAt
+  terminal.press('q')
+  await terminal.exited
+  return ms
 }

@@ -1,4 +1,4 @@
-import { copyFileSync, readdirSync } from 'node:fs'
+import { appendFileSync, copyFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { readJournal } from '../../lib/course/workspace/journal.ts'
@@ -9,24 +9,41 @@ it('runs our solution without a workspace, and creates none', async () => {
   const cwd = createTempDir()
   const { code, stdout } = await runWorkbench('table', { cwd, env: { COLUMNS: '120' } })
   expect(code).toBe(0)
-  expect(stdout).toMatch(/^1\.1 .*Our solution \(there's no workspace.*\nConverged at /s)
-  expect(stdout).toMatch(/nodes\n value( +n?\d+){25} +reach\n/)
+  expect(stdout).toMatch(/^1\.1 .*This is our solution\..*\n {2}Our solution /s)
+  expect(stdout).toMatch(/ms( +n\d)+\n/)
   expect(readdirSync(cwd)).toEqual([])
 })
 
 it("runs the learner's program once it isn't the stub, and records nothing", async () => {
   const cwd = await createDirWithWorkspace()
-  expect(await expectSuccess('table 1.1', { cwd })).toMatch(/still the stub.*Converged/s)
+  expect(await expectSuccess('table 1.1', { cwd })).toMatch(/still the stub.*Our solution/s)
   copyFileSync(programPath('1.1', 'mistakes/never-forwards.ts'), path.join(cwd, learnerProgramPath))
-  expect(await expectSuccess('table 1.1', { cwd })).toMatch(/Your program.*not converged.*grade 1\.1/s)
-  expect(await expectSuccess('table 1.1 --reference', { cwd })).toMatch(/Our solution on.*Converged/s)
+  expect(await expectSuccess('table 1.1', { cwd })).toMatch(/your program.*✗.*grade 1\.1/s)
+  expect(await expectSuccess('table 1.1 --reference', { cwd })).toMatch(/This is our solution\./)
   expect(readJournal({ folder: path.join(cwd, 'gossip-workspace') })).toEqual([])
+})
+
+it('offers the last failed run, but only for the program that was graded', async () => {
+  const cwd = await createDirWithWorkspace()
+  const file = path.join(cwd, learnerProgramPath)
+  copyFileSync(programPath('1.1', 'mistakes/never-forwards.ts'), file)
+  await runWorkbench('grade 1.1', { cwd })
+  expect(await expectSuccess('table 1.1', { cwd })).toMatch(/failed its last grading.*replay 1\.1\n/s)
+  copyFileSync(programPath('1.1', 'solution.ts'), path.join(cwd, 'other.ts'))
+  expect(await expectSuccess('table 1.1 --file other.ts', { cwd })).toMatch(/not a grading\.\n$/)
+  appendFileSync(file, 'console.log(1)')
+  expect(await expectSuccess('table 1.1', { cwd })).not.toContain('last grading')
+})
+
+it('tells a screen reader the story in sentences', async () => {
+  const env = { INK_SCREEN_READER: 'true' }
+  expect(await expectSuccess('table 4.2', { cwd: createTempDir(), env })).toContain('At 100 ms, add x at n1.')
 })
 
 it('shows another run for another seed', async () => {
   const cwd = createTempDir()
-  expect(await expectSuccess('table 3.2 --seed 2', { cwd })).not.toBe(
-    await expectSuccess('table 3.2', { cwd }),
+  expect(await expectSuccess('table 2.1 --seed 2', { cwd })).not.toBe(
+    await expectSuccess('table 2.1', { cwd }),
   )
 })
 
@@ -39,5 +56,5 @@ it.each([
 })
 
 it('names a task that has a table', async () => {
-  expect(await expectUsageError('table 2.2', 'no-table')).toMatch(/table 2\.3\n$/)
+  expect(await expectUsageError('table 2.2', 'no-table')).toMatch(/Try task 2\.3\.\n$/)
 })

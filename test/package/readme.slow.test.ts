@@ -31,7 +31,7 @@ describe('the README', () => {
       expect(status, `${command}: ${stderr}`).toBe(isBuggy ? 1 : 0)
       outputs.set(command, stdout)
     }
-    expect(['table 1.3', 'grade 1.1'].map((command) => outputs.get(command))).toEqual(
+    expect(['table 4.2', 'grade 1.1'].map((command) => outputs.get(command))).toEqual(
       readCodeBlocks('README.md', 'text').map((transcript) => expect.stringContaining(transcript)),
     )
   })

@@ -39,6 +39,8 @@ export function fakeServices(
     getProgress: (task) =>
       task === basicBroadcast ? { ...progress } : { status: 'new', stars: 0, attempts: 0, hints: [] },
     readTask: () => text,
+    runTable: async () => ({ program: { kind: 'own', file: '/a.ts' }, run: { kind: 'no-state' } }),
+    findCurrentFailure: async () => undefined,
     runProblem: async () => problemRun(),
     calculateFanout: async (query) => calculateFanout(query),
     readHints: () => hints,

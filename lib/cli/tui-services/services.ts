@@ -27,7 +27,12 @@ import { runRace } from '../../demos/lww/demo.ts'
 import { getReferenceStore } from '../../demos/lww/stores.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import { gradeSubmission } from '../../submission/grade-submission.ts'
-import { isCurrentResult, loadLastResult, reproduceRun } from '../../submission/load-runs.ts'
+import {
+  findCurrentFailure,
+  isCurrentResult,
+  loadLastResult,
+  reproduceRun,
+} from '../../submission/load-runs.ts'
 import { recordGrading, tryToRecord } from '../../submission/record-grading.ts'
 import type { TuiServices } from '../../tui/kit/store/services.ts'
 import type { CliContext } from '../process/context.ts'
@@ -38,10 +43,15 @@ import { createPlaygroundServices } from './playground.ts'
 type ServiceScope = { context: CliContext; track: Track; workspace: Workspace; getSandbox(): Sandbox }
 
 /** Connects the terminal UI to the workspace, the sandbox and the editor. */
-export function createServices(context: CliContext, track: Track, workspace: Workspace): TuiServices {
+export function createServices(
+  context: CliContext,
+  track: Track,
+  workspace: Workspace,
+  openedSandbox?: Sandbox,
+): TuiServices {
   const { env, now, date, cwd } = context
   const editor = findEditor(env, process.platform)
-  let sandbox: Sandbox | undefined
+  let sandbox = openedSandbox
   const getSandbox = () => {
     sandbox ??= openSandbox(context)
     return sandbox
@@ -58,6 +68,11 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     runProblem: async (task) => {
       const runner = getSandbox()
       return (await import('../programs/load-problem.ts')).loadProblem(task, workspace, runner)
+    },
+    async runTable(request, signal) {
+      // A save also starts a grading, which takes far longer than the example.
+      const runner = getSandbox().reserve(signal, { isUrgent: true })
+      return (await import('../programs/load-table.ts')).loadTable(request, runner)
     },
     readHints: readTaskHints,
     getFile: (task) => taskFilePath(workspace, task),
@@ -140,6 +155,7 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
     lastResult: ({ number }) => loadLastResult(requireTask(track, number, context.cwd), workspace),
     reproduceRun: async (result) => (await reproduceRun(getSandbox(), result))?.featuredRun,
     isCurrent: isCurrentResult,
+    findCurrentFailure: (task, file) => findCurrentFailure(task, file, workspace),
   } satisfies Partial<TuiServices>
 }
 

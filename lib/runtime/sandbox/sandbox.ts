@@ -50,8 +50,9 @@ export class Sandbox {
    * Returns a runner whose calls all take priority over those of later reservations. Once `signal` aborts, they reject, so
    * canceled work can't pass for finished. The processes stay warm, except one that is searching or doesn't stop in time.
    */
-  reserve(signal?: AbortSignal): Required<ProgramRunner> {
-    const priority = this.#nextPriority--
+  reserve(signal?: AbortSignal, { isUrgent = false } = {}): Required<ProgramRunner> {
+    // Urgent runs go ahead of those that are already waiting.
+    const priority = isUrgent ? Number.MAX_SAFE_INTEGER : this.#nextPriority--
     // Each pending call listens to the signal.
     if (signal) setMaxListeners(Infinity, signal)
     const unlessCanceled = async <Result>(call: () => Promise<Result>) => {

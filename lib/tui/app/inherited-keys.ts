@@ -9,11 +9,12 @@ import { runSlot } from '../screens/run/slot.ts'
 import { solutionSlot } from '../screens/solution/state.ts'
 import { stepperSlot } from '../screens/stepper/state.ts'
 import { studySlot } from '../screens/study/state.ts'
+import { tableSlot } from '../screens/table/state.ts'
 import { bindGrade, bindHint } from '../screens/task/bindings.ts'
 import { taskSlot } from '../screens/task/state.ts'
 
 /** These show more about the screen that opened them, and hold no work of the learner's that a key could discard. */
-const detailSlots = [resultSlot, runSlot, stepperSlot, hintsSlot, solutionSlot, studySlot]
+const detailSlots = [resultSlot, runSlot, stepperSlot, hintsSlot, solutionSlot, studySlot, tableSlot]
 
 /** Adds `g`, `h` and `a` from the task or the repair that a screen is about, unless the screen binds them itself. */
 export function addInheritedKeys(keymap: Keymap, state: AppState): Keymap {

@@ -9,7 +9,8 @@ import { renderOutdatedVerdict, renderReport } from '../../render/print/report-t
 import type { PlaygroundSetup } from '../kit/store/playground-services.ts'
 import type { TuiServices } from '../kit/store/services.ts'
 import { formatError } from '../kit/store/store.ts'
-import type { LastGradingResult, PlayedTable } from '../screens/run/state.ts'
+import type { LastGradingResult } from '../screens/run/state.ts'
+import type { TableState } from '../screens/table/state.ts'
 import { App } from './app.tsx'
 import { createInbox } from './inbox.ts'
 import { type LeaveRequest, sigintExitCode } from './input.ts'
@@ -30,8 +31,8 @@ export type AppOptions = TerminalStreams & {
   only?: LastGradingResult
   /** Opens this task on top of the track. */
   task?: Task | undefined
-  /** Plays this run instead of opening the track. */
-  table?: PlayedTable
+  /** Plays this table instead of opening the track. */
+  table?: TableState
   /** Opens this playground instead of the track. */
   playground?: PlaygroundSetup
   env: { readonly [name: string]: string | undefined }

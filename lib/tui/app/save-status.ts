@@ -8,6 +8,7 @@ import { resultSlot } from '../screens/result/state.ts'
 import { runSlot } from '../screens/run/slot.ts'
 import { getReport } from '../screens/run/state.ts'
 import { stepperSlot } from '../screens/stepper/state.ts'
+import { tableSlot } from '../screens/table/state.ts'
 import { taskSlot } from '../screens/task/state.ts'
 
 const outdated = 'outdated result'
@@ -23,6 +24,9 @@ export function describeSaveStatus(state: AppState, { paint, symbols }: Theme): 
     return playSlot.find(state)?.isOutdated ? { mark: paint('warn', 'outdated program') } : {}
   if (repair && (owner === repair || runSlot.is(owner)))
     return repair.isStale ? { mark: paint('warn', outdated) } : {}
+  const table = tableSlot.find(state)
+  const isAboutTable = owner === table || (runSlot.is(owner) && !owner.example)
+  if (isAboutTable && table?.isDue && table.result) return { mark: paint('warn', 'outdated program') }
   const isOnPage = taskSlot.isOnTop(state) || resultSlot.isOnTop(state)
   if (task === undefined) return {}
   // The hints can also cover another program's run.

@@ -17,6 +17,7 @@ import { runScreen } from '../screens/run/screen.tsx'
 import { solutionScreen } from '../screens/solution/screen.tsx'
 import { stepperScreen } from '../screens/stepper/screen.tsx'
 import { studyScreen } from '../screens/study/screen.tsx'
+import { tableScreen } from '../screens/table/screen.tsx'
 import { taskScreen } from '../screens/task/screen.tsx'
 import { trackScreen } from '../screens/track/screen.tsx'
 import { addGlobalKeys } from './global-keys.ts'
@@ -27,6 +28,7 @@ export const screens = [
   taskScreen,
   runScreen,
   resultScreen,
+  tableScreen,
   stepperScreen,
   hintsScreen,
   solutionScreen,

@@ -10,9 +10,10 @@ import { type AppStore, formatError, type StoreEffect } from '../kit/store/store
 import { showPlayground } from '../screens/playground/reduce.ts'
 import { createGrading } from '../screens/result/effects.ts'
 import { createSaveEffects } from '../screens/result/grade-on-save.ts'
-import { restoreRun, startTableRun } from '../screens/run/reduce.ts'
+import { restoreRun } from '../screens/run/reduce.ts'
 import { runSlot } from '../screens/run/slot.ts'
-import type { LastGradingResult, PlayedTable } from '../screens/run/state.ts'
+import type { LastGradingResult } from '../screens/run/state.ts'
+import { type TableState, tableSlot } from '../screens/table/state.ts'
 import { loadEntries, refreshProgress } from '../screens/task/effects.ts'
 import { loadSavedResult } from '../screens/task/saved-result.ts'
 import { taskSlot } from '../screens/task/state.ts'
@@ -27,8 +28,8 @@ type SessionOptions = Pick<AppState, 'size' | 'isScreenReader'> & {
   only?: LastGradingResult | undefined
   /** Opens this task on top of the track. */
   task?: Task | undefined
-  /** Plays this run instead of opening the track. */
-  table?: PlayedTable | undefined
+  /** Plays this table instead of opening the track. */
+  table?: TableState | undefined
   /** Opens this playground instead of the track. */
   playground?: PlaygroundSetup | undefined
   onLeave: (request: LeaveRequest) => void
@@ -81,7 +82,7 @@ export function createSession(
     onSuspend,
   })
   if (only) dispatch(runSlot.push({ run: restoreRun(only, 0), title: `Test of ${only.report.task}` }))
-  else if (table) dispatch(runSlot.push({ run: startTableRun(table), title: table.title }))
+  else if (table) dispatch(tableSlot.push(table))
   else if (playground) dispatch(showPlayground(playground, state))
   else
     dispatch(

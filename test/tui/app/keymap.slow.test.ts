@@ -128,6 +128,7 @@ it('reaches every screen, and the tabs of a run', () => {
     'ending',
     'help',
     'actions',
+    'table',
   ]
   expect(new Set(states.map((state) => getScreen(state).kind))).toEqual(new Set(screens))
   const tabs = states.flatMap((state) => getRun(state) ?? []).map(getActiveTab)
@@ -200,7 +201,7 @@ it('runs the same command for a character key on every screen', () => {
     '/': new Set(['track-search', 'study-search']),
     a: new Set(['challenge-list', 'challenge']),
     e: new Set(['edit-task', 'edit']),
-    o: new Set(['solution', 'practice-toggle-answer']),
+    o: new Set(['solution', 'practice-toggle-answer', 'table-changed']),
     q: new Set(['quit', 'pop']),
     v: new Set(['node', 'play-value']),
   })

@@ -428,6 +428,7 @@ const routes: Record<string, string[]> = {
   task: ['enter'],
   run: ['enter', 'space'],
   result: ['enter', 'g'],
+  table: ['enter', 'w'],
   stepper: ['enter', 'g', 'tab', 'enter'],
   hints: ['enter', 'h'],
   solution: ['enter', 'g', 'tab', 'o'],

@@ -29,7 +29,7 @@ export function observe(session: TuiSession) {
     isAboutTask:
       task !== undefined &&
       session.state.stack.every(({ kind }) =>
-        ['track', 'task', 'result', 'run', 'stepper', 'hints', 'solution'].includes(kind),
+        ['track', 'task', 'result', 'run', 'table', 'stepper', 'hints', 'solution'].includes(kind),
       ),
     showsFix: repair?.showsFix === true,
     hasPicker: play?.picker !== undefined,

@@ -157,6 +157,9 @@ export async function createWorlds() {
         return (await replay(events, undefined, onEvent, signal)).report
       },
       runProblem: (task) => once(['problem', task.number], () => real.runProblem(task)),
+      runTable: (request) =>
+        once(['table', request.isReference, readProgram(request.task)], () => real.runTable(request, never)),
+      findCurrentFailure: (...args) => watchWork(real.findCurrentFailure(...args)),
       studyTexts: () => once(['study'], real.studyTexts),
       race: (config) => once([config], () => real.race(config)),
       recordCode: (file, trace, maxEvents) =>

@@ -14,7 +14,7 @@ export const tableCommand = {
     'table 4.3 --reference': 'our solution',
   },
   description:
-    "Runs your program on one of the task's scenarios, and shows which node has which value: live in a terminal, and as a few frames in a pipe. If your file is still the stub, or there's no workspace, it runs our solution. The run isn't graded or recorded.",
+    "Runs your program on the task's example, and shows what each node has after each event. In a terminal, the rows appear one at a time, and each save replays them. If your file is still the stub, or there's no workspace, it runs our solution. The run isn't graded or recorded.",
   options: { file, reference: { ...reference, conflicts: ['file'] }, seed },
 } as const satisfies CliCommand
 

@@ -1,11 +1,21 @@
 import { loadTrack } from '../../../course/track/load.ts'
-import type { PlayedTable } from '../../../tui/screens/run/state.ts'
+import type { Workspace } from '../../../course/workspace/workspace.ts'
+import type { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
+import type { LoadedTable, TableRequest } from '../../../tui/kit/store/services.ts'
+import { openTable, showTableRun } from '../../../tui/screens/table/state.ts'
 import type { CliContext } from '../../process/context.ts'
 import { runTerminalUi } from '../../tui-services/run.ts'
 import { createServices } from '../../tui-services/services.ts'
 
-/** Plays the run in the run screen, which needs no workspace. Resolves to the UI's exit code. */
-export function playTable(table: PlayedTable, context: CliContext): Promise<number> {
-  const services = createServices(context, loadTrack(), { folder: context.cwd })
+type TableHost = { context: CliContext; sandbox: Sandbox; workspace: Workspace | undefined }
+
+/** Plays the run in the table screen, which needs no workspace. Resolves to the UI's exit code. */
+export function playTable(
+  request: TableRequest,
+  loaded: LoadedTable,
+  { context, sandbox, workspace }: TableHost,
+): Promise<number> {
+  const services = createServices(context, loadTrack(), workspace ?? { folder: context.cwd }, sandbox)
+  const table = showTableRun(openTable(request), loaded)
   return runTerminalUi({ ...services, watchRecord: () => () => {} }, context, { table })
 }

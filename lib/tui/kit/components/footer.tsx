@@ -4,14 +4,14 @@ import { useWindowSize } from '../hooks/use-window-size.ts'
 import { formatKeys, getKeys, type KeyBinding } from '../keys/keymap.ts'
 
 /** A narrower footer has room to pin only the help, which names the action list's key. */
-const minActionsColumns = 60
+const minPinnedColumns = 60
 
-/** The available keys, most important first. Those that don't fit are hidden, except those that list the rest. */
+/** The available keys, most important first. Those that don't fit are hidden, unless they're pinned. */
 export function Footer({ bindings }: { bindings: KeyBinding[] }) {
   const { paint, symbols } = useTheme()
   const { columns } = useWindowSize()
-  const isPinned = ({ meaning }: KeyBinding) =>
-    meaning === 'help' || (meaning === 'actions' && columns >= minActionsColumns)
+  const isPinned = (binding: KeyBinding) =>
+    binding.meaning === 'help' || (binding.isPinned && columns >= minPinnedColumns)
   const format = (binding: KeyBinding) => {
     const { label } = binding
     if (binding.meaning === undefined) return paint('title', `:${label}`)

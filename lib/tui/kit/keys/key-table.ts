@@ -35,7 +35,7 @@ export const keyTable = {
   drop: { keys: ['m'], help: 'Drop a message' },
   skew: { keys: ['k'], help: 'Change a clock' },
   challenge: { keys: ['a'], help: 'Find or start a challenge' },
-  watchAttack: { keys: ['w'], help: 'Watch an attack' },
+  watch: { keys: ['w'], help: 'Watch a table or an attack' },
   rewind: { keys: ['r'], help: 'Rewind 1 s' },
   search: { keys: ['/'], help: 'Search' },
   actions: { keys: [':'], help: 'Search all actions' },

@@ -27,6 +27,8 @@ type SessionCommand =
 export type ScreenRequest =
   | { kind: 'help' | 'actions' | 'last-result' | 'calculator' }
   | { kind: 'open-task'; task: Task }
+  /** `isReference` plays our solution even if the learner has started the task. */
+  | { kind: 'open-table'; task: Task; isReference?: boolean }
   | { kind: 'hint'; level: number; reveals: boolean }
   /** If a task is open, shows only the material about it. */
   | { kind: 'study'; tab: keyof StudyTexts }
@@ -45,6 +47,8 @@ export type KeyBinding = {
   label?: string | undefined
   /** Where the label appears. Defaults to the footer. */
   place?: 'above-footer' | 'hidden'
+  /** Keeps the label in a footer that has no room for every key. */
+  isPinned?: boolean
   /** The row in the action list, without a final period. */
   description?: string
   /** Use a function if the intent depends on which key was pressed. */

@@ -2,13 +2,18 @@ import type { Task } from '../../../course/track/task.ts'
 import type { Challenge } from '../../../rules/grader/challenge.ts'
 import { bind, bindPair, type Intent, type KeyBinding, unless } from './keymap.ts'
 
-export const openActions = bind('actions', { kind: 'actions' }, 'Search all actions', 'actions')
+const pin = (binding: KeyBinding): KeyBinding => ({ ...binding, isPinned: true })
+
+export const openActions = pin(bind('actions', { kind: 'actions' }, 'Search all actions', 'actions'))
 
 export const appKeys = [
   bind('quit', 'quit', 'Quit the workbench', 'quit'),
   openActions,
   bind('help', { kind: 'help' }, 'Show the keys and symbols', 'help'),
 ]
+
+/** A screen with nothing under it has no way back, so its footer must show how to quit. */
+export const rootKeys = appKeys.map(pin)
 
 export const openInterview = bind(
   'study',
@@ -51,6 +56,9 @@ export function bindSelection(move: (by: number) => Intent): KeyBinding[] {
 }
 
 export const editDescription = 'Edit your program, then grade any changes'
+
+export const bindTable = (task: Task) =>
+  bind('watch', { kind: 'open-table', task }, "Watch the propagation table of the task's example", 'table')
 
 export const bindPlayground = (task: Task) =>
   bind(

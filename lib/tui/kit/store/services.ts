@@ -12,6 +12,7 @@ import type { Comparison, ComparisonProgress, ComparisonResult } from '../../../
 import type { FanoutQuery, FanoutResults } from '../../../demos/fanout/calculate.ts'
 import type { RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
+import type { TableProgram, TableRun } from '../../../demos/table-run.ts'
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import type { ListedChallenge } from '../../../playground/challenges/list.ts'
 import type { RepairResult } from '../../../playground/repair/check-repair.ts'
@@ -36,6 +37,10 @@ export type TuiServices = {
   readTask(task: Task): TaskSections
   /** Runs the task's problem, on the learner's earlier program where possible. */
   runProblem(task: Task): Promise<ProblemRun>
+  /** Runs the task's example. Rejects soon after `signal` aborts. */
+  runTable(request: TableRequest, signal: AbortSignal): Promise<LoadedTable>
+  /** The task's saved result, if it has a failing run of the program that is now in `file`. */
+  findCurrentFailure(task: Task, file: string): Promise<SavedResult | undefined>
   calculateFanout(query: FanoutQuery, signal: AbortSignal): Promise<FanoutResults>
   readHints(task: Task): Hint[]
   studyTexts(): Promise<StudyTexts>
@@ -114,6 +119,11 @@ export type TuiServices = {
   playground: PlaygroundServices
   clock: TuiClock
 }
+
+/** `file` is the learner's program, if there is one. `isReference` runs our solution instead. */
+export type TableRequest = { task: Task; file: string | undefined; isReference: boolean; seed: number }
+
+export type LoadedTable = { program: TableProgram; run: TableRun }
 
 /** Monotonic real time, in milliseconds. */
 export type TuiClock = {

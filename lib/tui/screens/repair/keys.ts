@@ -28,7 +28,7 @@ export function getRepairKeymap(screen: RepairState, state: AppState): Keymap {
         bind('edit', { kind: 'edit', file, line }, 'Edit your copy, then check it', 'edit'),
       ),
       bind(
-        'watchAttack',
+        'watch',
         attack
           ? () => showPlayground(watchAttack(repair, attack, !state.isScreenReader), state)
           : unavailable('There is no attack to watch.'),

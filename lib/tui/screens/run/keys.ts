@@ -50,8 +50,6 @@ export function getRunKeymap(run: RunState, state: AppState, own?: OwnKeys): Key
   const bindings = run.overlay
     ? [closeOverlay, stepClock, ...(own?.overlayKeys ?? []), ...scrolling]
     : listRunKeys(run, state, own)
-  // Nothing is under this screen, so a narrow footer must still show how to quit.
-  if (run.outcome.kind === 'table') return { bindings: [...appKeys, ...bindings] }
   if (!showsGrading(run)) return { bindings: [...bindings, ...appKeys] }
   const label = run.viewer?.focus ? 'see why' : 'look at a run'
   const skip = unless(
@@ -87,7 +85,6 @@ function listRunKeys(run: RunState, state: AppState, own?: OwnKeys): KeyBinding[
   // The debrief doesn't show a run.
   const seeking = tab === 'Debrief' ? [] : listSeekActions(run).map(withViewer)
   if (isProblemRun(run)) return [back, switchTab, ...tabKeys, ...seeking]
-  if (run.outcome.kind === 'table') return [switchTab, ...tabKeys, ...seeking]
   const showsResult = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
   const failure = showsResult || !hasPassed(run) ? bindNextFailure(run) : hide(bindNextFailure(run))
   if (own) return own.arrange({ switchTab, tabKeys, failure, seeking, showsResult })
@@ -193,20 +190,12 @@ function bindStepper(run: RunState, viewer: RunViewerState, state: AppState, own
   const tab = getActiveTab(run)
   const event = tab === 'Why' ? run.why?.explanation.events[run.why.selected] : undefined
   const position = event?.calls?.[0] ?? event ?? { at: viewer.at, node: viewer.node }
-  const programFile =
-    getReport(run)?.file ?? getOwnTableFile(run) ?? runSlot.find(state)?.example?.program ?? own?.file
+  const programFile = getReport(run)?.file ?? runSlot.find(state)?.example?.program ?? own?.file
   const file = isProblemRun(run) ? undefined : programFile
   const title = `${run.task} This run, event by event`
   const open = () =>
     stepperSlot.push({ ...openStepper(title, toRun(viewer), file, position), bindEdit: own?.bindEdit })
   return bind('open', open, 'Step through every message and line of this run', 'step through')
-}
-
-/** Our solution's code would spoil the task. */
-function getOwnTableFile({ outcome }: RunState): string | undefined {
-  return outcome.kind === 'table' && outcome.table.program.kind === 'own'
-    ? outcome.table.program.file
-    : undefined
 }
 
 function listSeekActions(run: RunState): KeyBinding[] {

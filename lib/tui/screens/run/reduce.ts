@@ -6,12 +6,7 @@ import {
   type RunViewerAction,
   reduceViewer,
 } from '../../../render/viewer/viewer-actions.ts'
-import {
-  createRerunViewer,
-  createViewer,
-  type RunViewerState,
-  seek,
-} from '../../../render/viewer/viewer-state.ts'
+import { createRerunViewer, createViewer, type RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { CheckResult } from '../../../report/report.ts'
 import type { CompilerFindings } from '../../../report/slip.ts'
@@ -24,7 +19,6 @@ import {
   type LastGradingResult,
   listPlaybackTabs,
   listTabs,
-  type PlayedTable,
   type RunState,
   type RunTab,
 } from './state.ts'
@@ -71,12 +65,6 @@ export function startProblemRun(
 ): RunState {
   const paused = syncWhy({ ...startRun(task, 0), outcome: { kind: 'problem', program }, viewer })
   return autoplay ? playFromStart(paused, listPlaybackTabs(paused).at(-1)) : paused
-}
-
-export function startTableRun(table: PlayedTable): RunState {
-  // This extends the playback to the result, because a missing value is marked only at its deadline.
-  const viewer = seek(createViewer(table.trace, undefined), table.spread.at)
-  return playFromStart({ ...startRun(table.task, 0), outcome: { kind: 'table', table }, viewer }, 'Table')
 }
 
 function playFromStart(run: RunState, tab: RunTab | undefined): RunState {

@@ -22,7 +22,7 @@ import { getRunKeymap } from './keys.ts'
 import { showsGrading } from './preview.ts'
 import { type RunScreenState, runSlot } from './slot.ts'
 import { getActiveTab, getReport, listTabs, type RunState } from './state.ts'
-import { formatStatus, RerunLine, RunLabel, TableCaption } from './status.tsx'
+import { formatStatus, RerunLine, RunLabel } from './status.tsx'
 import { WhyPane } from './why.tsx'
 
 export const runScreen = defineScreen(runSlot, {
@@ -68,7 +68,6 @@ export function RunScreen({ screen: { run, title, isOutdated }, state }: ScreenP
     <Screen title={title} status={status}>
       {viewer && tabBar}
       <RerunLine run={run} />
-      <TableCaption run={run} />
       {viewer && overlay ? <DetailsPane viewer={viewer} /> : <TabPane run={run} baseFolder={baseFolder} />}
       {hasClock && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
     </Screen>

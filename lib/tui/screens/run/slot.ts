@@ -5,7 +5,7 @@ import type { AppState, ScreenState } from '../../kit/store/state.ts'
 import { type RunAction, reduceRun } from './reduce.ts'
 import type { RunState } from './state.ts'
 
-/** A run of a program that isn't the task's own: its problem, a mistake's example, a repair or a Maelstrom test. */
+/** A run that isn't the open task's result: its problem, a mistake's example, a repair, a saved failure or a Maelstrom test. */
 export type RunScreenState = { run: RunState; title: string; example?: KnownMistake; isOutdated?: boolean }
 
 export const runSlot = createSlot<RunScreenState>('run')

@@ -1,5 +1,3 @@
-import type { SpreadSummary } from '../../../analysis/table/spread.ts'
-import type { TableProgram } from '../../../demos/table-run.ts'
 import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
 import { hasNetworkPicture } from '../../../render/pictures/network/picture.ts'
 import { listLogs } from '../../../render/viewer/logs.ts'
@@ -56,16 +54,6 @@ export type RunState = {
 
 export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
 
-/** The ungraded run of the `table` command. `setup` says whose program ran, and on which cluster. */
-export type PlayedTable = {
-  task: string
-  title: string
-  setup: string
-  program: TableProgram
-  trace: Trace
-  spread: SpreadSummary
-}
-
 export type CompletedRun = {
   scenario: string
   seed: number
@@ -80,7 +68,6 @@ type RunScreenOutcome =
   | { kind: 'graded'; report: Report }
   | { kind: 'stopped' }
   | { kind: 'problem'; program: ProblemProgram }
-  | { kind: 'table'; table: PlayedTable }
   | { kind: 'error'; message: string; isInternal: boolean }
 
 export function getReport(run: RunState | undefined): Report | undefined {
@@ -104,12 +91,11 @@ export function isProblemRun(run: RunState | undefined): boolean {
 export function listTabs(run: RunState): RunTab[] {
   const { viewer } = run
   const isOwn = !isProblemRun(run)
-  const isGraded = run.outcome.kind !== 'table'
   const tabs: Record<RunTab, unknown> = {
     Debrief: getDebrief(run),
-    Why: isGraded && (!getDebrief(run) || viewer?.focus),
+    Why: !getDebrief(run) || viewer?.focus,
     Table: viewer && hasTable(viewer),
-    Checks: isGraded && isOwn && viewer,
+    Checks: isOwn && viewer,
     Network: viewer && hasNetworkPicture(viewer),
     Logs: isOwn && viewer && listLogs(viewer.network).length > 0,
   }

@@ -22,7 +22,6 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
   const { outcome } = run
   if (outcome.kind === 'stopped') return 'stopped'
   if (outcome.kind === 'problem') return paint('strong', formatProblemProgram(outcome.program))
-  if (outcome.kind === 'table') return ''
   if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
   if (outcome.kind === 'running') {
     const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
@@ -86,20 +85,6 @@ export function describeRerun({ rerun, previous, completed }: RunState, { paint,
   return completed.some(hasFailed)
     ? paint('warn', 'The last failing run is fixed, but another run fails.')
     : paint('good', `${symbols.passed} The last failing run is fixed.`)
-}
-
-/** The result's line stays blank until the clock reaches it, so that the table doesn't move. */
-export function TableCaption({ run: { outcome, viewer } }: { run: RunState }) {
-  if (outcome.kind !== 'table' || viewer === undefined) return null
-  const { setup, spread } = outcome.table
-  return (
-    <Box flexShrink={0} flexDirection="column" paddingX={1}>
-      <Text>{setup}</Text>
-      <Text>
-        {viewer.at >= Math.min(spread.at, viewer.timeline.at(-1)?.at ?? 0) ? describeSpread(spread) : ' '}
-      </Text>
-    </Box>
-  )
 }
 
 export function RerunLine({ run }: { run: RunState }) {

@@ -1,5 +1,12 @@
 import { bind, bindAction, bindPair, hide, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
-import { appKeys, back, bindChallenge, bindPlayground, scrolling } from '../../kit/keys/shared-bindings.ts'
+import {
+  appKeys,
+  back,
+  bindChallenge,
+  bindPlayground,
+  bindTable,
+  scrolling,
+} from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { startProblemRun } from '../run/reduce.ts'
 import { runSlot } from '../run/slot.ts'
@@ -43,6 +50,7 @@ export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
       startFrom,
       bindGrade(task),
       result,
+      bindTable(task.task),
       bindHint(task),
       back,
       bindPlayground(task.task),

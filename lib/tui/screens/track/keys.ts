@@ -1,13 +1,14 @@
 import { bind, type KeyBinding, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
 import {
-  appKeys,
   bindChallengeList,
   bindPlayground,
   bindSelection,
+  bindTable,
   editDescription,
   openCalculator,
   openComparisons,
   openInterview,
+  rootKeys,
 } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { openLostWrite } from '../lww/keys.ts'
@@ -41,7 +42,8 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
   return {
     bindings: [
       open,
-      // The footer drops keys from its end, so these come before any key that depends on the selection or on progress.
+      ...ifSelected(bindTable),
+      // The footer drops keys from its end, so these come before the keys that a task's own screen offers too.
       openInterview,
       openCalculator,
       bindChallengeList(task),
@@ -57,7 +59,7 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
       bind('search', send({ kind: 'track-search' }), 'Search the tasks', 'search'),
       unless(track.query === '' && 'There is no search to clear.', { ...clear, label: 'clear' }),
       ...selection,
-      ...appKeys,
+      ...rootKeys,
     ],
   }
 }

@@ -50,10 +50,10 @@ it('starts a new search empty', async () => {
 })
 
 it.each(['new', 'passed'] as const)(
-  'offers interview questions and the fanout calculator at 80 columns if every task is %s',
+  'offers the table, interview questions, the fanout calculator and quitting at 80 columns if every task is %s',
   async (status) => {
     const { press } = await renderApp({ getProgress: () => ({ status, stars: 0, attempts: 0, hints: [] }) })
     for (const key of ['home', 'page-down', 'end'])
-      expect(await press(key)).toContain('s interview  f fanout')
+      expect(await press(key)).toMatch(/w table {2}s interview {2}f fanout.*q quit/)
   },
 )

@@ -1,0 +1,115 @@
+import {
+  bind,
+  bindAction,
+  bindPair,
+  hide,
+  type KeyBinding,
+  type Keymap,
+  unavailable,
+  unless,
+} from '../../kit/keys/keymap.ts'
+import {
+  appKeys,
+  back,
+  rootKeys,
+  scrolling,
+  scrollPages,
+  scrollRows,
+} from '../../kit/keys/shared-bindings.ts'
+import { toRun } from '../../kit/panes/to-run.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { openStepper, stepperSlot } from '../stepper/state.ts'
+import { openFailure } from './effects.ts'
+import {
+  getOwnFile,
+  getViewer,
+  hasNetworkTab,
+  openTable,
+  type StoryPlayback,
+  showsNetwork,
+  type TableState,
+  tableSlot,
+} from './state.ts'
+
+const { send } = tableSlot
+
+export function getTableKeymap(table: TableState, state: AppState): Keymap {
+  const { playback } = table
+  const isRoot = state.stack.length === 1
+  return {
+    bindings: [
+      ...(playback && !state.isScreenReader ? listPlaybackKeys(table, playback) : scrolling),
+      bindProgramSwitch(table),
+      ...(isRoot ? [] : [back]),
+      unless(state.editorError, bindEdit(table)),
+      ...(playback ? [bindStepper(table, playback)] : []),
+      ...(playback && showsNetwork(table) ? listNetworkKeys(playback) : []),
+      // The note about the failure names this key.
+      hide(bindFailure(table)),
+      ...(isRoot ? rootKeys : appKeys),
+    ],
+  }
+}
+
+function listPlaybackKeys(table: TableState, { isPlaying }: StoryPlayback): KeyBinding[] {
+  const step = (by: number) => send({ kind: 'step', by })
+  const switchTab = tableSlot.set({ tab: showsNetwork(table) ? 'Table' : 'Network' })
+  return [
+    bind('play', send({ kind: 'play' }), 'Play or pause the run', isPlaying ? 'pause' : 'play'),
+    bindPair('step', step, 'step'),
+    unless(
+      !hasNetworkTab(table) && 'This run has no other view.',
+      bindPair('tab', () => switchTab, 'view'),
+    ),
+    bindPair('ends', (by) => step(by * Infinity)),
+    bindAction(step(-Infinity), 'Go to the start of the run'),
+    bindAction(step(Infinity), 'Go to the end of the run'),
+    ...(showsNetwork(table) ? [] : [scrollRows, scrollPages]),
+  ]
+}
+
+function listNetworkKeys({ viewer }: StoryPlayback): KeyBinding[] {
+  return [
+    bindPair('move', (by) => send({ kind: 'node', by }), 'node'),
+    unless(
+      viewer.network.propagation.values.length <= 1 && 'This run has no other value.',
+      bind('nextValue', send({ kind: 'value', by: 1 }), 'Select the next value', 'value'),
+    ),
+  ]
+}
+
+function bindProgramSwitch(table: TableState): KeyBinding {
+  const { request, tab } = table
+  const toggle = tableSlot.set({ ...openTable({ ...request, isReference: !request.isReference }), tab })
+  if (request.isReference && request.file !== undefined)
+    return bind('answer', toggle, 'Play your program', 'yours')
+  return unless(
+    getOwnFile(table) === undefined && 'There is no other program to play.',
+    bind('answer', toggle, 'Play our solution', 'our solution'),
+  )
+}
+
+function bindEdit({ request: { file } }: TableState): KeyBinding {
+  const intent = file ? ({ kind: 'edit', file } as const) : unavailable('This table has no program of yours.')
+  return bind('edit', intent, 'Edit your program, then play any changes', 'edit')
+}
+
+/** The stepper gets only the learner's code, because ours would spoil the task. */
+function bindStepper(table: TableState, playback: StoryPlayback): KeyBinding {
+  const title = `${table.request.task.number} This run, event by event`
+  const open = () => {
+    const viewer = getViewer(playback)
+    return stepperSlot.push(openStepper(title, toRun(viewer), getOwnFile(table), { at: viewer.at }))
+  }
+  return bind('open', open, 'Step through every message and line of this run', 'step through')
+}
+
+function bindFailure({ failure }: TableState): KeyBinding {
+  return bind(
+    'nextFailure',
+    failure
+      ? { kind: 'table-failure', perform: (store) => openFailure(failure, store) }
+      : unavailable('This program has no failed grading.'),
+    'Show the run that failed in the last grading',
+  )
+}

@@ -1,0 +1,115 @@
+import { Box, Text } from 'ink'
+import { useMemo } from 'react'
+import { defaultSeed } from '../../../course/track/default-seed.ts'
+import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { wrap } from '../../../render/format/text.ts'
+import { renderStory } from '../../../render/pictures/story/story-text.ts'
+import { describeTableSetup, renderTableEnding, renderTableRun } from '../../../render/print/table-run.ts'
+import { Screen, Tabs } from '../../kit/components/screen.tsx'
+import { ScrollText } from '../../kit/components/scroll-view.tsx'
+import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
+import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
+import { NetworkPane } from '../../kit/panes/network.tsx'
+import { PlaybackBar } from '../../kit/panes/playback-bar.tsx'
+import { createFailureFinder, createTableLoader, createTableTicker, createTableWatcher } from './effects.ts'
+import { getTableKeymap } from './keys.ts'
+import {
+  getOwnFile,
+  getViewer,
+  hasNetworkTab,
+  openTable,
+  showsNetwork,
+  type TableState,
+  tableSlot,
+} from './state.ts'
+
+export const tableScreen = defineScreen(tableSlot, {
+  View: TableScreen,
+  getKeymap: getTableKeymap,
+  effects: [createTableWatcher, createTableLoader, createFailureFinder, createTableTicker],
+  opensOn: {
+    'open-table': ({ task, isReference = false }, { services, dispatch }) => {
+      const request = { task, file: services.getFile(task), isReference, seed: defaultSeed }
+      dispatch(tableSlot.reopen(openTable(request)))
+    },
+  },
+})
+
+function TableScreen({ screen: table, state: { isScreenReader } }: ScreenProps<TableState>) {
+  const theme = useTheme()
+  const { paint, symbols } = theme
+  const { task } = table.request
+  const viewer = table.playback && showsNetwork(table) && getViewer(table.playback)
+  return (
+    <Screen title={`${task.number} ${task.title}`} status={isScreenReader ? '' : formatStatus(table, theme)}>
+      {hasNetworkTab(table) && !isScreenReader && <Tabs names={['Table', 'Network']} selected={table.tab} />}
+      {viewer ? (
+        <NetworkPane viewer={viewer} isFocused />
+      ) : (
+        <StoryView table={table} isScreenReader={isScreenReader} />
+      )}
+      {viewer && <PlaybackBar viewer={viewer} />}
+      {table.failure && (
+        <Box flexShrink={0} paddingX={1}>
+          <Text>
+            {paint('bad', `${symbols.failed} This program failed its last grading.`)} Press ] to see that run.
+          </Text>
+        </Box>
+      )}
+    </Screen>
+  )
+}
+
+/** The table's own text says whose program this is, but the Network tab has no such text. */
+function formatStatus(table: TableState, { paint, symbols }: Theme): string {
+  if (table.playback === undefined) return ''
+  if (showsNetwork(table)) return getOwnFile(table) ? 'your program' : 'our solution'
+  const { story, position, isPlaying } = table.playback
+  if (position === story.rows.length) return table.request.file ? paint('quiet', 'save to replay') : ''
+  const progress = `row ${Math.floor(position) + 1} of ${story.rows.length}`
+  return isPlaying ? `${symbols.play} ${progress}` : progress
+}
+
+function StoryView({
+  table: { result, playback },
+  isScreenReader,
+}: {
+  table: TableState
+  isScreenReader: boolean
+}) {
+  const theme = useTheme()
+  const width = useWindowSize().columns - 2
+  const rowCount = playback && !isScreenReader ? Math.floor(playback.position) + 1 : Infinity
+  const { intro, header, body } = useMemo(
+    () => renderPage(result, rowCount, { ...theme, width }),
+    [result, rowCount, theme, width],
+  )
+  const lines = [...intro, ...header, ...body]
+  if (isScreenReader) return <Text>{lines.join('\n')}</Text>
+  // Once the header reaches the top, it stays there and the rows scroll under it.
+  const slice = (start: number, end: number) =>
+    start > intro.length ? [...header, ...lines.slice(start + header.length, end)] : lines.slice(start, end)
+  return (
+    <Box flexGrow={1} flexBasis={0} paddingX={1}>
+      <ScrollText
+        render={() => ({ length: lines.length, slice })}
+        focusRow={playback ? lines.length - 1 : 0}
+      />
+    </Box>
+  )
+}
+
+/** The story's first `rowCount` rows, or why there's no story. The ending counts as one more row. */
+function renderPage(result: TableState['result'], rowCount: number, style: RenderOptions) {
+  if (result?.kind !== 'loaded') {
+    const message = result?.message ?? `Running the example${style.symbols.ellipsis}`
+    return { intro: [], header: [], body: wrap(message, style.width) }
+  }
+  const { program, run } = result
+  const intro = [...wrap(describeTableSetup(program, run), style.width), '']
+  if (run.kind !== 'finished') return { intro, header: [], body: renderTableRun(program, run, style) }
+  const { header, rows, legend } = renderStory(run.story, style)
+  const ending = rowCount > rows.length ? ['', ...renderTableEnding(program, run, style)] : []
+  return { intro, header, body: [...rows.slice(0, rowCount).flat(), ...legend, ...ending] }
+}
