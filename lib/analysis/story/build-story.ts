@@ -8,8 +8,8 @@ import { buildTableFrame } from '../table/build-frame.ts'
 import { emptyState, listMoments, type StoryMoment } from './moments.ts'
 import type { NodeState, Story, StoryEvent, StoryRow } from './story.ts'
 
-/** A rule that the run breaks at the simulated time `at`. `message` says how. */
-export type StoryViolation = { at: number; name: string; message: string }
+/** A rule that the run breaks at the simulated time `at`. `message` says how, and `name` is set if the rule is a check. */
+export type StoryViolation = { at: number; name?: string; message: string }
 
 type RowDraft = { at: number; events: StoryEvent[]; states: NodeState[] }
 
@@ -103,12 +103,12 @@ function findBrokenReplica(network: NetworkView, rows: RowDraft[]): StoryViolati
   if (repeat)
     return {
       at: repeat.at,
-      name: 'A read returns each value once',
+
       message: `${repeat.node} returned a value twice.`,
     }
   for (const at of [...rows.slice(0, maxRows).map((row) => row.at), network.propagation.end]) {
     const { marks, headline } = buildTableFrame(network, at)
-    if (marks.length > 0) return { at, name: 'Every node has the right state', message: `${headline}.` }
+    if (marks.length > 0) return { at, message: `${headline}.` }
   }
   return undefined
 }

@@ -73,7 +73,7 @@ export type StoryEvent =
   | { kind: 'partition'; sides: string[][] }
   | { kind: 'heal' }
   | { kind: 'crash' | 'restart'; node: string }
-  | { kind: 'violation'; rule: string }
+  | { kind: 'violation'; rule: string | undefined }
 
 /** `no-change` is a write after which the node's reads stayed the same. */
 export type RequestOutcome = 'ok' | 'no-change' | 'error' | 'no-reply'

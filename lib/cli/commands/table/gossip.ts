@@ -5,7 +5,7 @@ import { type QuantitySpec, readQuantity } from '../../../demos/fanout/quantity.
 import { formatGossipTitle, renderGossipRun } from '../../../render/fanout/gossip-text.ts'
 import { wrap } from '../../../render/format/text.ts'
 import type { PlainGossip } from '../../../rules/grader/grader.ts'
-import { type TableInvocation, tableCommand } from './command.ts'
+import type { TableInvocation } from './command.ts'
 
 const defaultGossip: PlainGossip = { nodes: 25, fanout: 3, loss: 0 }
 
@@ -20,23 +20,13 @@ export async function showGossip(
   const run = runGossip(await readGossip(options, defaults), options.seed ?? defaultSeed)
   // The UI doesn't play a run to a screen reader.
   if (context.interactive && context.env.INK_SCREEN_READER !== 'true') {
-    const { playGossip } = await import('./play-gossip.ts')
+    const { playGossip } = await import('./play.ts')
     const exitCode = await playGossip(run, context)
     if (exitCode !== 0) return exitCode
   }
   const title = wrap(style.paint('title', formatGossipTitle(run)), style.width)
   print(...title, ...renderGossipRun(run, run.rounds.length - 1, style))
   return 0
-}
-
-/** A task's example has a fixed cluster, so it would ignore these options. */
-export function rejectGossipOptions({ options }: TableInvocation): void {
-  const name = tableCommand.optionsInPlaceOfTask.find((key) => key in options)
-  if (name !== undefined)
-    throw new UserError(
-      'no-table',
-      `--${name} is for plain gossip, and can't change a task's example. Omit the task or --${name}.`,
-    )
 }
 
 async function readGossip(options: TableInvocation['options'], defaults: PlainGossip): Promise<PlainGossip> {

@@ -70,7 +70,7 @@ function describeGroup(group: [StoryEvent, ...StoryEvent[]], story: Story): stri
     case 'restart':
       return `${event.node} restarts`
     case 'violation':
-      return `breaks the rule "${event.rule}"`
+      return event.rule === undefined ? 'this state is wrong' : `breaks the rule "${event.rule}"`
   }
 }
 

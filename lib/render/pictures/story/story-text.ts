@@ -10,7 +10,7 @@ import { formatCell, hasSymbols, listLegend } from './cells.ts'
 export type StoryText = { header: string[]; rows: string[][]; legend: string[] }
 
 /** With less room beside the cells, a caption goes on a line of its own, above them. */
-const minCaptionWidth = 20
+const minCaptionWidth = 18
 
 export function renderStory(story: Story, style: RenderOptions): StoryText {
   const { width, paint, symbols } = style
