@@ -6,6 +6,7 @@ import { benchHeavy, benchMessages } from './heavy.ts'
 import { benchNodes } from './nodes.ts'
 import { benchRace } from './race.ts'
 import { benchMemory, benchScreens } from './screens.ts'
+import { benchStartup } from './startup.ts'
 import { benchTable } from './table.ts'
 import { benchVerdict } from './verdict.ts'
 import { benchWhy } from './why.ts'
@@ -15,6 +16,7 @@ const [name, argument] = process.argv.slice(2)
 if (name === 'verdict') await benchVerdict(root)
 else if (name === 'why') await benchWhy(root, argument && path.resolve(argument))
 else if (name === 'grade' && argument !== undefined) await benchGrade(root, path.resolve(argument))
+else if (name === 'startup' && argument !== undefined) benchStartup(root, path.resolve(argument))
 else if (name === 'fanout') await benchFanout(root)
 else if (name === 'table') await benchTable(root, argument && path.resolve(argument))
 else if (name === 'nodes') await benchNodes(root)
@@ -25,7 +27,7 @@ else if (name === 'memory') await benchMemory(root)
 else if (name === 'screens') await benchScreens(root)
 else {
   console.error(
-    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | fanout | table [another built checkout] | heavy | race | nodes | messages | memory | screens',
+    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | startup <another built checkout> | fanout | table [another built checkout] | heavy | race | nodes | messages | memory | screens',
   )
   process.exitCode = 2
 }

@@ -17,7 +17,7 @@ export const example: Example = {
       topology: gridTopology(5),
       latency: { kind: 'constant', ms: 100 },
       requests: [broadcastRequest(100, 'n1', 42)],
-      until: 1600,
+      until: 1200,
     }),
   story: { stepMs: 50 },
   earlierDesign: 'Fanout 2, every 200 ms (2.3)',

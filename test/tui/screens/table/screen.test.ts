@@ -107,3 +107,11 @@ it.each([
   press('enter')
   expect(inspect(session).stepper).toMatchObject({ file })
 })
+
+it('plays plain gossip for a task that has no cluster, and goes back to the list', async () => {
+  const { press } = await renderApp({
+    runTable: async () => ({ plainGossip: { nodes: 25, fanout: 3, loss: 0 } }),
+  })
+  expect(await press('w')).toContain('Push gossip: 25 nodes')
+  expect(await press('\x1b')).toContain('w table')
+})
