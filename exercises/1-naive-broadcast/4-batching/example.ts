@@ -17,7 +17,7 @@ export const example: Example = {
   checks: ['batches', 'flush-delay'],
   story: { messages: 'values' },
   earlierDesign: 'Flooding (1.1)',
-  metrics: [messagesSent, timeToReachAll],
+  metrics: [messagesSent, { ...timeToReachAll, heading: 'first write to last arrival' }],
 }
 
 export const problem: Problem = {

@@ -59,6 +59,8 @@ function describeGroup(group: [StoryEvent, ...StoryEvent[]], story: Story): stri
     case 'traffic':
       return `${pluralize(event.messages, 'message')} sent`
     case 'partition':
+      if (story.nodes.length > 2 && event.sides.flat().length === 2)
+        return `the link between ${event.sides.join(' and ')} breaks`
       return `partition: ${event.sides
         .map((side) => side.join(' '))
         .sort()
@@ -74,7 +76,7 @@ function describeGroup(group: [StoryEvent, ...StoryEvent[]], story: Story): stri
   }
 }
 
-const outcomes = { ok: '', 'no-change': ': no change', error: ': rejected', 'no-reply': ': no reply' }
+const outcomes = { ok: '', 'no-change': ': no visible change', error: ': rejected', 'no-reply': ': no reply' }
 
 function describeRequest({ client, node, body, quoted }: EventGroup<'request'>[number]): string {
   if (Array.isArray(body.blocked)) return `${node} is told to block ${body.blocked.join(', ')}`
