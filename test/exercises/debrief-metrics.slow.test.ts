@@ -135,7 +135,7 @@ it('1.4: latency includes the time that the origin holds a value', async () => {
     })
   })
   expect(rows).toEqual([10, 50, 250].map((ms) => [ms, 4, ms + 10]))
-  expect(text).toContain('(260 ms by seed)')
+  expect(text).toContain('(260 ms across runs)')
 })
 
 it('1.5: the idle rate holds for a slow timer', async () => {
@@ -244,7 +244,7 @@ it('2.5: a slow value gets the full 2 s at every setting', async () => {
 it('3.1: a star depends on its center', async () => {
   const { rows, text } = await measure('3.1', star)
   expect(rows[1]).toEqual(['yours', 99, 2, 98])
-  expect(text).toMatch(/99 copies.*If n2 crashes/)
+  expect(text).toMatch(/99 copies.*cuts 98 live nodes off/)
 })
 
 it('3.2: a fallback to every peer is needless for those that the tree reached', async () => {

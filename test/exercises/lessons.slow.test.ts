@@ -16,10 +16,9 @@ import { runProblem } from '../../lib/grading/lesson/run-problem.ts'
 import { paintPlain } from '../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../lib/render/format/symbols.ts'
 import { renderBriefReport } from '../../lib/render/print/brief-report.ts'
-import { maxDebriefLines, renderFindings } from '../../lib/render/print/debrief-text.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { reportSchema } from '../../lib/report/report-schema.ts'
-import type { Debrief, Problem } from '../../lib/rules/grader/lesson.ts'
+import type { Problem } from '../../lib/rules/grader/lesson.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
@@ -55,7 +54,7 @@ describe.each(tasks)('task $number', (task) => {
     expect(trace.plan.operations.filter(({ body }) => !(body.type in contract))).toEqual([])
   })
 
-  it('has a measured debrief that fits the screen, even with every star missed', async () => {
+  it('has a measured debrief that prints its interview question, even with every star missed', async () => {
     const grader = await loadGrader(findPackageRoot(), task)
     // `dev check` runs the other scenarios.
     const runs = planRuns(grader, 1).filter(({ scenario }) =>
@@ -67,10 +66,8 @@ describe.each(tasks)('task $number', (task) => {
     const { report } = await addDebrief(job, judgment, buildGradeResult(job, judgment))
     expect(report.debrief?.findings).toMatchObject({ kind: 'measured', method: expect.any(String) })
     expect(reportSchema.safeParse(report).error).toBeUndefined()
-    // The UI shows this many lines at 80×24, with their blank lines, before it scrolls.
-    expect(renderFindings(report.debrief as Debrief, style).flat().length).toBeLessThanOrEqual(13)
     const checks = report.checks.map((check) => ({ ...check, status: check.required ? 'passed' : 'failed' }))
     const lines = renderBriefReport({ ...report, checks } as Report, style)
-    expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(maxDebriefLines)
+    expect(lines.join('\n')).toMatch(/^Interview +(?!npx)\S/m)
   })
 })

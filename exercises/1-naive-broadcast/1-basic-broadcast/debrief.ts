@@ -35,22 +35,22 @@ export const debrief: DebriefSpec = {
     const [line, grid, mesh] = rows
     const trend =
       line.sent < grid.sent && grid.sent < mesh.sent
-        ? ' With the same 25 nodes, more edges cost more forwards.'
+        ? ' With the same 25 nodes, more links cost more messages.'
         : ''
     return {
-      summary: `On the grid, you sent ${format.count(grid.sent, 'forward')} to reach ${format.count(grid.reached, 'other node')}, so ${format.percent(grid.redundant)} of the forwards were redundant.${trend}`,
+      summary: `On the grid, you sent ${format.count(grid.sent, 'message')} to reach ${format.count(grid.reached, 'other node')}, so ${format.percent(grid.redundant)} of the messages were redundant.${trend}`,
       table: {
         columns: [
           { heading: 'network' },
-          { heading: 'edges' },
+          { heading: 'links' },
           { heading: 'other nodes reached' },
-          { heading: 'forwards' },
+          { heading: 'messages' },
           { heading: 'redundant', unit: 'fraction' },
         ],
         rows: rows.map((row) => [row.network, row.edges, row.reached, row.sent, row.redundant]),
       },
       ...(rows.some(({ reached }) => reached < 24) && ungradedRuns),
-      method: 'One value, 25 nodes, no faults.',
+      method: "One value, 25 nodes, no faults. Replies aren't counted.",
       limitation:
         'a flood never resends a value. If every copy bound for a node is lost, that node never gets the value.',
     }

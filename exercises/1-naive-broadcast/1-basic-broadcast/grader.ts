@@ -41,12 +41,12 @@ export default defineGrader({
     // 2 s is far longer than the slowest flood in these scenarios, which takes 24 hops of 10 ms.
     trafficStopsAfterLastRequest({ withinMs: 2000 }),
     sendsOnlyToNeighbors({ except: ['one-node'] }),
-    check('forwards', 'A value costs at most 2E forwards, for E edges', limitsForwards, {
+    check('forwards', 'A value costs at most two messages per link, not counting replies', limitsForwards, {
       judges: subjects.forwards,
       except: ['one-node'],
       modes: ['traffic', 'partial-runs'],
     }),
-    star('no-echo', 'Never echoes a value to its sender', skipsSender, {
+    star('no-echo', 'Never sends a value back to the node that it came from', skipsSender, {
       judges: subjects.forwards,
       except: ['one-node'],
     }),

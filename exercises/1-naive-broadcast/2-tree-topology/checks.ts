@@ -15,7 +15,7 @@ export function* limitsForwards(run: Run) {
     const explanation = explainSecondCopy(write ? [write.sent, ...forwards] : forwards, value)
     yield fail({
       reason: 'too-many-forwards',
-      message: `Value ${format.value(value)} took ${format.count(forwards.length, 'forward')}, but a spanning tree needs only n − 1 = ${treeEdges}, one per edge.`,
+      message: `Value ${format.value(value)} took ${format.count(forwards.length, 'forward')}, but a spanning tree needs only n − 1 = ${treeEdges}, one per link.`,
       at: excess.event.at,
       value,
       expected: treeEdges,
@@ -67,7 +67,7 @@ export function* limitsHops(run: Run) {
     const { event, path } = longest
     yield fail({
       reason: 'too-many-hops',
-      message: `Value ${format.value(value)} took ${format.count(path.length - 1, 'hop')}, but the limit is ${2 * radius}, twice the graph's radius. A shortest-path tree rooted at a center (here, ${format.list(centers)}) meets it.`,
+      message: `Value ${format.value(value)} took ${format.count(path.length - 1, 'hop')}, but the limit is ${2 * radius}, twice the topology's radius. To meet it, build a tree of shortest paths from a most central node (here, ${format.list(centers)}).`,
       value,
       expected: { maxHops: 2 * radius, centers },
       actual: { path },

@@ -34,11 +34,11 @@ export const debrief: DebriefSpec = {
         ? `With its busiest relay down, it still reached every live node.`
         : `But with its busiest relay down, ${missed} of the 24 live nodes missed the value.`
     return {
-      summary: `Your tree used ${tree.forwards} forwards, where ${floodRun.label} used ${flood.forwards}. ${outcome}`,
+      summary: `Your tree used ${tree.forwards} messages, where ${floodRun.label} used ${flood.forwards}. ${outcome}`,
       table: {
         columns: [
           { heading: 'design' },
-          { heading: 'forwards' },
+          { heading: 'messages' },
           { heading: 'latency', unit: 'ms' },
           { heading: `nodes missed with ${victim} down` },
         ],
@@ -49,9 +49,9 @@ export const debrief: DebriefSpec = {
       },
       ...(missed > 0 && { whyPassStands: 'no node crashes in a graded run' }),
       ...(tree.latencyMs === null && ungradedRuns),
-      method: 'One value, from a corner of a 5×5 grid.',
+      method: "One value, from a corner of a 5×5 grid. Replies aren't counted.",
       limitation:
-        'a tree has one path to each node. Unless something repairs it, one lost message or crashed node cuts off the whole subtree behind it.',
+        'a tree has one path to each node. Unless something repairs it, one lost message or crashed node cuts off every node behind it.',
     }
   },
 }

@@ -39,15 +39,20 @@ export default defineGrader({
     readsOnlyWrittenValues(workload),
     everyValueReachesEveryNode(workload),
     sendsOnlyToNeighbors(),
-    check('forwards', 'A value costs at most n − 1 forwards, for n nodes', usesTree, {
+    check('forwards', 'A value costs at most n − 1 messages for n nodes, not counting replies', usesTree, {
       judges: subjects.forwards,
       modes: ['traffic', 'partial-runs', 'searches-messages'],
     }),
-    star('hops', 'Every value arrives within 2 × radius hops', limitsHops, {
-      judges: subjects.forwards,
-      modes: ['searches-messages'],
-      picture: 'tree',
-    }),
+    star(
+      'hops',
+      'A value takes at most twice as many hops as a flood from the most central node',
+      limitsHops,
+      {
+        judges: subjects.forwards,
+        modes: ['searches-messages'],
+        picture: 'tree',
+      },
+    ),
   ],
   teachesTopology: true,
   mistakes,

@@ -7,9 +7,9 @@ import { hasCycle } from './scenarios.ts'
 export const mistakes: Mistake[] = [
   {
     slug: 'floods-instead-of-tree',
-    title: "The edges in use don't form a tree",
+    title: "The links in use don't form a tree",
     cause:
-      'Nodes forward values over every edge of the topology. If you do build a tree, look for two bugs: each node using itself as the root, and a traversal that visits a node twice and keeps both edges.',
+      'Nodes forward values over every link of the topology. If you do build a tree, look for two bugs: each node using itself as the root, and a traversal that visits a node twice and keeps both links.',
     fix: 'Check that values go only to tree neighbors, and that every node builds its tree from the same root.',
     *evidence(run) {
       // Flooding is correct if the topology is already a tree.
@@ -20,7 +20,7 @@ export const mistakes: Mistake[] = [
         const crossedEveryEdge = run.nodes.every((a) =>
           run.plan.topology?.[a]?.every((b) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
         )
-        const text = `${format.value(value)} crossed every edge of the topology: ${format.count(forwards.length, 'forward')} over ${format.count(countEdges(run.plan), 'edge')}. A tree needs ${run.nodes.length - 1}.`
+        const text = `${format.value(value)} crossed every link of the topology: ${format.count(forwards.length, 'forward')} over ${format.count(countEdges(run.plan), 'link')}. A tree needs ${run.nodes.length - 1}.`
         if (crossedEveryEdge) yield cite(forwards, text)
       }
     },
@@ -29,7 +29,7 @@ export const mistakes: Mistake[] = [
     slug: 'inconsistent-trees',
     title: 'Nodes disagree about the tree',
     cause:
-      'Only one endpoint of an edge treats it as part of the tree, so values miss nodes or arrive twice. Check whether each node uses itself as the root, or chooses edges randomly.',
+      'Only one endpoint of a link treats it as part of the tree, so values miss nodes or arrive twice. Check whether each node uses itself as the root, or chooses links randomly.',
     fix: 'Check that every node uses the same root (not node.id), makes no random choices, and sends to both its parent and its children.',
     /**
      * Looks for an edge used in one direction: A sends to B, but B never sends to A, even with a value from elsewhere.

@@ -37,8 +37,8 @@ export const debrief: DebriefSpec = {
     const misses = lossless.misses + gossip.misses
     const detail =
       misses === 0
-        ? `Depending on the seed, yours took ${format.durationRange(gossip.spreadsMs)}.`
-        : `In ${misses} of your ${2 * seeds} runs here, a node still lacked the value after 5 s ("incomplete"), so your gossip meets the deadline only on some seeds.`
+        ? `Depending on the run, yours took ${format.durationRange(gossip.spreadsMs)}.`
+        : `In ${misses} of your ${2 * seeds} runs here, a node still lacked the value after 5 s ("incomplete"), so your gossip meets the deadline only some of the time.`
     return {
       summary: `With 20% loss, your gossip reached ${format.percent(gossip.reached)} of the nodes, and our tree reached ${format.percent(tree.reached)}. ${detail}`,
       table: {

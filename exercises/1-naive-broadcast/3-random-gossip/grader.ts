@@ -66,7 +66,7 @@ export default defineGrader({
     ),
     star(
       'idle-traffic',
-      'With all nodes up, sends under 1 message/s per node after 10 s idle',
+      'After 10 s with no writes and no node down, nodes average under one message per second',
       limitsIdleTraffic,
       { judges: idlePeriod, only: idleScenarios },
     ),

@@ -30,7 +30,7 @@ export const debrief: DebriefSpec = {
       table: {
         columns: [
           { heading: 'max_delay_ms' },
-          { heading: 'forwards/value' },
+          { heading: 'messages per value' },
           { heading: 'median time to reach every node', unit: 'ms' },
         ],
         rows: rows.map((row) => [row.maxDelayMs, row.forwards, row.latencyMs]),
@@ -47,9 +47,9 @@ type Row = { maxDelayMs: number; forwards: number; latencyMs: number | null; med
 
 /** A program may flush early, so the longer delay doesn't have to change anything. */
 function describeChange(short: Row, long: Row): string {
-  const forwards = `Raising max_delay_ms from ${short.maxDelayMs} to ${long.maxDelayMs} took your forwards per value from ${format.metric(short.forwards)} to ${format.metric(long.forwards)}`
+  const forwards = `Raising max_delay_ms from ${short.maxDelayMs} to ${long.maxDelayMs} took your messages per value from ${format.metric(short.forwards)} to ${format.metric(long.forwards)}`
   if (short.latencyMs === null || long.latencyMs === null) return `${forwards}.`
-  const change = `${forwards}, and the median latency from ${format.duration(short.latencyMs)} to ${format.duration(long.latencyMs)} (${format.durationRange(long.medians)} by seed).`
+  const change = `${forwards}, and the median latency from ${format.duration(short.latencyMs)} to ${format.duration(long.latencyMs)} (${format.durationRange(long.medians)} across runs).`
   const isTradeOff = short.forwards > minRatio * long.forwards && long.latencyMs > minRatio * short.latencyMs
-  return isTradeOff ? `${change} That change buys fewer messages with latency.` : change
+  return isTradeOff ? `${change} You send fewer messages, but values arrive later.` : change
 }

@@ -40,11 +40,16 @@ export default defineGrader({
     readsOwnWritesAtOnce(workload, faultFree),
     readsOnlyWrittenValues(workload, faultFree),
     everyValueReachesEveryNode(workload, faultFree),
-    check('batches', 'Forwards values only in batches of at most max_batch', sendsOnlyBatches, {
-      judges: subjects.messagesOfType('batch'),
-      except: crashes,
-      modes: ['partial-runs'],
-    }),
+    check(
+      'batches',
+      'Sends values only in batches, with at most max_batch values in each',
+      sendsOnlyBatches,
+      {
+        judges: subjects.messagesOfType('batch'),
+        except: crashes,
+        modes: ['partial-runs'],
+      },
+    ),
     check('flush-delay', 'No value waits at a node longer than max_delay_ms', flushesInTime, {
       judges: flushedValues,
       except: [...crashes, 'same-value-twice'],
@@ -55,18 +60,23 @@ export default defineGrader({
     // full ones for the 200 values. That's 5 × 4 × (22 + 20) = 840 forwards, under the limit of 3,200 / 3 = 1,066.
     // On the line, a burst takes 10 full batches and about 3 timed ones on each of 8 links, echoes included. That's
     // 2 × 13 × 8 = 208 forwards, under the limit of 800 / 3 = 266. Without batching, any program needs 800.
-    check('forwards', 'At 200 values/s, sends at most 1/3 as many messages as a flood', beatsFloodingBy(3), {
-      judges: subjects.forwards,
-      only: ['mesh-5', 'line-bursts'],
-      // In real time, a program that floods causes lag itself.
-      modes: ['traffic', 'partial-runs', 'loose-timing', 'no-shrink'],
-    }),
+    check(
+      'forwards',
+      'At 200 values per second, sends at most a third as many messages as a flood',
+      beatsFloodingBy(3),
+      {
+        judges: subjects.forwards,
+        only: ['mesh-5', 'line-bursts'],
+        // In real time, a program that floods causes lag itself.
+        modes: ['traffic', 'partial-runs', 'loose-timing', 'no-shrink'],
+      },
+    ),
     // A node that skips redundant relays sends only its clients' values, in at most 21 timed batches: 5 × 4 × 21 = 420
     // forwards. A full batch adds 4, but needs ten consecutive values at one node, with probability (1/5)⁹ < 10⁻⁶.
     // Exceeding the limit of 3,200 / 7 = 457 would take ten of those in one run.
     star(
       'few-forwards',
-      'At 200 values/s on a mesh, sends at most 1/7 as many messages as a flood',
+      'On a busy full mesh, sends at most a seventh as many messages as a flood',
       beatsFloodingBy(7),
       { judges: subjects.forwards, only: ['mesh-5'] },
     ),

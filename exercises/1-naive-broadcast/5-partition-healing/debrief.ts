@@ -59,7 +59,7 @@ export const debrief: DebriefSpec = {
         ? `Your nodes converged ${format.durationRange(delays)} after the partition healed.`
         : "Your nodes didn't always converge after the partition healed."
     return {
-      summary: `${outcome} With only ${seeds} seeds, these times are rough. Anti-entropy also repairs a node that restarts empty. Our acks don't, because they never resend an acked value.`,
+      summary: `${outcome} With only ${seeds} seeds, these times are rough. Anti-entropy also repairs a node that restarts empty. Retrying until an ack doesn't, because that node has already acked the values that it lost.`,
       table: {
         columns: [
           { heading: 'design' },
@@ -82,7 +82,7 @@ export const debrief: DebriefSpec = {
         whyPassStands: 'no node restarts in a graded run',
       }),
       ...((delays.length < seeds || Math.max(...delays) > healWithinMs) && ungradedRuns),
-      method: `5 nodes, ${writes} writes, a 10 s partition. Ours retry after 1 s. Mean of ${seeds} seeds.`,
+      method: `5 nodes, ${writes} writes, a 10 s partition. We retry after 1 s. Mean of ${seeds} seeds.`,
       limitation:
         "reads miss the other side's writes. In a partition, no design can both answer every request and keep reads up to date (the CAP theorem).",
     }

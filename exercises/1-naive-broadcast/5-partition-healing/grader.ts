@@ -51,13 +51,13 @@ export default defineGrader({
     readsOnlyWrittenValues(workload),
     check(
       'retry-rate',
-      'Resends a value or message at most 20 times/s on a partitioned link',
+      'Repeats a value or message at most 20 times per second on a blocked link',
       limitsRetryRate,
       { judges: blockedForwards, modes: ['traffic', 'partial-runs', 'searches-messages'] },
     ),
     star(
       'partition-traffic',
-      'Once writes stop, a partitioned node sends ≤ 10 messages/s, replies too',
+      'An idle node sends at most 10 messages per second during a partition',
       limitsPartitionTraffic,
       {
         judges: quietPartitions,

@@ -197,7 +197,7 @@ function* checkWave(run: Run, wave: Wave) {
   }
   // In a run that was stopped early, the missing forwards might still have come.
   if (sends.length === size || run.trace.end.kind !== 'finished' || run.endsAt <= deadline + slackMs) return
-  const progress = `${node} had sent ${sends.length} of ${format.count(size, 'forward')}.`
+  const progress = `${node} had sent ${sends.length} of ${format.count(size, 'message')}.`
   const detail = sends.length === 0 ? 'to no peers' : `only to ${format.list(targets)}`
   yield blame('too-few-targets', detail, step.missing(deadline, progress, { node, value }))
 }
@@ -240,7 +240,7 @@ export function* selectsPeersUniformly(run: Run) {
   }
   const extremes = [...new Set([Math.max(...counts), Math.min(...counts)])].map(describeCount)
   const shares = new Set([Math.min(...expected), Math.max(...expected)].map(formatRounded))
-  const text = `${node} had picked a peer ${format.times(sum(counts))}, so each peer should have had about ${[...shares].join(' to ')} forwards. It sent ${extremes.join(', and ')}.`
+  const text = `${node} had picked a peer ${format.times(sum(counts))}, so each peer should have had about ${[...shares].join(' to ')} messages. It sent ${extremes.join(', and ')}.`
   const lastSend = run.messages({ from: node }).at(-1)
   yield fail({
     reason: 'biased-peers',
@@ -283,7 +283,7 @@ export function* selectsPairsUniformly(run: Run) {
   if (!bias || !favorite || !lastSend) return
   const unusedPairs = counts.filter((count) => count === 0).length
   const omitted = ` ${unusedPairs} of ${format.count(cells.length, 'pair')} never occurred.`
-  const text = `${format.list(favorite.pair)} had been selected together in ${format.count(favorite.waves.length, 'wave')}, instead of about ${formatRounded(favorite.expected)}.${unusedPairs > 0 ? omitted : ''}`
+  const text = `${format.list(favorite.pair)} had been selected together ${format.times(favorite.waves.length)}, instead of about ${formatRounded(favorite.expected)}.${unusedPairs > 0 ? omitted : ''}`
   yield fail({
     reason: 'biased-pairs',
     message: `Some pairs of peers are selected together too often. ${bias.description}`,
@@ -313,7 +313,7 @@ export function countPairSelections(run: Run) {
 function testChiSquare(statistic: number, degreesOfFreedom: number) {
   if (chiSquareTail(statistic, degreesOfFreedom) > errorRates.uniformity) return undefined
   const limit = chiSquareCriticalValue(degreesOfFreedom, errorRates.uniformity)
-  const description = `Uniform sampling is this uneven less than once in ${formatRounded(1 / errorRates.uniformity)} runs (χ² is ${formatRounded(statistic)}, and the limit is ${formatRounded(limit)}).`
+  const description = describeOdds(errorRates.uniformity)
   return { limit, description }
 }
 
@@ -344,7 +344,7 @@ export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, erro
   const worst = broadcasts[reached.indexOf(minReach)]
   const text = `The worst of ${format.count(n, 'broadcast')} started at ${worst?.node} and reached ${minReach} of ${nodes} nodes with fanout ${fanout}.`
   const blame = (reason: string, deviation: string, expected: Json, actual: number) => {
-    const message = `${deviation} The odds of such a deviation are below 1 in ${formatRounded(1 / ratePerTest)}.`
+    const message = `${deviation} ${describeOdds(ratePerTest)}`
     return fail({ reason, message, expected, actual, steps: [worst && step.event(worst.sent.event, text)] })
   }
 
@@ -376,6 +376,11 @@ export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, erro
     const message = `${formatShare(widest.actual)} of the values reached at most ${widest.reach} nodes, but theory predicts ${formatShare(widest.expected)} ± ${formatShare(maxGap)}.`
     yield blame('wrong-coverage-distribution', message, widest.expected, widest.actual)
   }
+}
+
+/** Tells the learner that grading again won't help. */
+export function describeOdds(errorRate: number): string {
+  return `That's too far off to be bad luck: a fair draw does it less than once in ${formatRounded(1 / errorRate)} runs.`
 }
 
 const formatRounded = (value: number) => format.number(Math.round(value))

@@ -13,9 +13,9 @@ export const debrief: DebriefSpec = {
     const { nodes, fanout, reached } = measureCoverage(runs[0] as Run)
     const complete = reached.filter((count) => count === nodes).length
     return {
-      summary: `With K = ${fanout}, a value reached ${format.percent(sum(reached) / values / nodes)} of your nodes on average. That's coverage. P(all) is stricter: ${complete} of ${values} values reached every node. Parentheses show 95% confidence intervals, so about 1 in 20 misses the theory by chance.`,
+      summary: `With K = ${fanout}, a value reached ${format.percent(sum(reached) / values / nodes)} of your nodes on average. That's its coverage. ${complete} of ${values} values reached every node, which the table shows as P(all). Your results vary by luck, so each has a range in parentheses, which should include the theory's figure about 19 times out of 20.`,
       table: {
-        columns: ['K', 'forwards/value', 'your coverage', 'theory', 'your P(all)', 'theory'].map(
+        columns: ['K', 'messages/value', 'your coverage', 'theory', 'your P(all)', 'theory'].map(
           (heading) => ({ heading }),
         ),
         rows: runs.map(summarize),

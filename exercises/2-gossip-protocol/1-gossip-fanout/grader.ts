@@ -25,7 +25,7 @@ const judgedAtEnd =
   }
 
 const uniformityCheck = (rule: Rule, options: CheckOptions) =>
-  check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', rule, {
+  check('uniform-peers', 'Picks peers with a new, fair draw for each value', rule, {
     judges: peerChoices,
     picture: 'peers',
     ...options,
@@ -53,7 +53,7 @@ export default defineGrader({
     }),
     check(
       'forward-once',
-      'Forwards a new value once, within 50 ms, to K peers besides its sender',
+      'Forwards a new value to K other peers within 50 ms, and never again',
       forwardsOnce,
       { judges: subjects.everyRun, modes: ['exact-timing', 'partial-runs'] },
     ),

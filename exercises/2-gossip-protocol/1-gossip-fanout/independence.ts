@@ -1,9 +1,9 @@
 // A choice of peers can be even overall, and still depend on the value's sender or on an earlier choice.
 import { fail, format, groupBy, maxBy, pairwise, type Run, step, sum } from '#checks'
-import { describeReceipt, errorRates, getChoices, type Wave } from './checks.ts'
+import { describeOdds, describeReceipt, errorRates, getChoices, type Wave } from './checks.ts'
 import { countBound } from './count-bound.ts'
 
-const odds = `Uniform sampling deviates this much less than once in ${format.number(Math.round(1 / errorRates.independence))} runs.`
+const odds = describeOdds(errorRates.independence)
 
 /** For each node, sender and eligible peer, how often the node picked that peer, and the uniform expectation. */
 function countSelectionsBySender(run: Run) {
@@ -78,13 +78,13 @@ export function* selectsIndependently(run: Run) {
   const patterns = [
     {
       reason: 'reused-peers',
-      text: 'Nodes picked the first target of their previous wave again',
+      text: 'Nodes reused the first peer that they had picked for their previous value',
       sequences: groupBy(getChoices(run), ({ node }) => node),
       predict: ({ targets }: Wave) => targets[0],
     },
     {
       reason: 'lockstep',
-      text: 'The nodes pick alike, as if they shared a seed. The nth waves of two nodes went to the same position in their lists',
+      text: 'The nodes seem to draw the same random numbers. After equally many draws, two nodes picked the same position in their lists',
       sequences: groupBy(getChoices(run), takeTurn),
       predict: ({ candidates, targets: [first = ''] }: Wave, next: Wave) =>
         next.candidates[candidates.indexOf(first)],

@@ -64,7 +64,7 @@ export const mistakes: Mistake[] = [
       const expected = sum(relayed.map(({ fanout }) => (fanout < peers ? fanout / peers : 0)))
       if (Math.abs(short.length - expected) > expected / 3) return
       for (const { node, value, from, receipt, sends, fanout } of short) {
-        const text = `${node} forwarded ${format.value(value)} from ${from} to ${format.count(sends.length, 'peer')}, despite fanout ${fanout}. ${format.number(short.length)} of ${format.count(relayed.length, 'wave')} triggered by gossip were one peer short, and none triggered by a client.`
+        const text = `${node} forwarded ${format.value(value)} from ${from} to ${format.count(sends.length, 'peer')}, despite fanout ${fanout}. Nodes picked one peer too few for ${format.number(short.length)} of ${format.count(relayed.length, 'value')} from peers, but never for a value from a client.`
         yield cite([receipt, ...sends], text)
       }
     },
@@ -84,7 +84,7 @@ export const mistakes: Mistake[] = [
     slug: 'biased-shuffle',
     title: 'Biased sampling',
     cause:
-      "Peer selection isn't uniform: every node picks the same array positions more often than others. Common causes are sorting with a random comparator, a shuffle that swaps each element with any index (or never with itself), and rounding a random number to the nearest index, which halves the probability of the first and last index.",
+      "The draw isn't fair: every node picks the same array positions more often than others. Common causes are sorting with a random comparator, a shuffle that swaps each element with any index (or never with itself), and rounding a random number to the nearest index, which halves the probability of the first and last index.",
     fix: 'Check that a random index rounds down, and that a shuffle swaps each element with itself or one not yet visited. Sorting with a random comparator is biased.',
     reasons: biased,
     /** Every peer gets selected, but a χ² test shows that some positions in the candidate list are favored. */
@@ -98,7 +98,7 @@ export const mistakes: Mistake[] = [
       const expected = counts.map(() => mean)
       if (chiSquareTail(pearsonChiSquare(counts, expected), counts.length - 1) > 1e-6) return
       const describe = (count: number) => `${format.number(count)} for position ${counts.indexOf(count) + 1}`
-      const text = `With ${format.number(sum(counts))} forwards, each of the ${counts.length} positions in the peer list should be picked about ${format.number(Math.round(mean))} times. The counts ranged from ${describe(Math.min(...counts))} to ${describe(Math.max(...counts))}.`
+      const text = `With ${format.number(sum(counts))} messages, each of the ${counts.length} positions in the peer list should be picked about ${format.number(Math.round(mean))} times. The counts ranged from ${describe(Math.min(...counts))} to ${describe(Math.max(...counts))}.`
       for (const { sends } of relayed) yield cite(sends, text)
     },
   },

@@ -37,7 +37,7 @@ export const debrief: DebriefSpec = {
           formatRate(Math.min(theory.pSuccess, 1 - Number.EPSILON)),
         ]),
       },
-      method: `${nodes} nodes, ${rounds} rounds, no faults. ${format.count(batches * batchSize, 'trial')}, with 95% confidence intervals.`,
+      method: `${nodes} nodes, ${rounds} rounds, no faults. ${format.count(batches * batchSize, 'trial')}. A range in parentheses (a 95% confidence interval) includes the true rate about 19 times out of 20.`,
       limitation: `this gossip stops after ${rounds} rounds, so a node that it has missed by then never gets the value. If each of N nodes sends m copies in all, about N · e^(−m) nodes get none, so m must exceed ln N.`,
     }
   },

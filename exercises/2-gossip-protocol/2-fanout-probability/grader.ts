@@ -34,7 +34,7 @@ export default defineGrader({
     // Compares with the exact distribution. A correct program fails by chance less than once in a million runs.
     check(
       'simulations',
-      'The simulated delivery rate and rounds are right, within sampling error',
+      'simulate_gossip gets the delivery rate and rounds right, apart from noise',
       matchesTheory,
       { judges: subjects.replies('simulate_gossip'), only: ['simulations'] },
     ),
@@ -47,7 +47,7 @@ export default defineGrader({
     ),
     check(
       'min-fanout',
-      'calc_fanout finds the smallest K with miss_prob ≤ 1 − target_prob',
+      'calc_fanout finds the smallest K whose one-sender bound meets the target',
       (run) => findsMinFanout(run, independentModel),
       { judges: subjects.replies('calc_fanout'), only: ['examples', 'random-cases'] },
     ),

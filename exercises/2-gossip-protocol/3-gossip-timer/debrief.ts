@@ -17,7 +17,7 @@ export const debrief: DebriefSpec = {
       table: {
         columns: [
           { heading: 'values stored' },
-          { heading: 'idle traffic per node and second', unit: 'bytes' },
+          { heading: 'idle traffic per node per second', unit: 'bytes' },
         ],
         rows: idleSetSizes.map((size, index) => [size, bytes[index] ?? 0]),
       },

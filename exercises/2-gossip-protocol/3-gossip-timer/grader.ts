@@ -41,15 +41,20 @@ export default defineGrader({
     readsAtOnceWithoutSideEffects(workload),
     check(
       'idle-traffic',
-      'After converging, sends only rounds to K distinct peers, and replies',
+      'Once the nodes agree, each sends only its K messages per round, plus replies',
       sendsOnlyRounds,
       { judges: idleForwards, modes: ['exact-timing', 'partial-runs'] },
     ),
-    check('interval', 'Runs a round every interval (±10%) from startup, even with no values', keepsInterval, {
-      judges: subjects.everyRun,
-      except: ['one-active'],
-      modes: ['exact-timing', 'partial-runs'],
-    }),
+    check(
+      'interval',
+      'Runs a round at every interval, give or take 10%, even with no values',
+      keepsInterval,
+      {
+        judges: subjects.everyRun,
+        except: ['one-active'],
+        modes: ['exact-timing', 'partial-runs'],
+      },
+    ),
     check('convergence', convergence, converges, {
       judges: subjects.writesToSpread('broadcast'),
       only: ['lossy-2', 'lossy-25', 'isolated', 'generated'],
@@ -72,7 +77,7 @@ export default defineGrader({
       picture: 'peers',
     }),
     readsOnlyWrittenValues(workload),
-    star('pull', 'Pulls too: converges within 16 s if only one node runs rounds', convergesByPull, {
+    star('pull', 'Uses pull to converge within 16 s when only one node runs rounds', convergesByPull, {
       judges: subjects.writesToSpread('broadcast'),
       only: ['one-active'],
     }),

@@ -45,7 +45,7 @@ export function* digestsMatchSets(run: Run) {
     yield fail({
       reason: isCollision ? 'digest-collision' : 'unstable-digest',
       message: isCollision
-        ? 'Two different sets have the same digest, so nodes would never reconcile them.'
+        ? 'Two different sets have the same digest. This is a collision, and nodes with these sets would skip a repair that they need.'
         : 'The same set produced two different digests. Equal sets must have equal digests.',
       at: later.at,
       steps: [earlier, later].map(({ replyEvent, text }) => step.event(replyEvent, text)),

@@ -46,10 +46,10 @@ function describeSaving(label: string, ratio: number): string {
 }
 
 function describeRepair(run: Run): string {
-  const staleness = 'replicas that differ stay that way until an exchange repairs them.'
+  const staleness = 'nodes that differ stay that way until an exchange repairs them.'
   const repair = measureRepair(run)
   if (repair === undefined) return staleness
   const { bytes, maxBytes, fullStateBytes, description } = repair
-  const cost = `In one run, repairing ${description} took ${format.bytes(bytes)}, counting all traffic from the heal until ${format.time(repairBudget.drainMs)} after the repair. That set of long strings is ${format.bytes(fullStateBytes)}.`
+  const cost = `In one run, repairing ${description} took ${format.bytes(bytes)}, counting all traffic from the heal until ${format.time(repairBudget.drainMs)} after the repair. Sending that run's whole set would take ${format.bytes(fullStateBytes)}.`
   return `${bytes > maxBytes ? 'a small difference is expensive to repair.' : staleness} ${cost}`
 }

@@ -41,7 +41,7 @@ export default defineGrader({
   checks: [
     repliesAsDocumented(replySchemas),
     readsAtOnceWithoutSideEffects(workload),
-    check('digests', 'Digests are equal exactly when the sets are; 1 and "1" differ', digestsMatchSets, {
+    check('digests', 'Equal sets have equal digests, and no collisions show up', digestsMatchSets, {
       judges: subjects.all(subjects.replies('digest'), subjects.storedValues),
       modes: ['partial-runs'],
     }),
@@ -74,7 +74,7 @@ export default defineGrader({
     }),
     check(
       'idle-traffic',
-      'Sends at most 2,000 bytes/s per node while in sync, with 2,000 values',
+      'While the nodes agree, each sends at most 2,000 bytes per second',
       limitsIdleTraffic,
       // A shrunk run would barely exceed the limit and understate the problem.
       {
@@ -87,7 +87,7 @@ export default defineGrader({
     readsOnlyWrittenValues(workload, { except: ['digests'] }),
     star(
       'repair-cost',
-      "Repairs a 3-value difference in 2,000 with 20% of the set's bytes",
+      'Repairing 3 values out of 2,000 costs at most 20% as much as sending them all',
       limitsRepairCost,
       { judges: repairsAfterHeal, only: ['small-difference'], modes: ['long-strings'], picture: 'bytes' },
     ),

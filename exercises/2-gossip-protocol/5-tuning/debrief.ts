@@ -43,7 +43,7 @@ export const debrief: DebriefSpec = {
         !settings && (perOp >= limits.perOp || medianMs >= limits.medianMs || maxMs >= limits.maxMs),
     )
     return {
-      summary: `Your defaults (A) cost ${format.metric(measureCost(graded).perOp)} messages per request in grading, with a partition. K ÷ interval decides what your rounds cost. Rows D and E have the same ratio.`,
+      summary: `In grading, with a partition, your defaults (A) cost ${format.metric(measureCost(graded).perOp)} messages per request. Rows D and E send gossip at the same rate, because a round in D goes to four times as many peers, and E runs four times as many rounds.`,
       table: {
         columns: [
           { heading: '' },
@@ -58,8 +58,7 @@ export const debrief: DebriefSpec = {
       plot: { x: { column: 3, limit: limits.medianMs }, y: { column: 2, limit: limits.perOp } },
       ...(isOverBudget && { whyPassStands: 'row A is an extra run, shorter than the graded one' }),
       method: '25 nodes, no faults. Costs are per request, and times are to reach every node.',
-      // The screen has no room for both the pass and the busiest node.
-      limitation: isOverBudget ? 'the budget ignores bytes and crashes.' : describeBusiestNode(graded),
+      limitation: describeBusiestNode(graded),
     }
   },
 }

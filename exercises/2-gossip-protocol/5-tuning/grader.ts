@@ -45,13 +45,18 @@ export default defineGrader({
       only: ['load', 'load-partitioned'],
       modes: ['traffic', 'no-shrink', 'partial-runs'],
     }),
-    check('latency', 'Latency is under 400 ms for the median value, and 600 ms for all', limitsLatency, {
-      judges: subjects.all(subjects.writesToSpread('broadcast'), fullLoad),
-      only: ['load'],
-      modes: ['traffic', 'no-shrink'],
-      picture: 'spread',
-      expects: { latency: { maxMs: limits.maxMs, medianMs: limits.medianMs } },
-    }),
+    check(
+      'latency',
+      'Half of the values reach every node in under 400 ms, and all in under 600 ms',
+      limitsLatency,
+      {
+        judges: subjects.all(subjects.writesToSpread('broadcast'), fullLoad),
+        only: ['load'],
+        modes: ['traffic', 'no-shrink'],
+        picture: 'spread',
+        expects: { latency: { maxMs: limits.maxMs, medianMs: limits.medianMs } },
+      },
+    ),
     check('convergence', 'Converges within 5 s of a partition healing, with 3 to 25 nodes', converges, {
       judges: subjects.writesToSpread('broadcast'),
       // Some of its settings are too slow for any deadline.

@@ -92,7 +92,7 @@ export function* usesOnlyTreeEdges(run: Run) {
     if (neighbors === undefined || neighbors.includes(other)) continue
     yield fail({
       reason: 'off-tree-edge',
-      message: `Values must follow the tree's edges, but ${other} isn't among the neighbors in ${reporter}'s "tree_info" (${format.list(neighbors, 8)}).`,
+      message: `Values must follow the tree's links, but ${other} isn't among the neighbors in ${reporter}'s "tree_info" (${format.list(neighbors, 8)}).`,
       value,
       steps: [step.sent(sent, value)],
     })

@@ -12,9 +12,9 @@ export const debrief: DebriefSpec = {
     const own = measureTree(Object.fromEntries(getReportedNeighbors(run)))
     const copies = countCopies(run) / run.replicas.stored.size
     const shapes = {
-      chain: measureTree(lineTopology(size)),
+      line: measureTree(lineTopology(size)),
       yours: own,
-      star: measureTree(starTopology(size)),
+      hub: measureTree(starTopology(size)),
     }
     return {
       summary: `Your tree reached ${size} nodes with ${format.metric(copies)} copies per value, as any tree would. Its shape sets the load and the latency: your busiest node has ${own.degree} neighbors, and a value needs at most ${own.diameter} hops.`,
@@ -28,7 +28,7 @@ export const debrief: DebriefSpec = {
         rows: Object.entries(shapes).map(([name, tree]) => [name, tree.degree, tree.diameter, tree.cutOff]),
       },
       method: `Three trees of ${size} nodes each.`,
-      limitation: `a tree has only one path between two nodes. If ${own.weakest} crashes, ${own.cutOff} live nodes are cut off from the largest remaining group.`,
+      limitation: `a tree has only one path between two nodes. The worst single crash splits your tree into pieces, and cuts ${own.cutOff} live nodes off from the largest one.`,
     }
   },
 }
@@ -41,7 +41,6 @@ function measureTree(tree: Topology) {
     degree: Math.max(...Object.values(tree).map(({ length }) => length)),
     diameter: Math.max(...nodes.flatMap((node) => [...distancesFrom(tree, node).values()])),
     cutOff,
-    weakest: nodes[cutOffs.indexOf(cutOff)],
   }
 }
 

@@ -19,7 +19,7 @@ const onCopies: CheckOptions = { ...inClusters, modes: ['partial-runs', 'searche
 const asTraffic: CheckOptions = { ...inClusters, modes: ['traffic', 'partial-runs', 'searches-messages'] }
 const findCopyFailures = (reason: string) => (run: Run) =>
   [...sendsOneCopyPerNode(run)].filter((finding) => finding.reason === reason)
-const oneCopy = 'Each node gets exactly one copy of a value, over a tree edge'
+const oneCopy = 'Each node gets exactly one copy of a value, from a neighbor in the tree'
 
 /** Broadcast over a tree of the program's choice, which `tree_info` reports. The network is reliable. */
 export default defineGrader({

@@ -10,7 +10,7 @@ const binaryTreeAdvice =
 export const mistakes: Mistake[] = [
   {
     slug: 'tree-from-topology',
-    title: 'The tree uses only topology edges',
+    title: 'The tree uses only topology links',
     cause:
       'The node builds its tree from the "topology" message, which is just a suggestion in this task. A line topology makes the tree too deep, a star makes it too wide, and a disconnected topology leaves nodes out.',
     fix: 'Build the tree from node.nodeIds, which has the same order on every node. All nodes can reach each other directly.',
@@ -37,7 +37,7 @@ export const mistakes: Mistake[] = [
       const oneSided = [...overlay].flatMap(([node, neighbors]) =>
         neighbors.filter((other) => overlay.get(other)?.includes(node) === false),
       )
-      const text = `The "tree_info" replies list ${format.count(oneSided.length, 'edge')} at only one end.`
+      const text = `The "tree_info" replies list ${format.count(oneSided.length, 'link')} at only one end.`
       yield citeReports(run, finding, text)
     },
   },
@@ -73,7 +73,7 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'one-way-forwarding',
-    title: 'Values cross each edge in only one direction',
+    title: 'Values cross each link in only one direction',
     cause:
       'Nodes forward values only to their children, or only to their parent. A value can start at any node, so it must travel both up and down the tree.',
     fix: 'Check that a value goes to the parent as well as the children, and that only its sender is skipped.',
@@ -87,7 +87,7 @@ export const mistakes: Mistake[] = [
       } of getForwards(run)) {
         const { src, dest } = sent.event
         if (dest !== write.node || run.replicas.learned(finding.value).has(src)) continue
-        const text = `${src} sent ${format.value(value)} to ${dest}, but ${dest} never sent ${format.value(finding.value)} to ${src}. No edge carried values in both directions.`
+        const text = `${src} sent ${format.value(value)} to ${dest}, but ${dest} never sent ${format.value(finding.value)} to ${src}. No link carried values in both directions.`
         yield cite([sent, write.sent], text)
       }
     },

@@ -42,7 +42,7 @@ export function* crossesEachEdgeOnce(run: Run) {
       const shown = sends.filter(({ event }) => event.dest === repeat?.event.dest).slice(0, 2)
       yield fail({
         reason: 'too-many-messages',
-        message: `${format.value(value)} was sent ${format.times(sends.length)}, although no node failed. Expected n − 1 = ${expected}, once per tree edge.`,
+        message: `${format.value(value)} was sent ${format.times(sends.length)}, although no node failed. Expected n − 1 = ${expected}, once per tree link.`,
         value,
         expected,
         actual: sends.length,

@@ -46,7 +46,7 @@ function describeCost(runs: Run[]): string {
     format.metric(sum(costs.map((cost) => cost[field])) / costs.length)
   const fanIn = Math.max(...costs.map(({ fanIn }) => fanIn))
   const load = runs.some(({ nodes }) => fanIn === nodes.length - 1)
-    ? `One node got acks from all ${fanIn} peers (ack implosion at scale).`
+    ? `One node got acks from all ${fanIn} peers. In a large cluster, that would overwhelm it (ack implosion).`
     : `No node got acks from more than ${format.count(fanIn, 'peer')}.`
   return `Before the crash, a value cost ${average('copies')} copies and ${average('acks')} acks. ${load}`
 }

@@ -40,7 +40,7 @@ export default defineGrader({
     ),
     check(
       'cost',
-      'Without failures, a value crosses each tree edge once, and no other link',
+      'Without failures, a value travels only along the tree, once over each link',
       crossesEachEdgeOnce,
       {
         judges: sentValues,

@@ -22,7 +22,8 @@ import { limitRuns, scenarios } from './scenarios.ts'
 const faultFree = ['line-3', 'fault-free-25', 'shuffled-10']
 /** Speed is promised for every value. Costs are averages, which mean little over a few values, or writes timed to race gossip. */
 const allFaultFree = [...faultFree, 'steady-writes', 'long-values', 'generated-fault-free']
-const budget = 'At most 1.5(n − 1) tree messages per value, plus 10/s per node to gossip'
+const budget =
+  'A value costs at most 1.5 × (n − 1) tree messages, and a node sends at most 10 gossip messages per second'
 const budgetOptions: CheckOptions = { only: faultFree, modes: ['traffic', 'no-shrink', 'partial-runs'] }
 
 /**
@@ -42,7 +43,7 @@ export default defineGrader({
     readsOwnWritesAtOnce(workload),
     check(
       'latency',
-      'Without faults, a value reaches every node in 4 · ⌈log₂ n⌉ × 25 ms',
+      'Without faults, a value reaches all n nodes within 100 · ⌈log₂ n⌉ ms',
       spreadsAtTreeSpeed,
       {
         judges: subjects.storedValues,
@@ -51,7 +52,7 @@ export default defineGrader({
         picture: 'spread',
       },
     ),
-    check('relays', 'The tree relays values: origins make at most half of the deliveries', relaysValues, {
+    check('relays', 'At most half of the nodes get a value straight from its origin', relaysValues, {
       judges: peerArrivals,
       // In a small cluster, an origin's tree neighbors can be most of the nodes.
       only: ['fault-free-25'],

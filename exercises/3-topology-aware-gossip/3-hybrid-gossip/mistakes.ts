@@ -41,7 +41,7 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'gossips-along-tree',
-    title: 'Gossip uses only tree edges',
+    title: 'Gossip uses only tree links',
     cause:
       'The node gossips only with its tree neighbors. When one of them crashes, neither the tree nor gossip can reach the nodes behind it.',
     fix: 'Check that gossip targets come from node.peers, which lists all other nodes.',

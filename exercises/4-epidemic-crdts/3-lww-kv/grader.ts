@@ -29,7 +29,7 @@ import { contract, limitRuns, replySchemas, scenarios, shiftTimestamps } from '.
 /** These scenarios isolate their nodes, so every reply can be compared with a reference model. */
 const isolated = ['script', 'clock-jump', 'merge-orders']
 
-const keepsWinner = 'Keeps the entry with the highest ts, then node ID (compared as strings)'
+const keepsWinner = 'Keeps the entry with the highest timestamp, and breaks ties by node ID'
 const beatsSeenEntries = 'A write beats every entry that its node has seen for the key'
 
 /** A last-writer-wins store, under network faults and skewed clocks. An entry is a value, its `ts` and its writer. */
@@ -58,10 +58,15 @@ export default defineGrader({
       storesOnlyWrittenValues,
       { except: isolated },
     ),
-    check('clock', "A write's ts is its node's clock, unless it has seen a later ts", timestampsFollowClock, {
-      judges: subjects.replies('write'),
-      modes: ['partial-runs'],
-    }),
+    check(
+      'clock',
+      'A node takes timestamps from its clock, unless it has seen a later one',
+      timestampsFollowClock,
+      {
+        judges: subjects.replies('write'),
+        modes: ['partial-runs'],
+      },
+    ),
     check('order', keepsWinner, matchesModel(findWrongEntry), {
       judges: subjects.storedValues,
       only: isolated,

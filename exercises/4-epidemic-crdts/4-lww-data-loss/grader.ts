@@ -63,7 +63,7 @@ export default defineGrader({
       readValidator(readsConsistently),
     ),
     ...[readsSiblings, dropsOnlyDominatedVersions, dropsDominatedVersions, storesAckedWrites].map((rule) =>
-      check('siblings', 'vv mode drops a stored value exactly when another dominates it', rule, {
+      check('siblings', 'In vv mode, a node keeps a value until another dominates it, and no longer', rule, {
         judges: subjects.storedValues,
         ...inVvMode,
         // A stopped run may end between storing a version and dropping the one that it dominates.
@@ -71,18 +71,23 @@ export default defineGrader({
       }),
     ),
     ...[readsLastWrite, storesAckedWrites, neverUndoesOverwrites].map((rule) =>
-      check('last-write', 'lww mode picks one value as in 4.3; clock skew never undoes an overwrite', rule, {
-        judges: subjects.storedValues,
-        ...inLwwMode,
-        modes: ['partial-runs'],
-      }),
+      check(
+        'last-write',
+        'In lww mode, the highest timestamp wins, and a write always replaces the value at its own node',
+        rule,
+        {
+          judges: subjects.storedValues,
+          ...inLwwMode,
+          modes: ['partial-runs'],
+        },
+      ),
     ),
     check('convergence', "Converges within 5 s of a key's last write or of healing", converges, {
       judges: subjects.writesToSpread('vv_write'),
       except: ['script-vv', 'script-lww'],
       deadlineMs: convergeWithinMs,
     }),
-    star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext, {
+    star('context', 'A read also returns a context, with the highest count for each client', returnsContext, {
       judges: subjects.replies('vv_read'),
     }),
   ],

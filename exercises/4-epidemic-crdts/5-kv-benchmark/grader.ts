@@ -21,7 +21,7 @@ import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 
-const convergenceTime = 'Reports convergence time: its median, 95th percentile and maximum'
+const convergenceTime = 'Reports the median, 95th percentile and maximum convergence time'
 
 /**
  * A last-writer-wins store, under loss and partitions. `bench_report` returns a node's counts of writes, messages and

@@ -15,7 +15,7 @@ export const debrief: DebriefSpec = {
     const measure = async (size: number) => summarize(await run(() => planCrashes(size)))
     const rows = await Promise.all([measure(5), measure(15), measure(30)])
     return {
-      summary: `As the cluster grew, your load ${describeTrend(rows.map(({ load }) => format.metric(load)))} messages/s per node. Noticing a crash took ${describeRange(rows.flatMap(({ delays }) => delays))}. ${describeStall(getGradedRuns('stall')[0])}`,
+      summary: `As the cluster grew, your traffic ${describeTrend(rows.map(({ load }) => format.metric(load)))} messages/s per node. Noticing a crash took ${describeRange(rows.flatMap(({ delays }) => delays))}. ${describeStall(getGradedRuns('stall')[0])}`,
       table: {
         columns: [
           { heading: 'nodes' },

@@ -61,7 +61,7 @@ export default defineGrader({
       relistsRestartedNodes,
       { judges: restartsAfterSuspicion, only: withCrashes, modes },
     ),
-    check('load', 'Sends at most 5 messages/s per node when there are no faults', limitsLoad, {
+    check('load', 'Without faults, nodes average at most 5 messages per second each', limitsLoad, {
       judges: subjects.messages,
       only: ['fault-free'],
       modes: ['traffic', ...modes, 'partial-runs'],

@@ -110,5 +110,5 @@ function observeCrash(run: Run): Survivor[] {
 function describeRetuning(reliable?: Comparison & { threshold: number }, lossy?: Comparison): string {
   if (!reliable?.timeout || !lossy?.timeout) return 'Your φ missed some crashes.'
   const [from, to] = [reliable.timeout.ms, lossy.timeout.ms].map((ms) => format.duration(ms))
-  return `φ adapts by itself: to match φ > ${reliable.threshold}, a timeout must be ${from} without loss, and ${to} with it.`
+  return `φ adapts by itself. A threshold of ${reliable.threshold} acts like a timeout of ${from} without loss, and ${to} with it.`
 }

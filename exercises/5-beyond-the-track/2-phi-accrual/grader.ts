@@ -55,7 +55,7 @@ export default defineGrader({
     }),
     check(
       'update-interval',
-      'Hears from each of 7 peers, directly or not, every 4 s on average',
+      'In a cluster of 8, a node gets a heartbeat from each peer every 4 s on average',
       hearsFromPeers,
       { judges: subjects.everyRun, only: ['fault-free'], modes },
     ),

@@ -47,7 +47,7 @@ export const debrief: DebriefSpec = {
       },
       method: 'A separate run, in which two nodes start with {1,2,3}.',
       limitation:
-        'adds win even when they shouldn\'t, so a concurrent grant restores a revoked permission. And no merge can enforce a limit, such as "at most 50 seats".',
+        'adds win even when they shouldn\'t. If one node revokes a permission while another grants it again, the permission stays. And no merge can enforce a limit, such as "at most 50 seats".',
     }
   },
 }

@@ -50,7 +50,7 @@ export default defineGrader({
     ),
     star(
       'message-growth',
-      'Messages grow by at most 50% in 24 s of re-adding five elements',
+      'Messages grow by at most 50% while the same elements are removed and added for 24 s',
       limitsMessageGrowth,
       { judges: subjects.messages, only: ['churn'], modes: ['no-shrink'] },
     ),

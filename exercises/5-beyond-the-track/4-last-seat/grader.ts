@@ -49,7 +49,7 @@ export default defineGrader({
     }),
     star(
       'pooled-sales',
-      'In a 10 s partition without loss, one node can sell all seats on its side',
+      'During a 10 s partition, one node can sell all the seats on its side',
       sellsPooledShares,
       { judges: subjects.replies('buy'), only: ['partition-hot-nodes'] },
     ),

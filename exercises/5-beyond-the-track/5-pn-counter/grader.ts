@@ -50,12 +50,17 @@ export default defineGrader({
         deadlineMs: convergeWithinMs,
       },
     ),
-    check('bounded-state', 'Catches up on 1,000 missed adds from under 3 kB of messages', catchesUpCheaply, {
-      judges: catchUps,
-      only: ['many-adds'],
-      modes: ['traffic', 'no-shrink'],
-      picture: 'bytes',
-    }),
+    check(
+      'bounded-state',
+      'A node that missed 1,000 adds needs under 3 kB of messages to catch up',
+      catchesUpCheaply,
+      {
+        judges: catchUps,
+        only: ['many-adds'],
+        modes: ['traffic', 'no-shrink'],
+        picture: 'bytes',
+      },
+    ),
   ],
   mistakes,
   original: {

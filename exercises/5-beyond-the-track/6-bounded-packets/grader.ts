@@ -42,17 +42,27 @@ export default defineGrader({
       only: restarts,
       deadlineMs: convergeWithinMs,
     }),
-    check('idle', 'Idle traffic at most doubles from 5 keys to 1,000', idlesCheaply, {
-      judges: subjects.all(writesToSpread, subjects.messages),
-      only: ['idle'],
-      modes: ['traffic', 'no-shrink'],
-      picture: 'bytes',
-    }),
-    star('fairness', "A backlog doesn't delay another node's write beyond 3 s", spreadsPastBacklog, {
-      judges: writesToSpread,
-      only: ['busy-writer'],
-      modes: ['no-shrink'],
-    }),
+    check(
+      'idle',
+      'While the replicas agree, 1,000 keys cost at most twice the traffic of 5 keys',
+      idlesCheaply,
+      {
+        judges: subjects.all(writesToSpread, subjects.messages),
+        only: ['idle'],
+        modes: ['traffic', 'no-shrink'],
+        picture: 'bytes',
+      },
+    ),
+    star(
+      'fairness',
+      'A node that is catching up on one peer still gets new writes from the others within 3 s',
+      spreadsPastBacklog,
+      {
+        judges: writesToSpread,
+        only: ['busy-writer'],
+        modes: ['no-shrink'],
+      },
+    ),
   ],
   mistakes,
   problem,

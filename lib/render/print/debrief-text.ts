@@ -9,22 +9,23 @@ import { renderDebriefTable } from '../wording/debrief-table.ts'
 import { formatPassStands } from '../wording/verdict-wording.ts'
 
 /** Leaves one row of a 24-row terminal for the prompt. */
-export const maxDebriefLines = 23
+const visibleLines = 23
 
-/** A passing report, below its `verdict` lines. */
+/** A passing report, below its `verdict` lines. If those would scroll out of view, it ends with them too. */
 export function renderDebrief(
   verdict: string[],
   report: Report,
   debrief: Debrief,
   style: RenderOptions,
 ): string[] {
-  const body = joinParagraphs([
+  const lines = joinParagraphs([
     verdict,
     renderNotes(report, style),
     ...renderFindings(debrief, style),
     renderMissedStars(report, style),
+    renderLinks(report, debrief, style),
   ])
-  return [...body, '', ...renderLinks(report, debrief, maxDebriefLines - body.length - 1, style)]
+  return lines.length > visibleLines ? joinParagraphs([lines, verdict]) : lines
 }
 
 export function renderNotes(report: Report, { width, paint }: RenderOptions): string[] {
@@ -71,11 +72,9 @@ function renderMissedStars(report: Report, { width, paint, symbols }: RenderOpti
   ])
 }
 
-/** Shows less if `height` is short, because a longer list would push the result off the top of the screen. */
 function renderLinks(
   report: Report,
   { challenge, question, isComparable, next }: Debrief,
-  height: number,
   { width, paint }: RenderOptions,
 ): string[] {
   const link = (label: string, command: string, text?: string) => {
@@ -89,16 +88,12 @@ function renderLinks(
   const hint = listMissedStars(report).some(({ status }) => status === 'failed')
     ? link('Star hint', `hint ${task}`)
     : []
-  const linkDetours = (questionText?: string) => [
+  return [
+    ...hint,
     ...(challenge ? link('Challenge', `play ${task} --challenge`) : []),
     ...link('Solutions', `solution ${task}`),
-    ...(question === '' ? [] : link('Interview', `interview --task ${task}`, questionText)),
+    ...(question === '' ? [] : link('Interview', `interview --task ${task}`, question)),
     ...(isComparable ? link('Compare', 'compare --mine') : []),
+    ...(next ? link('Next', `show ${next.number}`, `${next.number} ${next.title}`) : []),
   ]
-  const linkNext = (title?: string) => (next ? link('Next', `show ${next.number}`, title) : [])
-  const full = [...hint, ...linkDetours(question), ...linkNext(next && `${next.number} ${next.title}`)]
-  if (full.length <= height) return full
-  // The question and the title go first, because their commands print them.
-  const room = Math.max(0, height - hint.length - linkNext().length)
-  return [...hint, ...linkDetours().slice(0, room), ...linkNext()]
 }

@@ -74,7 +74,7 @@ export function renderSittingStage(sitting: Sitting, style: StudyRenderOptions):
       return renderQuestion(question, style)
     case 'key-points':
       return [
-        ...wrap('Which points did you make? The question is known if you made them all.', style.width).map(
+        ...wrap('Which points did you make? Make them all to mark this question as known.', style.width).map(
           (line) => style.paint('strong', line),
         ),
         ...renderChecklist(sitting, style),

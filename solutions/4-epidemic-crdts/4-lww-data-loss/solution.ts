@@ -18,8 +18,9 @@ type Version = { value: unknown; vc: Vector; timestamp: number; node: string }
  * This assumes that a client's last write is in its context, or known to the
  * node that it writes to. If a client writes blindly after it moves or its node
  * restarts, two writes can get the same count, and replicas then drop one or
- * disagree. Dotted version vectors avoid that, because each node numbers its
- * own writes.
+ * disagree. Dotted version vectors let clients move, because each node numbers
+ * its own writes. A node that restarts empty would still reuse its numbers, so
+ * it must keep its counter on disk, or come back under a new ID.
  *
  * This also assumes that the store is small enough to send in every round.
  * Task 5.6 replicates a store in 1,400-byte packets.

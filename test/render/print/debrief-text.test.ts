@@ -13,12 +13,14 @@ function render(changes: object): string {
   )
 }
 
-it('makes room by dropping links, and keeps its blank lines', () => {
+it('keeps every link, and repeats the verdict only if it would scroll out of view', () => {
   expect(render({})).toMatch(/Solutions.*Why flood.*Compare.*Next/s)
+  expect(render({}).match(/passed/gi)).toHaveLength(1)
   const table = { columns: [{ heading: 'nodes' }], rows: Array(12).fill([25]) }
   expect(render({ table })).toMatch(
-    /\n\nYou sent.*\n\n +nodes\n( +25\n)+No faults\.\n\nStill breaks.*\n\nSolutions.*\nNext.*$/,
+    /\n\nYou sent.*\n\n +nodes\n( +25\n)+No faults\.\n\nStill breaks.*\n\nSolutions/,
   )
+  expect(render({ table })).toMatch(/Why flood.*Compare.*Next.*passed/is)
 })
 
 it('reads a report that version 1.2.0 saved without a method', () => {

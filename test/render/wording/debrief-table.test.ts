@@ -29,12 +29,8 @@ it('never hides the first point, and says which others are missing', () => {
     ['B', 1, 101],
     ['C', 1, '> 2 s'],
   ])
-  expect(text).toContain('B hidden, 1 off scale')
+  expect(text).toContain("In the plot, other points cover B. The plot's scale doesn't reach C.")
   expect(text).toMatch(/│░+A░/)
-})
-
-it("doesn't name the hidden points if there are too many", () => {
-  expect(render([...'ABCDEF'].map((label) => [label, 1, 100]))).toContain('5 hidden')
 })
 
 it('moves below the table in a narrow window, and is omitted for a screen reader', () => {

@@ -144,7 +144,7 @@ function paintSpans(parts: Span[], paint: Paint): string {
     .join('')
 }
 
-/** For example, "← 3 → 12 more  dups hidden". */
+/** For example, `more columns: ← 3, 12 →; no room for "dups"`. */
 function describeHiddenColumns(
   frame: TableFrame,
   fitted: FittedColumn[],
@@ -157,13 +157,16 @@ function describeHiddenColumns(
   const before = body.filter(([index]) => index < (fitted[0]?.index ?? 0)).length
   const left = frame.omittedColumns[0] + before
   const right = frame.omittedColumns[1] + body.length - before
-  const counts = [left > 0 && `${arrows.left} ${left}`, right > 0 && `${arrows.right} ${right}`].filter(
+  const names = hidden.flatMap(([, { isSummary, label }]) => (isSummary && label) || [])
+  const sides = [left > 0 && `${arrows.left} ${left}`, right > 0 && `${right} ${arrows.right}`].filter(
     Boolean,
   )
-  const names = hidden.flatMap(([, { isSummary, label }]) => (isSummary && label) || [])
-  return [counts.length > 0 && `${counts.join(' ')} more`, names.length > 0 && `${names.join(', ')} hidden`]
+  return [
+    sides.length > 0 && `more columns: ${sides.join(', ')}`,
+    names.length > 0 && `no room for "${names.join('", "')}"`,
+  ]
     .filter(Boolean)
-    .join('  ')
+    .join('; ')
 }
 
 /** The frame in words, for screen readers. */

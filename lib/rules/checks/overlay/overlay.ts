@@ -37,7 +37,7 @@ export function checkSymmetric(run: Run): Finding {
       return fail({
         reason: 'asymmetric-edge',
         nodes: [node, other],
-        message: `${node} lists ${other} as a tree neighbor, but ${other} doesn't list ${node}. Both ends of an edge must list each other.`,
+        message: `${node} lists ${other} as a tree neighbor, but ${other} doesn't list ${node}. Both ends of a link must list each other.`,
         steps: [describeReport(run, node), describeReport(run, other, node)],
       })
     }
@@ -56,7 +56,7 @@ export function checkAcyclic(run: Run): Finding {
       return fail({
         reason: 'cycle',
         nodes: path,
-        message: `The edge ${node}–${other} closes a cycle with ${path.join('–')}. A tree has only one path between any two nodes, so no value arrives twice.`,
+        message: `The link ${node}–${other} closes a cycle with ${path.join('–')}. A tree has only one path between any two nodes, so no value arrives twice.`,
         actual: path,
         steps: [describeReport(run, node, other), ...path.slice(1, 5).map((id) => describeReport(run, id))],
       })

@@ -1,6 +1,6 @@
 import { Box, Text } from 'ink'
 import { formatShortTime } from '../../../common/format.ts'
-import { sanitize } from '../../../render/format/text.ts'
+import { sanitize, wrapIndented } from '../../../render/format/text.ts'
 import { describeConditions } from '../../../render/viewer/run-conditions.ts'
 import { getCheckBadge } from '../../../render/wording/check-wording.ts'
 import { Pane } from '../../kit/components/pane.tsx'
@@ -20,17 +20,18 @@ const minTableRows = 8
 export function GradingView({ run }: { run: RunState }) {
   const theme = useTheme()
   const { paint, symbols } = theme
-  const { rows } = useWindowSize()
+  const { columns, rows } = useWindowSize()
   const { preview, completed } = run
   // The verdict is known before the report, which waits for the debrief.
   const hasPassed = run.earlyVerdict?.verdict === 'passed'
-  const checklist = listChecks(run).map(({ name, required, result }) => {
+  const checklist = listChecks(run).flatMap(({ name, required, result }) => {
     const pending =
       hasPassed && required
         ? ({ glyph: symbols.passed, label: 'passed', tone: 'good' } as const)
         : ({ glyph: required ? symbols.empty : symbols.noStar, label: '', tone: 'quiet' } as const)
     const { glyph, label, tone } = result ? getCheckBadge(result, symbols) : pending
-    return ` ${paint(tone, glyph || label)} ${tone === 'bad' ? paint('strong', sanitize(name)) : sanitize(name)}`
+    const text = tone === 'bad' ? paint('strong', sanitize(name)) : sanitize(name)
+    return wrapIndented(` ${paint(tone, glyph || label)} `, text, columns)
   })
   const position = completed.findIndex((other) => isSameRun(other, preview?.source.plan))
   const isRerun = preview !== undefined && preview.source === run.rerun?.network.trace

@@ -17,6 +17,6 @@ it('counts the forwards of the program that was graded', async () => {
 })
 
 it('blames the edges only if they raised the cost', async () => {
-  expect((await measureDebrief(grader, solution)).summary).toContain('more edges')
-  expect((await measureDebrief(grader, tree)).summary).not.toContain('more edges')
+  expect((await measureDebrief(grader, solution)).summary).toContain('more links')
+  expect((await measureDebrief(grader, tree)).summary).not.toContain('more links')
 })

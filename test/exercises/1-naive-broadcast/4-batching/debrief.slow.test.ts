@@ -10,7 +10,7 @@ it('measures the trade-off of the program that was graded', async () => {
   expect(short?.[1]).toBeGreaterThan(2)
   expect(long?.[1]).toBeLessThan(1)
   expect(long?.[2]).toBeGreaterThan(Number(short?.[2]))
-  expect(summary).toContain('buys fewer messages')
+  expect(summary).toContain('You send fewer messages, but values arrive later')
 })
 
 it('keeps the timers out of phase when it configures the nodes', async () => {
@@ -22,5 +22,5 @@ it('keeps the timers out of phase when it configures the nodes', async () => {
 it("claims no trade-off if the delay doesn't change the figures", async () => {
   const { summary, table } = await measureDebrief(grader, noBatching)
   expect(table.rows.map((row) => row[1])).toEqual([4, 4, 4])
-  expect(summary).not.toContain('buys fewer messages')
+  expect(summary).not.toContain('You send fewer messages, but values arrive later')
 })

@@ -7,9 +7,9 @@ import type { ProgramMain } from '../../../support/in-process-program.ts'
 
 it("puts the program's own tree between a chain and a star", async () => {
   expect((await measureDebrief(grader, solution)).table.rows).toEqual([
-    ['chain', 2, 99, 49],
+    ['line', 2, 99, 49],
     ['yours', 4, 8, 59],
-    ['star', 99, 2, 98],
+    ['hub', 99, 2, 98],
   ])
   const { table } = await measureDebrief(grader, wideTree as ProgramMain)
   expect(table.rows[1]?.slice(0, 3)).toEqual(['yours', 8, 5])

@@ -68,7 +68,7 @@ export const bounds: Defect[] = [
   {
     name: 'keeps-256-latency-samples',
     summary: 'Computes its percentiles from only the last 256 samples.',
-    source: 'Reports convergence time: its median, 95th percentile and maximum.',
+    source: 'Reports the median, 95th percentile and maximum convergence time.',
     scopes: [only('4.5', 'Nodes report no latencies.')],
     edits: { '4.5': [['percentiles(latencies)', 'percentiles(latencies.slice(-256))']] },
   },

@@ -37,7 +37,7 @@ export const promises: Defect[] = [
   {
     name: 'simulates-at-most-100-trials',
     summary: 'Runs at most 100 trials, however many the client requests.',
-    source: 'The simulated delivery rate is right, within sampling error.',
+    source: 'simulate_gossip gets the delivery rate and rounds right, apart from noise.',
     scopes: [only('2.2', 'Nodes simulate nothing.')],
     createHooks: () => ({
       request: (body, handle) =>

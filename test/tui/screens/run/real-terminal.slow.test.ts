@@ -86,7 +86,7 @@ const headerPattern = /│ {2}(node|value) /
 /** After the panes change, the first frame still uses the table's previous size. */
 const showsEveryRow = ({ lines }: Frame) =>
   lines.some((line) => headerPattern.test(line)) &&
-  !lines.some((line) => /\d nodes? (above|below)|[←→] \d+ more/.test(line))
+  !lines.some((line) => /\d nodes? (above|below)|more columns/.test(line))
 
 async function reproduceSavedRun(folder: string, task: string): Promise<Trace> {
   const saved = loadLastResult(resolveTask(task, { cwd: folder }), { folder }) as SavedResult
