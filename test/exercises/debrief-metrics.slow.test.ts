@@ -202,7 +202,9 @@ it('2.4: an exchange is a tick and its tock, and a repair includes the next 500 
   expect(text).toContain('your nodes starts about 4 exchanges/s')
   // One message gives the value, and both nodes start an exchange at 1.5 s.
   expect(text).toContain(`1 of 2 values took ${5 * tickBytes} B`)
-  expect(text).toContain(`is ${'{"src":"n1","dest":"n2","body":{"type":"sync","messages":[1,2]}}'.length} B`)
+  expect(text).toContain(
+    `would take ${'{"src":"n1","dest":"n2","body":{"type":"sync","messages":[1,2]}}'.length} B`,
+  )
 })
 
 it('2.5: costs are per request, and defaults that miss the budget are explained', async () => {
