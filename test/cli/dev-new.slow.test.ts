@@ -116,7 +116,10 @@ describe('a scaffolded task', () => {
 
   it('is complete once every lint problem is fixed', () => {
     const loadTask = () => requireTask(loadTrack(repoCopy), number, repoCopy)
-    const checks = [{ name: 'Follows the protocol' }, { name: 'Replies with its own node ID' }]
+    const checks = [
+      { id: 'protocol', name: 'Follows the protocol' },
+      { id: 'own-id', name: 'Replies with its own node ID' },
+    ]
     const lint = (...extraChecks: typeof checks) =>
       lintTask(repoCopy, loadTrack(repoCopy), loadTask(), {
         checks: [...checks, ...extraChecks],
@@ -132,7 +135,6 @@ describe('a scaffolded task', () => {
         for (const [file, text] of buildTaskScaffold(repoCopy, loadTask()))
           write(path.relative(repoCopy, file), `${text}\n`)
       },
-      () => write(`exercises/${folder}/hints.md`, hints),
       () => write(`solutions/${folder}/variants/one.ts`, '// One design.\n'),
       () => write(`solutions/${folder}/variants/two.js`, '// Another design.\n'),
       () => addTaskTo('exercises/study/interview.md'),
@@ -148,12 +150,13 @@ describe('a scaffolded task', () => {
       expect(lint(), String(fix)).not.toEqual(expect.arrayContaining(before))
     }
     expect(lint()).toEqual([])
-    expect(lint({ name: 'Undocumented check' })).toEqual([expect.stringContaining('Undocumented check')])
+    expect(lint({ id: 'unhinted', name: 'Undocumented check' })).toEqual([
+      expect.stringContaining('unhinted'),
+      expect.stringContaining('Undocumented check'),
+    ])
     rmSync(path.join(repoCopy, 'solutions', folder, 'mistakes'), { recursive: true })
     expect(lint()).toHaveLength(1)
     write(`solutions/${folder}/variants/one.ts`, `// One design.\n${'/'.repeat(80)}\n${'/'.repeat(81)}\n`)
     expect(lint()).toContainEqual(expect.stringContaining('columns: one.ts:3.'))
   })
 })
-
-const hints = [1, 2, 3].map((level) => `## Hint ${level}\n\nMore.\n`).join('\n')

@@ -60,18 +60,22 @@ describe.concurrent('hint', () => {
     copyFileSync(solutionPath('mistakes/ignores-topology.ts'), join(cwd, learnerProgramPath))
     await runWorkbench('grade 1.1', { cwd })
     const { stdout } = await runWorkbench('hint 1.1', { cwd })
-    expect(stdout).toMatch(/^Hint \d .*\nFor ✗ Sends only to neighbors\n\n/)
+    expect(stdout).toMatch(/^Hint for .*\nFor ✗ Sends only to neighbors\n\n/)
     expect(await nextHintLevel()).not.toBe(3)
   })
 
-  it('gives a hint the number that --level takes, whenever it is seen', async () => {
+  it('names a hint by its topic, and keeps --level in a fixed order', async () => {
     const cwd = await createDirWithWorkspace()
     copyFileSync(solutionPath('mistakes/ignores-topology.ts'), join(cwd, learnerProgramPath))
     await runWorkbench('grade 1.1', { cwd })
     const first = await runWorkbench('hint 1.1', { cwd })
-    expect(first.stdout).toMatch(/^Hint 4 of .*\nFor ✗ Sends only to neighbors/)
+    expect(first.stdout).toMatch(
+      /^Hint for 1\.1: Finding the neighbors \(nudge\)\nFor ✗ Sends only to neighbors/,
+    )
     expect(first.stderr).toMatch(/Next hint: npx workbench hint 1\.1$/m)
-    expect((await runWorkbench('hint 1.1 --level 1', { cwd })).stdout).toMatch(/^Hint 1 of /)
+    expect((await runWorkbench('hint 1.1 --level 1', { cwd })).stdout).toMatch(
+      /^Hint for 1\.1: Getting started/,
+    )
   })
 
   it('starts with the first hint after the stub is graded', async () => {
@@ -89,9 +93,9 @@ describe.concurrent('hint', () => {
     expect(stderr).toContain('hint 1.1 --level 3')
   })
 
-  it('prints the hint number and the command for the next hint', async () => {
+  it('prints the topic and the command for the next hint', async () => {
     const { stdout, stderr } = await runWorkbench('hint 1.1', { cwd: createTempDir() })
-    expect(stdout).toMatch(/^Hint 1 of \d+ for 1\.1 /)
+    expect(stdout).toMatch(/^Hint for 1\.1: Getting started/)
     expect(stderr).toContain('npx workbench hint 1.1 --level 2')
   })
 })

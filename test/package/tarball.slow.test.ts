@@ -184,7 +184,7 @@ describe.skipIf(isWindows)('a suggested command runs when pasted', () => {
     const env = { ...createCleanEnv(), ...npmConfig, PATH, WORKBENCH_COMMAND: '' }
     const { stderr } = await run('sh', ['-c', `${launcher} hint 1.1`], { cwd, env })
     const [, command = ''] = /Next hint: (.*)/.exec(stderr) ?? []
-    expect((await run('sh', ['-c', command], { cwd, env })).stdout).toMatch(/^Hint \d/)
+    expect((await run('sh', ['-c', command], { cwd, env })).stdout).toMatch(/^Hint for 1\.1/)
     return command
   }
 

@@ -70,8 +70,8 @@ export function fakeServices(
     reproduceRun: async () => undefined,
     isCurrent: async () => true,
     watchRecord: () => () => {},
-    recordHint(_task, level) {
-      progress.hints = [...progress.hints, level]
+    recordHint(_task, { id }) {
+      progress.hints = [...progress.hints, id]
     },
     watch: () => () => {},
     editorError: undefined,

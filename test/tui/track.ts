@@ -1,7 +1,7 @@
 import type { Track } from '../../lib/course/track/load.ts'
 import type { Subtrack, Task, TaskLevel } from '../../lib/course/track/task.ts'
 import type { TaskSections } from '../../lib/course/track/task-sections.ts'
-import type { Hint } from '../../lib/course/track/task-text.ts'
+import { createHints } from '../support/hints.ts'
 
 /** The same size as the real track, with one optional warm-up task. */
 export const track: Track = { subtracks: [], tasks: [], optional: [] }
@@ -86,8 +86,8 @@ export const text: TaskSections = {
   details,
 }
 
-export const hints: Hint[] = [
-  { level: 1, checks: [], text: 'Is this value new? Track the values each node has seen.' },
-  { level: 2, checks: [], text: 'The **first** time, store it and forward it to your neighbors.' },
-  { level: 3, checks: ['silent'], text: 'Most of the solution:\n\n```ts\nconst seen = new Set()\n```' },
-]
+export const hints = createHints(
+  { text: 'Is this value new? Track the values each node has seen.' },
+  { checks: ['forwards'], text: 'The **first** time, store it and forward it to your neighbors.' },
+  { checks: ['silent'], text: 'What does a node do when a value comes back?' },
+)

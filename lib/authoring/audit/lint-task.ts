@@ -15,11 +15,11 @@ import type { Task } from '../../course/track/task.ts'
 import { findHeadingMismatches, readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints, readTaskText } from '../../course/track/task-text.ts'
 import { buildTaskScaffold } from '../new-task/scaffold.ts'
+import { lintHints } from './lint-hints.ts'
 
 const maxWords = 800
 /** Besides "Follows the protocol". */
 const maxRequiredChecks = 5
-const minHints = 3
 const minVariants = 2
 /** Learners read solutions in a terminal, and the formatter doesn't wrap comments. */
 const maxColumns = 80
@@ -36,7 +36,7 @@ export function lintTask(
     replicas,
     example,
   }: {
-    checks: { name: string; isStar?: boolean }[]
+    checks: { id: string; name: string; isStar?: boolean }[]
     problem?: object
     debrief?: object
     replicas?: object
@@ -49,7 +49,6 @@ export function lintTask(
   const unchanged = [...buildTaskScaffold(root, task)]
     .filter(([file, text]) => existsSync(file) && readFileSync(file, 'utf8') === text)
     .map(([file]) => toRelative(file))
-  const hints = readTaskHints(task).length
   const variants = listPrograms(task, 'variants')
   const unsummarized = variants
     .map(readDesign)
@@ -75,8 +74,7 @@ export function lintTask(
       'Set `example` in grader.ts: the run that `table` plays.',
     debrief === undefined && 'Set `debrief` in grader.ts: what a passing program shows.',
     unchanged.length > 0 && `Replace or delete the unchanged template files: ${unchanged.join(', ')}.`,
-    hints < minHints &&
-      `hints.md needs at least ${minHints} hints but has ${hints}. Add a more specific "## Hint ${hints + 1}".`,
+    ...lintHints(readTaskHints(task), checks),
     variants.length < minVariants &&
       `${toRelative(solutionsFolder(task))}/variants needs at least ${minVariants} programs but has ${variants.length}. Add one that passes with a different approach.`,
     !variants.some((file) => file.endsWith('.js')) &&

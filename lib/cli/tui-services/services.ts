@@ -89,8 +89,8 @@ export function createServices(
       recordSolution(workspace, { task: task.number, at: date() })
       return solution
     },
-    recordHint(task, level) {
-      recordHint(workspace, { task: task.number, at: date(), level })
+    recordHint(task, { level, id }) {
+      recordHint(workspace, { task: task.number, at: date(), level, id })
     },
     watch: startWatching,
     editorError: editor === undefined ? noEditorMessage : undefined,

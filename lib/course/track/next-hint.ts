@@ -4,12 +4,8 @@ import type { Hint } from './task-text.ts'
 /** `threshold` is set if the check failed in a limit run. */
 type HintedFailure = { id: string; threshold?: object | undefined }
 
-const minSpoilerLines = 10
-
-/** A hint gives the solution away if it has a long listing, or code that isn't about a specific check. */
-export function isSpoiler({ text, checks }: Hint): boolean {
-  const listings = Array.from(text.matchAll(/^```ts\n(.*?)\n```/gms), ([, code = '']) => code)
-  return listings.some((code) => checks.length === 0 || code.split('\n').length >= minSpoilerLines)
+export function isSpoiler({ step }: Hint): boolean {
+  return step === 'code'
 }
 
 /** A program that fails a limit run has passed the ordinary runs, so it already does what the check's own hints advise. */
@@ -18,19 +14,26 @@ export function isHintFor({ checks }: Hint, { id, threshold }: HintedFailure): b
 }
 
 /**
- * Picks the first unseen hint, preferring hints about failed checks. Spoilers come after all other hints. Once all are
- * seen, repeats the last relevant one, or else the last one seen. `failed` is ordered most important first.
+ * Picks the first unseen hint about the failed checks, and then about the other checks. In both groups, code comes
+ * last. Once all are seen, repeats the last relevant one. `seen` holds IDs, and `failed` is ordered most important first.
  */
 export function pickNextHint(
   hints: readonly Hint[],
-  seen: readonly number[],
+  seen: readonly string[],
   failed: readonly HintedFailure[],
 ): Hint | undefined {
-  const unseen = hints.filter(({ level }) => !seen.includes(level))
-  const gentle = unseen.filter((hint) => !isSpoiler(hint))
-  const choices = gentle.length > 0 ? gentle : unseen
-  const filterRelevant = (candidates: readonly Hint[]) =>
-    failed.flatMap((check) => candidates.filter((hint) => isHintFor(hint, check)))
-  const lastSeen = seen.flatMap((level) => hints[level - 1] ?? []).at(-1)
-  return filterRelevant(choices)[0] ?? choices[0] ?? filterRelevant(hints).at(-1) ?? lastSeen
+  const relevant = putCodeLast(failed.flatMap((check) => hints.filter((hint) => isHintFor(hint, check))))
+  // An untouched stub has no failures, so a program that has some is past the hint on how to begin.
+  const isUnderWay = failed.length > 0
+  const rest = putCodeLast(isUnderWay ? hints.filter(({ checks }) => checks.length > 0) : hints)
+  return [...relevant, ...rest].find(({ id }) => !seen.includes(id)) ?? relevant.at(-1) ?? rest.at(-1)
+}
+
+/** In the order they were shown. Leaves out the IDs of hints that the task no longer has. */
+export function listSeenHints(hints: readonly Hint[], seen: readonly string[]): Hint[] {
+  return seen.flatMap((id) => hints.filter((hint) => hint.id === id))
+}
+
+function putCodeLast(hints: readonly Hint[]): Hint[] {
+  return [...hints.filter((hint) => !isSpoiler(hint)), ...hints.filter(isSpoiler)]
 }

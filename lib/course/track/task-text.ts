@@ -1,14 +1,33 @@
 import { join } from 'node:path'
 import { readCourseFile } from '../installation/build-guard.ts'
 import { ContentError } from './content-error.ts'
-import { unusualDataTag, writeDataHint } from './data-hint.ts'
+import { unusualDataTag, unusualDataTopic, writeDataHint } from './data-hint.ts'
 import { parseFrontMatter } from './front-matter.ts'
 import { limitsTag, writeLimitHint } from './limit-hint.ts'
 import { taskFields } from './load.ts'
 import type { Task } from './task.ts'
 
-/** `level` starts at 1, `checks` are the IDs of the checks the hint helps with (or a generated hint's tag), and `text` is Markdown. */
-export type Hint = { level: number; checks: string[]; text: string }
+/** A topic's hints, from the one that gives away least. */
+const hintSteps = ['nudge', 'approach', 'code'] as const
+
+export type Hint = {
+  /** Identifies the hint in a learner's journal. Unlike `level`, it stays the same when a release adds other hints. */
+  id: string
+  /** The position among the task's hints, from 1. */
+  level: number
+  topic: string
+  step: (typeof hintSteps)[number]
+  /** The IDs of the checks that it helps with, or a generated hint's tag. A hint on how to begin has none. */
+  checks: string[]
+  /** Markdown. */
+  text: string
+}
+
+type HintContent = Omit<Hint, 'id' | 'level'>
+
+export function formatHintTitle({ topic, step }: Hint): string {
+  return `${topic} (${step})`
+}
 
 export function readTaskText(task: Task): string {
   const file = join(task.folder, 'task.md')
@@ -18,28 +37,43 @@ export function readTaskText(task: Task): string {
 /** The hints in hints.md, then the generated ones about limits and unusual data. */
 export function readTaskHints(task: Task): Hint[] {
   const file = join(task.folder, 'hints.md')
-  const hints = parseHints(readCourseFile(file), file)
-  const generated = { [limitsTag]: writeLimitHint(task.limits), [unusualDataTag]: writeDataHint(task.limits) }
-  for (const [tag, text] of Object.entries(generated))
-    if (text !== undefined) hints.push({ level: hints.length + 1, checks: [tag], text })
-  return hints
+  const markdown = readCourseFile(file).replaceAll('\r\n', '\n')
+  const hints = splitSections(markdown, '##').flatMap((section) => parseTopic(section, file))
+  const generated = [
+    { topic: "The task's limits", checks: [limitsTag], text: writeLimitHint(task.limits) },
+    { topic: unusualDataTopic, checks: [unusualDataTag], text: writeDataHint(task.limits) },
+  ]
+  for (const { topic, checks, text } of generated)
+    if (text !== undefined) hints.push({ topic, step: 'nudge', checks, text })
+  return hints.map((hint, index) => ({ id: `${hint.topic}/${hint.step}`, level: index + 1, ...hint }))
 }
 
-/** Splits at headings such as `## Hint 1` and `## Hint 2: silence, forwards`. `file` is only used in errors. */
-function parseHints(text: string, file: string): Hint[] {
-  const parts = text
-    .replaceAll('\r\n', '\n')
-    .trim()
-    .split(/^(?=## Hint\b)/m)
-  return parts.map((part, index) => {
+type Section = { heading: string; body: string }
+
+function splitSections(markdown: string, marker: string): Section[] {
+  const parts = markdown.trim().split(new RegExp(`^(?=${marker} )`, 'm'))
+  return parts.map((part) => {
     const [heading = '', ...lines] = part.split('\n')
-    const match = /^## Hint (\d+)(?:: ([\w-]+(?:, [\w-]+)*))?$/.exec(heading)
-    if (Number(match?.[1]) !== index + 1) {
-      const message = `expected "## Hint ${index + 1}" or "## Hint ${index + 1}: <check IDs>", got "${heading}".`
+    return { heading, body: lines.join('\n').trim() }
+  })
+}
+
+/** Parses a section such as `## Going quiet: quiescence, forwards`. `file` is only used in errors. */
+function parseTopic(section: Section, file: string): HintContent[] {
+  const [, topic, checkIds] = /^## ([^:]+)(?:: ([\w-]+(?:, [\w-]+)*))?$/.exec(section.heading) ?? []
+  if (topic === undefined) {
+    const message = `expected "## <topic>" or "## <topic>: <check IDs>", got "${section.heading}".`
+    throw new ContentError('invalid-heading', file, message)
+  }
+  let stepsLeft = [...hintSteps]
+  return splitSections(section.body, '###').map(({ heading, body }) => {
+    const step = stepsLeft.find((name) => heading.toLowerCase() === `### ${name}`)
+    if (step === undefined) {
+      const message = `expected "### Nudge", "### Approach" or "### Code" under "${topic}", in that order, got "${heading}".`
       throw new ContentError('invalid-heading', file, message)
     }
-    const body = lines.join('\n').trim()
-    if (body === '') throw new ContentError('empty', file, `hint ${index + 1} is empty.`)
-    return { level: index + 1, checks: match?.[2]?.split(', ') ?? [], text: body }
+    if (body === '') throw new ContentError('empty', file, `the ${step} of "${topic}" is empty.`)
+    stepsLeft = hintSteps.slice(hintSteps.indexOf(step) + 1)
+    return { topic, step, checks: checkIds?.split(', ') ?? [], text: body }
   })
 }

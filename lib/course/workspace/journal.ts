@@ -32,7 +32,8 @@ export type GradingAttempt = {
   isPartial?: boolean | undefined
 }
 
-export type HintSeen = { task: string; at: string; level: number }
+/** Up to 2.0.0, an entry had no `id`. Its `level` now belongs to a different hint, so it marks none as seen. */
+export type HintSeen = { task: string; at: string; level: number; id?: string | undefined }
 
 /** A `challenge` entry without `isWin` may be a failed repair, so it cancels an earlier `repair` entry. */
 export type ChallengeSolved = { task: string; at: string; slug: string; isWin?: boolean | undefined }
@@ -149,7 +150,8 @@ function parseEntry(line: string): WithEveryField<JournalEntry> | undefined {
         return { kind, task, at, verdict, stars, seed, program: undefined, isPartial: undefined }
       return { kind, task, at, verdict, stars, seed, program, isPartial: isPartial === true }
     case 'hint':
-      return isNonNegativeInteger(level) ? { kind, task, at, level } : undefined
+      if (!isNonNegativeInteger(level)) return undefined
+      return { kind, task, at, level, id: typeof fields.id === 'string' ? fields.id : undefined }
     case 'challenge':
     case 'repair':
       return typeof slug === 'string' ? { kind, task, at, slug, isWin: isWin === true } : undefined

@@ -25,8 +25,8 @@ export type TaskProgress = {
   /** Stars earned by the best passing attempt, or 0. */
   stars: number
   attempts: number
-  /** Hint levels, in the order they were shown. */
-  hintsSeen: number[]
+  /** Hint IDs, in the order they were shown. */
+  hintsSeen: string[]
   /** The slugs of the solved challenges. They never affect the status. */
   challenges?: string[] | undefined
   /** The slugs of the challenges whose copy survived its latest check. */
@@ -86,7 +86,8 @@ function applyEntry(before: TaskProgress, entry: TaskEntry): TaskProgress {
       }
     }
     case 'hint':
-      return { ...before, hintsSeen: [...new Set([...before.hintsSeen, entry.level])] }
+      if (entry.id === undefined) return before
+      return { ...before, hintsSeen: [...new Set([...before.hintsSeen, entry.id])] }
     case 'challenge':
       return {
         ...before,

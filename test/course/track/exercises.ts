@@ -31,16 +31,16 @@ export const exercises = {
   'exercises/1-rumors/1-first-word/task.md':
     '---\ntitle: Say the First Word\nlevel: beginner\n---\n\nSay it.\n',
   'exercises/1-rumors/1-first-word/hints.md':
-    '## Hint 1\n\nFirst hint.\n\n## Hint 2: answers, reads\n\nSecond hint.\n',
+    '## Start\n\n### Nudge\n\nFirst hint.\n\n## Replies: answers, reads\n\n### Code\n\nSecond hint.\n',
   'exercises/1-rumors/1-first-word/stub.ts': 'export default function () {}\n',
   'exercises/1-rumors/2-second-hand/task.md':
     '---\ntitle: Pass It On\nlevel: intermediate\nbuilds: 1.1\n---\n\nText.\n',
-  'exercises/1-rumors/2-second-hand/hints.md': '## Hint 1\n\nText.\n',
+  'exercises/1-rumors/2-second-hand/hints.md': '## Start\n\n### Nudge\n\nText.\n',
   'exercises/1-rumors/2-second-hand/stub.ts': 'export default function () {}\n',
   'exercises/2-trees/subtrack.md': '---\ntitle: Trees\n---\n\nText.\n',
   'exercises/2-trees/1-tree-house/task.md':
     '---\ntitle: Live in a Tree\nlevel: advanced\nbuilds: 1.1, 1.2\n---\n\nClimb.\n\nThen stay.\n',
-  'exercises/2-trees/1-tree-house/hints.md': '## Hint 1\n\nUp.\n',
+  'exercises/2-trees/1-tree-house/hints.md': '## Start\n\n### Nudge\n\nUp.\n',
   'exercises/2-trees/1-tree-house/stub.ts': 'export default function () {}\n',
   'exercises/study/concepts.md': 'Not a task.\n',
 }

@@ -2,13 +2,14 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
+import { lintHints } from '../../../lib/authoring/audit/lint-hints.ts'
 import { unusualDataTag } from '../../../lib/course/track/data-hint.ts'
 import { limitsTag } from '../../../lib/course/track/limit-hint.ts'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { pickNextHint } from '../../../lib/course/track/next-hint.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
 import { readTaskSections } from '../../../lib/course/track/task-sections.ts'
-import { readTaskHints } from '../../../lib/course/track/task-text.ts'
+import { type Hint, readTaskHints } from '../../../lib/course/track/task-text.ts'
 import type { Grader } from '../../../lib/rules/grader/grader.ts'
 
 const tasks = allTasks(loadTrack())
@@ -44,11 +45,22 @@ describe.each(tasks)('task $number', (task) => {
     expect(hintedIds).toEqual(new Set(checkIds))
   })
 
-  it('opens a hint about whichever check failed', async () => {
+  it('answers each failed check with a question, then the approach, and code last', async () => {
     const hints = readTaskHints(task)
-    const ids = (await loadGrader(task)).checks.map(({ id }) => id)
-    const unhinted = ids.filter((id) => !pickNextHint(hints, [], [{ id }])?.checks.includes(id))
-    expect(unhinted, "Tag or add a hint that doesn't give the solution away").toEqual([])
+    const { checks } = await loadGrader(task)
+    expect(lintHints(hints, checks)).toEqual([])
+    for (const { id } of checks) {
+      const seen: string[] = []
+      const relevant = hints.filter((hint) => hint.checks.includes(id))
+      const shown = relevant.map(() => {
+        const hint = pickNextHint(hints, seen, [{ id }]) as Hint
+        seen.push(hint.id)
+        return hint
+      })
+      expect(new Set(shown), id).toEqual(new Set(relevant))
+      expect(shown[0]?.text, id).toContain('?')
+      expect(shown.map(({ step }) => step).join(' '), id).toMatch(/^(nudge approach ?)+(code ?)*$/)
+    }
   })
 
   it.runIf(task.limits.some(({ quantity }) => quantity !== 'nodes'))(

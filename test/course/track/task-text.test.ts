@@ -15,18 +15,25 @@ describe('readTaskText', () => {
 describe('readTaskHints', () => {
   it('splits at headings and parses their check IDs', () => {
     expect(readTaskHints(loadFixtureTask('1.1'))).toEqual([
-      { level: 1, checks: [], text: 'First hint.' },
-      { level: 2, checks: ['answers', 'reads'], text: 'Second hint.' },
+      { id: 'Start/nudge', level: 1, topic: 'Start', step: 'nudge', checks: [], text: 'First hint.' },
+      {
+        id: 'Replies/code',
+        level: 2,
+        topic: 'Replies',
+        step: 'code',
+        checks: ['answers', 'reads'],
+        text: 'Second hint.',
+      },
     ])
   })
 
   it.each([
     ['a missing heading', 'Text.\n', 'invalid-heading'],
     ['an empty file', '', 'invalid-heading'],
-    ['a wrong first level', '## Hint 2\n\nText.\n', 'invalid-heading'],
-    ['a skipped level', '## Hint 1\n\nText.\n\n## Hint 3\n\nText.\n', 'invalid-heading'],
-    ['a title in place of check IDs', '## Hint 1: Where to look\n\nText.\n', 'invalid-heading'],
-    ['an empty hint', '## Hint 1\n\n## Hint 2\n\nText.\n', 'empty'],
+    ['a topic without steps', '## Reads\n\nText.\n', 'invalid-heading'],
+    ['steps out of order', '## Reads\n### Code\nText.\n### Nudge\nText.\n', 'invalid-heading'],
+    ['a title in place of check IDs', '## Reads: Where to look\n### Nudge\nText.\n', 'invalid-heading'],
+    ['an empty hint', '## Reads\n### Nudge\n### Code\nText.\n', 'empty'],
   ])('rejects %s', (_, text, reason) => {
     const task = loadFixtureTask('1.1', { 'exercises/1-rumors/1-first-word/hints.md': text })
     expect(() => readTaskHints(task)).toThrow(contentError(reason, 'hints.md'))

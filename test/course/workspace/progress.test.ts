@@ -4,7 +4,13 @@ import { computeProgress, countEarnedStars, getTaskProgress } from '../../../lib
 import { task as firstTask } from '../../support/first-task.ts'
 
 const task = { number: '1.1' }
-const hint = (level: number): JournalEntry => ({ kind: 'hint', task: '1.1', at: '1', level })
+const hint = (level: number): JournalEntry => ({
+  kind: 'hint',
+  task: '1.1',
+  at: '1',
+  level,
+  id: `hint ${level}`,
+})
 
 describe('task progress', () => {
   it('starts as new', () => {
@@ -68,7 +74,11 @@ describe('task progress', () => {
   })
 
   it('lists each hint once, in viewing order', () => {
-    expect(progressAfter(hint(2), hint(1), hint(2)).hintsSeen).toEqual([2, 1])
+    expect(progressAfter(hint(2), hint(1), hint(2)).hintsSeen).toEqual(['hint 2', 'hint 1'])
+  })
+
+  it('marks no hint as seen for an entry from 2.0.0, whose level may now belong to a spoiler', () => {
+    expect(progressAfter({ kind: 'hint', task: '1.1', at: '1', level: 4 }).hintsSeen).toEqual([])
   })
 
   it('ignores entries for other tasks', () => {

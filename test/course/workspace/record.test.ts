@@ -16,7 +16,7 @@ const passed = { task: '1.1', at: '2026-01-01T11:00:00Z', verdict: 'passed', sta
 describe('recording progress', () => {
   it('persists attempts, hints and solution views', ({ workspace, firstTask }) => {
     recordAttempt(workspace, failed)
-    recordHint(workspace, { task: '1.1', at: '2026-01-01T10:30:00Z', level: 1 })
+    recordHint(workspace, { task: '1.1', at: '2026-01-01T10:30:00Z', level: 1, id: 'Reads/nudge' })
     recordSolution(workspace, { task: '1.1', at: '2026-01-01T10:45:00Z' })
     recordAttempt(workspace, passed)
     expect(getTaskProgress(readProgress(workspace), firstTask)).toEqual({
@@ -25,7 +25,7 @@ describe('recording progress', () => {
       isPartial: false,
       stars: 1,
       attempts: 2,
-      hintsSeen: [1],
+      hintsSeen: ['Reads/nudge'],
     })
   })
 

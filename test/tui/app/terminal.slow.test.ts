@@ -31,7 +31,7 @@ it.each(sizes)('every frame of a tour of the screens fits $columns by $rows', as
   await terminal.pressAndWait(down.repeat(2), /▸\W+1\.3 /)
   await terminal.pressAndWait(up.repeat(2), /▸\W+1\.1 /)
   await openTask(terminal)
-  await terminal.pressAndWait('h', 'Hint 1 of 3')
+  await terminal.pressAndWait('h', 'Hint: Topic 1')
   await terminal.pressAndWait(esc, /n1 ── n2.*g grade/s)
 
   await terminal.pressAndWait('g', /1 (of 3 required checks|check) failed/)

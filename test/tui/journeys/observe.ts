@@ -35,7 +35,7 @@ export function observe(session: TuiSession) {
     hasPicker: play?.picker !== undefined,
     isLeaving: screen === 'play' && play?.picker?.kind === 'leave',
     verdict: screen === 'result' ? getReport(run)?.verdict : undefined,
-    hint: hints && task?.progress.hints.includes(hints.level) ? hints.level : undefined,
+    hint: hints && task?.progress.hints.find((id) => id === task.hints[hints.level - 1]?.id),
     challenge: play?.challenge && {
       task: play.task,
       slug: play.challenge.spec.slug,

@@ -71,9 +71,9 @@ describe.concurrent('in a real terminal', () => {
   it('fails, takes a hint, passes on a save, and returns to the track', async () => {
     const { pressAndWait, waitForText, save } = await start({ '1.1': 'mistakes/never-forwards.ts' })
     await pressAndWait(`:grade${keys.enter}`, /failed.*h hint/s)
-    await pressAndWait('h', 'Hint 1 of')
+    await pressAndWait('h', 'Hint: Reaching every node')
     save('1.1', 'solution.ts')
-    await waitForText(/outdated result.*new result.*Hint 1 of/s)
+    await waitForText(/outdated result.*new result.*Hint: Reaching every node/s)
     await pressAndWait(keys.esc, 'n next task')
     await pressAndWait(keys.esc, 'enter result')
     await pressAndWait(keys.esc, '1 of 19 passed')

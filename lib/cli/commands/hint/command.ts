@@ -12,11 +12,11 @@ export const hintCommand = {
     'hint 1.1 --level 2': 'a specific hint',
   },
   description:
-    "Shows a hint you haven't seen. If your last attempt failed, hints about the failed checks come first. The final hint gives away most of the solution.",
+    "Shows a hint you haven't seen. If your last attempt failed, hints about the failed checks come first. You get a nudge, then the approach, and any code last.",
   options: {
     level: {
       flags: '--level <n>',
-      help: 'show a specific hint',
+      help: "show the task's nth hint",
       integer: { min: 1, max: 99 },
     },
     json,

@@ -1,8 +1,8 @@
 import { UserError } from '../../../common/user-error.ts'
-import { isHintFor, pickNextHint } from '../../../course/track/next-hint.ts'
+import { isHintFor, isSpoiler, pickNextHint } from '../../../course/track/next-hint.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import type { Task } from '../../../course/track/task.ts'
-import { type Hint, readTaskHints } from '../../../course/track/task-text.ts'
+import { formatHintTitle, type Hint, readTaskHints } from '../../../course/track/task-text.ts'
 import { isTaskStarted } from '../../../course/workspace/is-task-started.ts'
 import { findLearner, type Learner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
@@ -24,22 +24,31 @@ export async function run({ args: [name = ''], options, context }: HintInvocatio
   const hint = hints.find((candidate) => candidate.level === level)
   if (hint === undefined)
     throw new UserError('no-such-hint', `--level must be from 1 to ${hints.length} for task ${task.number}.`)
-  if (options.json) context.printJson({ task: task.number, level, of: hints.length, text: hint.text })
+  const { id, topic, step, text } = hint
+  if (options.json) context.printJson({ task: task.number, level, of: hints.length, topic, step, text })
   else {
     const relatedCheck = failed.find((check) => isHintFor(hint, check))
-    // Without a workspace nothing is recorded, so assume that the hints are read in order.
-    const nowSeen = learner ? [...seen, level] : hints.slice(0, level).map((other) => other.level)
-    const heading = `Hint ${level} of ${hints.length} for ${task.number} ${task.title}`
-    printHint(heading, hint, relatedCheck, context)
-    const isLast = hints.every(({ level }) => nowSeen.includes(level))
-    const levelOption = learner ? '' : ` --level ${level + 1}`
-    const nextCommand = `npx workbench hint ${task.number}${levelOption}`
-    context.notify(isLast ? '\nThat was the last hint.' : `\nNext hint: ${nextCommand}`)
+    printHint(`Hint for ${task.number}: ${formatHintTitle(hint)}`, hint, relatedCheck, context)
+    const command = `npx workbench hint ${task.number}`
+    // Without a workspace nothing is recorded, and --level ignores the record, so both continue in order.
+    if (learner === undefined || options.level !== undefined) {
+      context.notify(describeNextHint(hints[level], `${command} --level ${level + 1}`))
+    } else {
+      const nowSeen = [...seen, id]
+      const next = pickNextHint(hints, nowSeen, failed)
+      const isNew = next !== undefined && !nowSeen.includes(next.id)
+      context.notify(describeNextHint(isNew ? next : undefined, command))
+    }
   }
   if (learner !== undefined) {
-    recordHint(learner.workspace, { task: task.number, at: context.date(), level: hint.level })
+    recordHint(learner.workspace, { task: task.number, at: context.date(), level, id })
   }
   return 0
+}
+
+function describeNextHint(next: Hint | undefined, command: string): string {
+  if (next === undefined) return '\nThat was the last hint.'
+  return isSpoiler(next) ? `\nThe next hint shows code: ${command}` : `\nNext hint: ${command}`
 }
 
 function loadFailedChecks(task: Task, learner: Learner | undefined): CheckResult[] {

@@ -1,4 +1,5 @@
 import { loadTrack } from '../../../course/track/load.ts'
+import { listSeenHints } from '../../../course/track/next-hint.ts'
 import { readTaskHints } from '../../../course/track/task-text.ts'
 import { buildTrackEntries, type Learner, requireLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
@@ -41,13 +42,15 @@ function describeProgress(
   { cwd }: CliContext,
 ): string[] {
   const { attempts, hintsSeen } = getTaskProgress(progress, task)
+  const hints = readTaskHints(task)
+  const seen = listSeenHints(hints, hintsSeen)
   const last = readAttempts(workspace, task.number).at(-1)
   const isObsoleteFailure = last?.verdict !== 'passed' && setback === undefined
   const outcome =
     last === undefined || isObsoleteFailure ? '' : ` (latest: ${formatVerdictLabel(last.verdict)})`
   return [
     last?.program ? sanitize(last.program) : formatPath(taskFilePath(workspace, task), cwd),
-    `${pluralize(attempts, 'attempt')}${outcome}; ${hintsSeen.length} of ${pluralize(readTaskHints(task).length, 'hint')} seen`,
+    `${pluralize(attempts, 'attempt')}${outcome}; ${seen.length} of ${pluralize(hints.length, 'hint')} seen`,
   ]
 }
 

@@ -101,7 +101,7 @@ export type TuiServices = {
   isCurrent(result: SavedResult): Promise<boolean>
   /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */
   watchRecord(onChange: () => void): () => void
-  recordHint(task: Task, level: number): void | Promise<void>
+  recordHint(task: Task, hint: Hint): void | Promise<void>
   /** Watches a program and its imports, less often while it isn't urgent. Returns a function that stops watching. */
   watch(file: string, onChange: () => void, isUrgent?: () => boolean): () => void
   /** Explains why no editor is available, if none is. */
@@ -136,8 +136,8 @@ export type TuiClock = {
   every(ms: number, run: () => void): () => void
 }
 
-/** `hints` lists the revealed hint levels, oldest first. */
-export type TaskProgressSummary = Omit<TrackEntry, 'task'> & { attempts: number; hints: number[] }
+/** `hints` lists the IDs of the revealed hints, oldest first. */
+export type TaskProgressSummary = Omit<TrackEntry, 'task'> & { attempts: number; hints: string[] }
 
 export type SolutionSources = { own: string; designs: [SolutionDesign, ...SolutionDesign[]] }
 

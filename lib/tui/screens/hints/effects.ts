@@ -7,12 +7,13 @@ export async function showHint(
   { level, reveals }: { level: number; reveals: boolean },
   { services, dispatch, notify, getState }: AppStore,
 ): Promise<void> {
-  const { task, progress } = getOpenTask(getState())
+  const { task, hints, progress } = getOpenTask(getState())
   dispatch(hintsSlot.reopen({ level }))
-  if (!reveals || progress.hints.includes(level)) return
-  dispatch(taskSlot.set({ progress: { ...progress, hints: [...progress.hints, level] } }))
+  const hint = hints[level - 1]
+  if (!hint || !reveals || progress.hints.includes(hint.id)) return
+  dispatch(taskSlot.set({ progress: { ...progress, hints: [...progress.hints, hint.id] } }))
   try {
-    await services.recordHint(task, level)
+    await services.recordHint(task, hint)
   } catch (error) {
     notify(formatError(error))
   }

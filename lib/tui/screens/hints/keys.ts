@@ -8,7 +8,7 @@ import type { HintsState } from './state.ts'
 
 export function getHintKeymap({ level }: HintsState, state: AppState): Keymap {
   const task = getOpenTask(state)
-  const isRevealed = task.progress.hints.includes(level)
+  const isRevealed = task.progress.hints.some((id) => id === task.hints[level - 1]?.id)
   const next = getNextHint(task)
   const browse = (by: number) => task.hints[level - 1 + by]?.level ?? level
   return {
@@ -21,9 +21,9 @@ export function getHintKeymap({ level }: HintsState, state: AppState): Keymap {
         !isRevealed && 'Press enter to reveal this hint.',
         bind(
           'hint',
-          next && !task.progress.hints.includes(next.level)
+          next && !task.progress.hints.includes(next.id)
             ? requestHint(next)
-            : unavailable("You've seen every hint."),
+            : unavailable('There are no more hints.'),
           'Show another hint (hints for failed checks come first)',
           'next hint',
         ),

@@ -1,8 +1,6 @@
 import { Box, Text } from 'ink'
-import { unusualDataTag, unusualDataTopic } from '../../../course/track/data-hint.ts'
-import { limitsTag } from '../../../course/track/limit-hint.ts'
-import { isHintFor, isSpoiler } from '../../../course/track/next-hint.ts'
-import type { Hint } from '../../../course/track/task-text.ts'
+import { isHintFor, isSpoiler, listSeenHints } from '../../../course/track/next-hint.ts'
+import { formatHintTitle, type Hint } from '../../../course/track/task-text.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import { formatStepTime } from '../../../report/failure-details.ts'
 import type { CheckResult } from '../../../report/report.ts'
@@ -28,11 +26,6 @@ export const hintsScreen = defineScreen(hintsSlot, {
   opensOn: { hint: showHint },
 })
 
-const generatedTopics: Record<string, string> = {
-  [limitsTag]: "The task's limits",
-  [unusualDataTag]: unusualDataTopic,
-}
-
 function HintsScreen({ screen, state }: ScreenProps<HintsState>) {
   const { paint } = useTheme()
   const { size } = state
@@ -44,18 +37,17 @@ function HintsScreen({ screen, state }: ScreenProps<HintsState>) {
   const failed = listFailedChecks(run)
   const check = failed.find((other) => isHintFor(hint, other)) ?? failed[0]
   const isLarge = size.columns >= 120 && size.rows >= 34
-  const items = hints.map((other, index) => {
-    const topic =
-      generatedTopics[other.checks[0] ?? ''] ??
-      getReport(run)?.checks.find(({ id }) => id === other.checks[0])?.name
-    const title = isSpoiler(other) ? 'Solution code' : topic
-    return task.progress.hints.includes(other.level)
-      ? ` ${index + 1} ${title ?? other.text.replace(/[`*]/g, '').replaceAll('\n', ' ')}`
-      : paint('quiet', ` ${index + 1} ${title ?? 'Not shown yet'}`)
+  const seen = listSeenHints(hints, task.progress.hints)
+  const topics = [...new Set(hints.map(({ topic }) => topic))]
+  const items = topics.map((topic) => {
+    const count = (among: Hint[]) => among.filter((other) => other.topic === topic).length
+    const item = ` ${count(seen)}/${count(hints)} ${topic}`
+    return count(seen) > 0 ? item : paint('quiet', item)
   })
   const earlier = hints
-    .filter(({ level }) => isLarge && level < hint.level && task.progress.hints.includes(level))
-    .map(({ level, text }) => `## Hint ${level}\n\n${text}`)
+    .slice(0, position)
+    .filter((other) => isLarge && other.topic === hint.topic && seen.includes(other))
+    .map(({ step, text }) => `## The ${step}\n\n${text}`)
   const text = [hint.text, ...earlier.toReversed()].join('\n\n')
   return (
     <Screen title={`${task.task.number} ${task.task.title}`}>
@@ -65,17 +57,13 @@ function HintsScreen({ screen, state }: ScreenProps<HintsState>) {
         </Pane>
       )}
       <Box flexGrow={1}>
-        <Pane title={`Hint ${position + 1} of ${hints.length}`} isFocused>
-          {task.progress.hints.includes(hint.level) ? (
-            <ScrollMarkdown text={text} />
-          ) : (
-            <Confirmation hint={hint} />
-          )}
+        <Pane title={`Hint: ${formatHintTitle(hint)}`} isFocused>
+          {seen.includes(hint) ? <ScrollMarkdown text={text} /> : <Confirmation hint={hint} />}
         </Pane>
         {isLarge && (
           <Box flexDirection="column" width="36%" aria-hidden>
-            <Pane title={`All hints (${task.progress.hints.length} seen)`} height={items.length + 2}>
-              <SelectList items={items} selected={position} />
+            <Pane title="Hints seen" height={items.length + 2}>
+              <SelectList items={items} selected={topics.indexOf(hint.topic)} />
             </Pane>
             <Pane title="Checks">
               <ScrollView>
@@ -109,7 +97,7 @@ function FailedCheck({ check, hasSteps }: { check: CheckResult; hasSteps: boolea
 function Confirmation({ hint }: { hint: Hint }) {
   const { paint } = useTheme()
   const message = isSpoiler(hint)
-    ? paint('warn', 'This hint gives away much of the solution.')
+    ? paint('warn', 'This hint gives away code from the solution.')
     : "You haven't seen this hint yet."
   return (
     <Box flexDirection="column" flexGrow={1} alignItems="center" justifyContent="center" rowGap={1}>

@@ -1,4 +1,4 @@
-import { isHintFor, pickNextHint } from '../../../course/track/next-hint.ts'
+import { isHintFor, listSeenHints, pickNextHint } from '../../../course/track/next-hint.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import { listFailedChecks } from '../run/failures.ts'
 import type { TaskState } from './state.ts'
@@ -10,11 +10,9 @@ export function getNextHint({ hints, progress, run }: TaskState): Hint | undefin
 /** Reopening the hints doesn't use up a new one, unless it's the first about the current failure. */
 export function getOpeningHint(task: TaskState): Hint | undefined {
   const [failed] = listFailedChecks(task.run)
-  const next = getNextHint(task)
-  const seen = task.progress.hints.flatMap((level) => task.hints[level - 1] ?? [])
+  const seen = listSeenHints(task.hints, task.progress.hints)
   const isRelevant = (hint: Hint) => failed !== undefined && isHintFor(hint, failed)
-  const lastRelevant = seen.findLast(isRelevant)
-  if (lastRelevant) return lastRelevant
-  if (next && isRelevant(next)) return next
-  return seen.at(-1) ?? next
+  const nudge = task.hints.find(isRelevant)
+  if (nudge === undefined) return seen.at(-1) ?? getNextHint(task)
+  return seen.includes(nudge) ? seen.findLast(isRelevant) : nudge
 }

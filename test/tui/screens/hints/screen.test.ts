@@ -1,24 +1,26 @@
 import { expect, it } from 'vitest'
 import { UserError } from '../../../../lib/common/user-error.ts'
 import { violatedReport } from '../../../render/reports.ts'
+import { createHints } from '../../../support/hints.ts'
 import { renderApp } from '../../render.tsx'
 import { inspect } from '../../start-session.ts'
+import { hints } from '../../track.ts'
 
 it('records each new hint, but not reopening or browsing', async () => {
   const { press, services } = await renderApp()
-  expect((await press('enter', 'h', 'h')).match(/hint \d of \d/gi)).toEqual(['Hint 2 of 3'])
+  expect((await press('enter', 'h', 'h')).match(/Hint: Topic \d/g)).toEqual(['Hint: Topic 2'])
   expect(await press('esc', 'h', 'left')).toContain('Is this value new?')
   expect(await press('right', 'right')).toContain("You haven't seen this hint yet.")
-  expect(services.progress.hints).toEqual([1, 2])
-  expect(await press('enter', 'h')).toContain("You've seen every hint.")
+  expect(services.progress.hints).toEqual(['1', '2'])
+  expect(await press('enter', 'h')).toContain('There are no more hints.')
 })
 
 it('starts with the failed check, and returns to the run screen', async () => {
   const { press, session } = await renderApp({ lastResult: () => ({ report: violatedReport }) })
-  expect(await press('enter', 'enter', 'h')).toMatch(/Failed check.*✗.*Hint 3 of 3/s)
+  expect(await press('enter', 'enter', 'h')).toMatch(/Failed check.*✗.*Hint: Topic 3/s)
   expect(inspect(session).hints?.level).toBe(3)
-  expect(await press('h')).toContain('Hint 1 of 3')
-  expect(await press('right', 'right')).toContain('Hint 3 of 3')
+  expect(await press('h')).toContain('Hint: Topic 2')
+  expect(await press('right', 'right')).toContain('Hint: Topic 3')
   await press('esc')
   expect(inspect(session)).toMatchObject({ screen: 'result' })
 })
@@ -33,8 +35,7 @@ it.each([
     { ...failure, id: 'convergence', ...details },
   ]
   const { press, session } = await renderApp({
-    readHints: () =>
-      ['cost', 'convergence', 'limits'].map((id, index) => ({ level: index + 1, checks: [id], text: id })),
+    readHints: () => createHints({ checks: ['cost'] }, { checks: ['convergence'] }, { checks: ['limits'] }),
     lastResult: () => ({ report: { ...violatedReport, checks } }),
   })
   await press('enter', 'enter', 'h')
@@ -43,24 +44,27 @@ it.each([
 
 it("doesn't show unseen hints below the current one in a large window", async () => {
   const { press } = await renderApp(
-    { lastResult: () => ({ report: violatedReport }) },
+    {
+      lastResult: () => ({ report: violatedReport }),
+      readHints: () => hints.map((hint) => ({ ...hint, topic: 'Duplicates' })),
+    },
     { columns: 120, rows: 40 },
   )
   const frame = await press('enter', 'h')
-  expect(frame).toContain('Hint 3 of 3')
+  expect(frame).toContain('when a value comes back')
   expect(frame).not.toContain('Is this value new?')
 })
 
 it('treats a graded stub as a starting point, in its checks, its result and its first hint', async () => {
   const { press } = await renderApp({ lastResult: () => ({ report: { ...violatedReport, isStub: true } }) })
   const frames = [await press('enter'), await press('enter'), await press('h')].join('\n')
-  expect(frames).toMatch(/not started.*Write your program in this file.*Hint 1 of 3/s)
+  expect(frames).toMatch(/not started.*Write your program in this file.*Hint: Topic 1/s)
   expect(frames).not.toContain('✗')
 })
 
 it('asks before giving the solution away', async () => {
-  const hint = { level: 1, checks: [], text: '```ts\nsecret()\n```' }
-  const { press, services } = await renderApp({ readHints: () => [hint] })
+  const hints = createHints({ step: 'code', text: '```ts\nsecret()\n```' })
+  const { press, services } = await renderApp({ readHints: () => hints })
   expect(await press('enter', 'h', 'h')).toContain('gives away')
   expect(services.progress.hints).toEqual([])
   expect(await press('enter')).toContain('secret()')
