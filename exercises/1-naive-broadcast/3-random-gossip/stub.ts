@@ -20,9 +20,8 @@ export default function (node: Node<'1.3'>) {
     throw node.error(10, 'Not written yet: store the value and gossip it to random neighbors.')
   })
 
-  // Choose the interval, and send one round of gossip each time the timer fires.
   node.every(1000, () => {
-    if (neighbors.length === 0) return
+    // Send one round of gossip here. You choose the interval, and you design the message and its handler.
   })
 
   node.on('read', () => {

@@ -7,9 +7,11 @@ type Value = number | string
 // The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'1.4'>) {
   const seen = new Set<Value>()
+  let neighbors: string[] = []
   let maxBatch = 10
   let maxDelayMs = 50
 
+  // A client can change the limits while the node runs. A timer that is already set keeps its old delay.
   node.on('configure', ({ max_batch, max_delay_ms }) => {
     maxBatch = max_batch
     maxDelayMs = max_delay_ms
@@ -17,7 +19,8 @@ export default function (node: Node<'1.4'>) {
   })
 
   // The request's `topology` field maps each node ID to a list of that node's neighbors.
-  node.on('topology', () => {
+  node.on('topology', ({ topology }) => {
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

@@ -7,9 +7,11 @@ type Value = number | string
 // The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'1.5'>) {
   const seen = new Set<Value>()
+  let neighbors: string[] = []
 
   // The request's `topology` field maps each node ID to a list of that node's neighbors.
-  node.on('topology', () => {
+  node.on('topology', ({ topology }) => {
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 

@@ -20,7 +20,8 @@ export default function (node: Node<'2.1'>) {
     throw node.error(10, `Not written yet: store ${message} and gossip it to ${fanout} random peers.`)
   })
 
-  // Another node gossips a value to this node in the `message` field. To gossip a value, call:
+  // Another node gossips a value to this node in the `message` field. Never pick that node, `src`, as one
+  // of the peers for this value. To gossip a value, call:
   //   node.send(peer, { type: 'gossip', message })
   node.on('gossip', () => {})
 

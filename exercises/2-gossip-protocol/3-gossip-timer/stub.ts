@@ -14,7 +14,7 @@ export default function (node: Node<'2.3'>) {
   })
 
   // The request's `fanout` field sets the number of peers per round, and `gossip_interval_ms` sets the time
-  // between rounds. The defaults are 2 peers and 200 ms.
+  // between rounds. The defaults are 2 peers and 200 ms. A new interval applies at once.
   node.on('configure', () => {
     return { type: 'configure_ok' }
   })
@@ -25,4 +25,15 @@ export default function (node: Node<'2.3'>) {
   node.on('read', () => {
     return { type: 'read_ok', messages: [...seen] }
   })
+
+  /** Picks `count` different peers at random, or all of them if there are fewer. */
+  function pickPeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const index = Math.floor(node.random() * pool.length)
+      picked.push(...pool.splice(index, 1))
+    }
+    return picked
+  }
 }

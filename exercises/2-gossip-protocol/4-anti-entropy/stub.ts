@@ -21,4 +21,15 @@ export default function (node: Node<'2.4'>) {
   node.on('read', () => {
     return { type: 'read_ok', messages: [...seen] }
   })
+
+  /** Picks `count` different peers at random, or all of them if there are fewer. */
+  function pickPeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const index = Math.floor(node.random() * pool.length)
+      picked.push(...pool.splice(index, 1))
+    }
+    return picked
+  }
 }

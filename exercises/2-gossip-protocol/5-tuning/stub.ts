@@ -6,42 +6,86 @@ type Value = number | string
 // sender's ID in `src`, as its second.
 // The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'2.5'>) {
+  answerGossipStats(node)
   const seen = new Set<Value>()
-  // Use `received` to count broadcasts from clients, and `sent` to count messages to other nodes. Don't count
-  // replies.
-  let received = 0
-  let sent = 0
 
-  // The request's `topology` field maps each node ID to a list of that node's neighbors.
-  node.on('topology', () => {
-    return { type: 'topology_ok' }
-  })
+  // Start your rounds of `gossip_sync` here, as in 2.3. You choose the default fanout and interval.
 
-  // A client sends a value to broadcast in the request's `message` field.
-  node.on('broadcast', () => {
-    throw node.error(10, 'Not written yet: store the value and deliver it to every node efficiently.')
-  })
-
-  // As in 2.3, the request's `fanout` field sets the number of peers per round, and `gossip_interval_ms` sets
-  // the time between rounds. You choose the defaults.
+  // The request's `fanout` field sets the number of peers per round, and `gossip_interval_ms` sets the time
+  // between rounds. A new interval applies at once. Reply with `configure_ok`.
   node.on('configure', () => {
-    return { type: 'configure_ok' }
+    throw node.error(10, 'Not written yet: change the fanout and the interval.')
   })
 
   // A peer sends this message in each of its rounds. You choose the fields.
   node.on('gossip_sync', () => {})
 
-  node.on('gossip_stats', () => {
-    return {
-      type: 'gossip_stats_ok',
-      broadcasts_received: received,
-      gossip_messages_sent: sent,
-      messages_per_op: 0,
-      unique_messages: seen.size,
-    }
+  node.on('broadcast', ({ message }) => {
+    seen.add(message)
+    return { type: 'broadcast_ok' }
+  })
+
+  // A node can gossip with any peer, so this handler ignores the topology.
+  node.on('topology', () => {
+    return { type: 'topology_ok' }
   })
 
   node.on('read', () => {
     return { type: 'read_ok', messages: [...seen] }
   })
+
+  /** Picks `count` different peers at random, or all of them if there are fewer. */
+  function pickPeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const index = Math.floor(node.random() * pool.length)
+      picked.push(...pool.splice(index, 1))
+    }
+    return picked
+  }
+}
+
+/**
+ * Answers `gossip_stats`. You don't need to read or change this. It wraps the node's methods to count the
+ * traffic, so it must run before any other code uses them.
+ */
+function answerGossipStats(node: Node) {
+  const { on, reply, rpc, send } = node
+  let received = 0
+  let sent = 0
+  let handleRead: Parameters<Node['on']>[1]
+
+  node.send = (dest, body) => {
+    if (node.peers.includes(dest) && body.in_reply_to === undefined) sent++
+    send(dest, body)
+  }
+  node.rpc = (dest, body, options) => {
+    if (node.peers.includes(dest)) sent++
+    return rpc(dest, body, options)
+  }
+  node.on = (type, handler) => {
+    if (type === 'read') handleRead = handler
+    if (type !== 'broadcast') return on(type, handler)
+    on(type, (body, message) => {
+      if (!node.nodeIds.includes(message.src)) received++
+      return handler(body, message)
+    })
+  }
+
+  // Only the `read` handler knows where the values are, so it gets the request, and its reply is converted.
+  on('gossip_stats', async (body, message) => {
+    const result = await handleRead(body, message)
+    if (result) node.reply(message, result)
+  })
+  node.reply = (message, body) => {
+    if (message.body?.type !== 'gossip_stats' || !Array.isArray(body.messages)) return reply(message, body)
+    reply(message, {
+      type: 'gossip_stats_ok',
+      broadcasts_received: received,
+      gossip_messages_sent: sent,
+      messages_per_op: received === 0 ? 0 : sent / received,
+      unique_messages: body.messages.length,
+    })
+  }
 }

@@ -10,6 +10,7 @@ export default function (node: Node<'3.1'>) {
   // This node's parent and children in your tree.
   const treeNeighbors: string[] = []
 
+  // You build your own tree, so this handler ignores the topology.
   node.on('topology', () => {
     return { type: 'topology_ok' }
   })

@@ -15,11 +15,12 @@ export default function (node: Node<'3.2', PeerMessages>) {
   // Reuse your tree from task 3.1, and store this node's parent and children here.
   const treeNeighbors: string[] = []
 
+  // You build your own tree, so this handler ignores the topology.
   node.on('topology', () => {
     return { type: 'topology_ok' }
   })
 
-  // A client or a neighbor sends a value in the request's `message` field.
+  // A client sends a value in the request's `message` field. You design the messages that carry it to peers.
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the value, forward it along the tree, and ack it.')
   })

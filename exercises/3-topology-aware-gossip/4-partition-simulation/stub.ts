@@ -8,6 +8,7 @@ type Value = number | string
 export default function (node: Node<'3.4'>) {
   const seen = new Set<Value>()
 
+  // The topology is a full mesh, so this node's neighbors are `node.peers`.
   node.on('topology', () => {
     return { type: 'topology_ok' }
   })
@@ -30,4 +31,15 @@ export default function (node: Node<'3.4'>) {
   node.on('read', () => {
     return { type: 'read_ok', messages: [...seen] }
   })
+
+  /** Picks `count` different peers at random, or all of them if there are fewer. */
+  function pickPeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const index = Math.floor(node.random() * pool.length)
+      picked.push(...pool.splice(index, 1))
+    }
+    return picked
+  }
 }

@@ -14,18 +14,30 @@ export default function (node: Node<'4.2'>) {
   })
 
   // A client sends the element to remove in the request's `element` field. Reply with `remove_ok`, or throw
-  // `node.error(20, …)` if the element isn't in the set.
+  // `node.error(20)` if this node has never seen the element, or if it's already removed.
   node.on('remove', () => {
     return { type: 'remove_ok' }
   })
 
-  // The request contains an array of added elements in `add_set` and an array of removed elements in
-  // `remove_set`. Merge both arrays into this replica's state, and reply with `merge_ok`.
+  // The request contains another replica's elements in `add_set`, and its tombstones in `remove_set`.
+  // Merge both arrays into this replica's state, and reply with `merge_ok`.
   node.on('merge', () => {
     return { type: 'merge_ok' }
   })
 
+  // This reply doesn't account for removals yet.
   node.on('read', () => {
     return { type: 'read_ok', elements: [...added] }
   })
+
+  /** Picks `count` different peers at random, or all of them if there are fewer. */
+  function pickPeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const index = Math.floor(node.random() * pool.length)
+      picked.push(...pool.splice(index, 1))
+    }
+    return picked
+  }
 }

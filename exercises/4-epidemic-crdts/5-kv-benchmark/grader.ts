@@ -35,6 +35,7 @@ export default defineGrader({
   scenarios,
   limitRuns,
   featuredScenario: 'replicas-5-loss',
+  expectedStubFailure: 'convergence-time',
   checks: [
     repliesAsDocumented(replySchemas),
     protocolCheck(

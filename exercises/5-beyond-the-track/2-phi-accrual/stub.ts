@@ -21,4 +21,15 @@ export default function (node: Node<'5.2'>) {
   node.on('suspicion', () => {
     throw node.error(10, 'Not written yet: compute φ for each peer and list the suspects.')
   })
+
+  /** Picks `count` different peers at random, or all of them if there are fewer. */
+  function pickPeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const index = Math.floor(node.random() * pool.length)
+      picked.push(...pool.splice(index, 1))
+    }
+    return picked
+  }
 }

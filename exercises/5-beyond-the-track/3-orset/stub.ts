@@ -12,7 +12,7 @@ export default function (node: Node<'5.3'>) {
   })
 
   // A client sends the element to remove in the request's `element` field. Reply with `remove_ok`, or throw
-  // `node.error(20, …)` if the element isn't in the set.
+  // `node.error(20)` if this node has never seen the element, or if it's already removed.
   node.on('remove', () => {
     return { type: 'remove_ok' }
   })
@@ -20,4 +20,15 @@ export default function (node: Node<'5.3'>) {
   node.on('read', () => {
     return { type: 'read_ok', elements: [...elements] }
   })
+
+  /** Picks `count` different peers at random, or all of them if there are fewer. */
+  function pickPeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const index = Math.floor(node.random() * pool.length)
+      picked.push(...pool.splice(index, 1))
+    }
+    return picked
+  }
 }

@@ -13,4 +13,15 @@ export default function (node: Node<'5.5'>) {
   node.on('read', () => {
     return { type: 'read_ok', value: 0 }
   })
+
+  /** Picks `count` different peers at random, or all of them if there are fewer. */
+  function pickPeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const index = Math.floor(node.random() * pool.length)
+      picked.push(...pool.splice(index, 1))
+    }
+    return picked
+  }
 }

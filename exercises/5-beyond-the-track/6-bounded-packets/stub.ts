@@ -26,4 +26,15 @@ export default function (node: Node<'5.6'>) {
     if (entry === undefined) throw node.error(20, `Key not found: ${key}`)
     return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
   })
+
+  /** Picks `count` different peers at random, or all of them if there are fewer. */
+  function pickPeers(count: number): string[] {
+    const pool = [...node.peers]
+    const picked: string[] = []
+    while (picked.length < count && pool.length > 0) {
+      const index = Math.floor(node.random() * pool.length)
+      picked.push(...pool.splice(index, 1))
+    }
+    return picked
+  }
 }
