@@ -20,9 +20,9 @@ export default function (node: Node<'2.5'>) {
   // A peer sends this message in each of its rounds. You choose the fields.
   node.on('gossip_sync', () => {})
 
-  node.on('broadcast', ({ message }) => {
-    seen.add(message)
-    return { type: 'broadcast_ok' }
+  // A client sends a value to broadcast in the request's `message` field.
+  node.on('broadcast', () => {
+    throw node.error(10, 'Not written yet: store the value for your rounds to send.')
   })
 
   // A node can gossip with any peer, so this handler ignores the topology.

@@ -46,7 +46,7 @@ const groupWritesByEntry = memoizePerRun((run) => groupBy(getWrites(run), ({ ent
 const listEntryWrites = (run: Run, { entryId }: StoreEntry, eventId: number) =>
   (groupWritesByEntry(run).get(entryId) ?? []).filter(({ received }) => received.id < eventId)
 
-const findLastWrite = (run: Run, entry: StoreEntry | undefined, eventId: number) =>
+export const findLastWrite = (run: Run, entry: StoreEntry | undefined, eventId: number) =>
   entry && listEntryWrites(run, entry, eventId).at(-1)
 
 /** Reads must have no side effects, and must return the value that the observer saw. */
@@ -515,10 +515,22 @@ const getHiddenStores = memoizePerRun((run) => {
   )
 })
 
+/** Whether every number in a report's `convergence_ms` fits these lags. */
+export function summarizesLags(summary: Json | undefined, lags: number[]): boolean {
+  return Object.entries(percentiles).every(([field, percent]) =>
+    isAccurate(readNumber(summary, field) ?? Number.NaN, percent, lags, []),
+  )
+}
+
 /** How long each write to another node took to be stored on this one, for those stored before `until`. */
-export function measureLags(run: Run, node: string, until: TracePoint): number[] {
+export function measureLags(
+  run: Run,
+  node: string,
+  until: TracePoint,
+  getStartTime = (write: StoreWrite) => write.received.at,
+): number[] {
   return [...groupWritesByEntry(run).values()].flatMap(([write]) => {
     const stored = run.replicas.learned(write.entryId).get(node)
-    return write.node !== node && stored && stored.id < until.id ? stored.at - write.received.at : []
+    return write.node !== node && stored && stored.id < until.id ? stored.at - getStartTime(write) : []
   })
 }

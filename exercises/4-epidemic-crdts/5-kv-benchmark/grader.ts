@@ -35,7 +35,6 @@ export default defineGrader({
   scenarios,
   limitRuns,
   featuredScenario: 'replicas-5-loss',
-  expectedStubFailure: 'convergence-time',
   checks: [
     repliesAsDocumented(replySchemas),
     protocolCheck(

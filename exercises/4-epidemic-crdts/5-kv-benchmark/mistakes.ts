@@ -1,7 +1,8 @@
 import { cite, format, groupBy, type Mistake, type Run } from '#checks'
 import { divisionByZero, fireAndForget, neverForwards } from '#mistakes'
-import { type EventOf, getContentKey, type TracePoint } from '#trace'
-import { type Counter, listCounted, measureLags } from './checks.ts'
+import { getStoreHistory } from '#stores'
+import { type EventOf, getContentKey, type StoreWrite, type TracePoint } from '#trace'
+import { type Counter, findLastWrite, getWrites, listCounted, measureLags, summarizesLags } from './checks.ts'
 
 /** What a node with a particular bug would report for `field` just before an event. */
 type Miscount = { field: Counter; description: string; count(run: Run, node: string, at: TracePoint): number }
@@ -107,6 +108,15 @@ export const mistakes: Mistake[] = [
     /** The count is correct in a run that never sends the uncounted type. */
     isRefutedBy: (run) => !findMatch(run, [allGossip, ...listWithoutEachType(run)]),
   },
+  {
+    slug: 'measures-from-timestamp',
+    title: "Convergence time measured from an entry's timestamp",
+    cause:
+      "When writes to a key share a millisecond, each gets a higher timestamp than the last. The timestamps run ahead of the writer's clock, so samples that start from them are too short.",
+    fix: "Send the writer's node.now() in a field of its own, and measure from that.",
+    reasons: ['wrong-lag-p50', 'wrong-lag-p95', 'wrong-lag-max'],
+    evidence: citeLagsFromTimestamps,
+  },
   neverForwards,
   fireAndForget,
 ]
@@ -131,6 +141,33 @@ function* citeMiscount(run: Run, miscounts: Miscount[]) {
     const reported = Number(reply[field])
     if (reported >= countAt(arrival) && reported <= countAt(replyEvent)) continue
     const text = `At ${format.time(at)}, ${node} reported ${field}: ${reported} instead of ${countAt(arrival)}. The reported value is the number of ${description}.`
+    yield cite([operation], text)
+  }
+}
+
+/** Each write's timestamp in a store that raises it to 1 ms above the entry that it replaces. */
+function predictTimestamps(run: Run): (write: StoreWrite) => number {
+  const timestamps = new Map<StoreWrite, number>()
+  const getTimestamp = (write: StoreWrite) => timestamps.get(write) ?? write.received.at
+  for (const write of getWrites(run)) {
+    const { node, key, received } = write
+    const replaced = findLastWrite(run, getStoreHistory(run).entryAt(node, key, received.id), received.id)
+    if (replaced) timestamps.set(write, Math.max(received.at, getTimestamp(replaced) + 1))
+  }
+  return getTimestamp
+}
+
+/** Cites the wrong reports, if measuring from raised timestamps explains every report in the run. */
+function* citeLagsFromTimestamps(run: Run) {
+  const getTimestamp = predictTimestamps(run)
+  const reports = run.exchanges('bench_report')
+  const explainsAll = reports.every(({ node, reply, arrival }) =>
+    summarizesLags(reply.convergence_ms, measureLags(run, node, arrival, getTimestamp)),
+  )
+  if (!explainsAll) return
+  for (const { operation, node, reply, arrival } of reports) {
+    if (summarizesLags(reply.convergence_ms, measureLags(run, node, arrival))) continue
+    const text = `${node}'s times are too short. They match timestamps that rise by 1 ms with each write in a burst.`
     yield cite([operation], text)
   }
 }

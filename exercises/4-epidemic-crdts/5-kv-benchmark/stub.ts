@@ -11,17 +11,18 @@ const gossipIntervalMs = 250
 // The node API is documented in ../.workbench/types/node-api.md.
 export default function (node: Node<'4.5'>) {
   const store = new Map<string, Entry>()
-  // Not written yet: the store works, but it takes no samples. Add each one to this array, in ms.
+  // Add each of your samples to this array, in ms. `bench_report` summarizes them.
   const samples: number[] = []
   let writes = 0
   let messages = 0
 
+  // A client sends the `key` and `value` to store. Reply with `bench_write_ok`.
   node.on('bench_write', ({ key, value }) => {
     writes++
     // A write must beat the entry that it replaces, so `ts` can run ahead of the clock.
     const ts = Math.max(node.now(), (store.get(key)?.ts ?? 0) + 1)
-    store.set(key, { value, ts, node: node.id })
-    return { type: 'bench_write_ok' }
+    const entry: Entry = { value, ts, node: node.id }
+    throw node.error(10, `Not written yet: store an entry for ${key} that lets a peer take its sample.`)
   })
 
   node.every(gossipIntervalMs, () => {

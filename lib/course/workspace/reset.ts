@@ -6,6 +6,7 @@ import type { Task } from '../track/task.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { getImportBase, rebaseImports } from './import-paths.ts'
 import { isTaskStarted } from './is-task-started.ts'
+import { mergeStub } from './merge-stub.ts'
 import { resolveLinks } from './paths.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -50,28 +51,7 @@ function copyProgram(workspace: Workspace, from: Task, to: Task): string {
   const text = rebaseImports(readFileSync(source, 'utf8'), getImportBase(source), resolveLinks(folder))
   // The type argument selects the task's message types, as in `Node<'1.1'>`.
   const retyped = text.replace(/(\bNode<\s*['"])\d+\.\d+/g, (_, prefix) => prefix + to.number)
-  return addMissingHandlers(retyped, readStub(from), readStub(to))
-}
-
-/**
- * Adds a placeholder to `program` for each handler that the new task's stub has, and that neither the program nor the
- * stub that it started from has. Each keeps the stub's comment, but not its code, which uses the stub's variables.
- */
-function addMissingHandlers(program: string, oldStub: string, newStub: string): string {
-  const header = /^export default .*?\((\w+).*\{\r?\n/m.exec(program)
-  const node = header?.[1] ?? 'node'
-  const isHandled = (type: string) => new RegExp(`\\bon\\(\\s*['"\`]${type}['"\`]`).test(program + oldStub)
-  const handlers = [...newStub.matchAll(/^((?: {2}\/\/.*\n)*) {2}node\.on\('(\w+)'/gm)]
-    .filter(([, , type = '']) => !isHandled(type))
-    .map(
-      ([, comment, type]) =>
-        `\n${comment}  ${node}.on('${type}', () => {\n    throw ${node}.error(10, 'Not written yet: handle ${type}.')\n  })\n`,
-    )
-    .join('')
-  if (handlers === '') return program
-  const end = header === null ? -1 : program.indexOf('\n}', header.index) + 1
-  if (end > 0) return program.slice(0, end) + handlers + program.slice(end)
-  return `${program}\n// This task also needs these handlers:\n${handlers.replace(/^(?=.)/gm, '//')}`
+  return mergeStub(retyped, readStub(from), readStub(to))
 }
 
 /** Copies a file to the first unused `<file>.backup-<n>` and returns that path. */

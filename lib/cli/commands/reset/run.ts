@@ -23,7 +23,8 @@ export async function run({ args: [name = ''], options, context }: ResetInvocati
   const { file, backup } = resetTask(workspace, task, from)
   // The new stub may use types that an earlier release didn't declare.
   tryRefreshTypes(workspace)
-  print(`Reset ${formatPath(file, cwd)} to ${from ? `a copy of your code for ${from.number}` : 'the stub'}.`)
+  const contents = from ? `the stub and a copy of your code for ${from.number}` : 'the stub'
+  print(`Reset ${formatPath(file, cwd)} to ${contents}.`)
   if (backup !== undefined) print(`Saved your version as ${formatPath(backup, cwd)}.`)
   return 0
 }

@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
-import { isolateN3, type KvStoreOverrides, runKvStore, write } from '../../../support/kv-store.ts'
-import { createEvidenceFinder } from '../../../support/task-grading.ts'
+import measuresFromTimestamp from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/measures-from-timestamp.ts'
+import {
+  isolateN3,
+  type KvStoreOverrides,
+  reportRequest,
+  runKvStore,
+  write,
+} from '../../../support/kv-store.ts'
+import { createEvidenceFinder, diagnoseProgram } from '../../../support/task-grading.ts'
 
 const findEvidence = createEvidenceFinder(grader)
 
@@ -28,5 +35,19 @@ describe('fire-and-forget', () => {
       selectPeers: (node) => node.peers.slice(0, 1),
     }
     expect(isDetected(runKvStore(neverReplaces, staggered))).toBe(false)
+  })
+})
+
+describe('measures-from-timestamp', () => {
+  it('explains times that a burst of writes made too short', () => {
+    expect(diagnoseProgram(grader, ['tied-writes'], measuresFromTimestamp)).toEqual([
+      'measures-from-timestamp',
+    ])
+  })
+
+  it('is not detected in a store that takes no samples', () => {
+    const overrideReport = () => ({ convergence_ms: { p50: 0, p95: 0, max: 0 } })
+    const run = runKvStore({ overrideReport }, [...staggered, reportRequest(2000, 'n3')])
+    expect(findEvidence('measures-from-timestamp', run)).toBeUndefined()
   })
 })
