@@ -63,11 +63,11 @@ export default defineGrader({
       modes: ['loose-timing', 'partial-runs'],
     }),
     check('convergence-time', convergenceTime, reportsLagSummary, {
-      judges: subjects.all(subjects.replies('bench_report'), subjects.messages),
+      judges: subjects.all(subjects.replies('bench_report'), subjects.messages, subjects.storedValues),
       modes: ['partial-runs'],
     }),
     check('convergence-time', convergenceTime, reportsLag, {
-      judges: subjects.all(subjects.replies('bench_report'), subjects.messages),
+      judges: subjects.all(subjects.replies('bench_report'), subjects.messages, subjects.storedValues),
       modes: ['exact-timing'],
     }),
   ],

@@ -40,11 +40,15 @@ export function mergeStub(program: string, oldStub: string, newStub: string): st
   const names = chooseNames([...setup, ...blocks, ...helpers], ownCode).set('node', own.node)
   const render = ({ comment, code }: Statement) => comment + rename(code, names)
   const renderParagraph = (statement: Statement) => `\n${render(statement)}`
+  // The learner's code may end in an endless loop, so only functions, which are hoisted, can come after it.
+  const functions = blocks.filter(({ name }) => name !== undefined)
+  const registrations = blocks.filter(({ name }) => name === undefined)
   return [
     own.head,
     ...setup.map(render),
+    ...registrations.map((statement) => `${render(statement)}\n`),
     own.body,
-    ...blocks.map(renderParagraph),
+    ...functions.map(renderParagraph),
     own.tail,
     ...helpers.map(renderParagraph),
   ].join('')

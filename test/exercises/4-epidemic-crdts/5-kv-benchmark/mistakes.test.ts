@@ -9,7 +9,8 @@ import {
   runKvStore,
   write,
 } from '../../../support/kv-store.ts'
-import { createEvidenceFinder, diagnoseProgram } from '../../../support/task-grading.ts'
+import { runPlan } from '../../../support/run.ts'
+import { createEvidenceFinder, findFailedChecks } from '../../../support/task-grading.ts'
 
 const findEvidence = createEvidenceFinder(grader)
 
@@ -40,9 +41,11 @@ describe('fire-and-forget', () => {
 
 describe('measures-from-timestamp', () => {
   it('explains times that a burst of writes made too short', () => {
-    expect(diagnoseProgram(grader, ['tied-writes'], measuresFromTimestamp)).toEqual([
-      'measures-from-timestamp',
-    ])
+    const burst = [1, 2, 3, 4, 5, 6].map((value) => write(1000, 'n1', 'x', value))
+    const { plan } = runKvStore({}, [...burst, reportRequest(2000, 'n3')])
+    const run = runPlan(measuresFromTimestamp, plan)
+    expect(findFailedChecks(grader, run)).toEqual(['convergence-time'])
+    expect(findEvidence('measures-from-timestamp', run)).toBeDefined()
   })
 
   it('is not detected in a store that takes no samples', () => {
