@@ -43,7 +43,7 @@ describe('measures-from-timestamp', () => {
   it('explains times that a burst of writes made too short', () => {
     const burst = [1, 2, 3, 4, 5, 6].map((value) => write(1000, 'n1', 'x', value))
     const { plan } = runKvStore({}, [...burst, reportRequest(2000, 'n3')])
-    const run = runPlan(measuresFromTimestamp, plan)
+    const run = runPlan(measuresFromTimestamp, { ...plan, scenario: 'tied-writes' })
     expect(findFailedChecks(grader, run)).toEqual(['convergence-time'])
     expect(findEvidence('measures-from-timestamp', run)).toBeDefined()
   })
