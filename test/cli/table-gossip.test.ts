@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { expectSuccess, expectUsageError, runWorkbench } from './in-process.ts'
+import { createTempDir } from './workbench.ts'
 
 it("ends with the run's rounds and the calculator's, and picks no task", async () => {
   const { code, stdout, stderr } = await runWorkbench('table --nodes 2 --loss 20%')
@@ -23,5 +24,6 @@ it.each([
   ['1.1 --nodes 5', 'no-table', 'Omit the task or --nodes'],
   ['2.2 --file a.js', 'no-table', 'Omit --file'],
 ] as const)('rejects %s', async (args, code, advice) => {
-  expect(await expectUsageError(`table ${args}`, code)).toContain(advice)
+  const cwd = createTempDir({ 'a.js': 'export default () => {}' })
+  expect(await expectUsageError(`table ${args}`, code, cwd)).toContain(advice)
 })

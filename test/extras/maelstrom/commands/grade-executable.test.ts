@@ -58,7 +58,7 @@ describe.skipIf(isWindows).concurrent('grade --bin', () => {
   })
 
   it.each([
-    ['--bin ./node.sh', 'no-task', 'grade 1.1 --bin'],
+    ['--bin ./node.sh', 'no-task', 'such as 1.1'],
     ['1.1 --bin ./none', 'no-file', '/none'],
     ['1.1 --bin no-such-program', 'no-program', 'no-such-program'],
   ])('rejects %s with %s', async (args, errorCode, detail) => {
