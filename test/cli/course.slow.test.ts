@@ -20,13 +20,14 @@ async function setUp() {
 
 it("opens a task with the learner's own program while it's passed and still runs", async () => {
   const { cwd, getFile, solve, markPassed } = await setUp()
-  const getProgram = async () => /^✗ (.+?):/m.exec(await expectSuccess('replay 1.2-problem', { cwd }))?.[1]
+  const getProgram = async () =>
+    /^Demonstration with (.+)/m.exec(await expectSuccess('replay 1.2-problem', { cwd }))?.[1]
   solve('1.1')
-  expect(await getProgram()).toBe('Our solution to 1.1')
+  expect(await getProgram()).toBe('our solution to 1.1')
   markPassed('1.1')
-  expect(await getProgram()).toBe('Your program for 1.1')
+  expect(await getProgram()).toBe('your program for 1.1')
   writeFileSync(getFile('1.1'), 'export default (')
-  expect(await getProgram()).toBe('Our solution to 1.1')
+  expect(await getProgram()).toBe('our solution to 1.1')
 })
 
 it('adds a row to compare --mine for each broadcast task that is passed', async () => {

@@ -97,7 +97,7 @@ describe('a scaffolded task', () => {
     const runWorkbench = async (...args: string[]) =>
       (await spawnWorkbench(args, { installDir: repoCopy })).stdout
     expect(await runWorkbench('show', number)).toMatch(
-      /Problem.*A simple design: n2 .*Goal.*Follows the protocol/s,
+      /Problem.*a simple design\nWhat happened: n2 .*Idea.*Goal.*Follows the protocol/s,
     )
     const solution = path.join(repoCopy, 'solutions', folder, 'solution.ts')
     expect(await runWorkbench('grade', number, '--file', solution)).toMatch(/in 2 replies.*Still breaks:/s)

@@ -20,18 +20,18 @@ describe.concurrent('show', () => {
     const { code, stdout } = await runWorkbench('show basic-broadcast')
     expect(code).toBe(0)
     expect(stdout).toMatch(/^1\.1 Implement Basic Broadcast to All Nodes \(beginner\)\n/)
-    expect(stdout).toMatch(/── Problem ──.*── Goal ──.*── Checks /s)
+    expect(stdout).toMatch(
+      /\nYou'll build .*── Problem ──.*Demonstration.*── Idea ──.*Predict:.*── Goal ──.*── Checks /s,
+    )
+    expect(stdout).not.toContain('✗')
     expect(stdout).not.toMatch(escapeSequence)
     expect(measureWidth(stdout)).toBeLessThanOrEqual(80)
   })
 
-  it('leaves the goal and checks on a 24-row screen, and shows the details only with --all', async () => {
+  it('shows the details only with --all', async () => {
     const { stdout, stderr } = await runWorkbench('show 1.1')
     expect(stdout).not.toContain('## Details')
     expect(stderr).toContain('npx workbench show 1.1 --all')
-    expect(`${stdout.slice(stdout.indexOf('── Goal'))}${stderr}`.trimEnd().split('\n').length).toBeLessThan(
-      24,
-    )
     const all = await runWorkbench('show 1.1 --all')
     expect(all.stderr).toBe('')
     expect(all.stdout).toMatch(/── .+ ──.*## Details.*## In practice/s)

@@ -82,3 +82,9 @@ it("replays a task's last failure, until the task passes", async () => {
   await gradeAsJson('1.1', { cwd })
   expect(await replayTask()).toMatchObject({ code: 2, errorCode: 'no-failure' })
 })
+
+it("shows a task's problem as a demonstration, with the example's story and no cross", async () => {
+  const stdout = await expectSuccess('replay 4.2-problem')
+  expect(stdout).toMatch(/^Demonstration with .*What happened: .*ms +n1 +n2/s)
+  expect(stdout).not.toContain('✗')
+})

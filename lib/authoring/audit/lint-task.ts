@@ -16,7 +16,6 @@ import { findHeadingMismatches, readTaskSections } from '../../course/track/task
 import { readTaskHints, readTaskText } from '../../course/track/task-text.ts'
 import { buildTaskScaffold } from '../new-task/scaffold.ts'
 
-const maxWords = 800
 /** Besides "Follows the protocol". */
 const maxRequiredChecks = 5
 const minHints = 3
@@ -62,11 +61,12 @@ export function lintTask(
   )
   const unverified = findUnverifiedNumbers(root, task)
   const sections = readTaskSections(task)
-  const words = readTaskText(task).trim().split(/\s+/).length
   return [
-    (sections.problem === '' || sections.goal === '') &&
-      'task.md needs a "## Problem" and a "## Goal" section.',
-    words > maxWords && `task.md has ${words} words. Shorten it to at most ${maxWords}.`,
+    sections.opening === '' && 'Start task.md with a sentence that says what the learner will build.',
+    [sections.problem, sections.idea, sections.goal].includes('') &&
+      'task.md needs a "## Problem", an "## Idea" and a "## Goal" section.',
+    sections.prediction === undefined &&
+      'End the Idea with a prediction, and one of the commands in docs/writing-tasks.md that answers it.',
     sections.checks.filter(({ isStar }) => !isStar).length > maxRequiredChecks + 1 &&
       `The task has more than ${maxRequiredChecks} required checks. Remove some, or make them stars.`,
     problem === undefined && 'Set `problem` in grader.ts: a run in which an earlier design falls short.',

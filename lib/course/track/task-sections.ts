@@ -1,15 +1,25 @@
 import { join } from 'node:path'
 import { readCourseFile } from '../installation/build-guard.ts'
 import { writeLimitsSection } from './limits.ts'
+import { type Prediction, parsePrediction } from './prediction.ts'
 import { findPackageRoot } from './root.ts'
 import type { Task } from './task.ts'
 import { readTaskText } from './task-text.ts'
 
 /**
- * A task's Markdown, split at "## Problem", "## Goal" and "## Details". The details have a `### ` heading for each
- * check. The course's protocol is added to both `checks` and `details`.
+ * A task's Markdown, split at "## Problem", "## Idea", "## Goal" and "## Details". The details have a `### ` heading
+ * for each check. The course's protocol is added to both `checks` and `details`.
  */
-export type TaskSections = { problem: string; goal: string; checks: CheckDescription[]; details: string }
+export type TaskSections = {
+  /** The sentence before the first heading, which says what the learner will build. */
+  opening: string
+  problem: string
+  idea: string
+  prediction: Prediction | undefined
+  goal: string
+  checks: CheckDescription[]
+  details: string
+}
 
 /** `rule` is the first paragraph under the check's heading. */
 export type CheckDescription = { name: string; isStar: boolean; rule: string }
@@ -21,8 +31,13 @@ export function readTaskSections(task: Task): TaskSections {
   const protocol = readCourseFile(join(findPackageRoot(), 'exercises', 'protocol.md'))
   const rules = `${read('Details')}\n\n${protocol}`
   const checks = [...rules.matchAll(checkSection)].flatMap(parseCheckSection)
+  const [first = ''] = sections
+  const idea = read('Idea')
   return {
+    opening: first.startsWith('## ') ? '' : first.trim(),
     problem: read('Problem'),
+    idea,
+    prediction: parsePrediction(idea, task.number),
     goal: read('Goal'),
     checks: checks.sort((a, b) => Number(a.isStar) - Number(b.isStar)),
     details: [

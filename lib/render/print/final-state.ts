@@ -27,14 +27,10 @@ export function renderFinalState(network: NetworkView, style: RenderOptions): st
 }
 
 /** A failing run's table, at the time that shows the failure best. Without replica state, it's the chart, if any. */
-export function renderFailureTable(
-  viewer: RunViewerState,
-  style: RenderOptions,
-  height = Infinity,
-): string[] {
+export function renderFailureTable(viewer: RunViewerState, style: RenderOptions): string[] {
   if (!hasReplicaState(viewer.network)) return renderFinalState(viewer.network, style)
   const { network, at, focus } = findClearestMoment(viewer)
-  const maxRows = countFrameRows(height, isCompactRun(network))
+  const maxRows = countFrameRows(Infinity, isCompactRun(network))
   const frame = buildTableFrame(network, at, {
     failure: focus,
     item: focus?.value,
@@ -42,5 +38,5 @@ export function renderFailureTable(
     maxRows,
   })
   const time = at < network.propagation.end ? ` at ${formatExactTime(at)}` : ''
-  return renderFrame({ ...frame, headline: frame.headline + time }, { ...style, height })
+  return renderFrame({ ...frame, headline: frame.headline + time }, { ...style, height: Infinity })
 }

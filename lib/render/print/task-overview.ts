@@ -1,9 +1,19 @@
+import type { Story } from '../../analysis/story/story.ts'
 import type { CheckDescription } from '../../course/track/task-sections.ts'
 import type { ProblemProgram, ProblemRun } from '../../grading/lesson/run-problem.ts'
+import { type Paint, paintPlain } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
-import { measureWidth, sanitize, wrapIndented } from '../format/text.ts'
+import { screenReaderSymbols } from '../format/symbols.ts'
+import { measureWidth, sanitize, wrap, wrapIndented } from '../format/text.ts'
+import { renderStory } from '../pictures/story/story-text.ts'
 
-/** A heading across the whole width, for one part of a task: its problem, goal or checks. */
+/** Longer lines of prose are hard to read. */
+export const maxLessonWidth = 80
+
+/** `example` is set if the task has one, which is then the problem's run too. */
+export type LoadedProblem = ProblemRun & { example?: { setup: string; story: Story } }
+
+/** A heading across the whole width, for one part of a task: its problem, idea, goal or checks. */
 export function renderTaskHeading(title: string, { symbols, paint, width }: RenderOptions): string {
   const label = `${symbols.rule.repeat(2)} ${title} `.trimStart()
   return paint('quiet', label + symbols.rule.repeat(Math.max(0, width - measureWidth(label))))
@@ -32,22 +42,45 @@ export function markStarHeadings(
   })
 }
 
-export function formatProblemProgram(program: ProblemProgram): string {
+export function formatProblemTitle(program: ProblemProgram): string {
   switch (program.kind) {
     case 'own':
-      return `Your program for ${program.task}`
+      return `Demonstration with your program for ${program.task}`
     case 'solution':
-      return `Our solution to ${program.task}`
+      return `Demonstration with our solution to ${program.task}`
     case 'example':
-      return 'A simple design'
+      return 'Demonstration with a simple design'
   }
 }
 
-/** Whose program ran, and how it fell short. */
+/** A red cross tells learners that they've failed. A problem's run is meant to fall short, so it gets a milder mark. */
+export function toDemonstrationStyle<Style extends Pick<RenderOptions, 'paint' | 'symbols'>>(
+  style: Style,
+): Style {
+  const { paint, symbols } = style
+  const paintWithoutRed: Paint = (tone, text) => paint(tone === 'bad' ? 'warn' : tone, text)
+  return {
+    ...style,
+    paint: paint === paintPlain ? paint : paintWithoutRed,
+    symbols: symbols === screenReaderSymbols ? symbols : { ...symbols, failed: '!' },
+  }
+}
+
+/** Whose program ran, in what situation, and how it fell short. */
 export function renderProblemOutcome(
-  { program, failure }: ProblemRun,
-  { width, paint, symbols }: RenderOptions,
+  { program, failure, example }: LoadedProblem,
+  { width, paint }: RenderOptions,
 ): string[] {
-  const text = `${paint('strong', `${formatProblemProgram(program)}:`)} ${sanitize(failure.message)}`
-  return wrapIndented(`${paint('bad', symbols.failed)} `, text, width)
+  return [
+    ...wrap(paint('title', formatProblemTitle(program)), width),
+    ...(example ? wrap(example.setup, width) : []),
+    ...wrap(`${paint('strong', 'What happened:')} ${sanitize(failure.message)}`, width),
+  ]
+}
+
+/** Empty if the task has no example. */
+export function renderProblemStory({ example }: LoadedProblem, style: RenderOptions): string[] {
+  if (example === undefined) return []
+  const { header, rows, legend } = renderStory(example.story, toDemonstrationStyle(style))
+  return [...header, ...rows.flat(), ...legend]
 }

@@ -1,4 +1,6 @@
 import { Box, Text } from 'ink'
+import { useMemo } from 'react'
+import { toDemonstrationStyle } from '../../render/print/task-overview.ts'
 import { Footer } from '../kit/components/footer.tsx'
 import { SaveStatusContext } from '../kit/components/screen.tsx'
 import { useKeys } from '../kit/hooks/use-keys.ts'
@@ -8,7 +10,9 @@ import { useWindowSize } from '../kit/hooks/use-window-size.ts'
 import { listOffered } from '../kit/keys/keymap.ts'
 import type { AppState } from '../kit/store/state.ts'
 import { isShrinking } from '../screens/run/reduce.ts'
-import { getRun } from '../screens/run/slot.ts'
+import { getRun, runSlot } from '../screens/run/slot.ts'
+import { isProblemRun } from '../screens/run/state.ts'
+import { stepperSlot } from '../screens/stepper/state.ts'
 import { describeSaveStatus } from './save-status.ts'
 import { getKeymap, showScreen } from './screens.ts'
 import type { TuiSession } from './session.ts'
@@ -21,13 +25,20 @@ const minSize = { columns: 40, rows: 12 }
  */
 const getFrameMs = (state: AppState) => (isShrinking(getRun(state)) ? 200 : 100)
 
+/** The stepper shows the run of the screen below it. */
+function showsProblemRun({ stack }: AppState): boolean {
+  const owner = stack.findLast((screen) => !stepperSlot.is(screen))
+  return owner !== undefined && runSlot.is(owner) && isProblemRun(owner.run)
+}
+
 export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
   const state = useSessionState(session, getFrameMs)
   const { columns, rows } = useWindowSize()
+  const demonstrationTheme = useMemo(() => toDemonstrationStyle(theme), [theme])
   useKeys(session.press, session.paste)
   return (
     <SessionContext value={session}>
-      <ThemeContext value={theme}>
+      <ThemeContext value={showsProblemRun(state) ? demonstrationTheme : theme}>
         {/* Ink clears the whole terminal for every frame that is as tall as the window. */}
         <Box flexDirection="column" height={Math.max(1, rows - 1)}>
           {columns < minSize.columns || rows < minSize.rows ? (

@@ -71,7 +71,7 @@ export function createInput(
         savedScroll.clear()
         return grading.start(intent.task)
       case 'example':
-        return grading.startExample(intent.mistake)
+        return grading.startExample(intent.example)
       case 'resize':
       case 'notice':
       case 'pop':

@@ -6,9 +6,16 @@ const text = `---
 title: Say the First Word
 level: beginner
 ---
+You'll build it.
+
 ## Problem
 
 It falls short.
+
+## Idea
+
+Does it spread? To find out, run
+\`npx workbench table --nodes 9 --fanout 2\`.
 
 ## Goal
 
@@ -42,10 +49,13 @@ const replies = { ...delivers, name: 'Replies' }
 const batches = { name: 'Batches', isStar: true, rule: 'Star rule.' }
 
 describe('readTaskSections', () => {
-  it("extracts the problem, goal, check rules and details, and adds the course's protocol", () => {
+  it("extracts each part, and adds the course's protocol", () => {
     const task = loadFixtureTask('1.1', { 'exercises/1-rumors/1-first-word/task.md': text })
-    const { problem, goal, checks, details } = readTaskSections(task)
+    const { opening, problem, idea, prediction, goal, checks, details } = readTaskSections(task)
     expect([problem, goal]).toEqual(['It falls short.', 'Make it hold.'])
+    expect(opening).toBe("You'll build it.")
+    expect(idea).toMatch(/^Does it spread.*`\.$/s)
+    expect(prediction).toEqual({ kind: 'gossip', nodes: 9, fanout: 2 })
     const protocol = expect.objectContaining({ name: 'Follows the protocol', isStar: false })
     expect(checks).toEqual([delivers, replies, protocol, batches])
     expect(details).toMatch(/^## Details\n[\s\S]*### Follows the protocol\n[\s\S]*The end\.$/)

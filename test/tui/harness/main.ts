@@ -5,6 +5,7 @@ import { runApp } from '../../../lib/tui/app/run-app.ts'
 import type { TuiServices } from '../../../lib/tui/kit/store/services.ts'
 import { violatedReport } from '../../render/reports.ts'
 import { debriefedReport, fakeServices, gradeEvents } from '../fakes.ts'
+import { text } from '../track.ts'
 
 // Runs the UI with fake services, for the real-terminal tests.
 
@@ -50,7 +51,7 @@ const services = fakeServices({
   }),
   // Malformed task text makes the task screen throw while rendering.
   ...(mode === 'throw' && {
-    readTask: () => ({ problem: '', goal: '', details: '', checks: [null as never] }),
+    readTask: () => ({ ...text, checks: [null as never] }),
   }),
 })
 

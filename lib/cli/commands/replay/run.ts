@@ -9,13 +9,18 @@ import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { isPlanFilePath } from '../../../playground/play/plan-file.ts'
 import { isFailedOutcome } from '../../../playground/play/replay-plan.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
+import { joinParagraphs } from '../../../render/format/text.ts'
 import { renderExplanation } from '../../../render/pictures/explanation/explanation.ts'
 import { renderTimeline } from '../../../render/pictures/explanation/timeline.ts'
 import { renderFailureTable, renderFinalState } from '../../../render/print/final-state.ts'
 import { renderLogs } from '../../../render/print/logs-text.ts'
 import { renderPlanReplay } from '../../../render/print/plan-replay.ts'
 import { renderReport } from '../../../render/print/report-text.ts'
-import { renderProblemOutcome } from '../../../render/print/task-overview.ts'
+import {
+  renderProblemOutcome,
+  renderProblemStory,
+  toDemonstrationStyle,
+} from '../../../render/print/task-overview.ts'
 import { createViewer } from '../../../render/viewer/viewer-state.ts'
 import { createCrashCheck } from '../../../render/wording/crash-check.ts'
 import type { Explanation } from '../../../report/explanation.ts'
@@ -88,7 +93,7 @@ function renderTable(report: Report, trace: Trace, style: RenderOptions): string
 /** The run is expected to fall short, so this succeeds. */
 async function replayProblem(name: string, invocation: ReplayInvocation): Promise<number> {
   const { options, context } = invocation
-  const { style, print } = context
+  const style = toDemonstrationStyle(context.style)
   if (options.inspect || options.file !== undefined)
     throw new UserError(
       'problem-options',
@@ -98,14 +103,13 @@ async function replayProblem(name: string, invocation: ReplayInvocation): Promis
   const problem = await loadProblem(task, locateWorkspace(context.cwd), openSandbox(context))
   const { trace, failure } = problem
   printDetails(task.number, trace, invocation)
-  const finalState = renderFailureTable(createViewer(trace, failure), style)
-  if (finalState.length > 0) print(...finalState, '')
-  const explanation = explainFailure(failure, new Run(trace))
-  print(
-    ...renderProblemOutcome(problem, style),
-    '',
-    ...renderExplanation(explanation, style, { hasHeadline: false }),
-  )
+  const table = problem.example
+    ? renderProblemStory(problem, style)
+    : renderFailureTable(createViewer(trace, failure), style)
+  const explanation = renderExplanation(explainFailure(failure, new Run(trace)), style, {
+    hasHeadline: false,
+  })
+  context.print(...joinParagraphs([renderProblemOutcome(problem, style), table, explanation]))
   return 0
 }
 

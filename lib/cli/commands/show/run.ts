@@ -8,6 +8,7 @@ import { renderSuggestedCommand } from '../../../render/format/suggested-command
 import { wrap } from '../../../render/format/text.ts'
 import {
   markStarHeadings,
+  maxLessonWidth,
   renderCheckNames,
   renderProblemOutcome,
   renderTaskHeading,
@@ -17,7 +18,8 @@ import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { ShowInvocation } from './command.ts'
 
 export async function run({ args: [name = ''], options, context }: ShowInvocation): Promise<number> {
-  const { style, print, notify } = context
+  const { print, notify } = context
+  const style = { ...context.style, width: Math.min(context.style.width, maxLessonWidth) }
   const track = loadTrack()
   const task = requireTask(track, name, context.cwd)
   const sections = readTaskSections(task)
@@ -29,12 +31,20 @@ export async function run({ args: [name = ''], options, context }: ShowInvocatio
     : ''
   print(
     ...wrap(style.paint('title', `${task.number} ${task.title} (${task.level})`), style.width),
+    ...renderMarkdown(sections.opening, style),
+    '',
     renderTaskHeading('Problem', style),
     ...renderMarkdown(sections.problem, style),
+    '',
     ...(problem ? renderProblemOutcome(problem, style) : []),
-    ...renderSuggestedCommand('  Watch it:', `npx workbench replay ${task.number}-problem`, style),
+    ...renderSuggestedCommand('Watch it:', `npx workbench replay ${task.number}-problem`, style),
+    '',
+    renderTaskHeading('Idea', style),
+    ...renderMarkdown(sections.idea, style),
+    '',
     renderTaskHeading('Goal', style),
     ...renderMarkdown(sections.goal, style),
+    '',
     renderTaskHeading(`Checks${legend}`, style),
     ...renderCheckNames(sections.checks, style),
   )

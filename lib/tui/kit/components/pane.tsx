@@ -19,7 +19,7 @@ export function Pane({ title, isFocused = false, fitsContent = false, children, 
     <Box
       flexDirection="column"
       paddingX={1}
-      borderStyle={symbols === unicodeSymbols ? 'round' : 'classic'}
+      borderStyle={symbols.rule === unicodeSymbols.rule ? 'round' : 'classic'}
       {...(isFocused ? { borderColor: 'cyan' } : { borderDimColor: true })}
       {...(isFixed ? { flexShrink: 0 } : { flexGrow: 1, flexBasis: 0 })}
       {...layout}

@@ -2,10 +2,9 @@ import type { InterviewQuestion } from '../../../course/study/interview.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { Symbols } from '../../../render/format/symbols.ts'
 import type { PlainGossip } from '../../../rules/grader/grader.ts'
-import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { AppAction } from '../store/reduce.ts'
-import type { StudyTexts } from '../store/services.ts'
+import type { ExampleProgram, StudyTexts } from '../store/services.ts'
 import type { AppStore, ScrollCommand } from '../store/store.ts'
 import { type KeyMeaning, type KeyName, keyTable } from './key-table.ts'
 
@@ -20,7 +19,7 @@ type SessionCommand =
   | { kind: 'back' | 'quit' }
   | { kind: 'edit-task' | 'grade'; task: Task }
   | { kind: 'edit'; file: string; line?: number | undefined }
-  | { kind: 'example'; mistake: KnownMistake }
+  | { kind: 'example'; example: ExampleProgram }
   /** Closes the action list first. */
   | { kind: 'run-action'; binding: KeyBinding }
 
@@ -33,6 +32,7 @@ export type ScreenRequest =
   | { kind: 'hint'; level: number; reveals: boolean }
   /** If a task is open, shows only the material about it. */
   | { kind: 'study'; tab: keyof StudyTexts }
+  | { kind: 'open-comparison'; slug: string }
   | { kind: 'practice'; questions: InterviewQuestion[] }
   | { kind: 'playground'; task: Task; run?: { trace: Trace; at: number } | undefined }
   | { kind: 'challenge'; task: Task; slug?: string | undefined; ownFile?: string | undefined }
@@ -62,7 +62,7 @@ export type KeyBinding = {
 /** `typed` handles unbound characters, for text fields. */
 export type Keymap = { bindings: KeyBinding[]; typed?(character: string): Intent }
 
-type IntentSpec = 'back' | 'quit' | KeyBinding['intent'] | Unavailable
+export type IntentSpec = 'back' | 'quit' | KeyBinding['intent'] | Unavailable
 type Unavailable = { kind: 'unavailable'; reason: string }
 
 /** Takes the place of an intent that can't be carried out now. An empty reason shows no notice. */

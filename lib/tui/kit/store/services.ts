@@ -13,11 +13,11 @@ import type { FanoutQuery, FanoutResults } from '../../../demos/fanout/calculate
 import type { RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { TableProgram, TableRun } from '../../../demos/table-run.ts'
-import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import type { ListedChallenge } from '../../../playground/challenges/list.ts'
 import type { RepairResult } from '../../../playground/repair/check-repair.ts'
 import type { OpenRepairOptions, Repair } from '../../../playground/repair/open-repair.ts'
 import type { Ending } from '../../../render/print/ending-text.ts'
+import type { LoadedProblem } from '../../../render/print/task-overview.ts'
 import type { TrackEntry } from '../../../render/print/track-text.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { Report } from '../../../report/report.ts'
@@ -37,7 +37,7 @@ export type TuiServices = {
   getProgress(task: Task): TaskProgressSummary
   readTask(task: Task): TaskSections
   /** Runs the task's problem, on the learner's earlier program where possible. */
-  runProblem(task: Task): Promise<ProblemRun>
+  runProblem(task: Task): Promise<LoadedProblem>
   /** Runs the task's example. Rejects soon after `signal` aborts. */
   runTable(request: TableRequest, signal: AbortSignal): Promise<LoadedTable | GossipTable>
   /** The task's saved result, if it has a failing run of the program that is now in `file`. */
@@ -69,9 +69,9 @@ export type TuiServices = {
     rerunPlan?: Plan,
     trigger?: GradingTrigger,
   ): Promise<Report>
-  /** Like `grade`, for a mistake's example program. It saves nothing. */
+  /** Like `grade`, for one of our programs. It saves nothing. */
   gradeExample(
-    mistake: KnownMistake,
+    example: ExampleProgram,
     onEvent: (event: GradeEvent) => void,
     signal: AbortSignal,
     shrinkSignal: AbortSignal,
@@ -120,6 +120,9 @@ export type TuiServices = {
   playground: PlaygroundServices
   clock: TuiClock
 }
+
+/** A mistake's example or, with `isSolution`, our solution, whose code would spoil the task. */
+export type ExampleProgram = Pick<KnownMistake, 'task' | 'title' | 'program'> & { isSolution?: boolean }
 
 /** `file` is the learner's program, if there is one. `isReference` runs our solution instead. */
 export type TableRequest = { task: Task; file: string | undefined; isReference: boolean; seed: number }

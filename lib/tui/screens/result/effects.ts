@@ -1,7 +1,7 @@
 import type { Task } from '../../../course/track/task.ts'
 import type { Report } from '../../../report/report.ts'
-import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
 import type { GradingTrigger } from '../../../submission/record-grading.ts'
+import type { ExampleProgram } from '../../kit/store/services.ts'
 import type { AppStore } from '../../kit/store/store.ts'
 import { type RunAction, reduceRun, startRun } from '../run/reduce.ts'
 import { getRun, runSlot, sendToRun } from '../run/slot.ts'
@@ -60,17 +60,17 @@ export function createGrading(store: AppStore) {
       queued = handle
       return () => handle.grading.abort()
     },
-    startExample(mistake: KnownMistake) {
+    startExample(program: ExampleProgram) {
       // The study material can cover an example that is still running.
       if (runSlot.find(getState())) this.stop()
       example?.grading.abort()
-      const { number } = mistake.task
-      const title = `${number} Example: ${mistake.title}`
-      dispatch(runSlot.push({ run: startRun(number, services.clock.now()), title, example: mistake }))
+      const { number } = program.task
+      const title = `${number} Example: ${program.title}`
+      dispatch(runSlot.push({ run: startRun(number, services.clock.now()), title, example: program }))
       example = startGrading(
         store,
         (action) => dispatch(runSlot.update(({ run }) => ({ run: reduceRun(run, action) }))),
-        (...args) => services.gradeExample(mistake, ...args),
+        (...args) => services.gradeExample(program, ...args),
       )
     },
     /** Stops the grading on display, and returns whether it was in progress. */

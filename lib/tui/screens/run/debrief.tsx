@@ -17,7 +17,7 @@ import { Lines } from '../../kit/components/text.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 
-type DebriefProps = { report: Report; debrief: Debrief }
+type DebriefProps = { report: Report; debrief: Debrief; isOwn: boolean }
 
 /** The title, the tabs, the footer and the terminal's last row. */
 const frameRows = 4
@@ -46,7 +46,11 @@ export function DebriefView(props: DebriefProps) {
 }
 
 /** If the debrief is too tall, the verdict and the way forward stay in view, and the rest scrolls between them. */
-function layOutDebrief({ report, debrief }: DebriefProps, height: number, style: RenderOptions) {
+function layOutDebrief({ report, debrief, isOwn }: DebriefProps, height: number, style: RenderOptions) {
+  if (!isOwn) {
+    const note = wrap("This is the debrief that you'd get for our solution.", style.width)
+    return { top: [], scrolled: joinParagraphs([note, ...renderFindings(debrief, style)]), bottom: [] }
+  }
   const verdict = renderVerdict(report, style)
   const { interview, wayForward } = renderSuggestions(debrief, style)
   const lines = joinParagraphs([

@@ -190,8 +190,9 @@ function bindStepper(run: RunState, viewer: RunViewerState, state: AppState, own
   const tab = getActiveTab(run)
   const event = tab === 'Why' ? run.why?.explanation.events[run.why.selected] : undefined
   const position = event?.calls?.[0] ?? event ?? { at: viewer.at, node: viewer.node }
-  const programFile = getReport(run)?.file ?? runSlot.find(state)?.example?.program ?? own?.file
-  const file = isProblemRun(run) ? undefined : programFile
+  const example = runSlot.find(state)?.example
+  const programFile = getReport(run)?.file ?? example?.program ?? own?.file
+  const file = isProblemRun(run) || example?.isSolution ? undefined : programFile
   const title = `${run.task} This run, event by event`
   const open = () =>
     stepperSlot.push({ ...openStepper(title, toRun(viewer), file, position), bindEdit: own?.bindEdit })

@@ -33,7 +33,10 @@ export const runScreen = defineScreen(runSlot, {
 
 const minTimelineRows = 18
 
-export function RunScreen({ screen: { run, title, isOutdated }, state }: ScreenProps<RunScreenState>) {
+export function RunScreen({
+  screen: { run, title, example, isOutdated },
+  state,
+}: ScreenProps<RunScreenState>) {
   const { baseFolder } = state
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
@@ -59,7 +62,7 @@ export function RunScreen({ screen: { run, title, isOutdated }, state }: ScreenP
     return (
       <Screen title={title} status={status}>
         {tabBar}
-        <DebriefView report={report} debrief={report.debrief} />
+        <DebriefView report={report} debrief={report.debrief} isOwn={example === undefined} />
       </Screen>
     )
   const isPlaybackTab = tab !== 'Why' && tab !== 'Checks'

@@ -1,6 +1,6 @@
 import { Box, Text } from 'ink'
 import { sanitize } from '../../../render/format/text.ts'
-import { formatProblemProgram } from '../../../render/print/task-overview.ts'
+import { formatProblemTitle } from '../../../render/print/task-overview.ts'
 import { formatFailureCount, formatShrinkage } from '../../../render/wording/check-wording.ts'
 import {
   describeEarlyVerdict,
@@ -21,7 +21,7 @@ const minLongStatusColumns = 100
 export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: number): string {
   const { outcome } = run
   if (outcome.kind === 'stopped') return 'stopped'
-  if (outcome.kind === 'problem') return paint('strong', formatProblemProgram(outcome.program))
+  if (outcome.kind === 'problem') return paint('strong', formatProblemTitle(outcome.program))
   if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
   if (outcome.kind === 'running') {
     const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]

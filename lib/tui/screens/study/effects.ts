@@ -21,6 +21,21 @@ export function loadStudy({ tab }: { tab: StudyTab }, { services, open, getState
   )
 }
 
+/** Opens one comparison, which starts to run. Closing it returns to the screen that asked for it. */
+export function openComparison({ slug }: { slug: string }, { services, open }: AppStore) {
+  return open('Loading the comparison.', async () => {
+    const texts = await services.studyTexts()
+    const comparison = texts.comparisons.find((item) => item.slug === slug)
+    if (comparison === undefined) throw new Error(`Unknown comparison "${slug}".`)
+    return studySlot.push({
+      ...openStudy(texts, services.readPracticeHistory(), 'comparisons', undefined, undefined),
+      selected: { comparisons: comparison },
+      focus: 'reader',
+      isOpenedDirectly: true,
+    })
+  })
+}
+
 /** Runs a comparison while it's open. */
 export function createComparisonLoader({ services, dispatch, getState }: AppStore) {
   const select = () => {

@@ -68,7 +68,7 @@ export function getStudyKeymap(study: StudyState, state: AppState): Keymap {
       ? [
           bind(
             'open',
-            { kind: 'example', mistake },
+            { kind: 'example', example: mistake },
             'Watch a program that makes this mistake',
             'watch it fail',
           ),

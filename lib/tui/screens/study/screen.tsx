@@ -25,7 +25,7 @@ import { SearchField, SelectList } from '../../kit/components/select-list.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import { createComparisonLoader, loadStudy } from './effects.ts'
+import { createComparisonLoader, loadStudy, openComparison } from './effects.ts'
 import { getTitle, isComparison, isQuestion, isTopMistake, type StudyItem } from './items.ts'
 import { getStudyKeymap } from './keys.ts'
 import { getStudyList, type Measurement, type StudyState, studySlot, studyTabs } from './state.ts'
@@ -34,7 +34,7 @@ export const studyScreen = defineScreen(studySlot, {
   View: StudyScreen,
   getKeymap: getStudyKeymap,
   effects: [createComparisonLoader],
-  opensOn: { study: loadStudy },
+  opensOn: { study: loadStudy, 'open-comparison': openComparison },
 })
 
 const labels = {

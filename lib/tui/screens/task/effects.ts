@@ -11,6 +11,7 @@ import { getOpenTask, type ProblemState, taskSlot } from './state.ts'
 
 export function openTask({ task }: { task: Task }, store: AppStore): void {
   const progress = store.services.getProgress(task)
+  const isStarted = store.services.isStarted(task)
   const last = taskSlot.find(store.getState()) ?? taskSlot.findClosed(store.getState())
   // A saved result has only one of its runs, so reopening the same task keeps the grading itself.
   const kept = last?.task.number === task.number && getReport(last.run) ? last : undefined
@@ -23,7 +24,7 @@ export function openTask({ task }: { task: Task }, store: AppStore): void {
       text: store.services.readTask(task),
       hints: store.services.readHints(task),
       progress,
-      page: progress.status === 'new' ? 'Problem' : 'Goal',
+      page: progress.status === 'new' && !isStarted ? 'Problem' : 'Goal',
       watchId: Symbol(),
       run: kept?.run,
       isOutdated: kept?.isOutdated ?? false,
@@ -32,7 +33,7 @@ export function openTask({ task }: { task: Task }, store: AppStore): void {
   refreshProgress(store)
   loadSavedResult(store)
   const { run, regrading } = getOpenTask(store.getState())
-  if (!run && !regrading && store.services.isStarted(task)) store.dispatch(taskSlot.set({ regrading: 'due' }))
+  if (!run && !regrading && isStarted) store.dispatch(taskSlot.set({ regrading: 'due' }))
 }
 
 export function loadEntries(services: TuiServices): TrackEntry[] {

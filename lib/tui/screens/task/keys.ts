@@ -1,4 +1,14 @@
-import { bind, bindAction, bindPair, hide, type Keymap, unavailable, unless } from '../../kit/keys/keymap.ts'
+import { solutionFile } from '../../../course/track/solutions.ts'
+import {
+  bind,
+  bindAction,
+  bindPair,
+  hide,
+  type IntentSpec,
+  type Keymap,
+  unavailable,
+  unless,
+} from '../../kit/keys/keymap.ts'
 import {
   appKeys,
   back,
@@ -12,25 +22,19 @@ import { startProblemRun } from '../run/reduce.ts'
 import { runSlot } from '../run/slot.ts'
 import { bindEdit, bindGrade, bindHint } from './bindings.ts'
 import { acceptStartingPoint } from './effects.ts'
-import { getAdjacentPage, isWide, type TaskState, taskSlot } from './state.ts'
+import { getAdjacentPage, type TaskState, taskSlot } from './state.ts'
 
 export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
-  const { startingPoint, problem } = task
-  const getPage = (by: 1 | -1) => getAdjacentPage(task.page, state, by)
-  const turnPage = bindPair('tab', (by) => taskSlot.set({ page: getPage(by) }), getPage(1).toLowerCase())
-  const playProblem = bind(
-    'play',
-    problem?.kind === 'loaded'
-      ? () =>
-          runSlot.push({
-            run: startProblemRun(task.task.number, problem, !state.isScreenReader),
-            title: `${task.task.number} The problem`,
-          })
-      : // The Problem page already says that it's running, and a notice would outlast the wait.
-        unavailable(problem?.message ?? ''),
-    'Play the run that shows the problem',
-    'play problem',
+  const { startingPoint, page } = task
+  const turnPage = bindPair(
+    'tab',
+    (by) => taskSlot.set({ page: getAdjacentPage(page, by) }),
+    getAdjacentPage(page, 1).toLowerCase(),
   )
+  const play =
+    page === 'Idea'
+      ? bind('play', openPrediction(task, state), 'Play the run that answers the prediction', 'find out')
+      : bind('play', openProblem(task, state), 'Play the run that shows the problem', 'play problem')
   const startFrom = bindAction(
     startingPoint
       ? { kind: 'start-from', perform: (store) => acceptStartingPoint(task.task, store) }
@@ -45,7 +49,7 @@ export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
   return {
     bindings: [
       turnPage,
-      task.page === 'Problem' || isWide(state) ? playProblem : hide(playProblem),
+      page === 'Problem' || page === 'Idea' ? play : hide(play),
       bindEdit(task, state),
       startFrom,
       bindGrade(task),
@@ -58,5 +62,33 @@ export function getTaskKeymap(task: TaskState, state: AppState): Keymap {
       ...scrolling,
       ...appKeys,
     ],
+  }
+}
+
+function openProblem({ task, problem }: TaskState, { isScreenReader }: AppState): IntentSpec {
+  // The Problem page already says that it's running, and a notice would outlast the wait.
+  if (problem?.kind !== 'loaded') return unavailable(problem?.message ?? '')
+  const title = `${task.number} The problem`
+  return () => runSlot.push({ run: startProblemRun(task.number, problem, !isScreenReader), title })
+}
+
+function openPrediction(screen: TaskState, state: AppState): IntentSpec {
+  const { task } = screen
+  const { prediction } = screen.text
+  if (prediction === undefined) return unavailable('This task has no prediction to check.')
+  switch (prediction.kind) {
+    case 'problem':
+      return openProblem(screen, state)
+    case 'table':
+      return { kind: 'open-table', task, isReference: true }
+    case 'gossip':
+      return { kind: 'open-gossip', nodes: prediction.nodes, fanout: prediction.fanout, loss: 0 }
+    case 'comparison':
+      return { kind: 'open-comparison', slug: prediction.slug }
+    case 'grading':
+      return {
+        kind: 'example',
+        example: { task, title: 'Our solution', program: solutionFile(task), isSolution: true },
+      }
   }
 }

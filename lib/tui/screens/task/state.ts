@@ -1,7 +1,7 @@
 import type { Task } from '../../../course/track/task.ts'
 import type { TaskSections } from '../../../course/track/task-sections.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
-import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
+import type { LoadedProblem } from '../../../render/print/task-overview.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { TaskProgressSummary } from '../../kit/store/services.ts'
@@ -9,7 +9,7 @@ import { createSlot } from '../../kit/store/slot.ts'
 import { type AppState, getScreen } from '../../kit/store/state.ts'
 import type { RunState } from '../run/state.ts'
 
-export const taskPages = ['Problem', 'Goal', 'Details'] as const
+export const taskPages = ['Problem', 'Idea', 'Goal', 'Details'] as const
 type TaskPage = (typeof taskPages)[number]
 
 export type TaskState = {
@@ -38,7 +38,7 @@ export type TaskState = {
 }
 
 export type ProblemState =
-  | { kind: 'loaded'; run: ProblemRun; viewer: RunViewerState }
+  | { kind: 'loaded'; run: LoadedProblem; viewer: RunViewerState }
   | { kind: 'error'; message: string }
 
 export const taskSlot = createSlot<TaskState>('task')
@@ -53,17 +53,6 @@ export function getOpenTask(state: AppState): TaskState {
   return task
 }
 
-type Layout = {
-  size: { columns: number; rows: number }
-  isScreenReader: boolean
-}
-
-/** A wide window shows the problem and the goal on one page. */
-export function isWide({ size, isScreenReader }: Layout): boolean {
-  return size.columns >= 120 && size.rows >= 36 && !isScreenReader
-}
-
-export function getAdjacentPage(page: TaskPage, layout: Layout, by: 1 | -1): TaskPage {
-  if (isWide(layout)) return page === 'Details' ? 'Goal' : 'Details'
+export function getAdjacentPage(page: TaskPage, by: 1 | -1): TaskPage {
   return cycle(taskPages, page, by) ?? 'Goal'
 }

@@ -146,7 +146,7 @@ function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols
   return [hasBar && bar, `${passed} of ${required.length} passed`, starCount].filter(Boolean).join(' ')
 }
 
-/** The selected task's last result, its problem and, unless it's compact, its goal and checks. */
+/** The selected task's last result, its opening and, unless it's compact, its problem and checks. */
 function TaskPreview({ track, task, isCompact }: { track: TrackState; task: Task; isCompact: boolean }) {
   const theme = useTheme()
   const session = useContext(SessionContext)
@@ -156,12 +156,12 @@ function TaskPreview({ track, task, isCompact }: { track: TrackState; task: Task
   if (!text) return null
   const result = getPreviewedResult(track, task)
   const report = result?.kind === 'graded' ? result.report : undefined
-  // A failure needs the room, and the learner has already read the problem.
+  // A failure needs the room, and the learner has already read the task.
   const hasFailed = report ? report.verdict !== 'passed' : result?.kind === 'error'
   const summary = (
     <Box flexDirection="column" flexShrink={0}>
       {result && <Paragraph>{formatLastResult(result, theme)}</Paragraph>}
-      {!hasFailed && <FirstParagraph markdown={text.problem} />}
+      {!hasFailed && <FirstParagraph markdown={text.opening} />}
     </Box>
   )
   const tags = [task.number, task.level, task.builds.length > 0 && `builds on ${task.builds.join(', ')}`]
@@ -174,7 +174,7 @@ function TaskPreview({ track, task, isCompact }: { track: TrackState; task: Task
           <Box flexDirection="column" rowGap={1}>
             <Text>{theme.paint('title', task.title)}</Text>
             {summary}
-            <FirstParagraph markdown={`${theme.paint('strong', 'Goal:')} ${text.goal}`} />
+            <FirstParagraph markdown={`${theme.paint('strong', 'Problem:')} ${text.problem}`} />
             <Text>{theme.paint('strong', 'Checks')}</Text>
             <CheckList checks={text.checks} report={report} />
           </Box>

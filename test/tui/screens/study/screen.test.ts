@@ -81,7 +81,7 @@ describe('the mistakes', () => {
     await flushPromises()
     press('enter')
     await flushPromises()
-    expect(runSlot.find(session.state)?.example?.slug).toBe('no-dedup')
+    expect(runSlot.find(session.state)?.example).toMatchObject({ slug: 'no-dedup' })
     press('esc', 'esc')
     expect(inspect(session)).toMatchObject({ screen: 'result', task })
     expect(inspect(session).run).toBe(run)

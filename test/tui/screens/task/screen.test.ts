@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
+import type { Prediction } from '../../../../lib/course/track/prediction.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { readTaskSections } from '../../../../lib/course/track/task-sections.ts'
 import type { ProblemRun } from '../../../../lib/grading/lesson/run-problem.ts'
@@ -7,33 +8,67 @@ import { screenReaderSymbols } from '../../../../lib/render/format/symbols.ts'
 import { markStarHeadings } from '../../../../lib/render/print/task-overview.ts'
 import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
 import { passedReport, violatedReport } from '../../../render/reports.ts'
-import { problemRun } from '../../fakes.ts'
+import { debriefedReport, problemRun } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { flushPromises, inspect, startSession } from '../../start-session.ts'
 import { text } from '../../track.ts'
+import { studyTexts } from '../study/texts.ts'
 
-const overflow = /↓ \d+ more/
+it("keeps a diagram of 74 columns whole in an 80-column window, and no task's is wider", async () => {
+  const diagram = `n1 ${'─'.repeat(68)} n2`
+  const { press } = await renderApp({ readTask: () => ({ ...text, idea: `~~~\n${diagram}\n~~~` }) })
+  expect(await press('enter', 'shift-tab')).toContain(diagram)
+  const lines = allTasks(loadTrack(findPackageRoot()))
+    .map(readTaskSections)
+    .flatMap(({ problem, idea, goal }) => [problem, idea, goal].join('\n').match(/^```.*?^```/gms) ?? [])
+    .flatMap((block) => block.split('\n'))
+  expect(lines.filter((line) => line.length > 74)).toEqual([])
+})
 
-describe('the Goal page', () => {
-  it.each(allTasks(loadTrack(findPackageRoot())))('of $number fits 80×24', async (task) => {
-    const sections = readTaskSections(task)
-    const { press } = await renderApp({ readTask: () => sections })
-    const frame = await press('enter')
-    expect(frame).not.toMatch(overflow)
-    for (const { name } of sections.checks) expect(frame).toContain(name)
+describe('the Idea page', () => {
+  async function findOut(prediction: Prediction, services: Partial<TuiServices> = {}) {
+    const { press } = await renderApp({ readTask: () => ({ ...text, prediction }), ...services })
+    expect(await press('enter', 'shift-tab')).toMatch(
+      /To find out, press `space`\..*tab goal +space find out/s,
+    )
+    await press('space')
+    const frame = await press()
+    expect(await press('esc')).toContain('[Idea]')
+    return frame
+  }
+
+  it("plays our solution's table", async () => {
+    const runTable = vi.fn<TuiServices['runTable']>(() => new Promise(() => {}))
+    await findOut({ kind: 'table' }, { runTable })
+    expect(runTable.mock.calls[0]?.[0]).toMatchObject({ task: { number: '1.1' }, isReference: true })
   })
 
-  it('has room for 20 full lines of goal and checks', async () => {
-    const goal = `${'x'.repeat(39)} ${'y'.repeat(40)} `.repeat(12)
-    const checks = [...'abcdefgh'].map((letter) => ({
-      name: letter.repeat(72),
-      isStar: letter > 'f',
-      rule: '',
-    }))
-    const { press } = await renderApp({ readTask: () => ({ ...text, goal, checks }) })
-    const frame = await press('enter')
-    expect(frame).not.toMatch(overflow)
-    expect(frame).toContain(`☆ ${'h'.repeat(72)}`)
+  it('plays plain gossip', async () => {
+    expect(await findOut({ kind: 'gossip', nodes: 40, fanout: 4 })).toMatch(/40 nodes.*fanout 4/)
+  })
+
+  it('plays the problem', async () => {
+    expect(await findOut({ kind: 'problem' })).toContain('1.1 The problem')
+  })
+
+  it('runs a comparison', async () => {
+    const runComparison = vi.fn<TuiServices['runComparison']>(() => new Promise(() => {}))
+    const comparison = studyTexts.comparisons.at(-1)
+    await findOut({ kind: 'comparison', slug: comparison?.slug ?? '' }, { runComparison })
+    expect(runComparison.mock.calls.map(([called]) => called)).toEqual([comparison])
+  })
+
+  it("grades our solution, without the next steps of the learner's own pass", async () => {
+    const frame = await findOut({ kind: 'grading' }, { gradeExample: async () => debriefedReport })
+    expect(frame).toMatch(/Our solution.*\[Debrief]/s)
+    expect(frame).not.toContain('Solutions')
+  })
+})
+
+describe('the Goal page', () => {
+  it('is where an edited task opens, even before its first grading', async () => {
+    const { press } = await renderApp({ isStarted: () => true, grade: () => new Promise(() => {}) })
+    expect(await press('down', 'enter')).toMatch(/1\.2.*\[Goal]/s)
   })
 
   it("shows each check's last result", async () => {
@@ -81,15 +116,15 @@ it('opens a new task on Problem and an attempted one on Goal, and cycles the pag
   expect(await press('tab', 'end')).toContain('Paragraph 20')
   expect(await press('tab')).toContain('[Problem]')
   expect(await press('esc', 'down', 'enter')).toMatch(
-    /1\.2.*\[Problem].*stays on one node.*Our solution to 0\.1: The flood never stops.*4\. .*Goal.*to one node\. +│.*Edit /s,
+    /1\.2.*\[Problem].*You'll build.*stays on one node.*Demonstration.*The flood never stops.*4\. .*Edit .*tab idea/s,
   )
+  expect(await press()).not.toContain('✗')
+  expect(await press('tab')).toContain('[Idea]')
 })
 
-it('shows the problem, the goal and the checks together in a wide window', async () => {
-  const { press } = await renderApp({}, { columns: 120, rows: 40 })
-  expect(await press('enter')).toMatch(/The flood never stops.*Goal.*Checks.*Skips the sender/s)
-  expect(await press('tab')).toContain('Paragraph 1 ')
-  expect(await press('tab')).toContain('The flood never stops')
+it('wraps prose at 80 columns in a wide window, and shows the checks beside it', async () => {
+  const { press } = await renderApp({}, { columns: 160, rows: 40 })
+  expect(await press('enter')).toMatch(/on every node and must +││ . Every value reaches every node/)
 })
 
 describe("the problem's run", () => {
@@ -100,22 +135,23 @@ describe("the problem's run", () => {
     pending[0]?.(problemRun())
     expect(await press()).toContain('Running it')
     pending[1]?.({ ...problemRun(), program: { kind: 'own', task: '1.1' } })
-    expect(await press()).toContain('Your program for 1.1')
+    expect(await press()).toContain('your program for 1.1')
   })
 
   it('leaves the task usable if it fails', async () => {
     const { press } = await renderApp({ runProblem: () => Promise.reject(new Error('No runner')) })
     expect(await press('down', 'enter')).toMatch(/stays on one node.*isn't available.*No runner/s)
-    expect(await press('tab')).toContain('n1 ── n2')
+    expect(await press('tab', 'tab')).toContain('n1 ── n2')
   })
 
   it('plays without access to the code, and returns to the last grading', async () => {
     const { press, session } = await renderApp({ lastResult: () => ({ report: violatedReport }) })
     await press('enter')
     const grading = inspect(session).run
-    expect(await press('space')).toMatch(/Our solution to 0\.1\s+Why {2}Table \[Network].*╭.*space pause/s)
+    expect(await press('space')).toMatch(/our solution to 0\.1\s+Why {2}Table \[Network].*╭.*space pause/s)
     expect(await press(...'epx')).toContain('[Network]')
     expect(await press('tab')).toMatch(/\[Why].*The flood never stops/s)
+    expect(await press()).not.toContain('✗')
     expect(await press('esc')).toContain('[Goal]')
     expect(inspect(session).run).toBe(grading)
   })

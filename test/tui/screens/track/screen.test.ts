@@ -18,7 +18,7 @@ it('resumes at the first unfinished task, and previews it', async () => {
   const { text } = await renderApp({ getProgress }, { columns: 120, rows: 40 })
   expect(text()).toMatch(/▸ +1\.2/)
   expect(text()).toContain('intermediate · builds on 1.1')
-  expect(text()).toMatch(/A value that stays.*Goal: A client sends.*Every value reaches every node/s)
+  expect(text()).toMatch(/You'll build a flood.*Problem: A value that stays.*Every value reaches every node/s)
 })
 
 it('keeps the selection in view and marks the overflow', async () => {
