@@ -127,6 +127,10 @@ describe('a scaffolded task', () => {
     const taskFile = `exercises/${folder}/task.md`
     const addTaskTo = (file: string) =>
       write(file, readFromCopy(file).replace(/^tasks: .*/m, `$&, ${number}`))
+    const template = readFromCopy(taskFile)
+    write(taskFile, template.replace(/^You'll build.*/m, '').replace('## Idea', ''))
+    expect(lint().join('\n')).toMatch(/what the learner will build.*"## Idea".*a prediction/s)
+    write(taskFile, template)
     const fixes = [
       () => {
         for (const [file, text] of buildTaskScaffold(repoCopy, loadTask()))

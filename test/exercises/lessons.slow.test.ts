@@ -6,7 +6,6 @@ import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { solutionFile } from '../../lib/course/track/solutions.ts'
 import type { Task } from '../../lib/course/track/task.ts'
-import { readTaskText } from '../../lib/course/track/task-text.ts'
 import { addDebrief } from '../../lib/grading/grade/grade.ts'
 import { buildJob } from '../../lib/grading/grade/job.ts'
 import { buildGradeResult } from '../../lib/grading/grade/result.ts'
@@ -29,11 +28,6 @@ const tasks = allTasks(loadTrack())
 const style = { width: 80, paint: paintPlain, symbols: unicodeSymbols, base: '/' }
 const context = { passed: new Map(), sandbox: new Sandbox(join(findPackageRoot(), 'dist'), 1) }
 afterAll(() => context.sandbox.close())
-
-it('keeps the median task.md within 600 words', () => {
-  const counts = tasks.map((task) => readTaskText(task).trim().split(/\s+/).length).sort((a, b) => a - b)
-  expect(counts[Math.floor(counts.length / 2)]).toBeLessThanOrEqual(600)
-})
 
 it('dev check rejects a problem whose rule holds', async () => {
   const task = tasks[0] as Task

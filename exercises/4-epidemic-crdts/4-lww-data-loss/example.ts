@@ -23,6 +23,8 @@ export const example: Example = {
     definePlans({ contract: versionsContract, observe: observeVersions(['cart']) })({
       nodes: nodeIds(2),
       latency: { kind: 'constant', ms: 10 },
+      // Keeps the table's timestamps short.
+      epochMs: 10_000,
       requests: [
         { ...c1, at: 500, body: write(['milk']) },
         { ...c2, at: 1000, body: write(['tea']) },

@@ -11,6 +11,8 @@ function planStore(storeContract: Contract, writeType: string, readType: string,
   return definePlans({ contract: storeContract })({
     nodes: nodeIds(3),
     latency: { kind: 'constant', ms: 10 },
+    // Keeps the table's timestamps short.
+    epochMs: 10_000,
     observe: { request: { type: readType }, reply: `${readType}_ok`, field: 'value', keys: ['color'] },
     faults: [partition('n3 isolated', 100, 1000, isolateNode(nodeIds(3), 'n3'))],
     requests: [
@@ -40,7 +42,7 @@ const reportedDelay: ExampleMetric = {
 }
 
 export const example: Example = {
-  setup: 'n3 is cut off during a write. Later, each replica is asked how many ms the write took to reach it.',
+  setup: 'n3 is cut off during a write. How many ms does the write take to reach each replica?',
   plan: () =>
     planStore(contract, 'bench_write', 'bench_read', [
       { at: 6000, node: 'n2', body: { type: 'bench_report' } },

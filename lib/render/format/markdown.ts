@@ -76,7 +76,7 @@ function renderSpan(token: MarkedToken, paint: Paint): string {
     case 'text':
       return token.tokens
         ? renderInline(token.tokens, paint)
-        : decodeEntities(token.text).replaceAll('\n', ' ')
+        : decodeEntities(token.text).replaceAll('\n', ' ').replace(numberWithUnit, makeNonBreaking)
     case 'escape':
       return token.text
     case 'br':
@@ -94,6 +94,8 @@ function renderSpan(token: MarkedToken, paint: Paint): string {
       return paint('quiet', token.raw)
   }
 }
+
+const numberWithUnit = /\d (?:ms|s|kB)\b/g
 
 const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" }
 

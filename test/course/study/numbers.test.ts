@@ -217,6 +217,9 @@ describe('numbers in the glossary and key mistakes', () => {
     'If nodes resend in every round, a fanout of 1 is enough',
     'm / (n − 1) − 1, for m payload messages and n nodes. For a tree, the result is zero',
     'such as 1 and "1"',
+    'with probability (1 − K/(n − 1))^R',
+    'the 99th percentile is the smallest sample that at least 99% of the samples',
+    'The 50th percentile is the median',
   ]
   const texts = [
     ...loadConcepts(root, track).map(({ text }) => toPlainText(text)),

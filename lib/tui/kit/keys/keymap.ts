@@ -4,7 +4,7 @@ import type { Symbols } from '../../../render/format/symbols.ts'
 import type { PlainGossip } from '../../../rules/grader/grader.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { AppAction } from '../store/reduce.ts'
-import type { ExampleProgram, StudyTexts } from '../store/services.ts'
+import type { ShippedExample, StudyTexts } from '../store/services.ts'
 import type { AppStore, ScrollCommand } from '../store/store.ts'
 import { type KeyMeaning, type KeyName, keyTable } from './key-table.ts'
 
@@ -19,7 +19,7 @@ type SessionCommand =
   | { kind: 'back' | 'quit' }
   | { kind: 'edit-task' | 'grade'; task: Task }
   | { kind: 'edit'; file: string; line?: number | undefined }
-  | { kind: 'example'; example: ExampleProgram }
+  | { kind: 'example'; example: ShippedExample }
   /** Closes the action list first. */
   | { kind: 'run-action'; binding: KeyBinding }
 

@@ -71,7 +71,7 @@ export type TuiServices = {
   ): Promise<Report>
   /** Like `grade`, for one of our programs. It saves nothing. */
   gradeExample(
-    example: ExampleProgram,
+    example: ShippedExample,
     onEvent: (event: GradeEvent) => void,
     signal: AbortSignal,
     shrinkSignal: AbortSignal,
@@ -122,7 +122,7 @@ export type TuiServices = {
 }
 
 /** A mistake's example or, with `isSolution`, our solution, whose code would spoil the task. */
-export type ExampleProgram = Pick<KnownMistake, 'task' | 'title' | 'program'> & { isSolution?: boolean }
+export type ShippedExample = Pick<KnownMistake, 'task' | 'title' | 'program'> & { isSolution?: boolean }
 
 /** `file` is the learner's program, if there is one. `isReference` runs our solution instead. */
 export type TableRequest = { task: Task; file: string | undefined; isReference: boolean; seed: number }

@@ -1,7 +1,7 @@
 import type { Task } from '../../../course/track/task.ts'
 import type { Report } from '../../../report/report.ts'
 import type { GradingTrigger } from '../../../submission/record-grading.ts'
-import type { ExampleProgram } from '../../kit/store/services.ts'
+import type { ShippedExample } from '../../kit/store/services.ts'
 import type { AppStore } from '../../kit/store/store.ts'
 import { type RunAction, reduceRun, startRun } from '../run/reduce.ts'
 import { getRun, runSlot, sendToRun } from '../run/slot.ts'
@@ -60,7 +60,7 @@ export function createGrading(store: AppStore) {
       queued = handle
       return () => handle.grading.abort()
     },
-    startExample(program: ExampleProgram) {
+    startExample(program: ShippedExample) {
       // The study material can cover an example that is still running.
       if (runSlot.find(getState())) this.stop()
       example?.grading.abort()

@@ -1,12 +1,12 @@
 import { replaceScreen, type StackChange } from '../../kit/store/reduce.ts'
-import type { ExampleProgram } from '../../kit/store/services.ts'
+import type { ShippedExample } from '../../kit/store/services.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 import type { AppState, ScreenState } from '../../kit/store/state.ts'
 import { type RunAction, reduceRun } from './reduce.ts'
 import type { RunState } from './state.ts'
 
 /** A run that isn't the open task's result: its problem, one of our programs, a repair, a saved failure or a Maelstrom test. */
-export type RunScreenState = { run: RunState; title: string; example?: ExampleProgram; isOutdated?: boolean }
+export type RunScreenState = { run: RunState; title: string; example?: ShippedExample; isOutdated?: boolean }
 
 export const runSlot = createSlot<RunScreenState>('run')
 

@@ -23,7 +23,7 @@ import { Screen, Tabs } from '../../kit/components/screen.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
 import { Lines } from '../../kit/components/text.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
-import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { CheckList, summarizeChecks } from '../../kit/panes/task-checks.tsx'
 import { getReport } from '../run/state.ts'
 import { createProblemLoader, openTask } from './effects.ts'
@@ -37,25 +37,23 @@ export const taskScreen = defineScreen(taskSlot, {
   opensOn: { 'open-task': openTask },
 })
 
-type PageProps = { task: TaskState; report: Report | undefined; width: number; isWide: boolean }
+type PageProps = { task: TaskState; report: Report | undefined; width: number }
 
 /** A pane's border and padding. */
 const paneFrame = 4
-/** A window this wide has room for the checks beside the page. */
-const minWideColumns = 120
 
 function TaskScreen({ screen: task, state }: ScreenProps<TaskState>) {
   const theme = useTheme()
   const { symbols } = theme
   const { columns } = state.size
   const width = Math.min(columns - paneFrame, maxLessonWidth)
-  const isWide = columns >= minWideColumns && !state.isScreenReader
   const report = getReport(task.run)
   const file = sanitize(formatPath(task.file, state.baseFolder))
+  const shortFile = truncateStart(file, width - ' Edit  '.length, symbols.ellipsis)
   const { attempts } = task.progress
   const tags = [
     columns >= 100 && task.task.level,
-    columns >= minWideColumns && attempts > 0 && pluralize(attempts, 'attempt'),
+    columns >= 120 && attempts > 0 && pluralize(attempts, 'attempt'),
   ]
   const Page = pages[task.page]
   return (
@@ -67,19 +65,12 @@ function TaskScreen({ screen: task, state }: ScreenProps<TaskState>) {
         <Tabs names={taskPages} selected={task.page} />
         <Text wrap="truncate">{summarizeChecks(report, theme)}</Text>
       </Box>
-      <Box flexGrow={1} flexBasis={0}>
-        <Pane width={width + paneFrame} isFocused>
-          <Page task={task} report={report} width={width} isWide={isWide} />
-          <BorderLabel text={`Edit ${truncateStart(file, width - ' Edit  '.length, symbols.ellipsis)}`} />
-        </Pane>
-        {isWide && (
-          <Pane title={formatChecksTitle(task, theme)}>
-            <ScrollView>
-              <CheckList checks={task.text.checks} report={report} />
-            </ScrollView>
-          </Pane>
-        )}
-      </Box>
+      <Pane isFocused>
+        <Box flexDirection="column" flexGrow={1} flexBasis={0} width={width}>
+          <Page task={task} report={report} width={width} />
+        </Box>
+        <BorderLabel text={`Edit ${shortFile}`} />
+      </Pane>
     </Screen>
   )
 }
@@ -116,17 +107,14 @@ function IdeaPage({ task: { text } }: PageProps) {
   )
 }
 
-function GoalPage({ task, report, isWide }: PageProps) {
-  const theme = useTheme()
+function GoalPage({ task: { text }, report }: PageProps) {
+  const { paint, symbols } = useTheme()
+  const legend = text.checks.some(({ isStar }) => isStar) ? ` (${symbols.noStar} is an optional star)` : ''
   return (
     <ScrollView>
-      <Markdown text={task.text.goal} />
-      {!isWide && (
-        <>
-          <Lines lines={['', theme.paint('title', formatChecksTitle(task, theme))]} />
-          <CheckList checks={task.text.checks} report={report} />
-        </>
-      )}
+      <Markdown text={text.goal} />
+      <Lines lines={['', paint('title', 'Checks') + legend]} />
+      <CheckList checks={text.checks} report={report} />
     </ScrollView>
   )
 }
@@ -138,12 +126,6 @@ function DetailsPage({ task, report }: PageProps) {
   const earned = checks.filter(({ status }) => status === 'passed').map(({ name }) => name)
   const details = markStarHeadings(task.text.details, symbols, earned)
   return <ScrollMarkdown text={details.replace(/^## Details\n/, '')} />
-}
-
-function formatChecksTitle({ text }: TaskState, { symbols }: Theme): string {
-  return text.checks.some(({ isStar }) => isStar)
-    ? `Checks (${symbols.noStar} is an optional star)`
-    : 'Checks'
 }
 
 function BorderLabel({ text }: { text: string }) {

@@ -67,7 +67,7 @@ describe('the Idea page', () => {
 
 describe('the Goal page', () => {
   it('is where an edited task opens, even before its first grading', async () => {
-    const { press } = await renderApp({ isStarted: () => true, grade: () => new Promise(() => {}) })
+    const { press } = await renderApp({ isStarted: () => true })
     expect(await press('down', 'enter')).toMatch(/1\.2.*\[Goal]/s)
   })
 
@@ -122,9 +122,9 @@ it('opens a new task on Problem and an attempted one on Goal, and cycles the pag
   expect(await press('tab')).toContain('[Idea]')
 })
 
-it('wraps prose at 80 columns in a wide window, and shows the checks beside it', async () => {
+it('wraps prose at 80 columns in a wide window', async () => {
   const { press } = await renderApp({}, { columns: 160, rows: 40 })
-  expect(await press('enter')).toMatch(/on every node and must +││ . Every value reaches every node/)
+  expect(await press('enter')).toMatch(/on every node and must +│\n│ deliver it/)
 })
 
 describe("the problem's run", () => {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
-import { parsePrediction } from '../../../lib/course/track/prediction.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { readTaskSections } from '../../../lib/course/track/task-sections.ts'
-import { loadComparisons } from '../../../lib/demos/compare/load.ts'
-import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
-import { expectSuccess } from '../../cli/in-process.ts'
+import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
+import { parsePrediction } from '../../lib/course/track/prediction.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { readTaskSections } from '../../lib/course/track/task-sections.ts'
+import { loadComparisons } from '../../lib/demos/compare/load.ts'
+import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
+import { expectSuccess } from './in-process.ts'
 
 const root = findPackageRoot()
 
