@@ -11,6 +11,7 @@ import {
   maxLessonWidth,
   renderCheckNames,
   renderProblemOutcome,
+  renderProblemStory,
   renderTaskHeading,
 } from '../../../render/print/task-overview.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
@@ -37,6 +38,7 @@ export async function run({ args: [name = ''], options, context }: ShowInvocatio
     ...renderMarkdown(sections.problem, style),
     '',
     ...(problem ? renderProblemOutcome(problem, style) : []),
+    ...(problem?.example ? ['', ...renderProblemStory(problem, style), ''] : []),
     ...renderSuggestedCommand('Watch it:', `npx workbench replay ${task.number}-problem`, style),
     '',
     renderTaskHeading('Idea', style),

@@ -53,9 +53,10 @@ describe('the Idea page', () => {
 
   it('runs a comparison', async () => {
     const runComparison = vi.fn<TuiServices['runComparison']>(() => new Promise(() => {}))
-    const comparison = studyTexts.comparisons.at(-1)
-    await findOut({ kind: 'comparison', slug: comparison?.slug ?? '' }, { runComparison })
-    expect(runComparison.mock.calls.map(([called]) => called)).toEqual([comparison])
+    const comparisons = studyTexts.comparisons.map((item, index) => ({ ...item, slug: `c${index}` }))
+    const services = { runComparison, studyTexts: async () => ({ ...studyTexts, comparisons }) }
+    await findOut({ kind: 'comparison', slug: 'c1' }, services)
+    expect(runComparison.mock.calls.map(([{ slug }]) => slug)).toEqual(['c1'])
   })
 
   it("grades our solution, without the next steps of the learner's own pass", async () => {
