@@ -25,7 +25,7 @@ export const problem: Problem = {
     const finding = applyRule(limitsForwards, run)
     if (finding.kind !== 'fails') return finding
     const { actual, expected } = finding
-    const message = `On a 3×3 grid, one value took ${actual} messages to reach ${expected} other nodes, so ${Number(actual) - Number(expected)} of them were redundant.`
+    const message = `One value took ${actual} messages to reach ${expected} other nodes, so ${Number(actual) - Number(expected)} of them were redundant.`
     return { ...finding, message, counted: { noun: 'message', messages: run.forwards({ carrying: 42 }) } }
   },
 }

@@ -32,7 +32,7 @@ export const problem: Problem = {
     yield fail({
       reason: 'deep-tree',
       nodes: [last.node],
-      message: `On a line of 12 nodes, 42 took ${last.hops} hops and ${format.time(last.delivery.at - writeAt)} to get from n1 to n12. A direct message takes 10 ms.`,
+      message: `The value took ${last.hops} hops and ${format.time(last.delivery.at - writeAt)} to get from n1 to n12. A direct message takes 10 ms.`,
       value: 42,
       steps: getPropagationPath(arrivals, last).map(({ node, from, hops, delivery }) => {
         const text = from ? `Hop ${hops}: ${node} got 42 from ${from}.` : `A client broadcast 42 to ${node}.`
