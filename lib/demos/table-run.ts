@@ -78,5 +78,5 @@ function findBrokenRule({ checks, example }: Grader, run: Run): StoryViolation |
   const [first] = listViolations({ run, findings })
   if (first === undefined) return undefined
   const { at, message } = first.failingRun.finding
-  return { at, name: first.check.name, message }
+  return { at, rule: { check: first.check.name }, message }
 }

@@ -6,10 +6,10 @@ import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { buildTableFrame } from '../table/build-frame.ts'
 import { emptyState, listMoments, type StoryMoment } from './moments.ts'
-import type { NodeState, Story, StoryEvent, StoryRow } from './story.ts'
+import type { NodeState, Story, StoryEvent, StoryRow, StoryRule } from './story.ts'
 
-/** A rule that the run breaks at the simulated time `at`. `message` says how, and `name` is set if the rule is a check. */
-export type StoryViolation = { at: number; name?: string; message: string }
+/** A rule that the run breaks at the simulated time `at`. `message` says how. */
+export type StoryViolation = { at: number; rule: StoryRule; message: string }
 
 type RowDraft = { at: number; events: StoryEvent[]; states: NodeState[] }
 
@@ -33,7 +33,7 @@ export function buildStory(network: NetworkView, options: StoryOptions, failedCh
     const position = drafts.findLastIndex(({ at }) => at <= broken.at) + 1
     drafts.splice(position, 0, {
       at: Math.max(0, broken.at),
-      events: [{ kind: 'violation', rule: broken.name }],
+      events: [{ kind: 'violation', rule: broken.rule }],
       states,
     })
   }
@@ -103,12 +103,12 @@ function findBrokenReplica(network: NetworkView, rows: RowDraft[]): StoryViolati
   if (repeat)
     return {
       at: repeat.at,
-
+      rule: { mark: 'duplicated' },
       message: `${repeat.node} returned a value twice.`,
     }
   for (const at of [...rows.slice(0, maxRows).map((row) => row.at), network.propagation.end]) {
     const { marks, headline } = buildTableFrame(network, at)
-    if (marks.length > 0) return { at, message: `${headline}.` }
+    if (marks[0]) return { at, rule: { mark: marks[0].mark }, message: `${headline}.` }
   }
   return undefined
 }

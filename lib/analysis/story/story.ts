@@ -1,5 +1,6 @@
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
+import type { Mark } from '../replicas/model.ts'
 
 /** A whole run as one table, with a column for each node. Time runs down, and each row says what happened. */
 export type Story = {
@@ -73,7 +74,10 @@ export type StoryEvent =
   | { kind: 'partition'; sides: string[][] }
   | { kind: 'heal' }
   | { kind: 'crash' | 'restart'; node: string }
-  | { kind: 'violation'; rule: string | undefined }
+  | { kind: 'violation'; rule: StoryRule }
+
+/** A failed check, by its name, or the way in which a replica differs from the task's model. */
+export type StoryRule = { check: string } | { mark: Mark }
 
 /** `no-change` is a write after which the node's reads stayed the same. */
 export type RequestOutcome = 'ok' | 'no-change' | 'error' | 'no-reply'

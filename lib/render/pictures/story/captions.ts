@@ -1,4 +1,5 @@
 import { isAck } from '../../../analysis/propagation/traffic.ts'
+import { conjugateMark } from '../../../analysis/replicas/model.ts'
 import { getWritten } from '../../../analysis/story/moments.ts'
 import type { Story, StoryEvent, StoryRow } from '../../../analysis/story/story.ts'
 import { compareNaturally, groupBy } from '../../../common/collections.ts'
@@ -72,7 +73,8 @@ function describeGroup(group: [StoryEvent, ...StoryEvent[]], story: Story): stri
     case 'restart':
       return `${event.node} restarts`
     case 'violation':
-      return event.rule === undefined ? 'this state is wrong' : `breaks the rule "${event.rule}"`
+      if ('check' in event.rule) return `breaks the rule "${event.rule.check}"`
+      return `${story.model === 'membership' ? 'a member' : 'a value'} ${conjugateMark(event.rule.mark)}`
   }
 }
 

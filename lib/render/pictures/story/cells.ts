@@ -13,8 +13,7 @@ export function formatCell(cell: StoryCell, story: Story, symbols: Symbols): str
   const { down, origin, present } = symbols.network
   if (hasSymbols(story)) {
     if (isDown) return [down]
-    if (isWrong) return [symbols.failed]
-    if (entries.length === 0) return [symbols.empty]
+    if (entries.length === 0) return [isWrong ? symbols.failed : symbols.empty]
     if (isOrigin) return [story.cellKind === 'copies' && copies > 0 ? origin + copies : origin]
     return [story.cellKind === 'copies' ? String(copies) : present]
   }
