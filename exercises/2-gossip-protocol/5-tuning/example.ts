@@ -5,7 +5,7 @@ import { limits } from './checks.ts'
 import { contract } from './scenarios.ts'
 
 const messageRate: ExampleMetric = {
-  heading: 'messages/s',
+  heading: 'messages/s, with replies',
   measure: (run) => format.metric((1000 * run.messages({ since: 0 }).length) / run.endsAt),
 }
 
@@ -20,7 +20,7 @@ export const example: Example = {
       until: 1200,
     }),
   story: { stepMs: 50 },
-  earlierDesign: 'Fanout 2, every 200 ms (2.3)',
+  earlierDesign: 'Fanout 2 every 200 ms (2.3)',
   metrics: [timeToReachAll, messageRate],
 }
 
