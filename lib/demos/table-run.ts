@@ -1,6 +1,7 @@
 import { buildNetworkView, hasReplicaState, type NetworkView } from '../analysis/propagation/network-view.ts'
 import { buildStory, type StoryViolation } from '../analysis/story/build-story.ts'
 import type { Story } from '../analysis/story/story.ts'
+import { findPackageRoot } from '../course/track/root.ts'
 import type { Task } from '../course/track/task.ts'
 import { evaluateCheck, listViolations } from '../grading/evaluate/evaluate.ts'
 import { runAndCheck } from '../grading/evaluate/run-and-check.ts'
@@ -9,6 +10,7 @@ import { explainBuildError, explainExit, type FatalError } from '../report/fatal
 import type { Run } from '../rules/checks/run.ts'
 import { selectExecution } from '../rules/grader/execution.ts'
 import type { Grader } from '../rules/grader/grader.ts'
+import { loadGrader } from '../rules/grader/load-grader.ts'
 import { buildSeededPlan } from '../rules/grader/planned-runs.ts'
 import { bundleProgram } from '../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
@@ -30,11 +32,10 @@ export type TableRun =
   | { kind: 'unreadable'; node: string; detail: string }
   | { kind: 'no-state' }
 
-/** The example's metrics, for the earlier design and for the program that ran. */
+/** The example's metrics, for the program that ran. `measureEarlierDesign` has the figures to compare them with. */
 export type ExampleComparison = {
   headings: string[]
   earlierDesign: string
-  earlier: string[]
   current: string[]
 }
 
@@ -44,16 +45,13 @@ export async function runForTable(
   seed: number,
   sandbox: ProgramRunner,
 ): Promise<TableRun> {
-  const { example, problem } = grader
-  if (example === undefined || problem === undefined) throw new Error(`Task ${task.number} has no example.`)
+  const { example } = grader
+  if (example === undefined) throw new Error(`Task ${task.number} has no example.`)
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') return { kind: 'error', error: explainBuildError(bundled.error, file) }
   const execution = selectExecution(bundled)
   const subject = { program: bundled.bundle, grader: execution.adaptGrader(grader), sandbox, execution }
-  const [{ run }, earlier] = await Promise.all([
-    runAndCheck(subject, buildSeededPlan({ name: 'example', plan: example.plan }, seed)),
-    runProblemDesign(task, problem, seed, sandbox),
-  ])
+  const { run } = await runAndCheck(subject, buildSeededPlan({ name: 'example', plan: example.plan }, seed))
   const error = await explainExit(run, bundled.bundle, { task, file, execution })
   if (error) return { kind: 'error', error }
   const unreadable = run.trace.events.find((event) => event.kind === 'unreadable')
@@ -64,11 +62,22 @@ export async function runForTable(
   const comparison = {
     headings: metrics.map(({ heading }) => heading),
     earlierDesign,
-    earlier: metrics.map(({ measure }) => measure(earlier)),
     current: metrics.map(({ measure }) => measure(run)),
   }
   const story = buildStory(network, example.story ?? {}, findBrokenRule(subject.grader, run))
   return { kind: 'finished', network, setup, solutionNote, story, comparison }
+}
+
+/** The example's metrics for the problem's design. Only a table's ending needs them, so its first row doesn't wait. */
+export async function measureEarlierDesign(
+  task: Task,
+  seed: number,
+  sandbox: ProgramRunner,
+): Promise<string[]> {
+  const { example, problem } = await loadGrader(findPackageRoot(), task)
+  if (example === undefined || problem === undefined) return []
+  const run = await runProblemDesign(task, problem, seed, sandbox)
+  return example.metrics.map(({ measure }) => measure(run))
 }
 
 function findBrokenRule({ checks, example }: Grader, run: Run): StoryViolation | undefined {

@@ -2,7 +2,7 @@ import { assert, expect, it } from 'vitest'
 import { sum } from '../../lib/common/collections.ts'
 import { resolveTask } from '../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { runForTable } from '../../lib/demos/table-run.ts'
+import { measureEarlierDesign, runForTable } from '../../lib/demos/table-run.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { programPath } from '../cli/workbench.ts'
 import { openSandbox } from '../runtime/sandbox/harness.ts'
@@ -22,10 +22,9 @@ it("counts a flood's copies, beside a tree's messages", async () => {
   const { story } = await runProgram('1.1')
   expect(sum(story.rows.at(-1)?.cells.map(({ copies }) => copies) ?? [])).toBe(16)
   expect(story.rows.find(({ cells }) => cells.every(({ entries }) => entries.length === 1))?.at).toBe(140)
-  expect((await runProgram('1.2')).comparison).toMatchObject({
-    earlier: ['9 of 9', '16'],
-    current: ['9 of 9', '8'],
-  })
+  expect((await runProgram('1.2')).comparison.current).toEqual(['9 of 9', '8'])
+  const earlier = await measureEarlierDesign(resolveTask('1.2', { cwd: root }), 1, openSandbox(1))
+  expect(earlier).toEqual(['9 of 9', '16'])
 })
 
 it('marks the nodes that a value never reached', async () => {

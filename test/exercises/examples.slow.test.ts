@@ -6,7 +6,7 @@ import type { Story } from '../../lib/analysis/story/story.ts'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
-import { runForTable } from '../../lib/demos/table-run.ts'
+import { measureEarlierDesign, runForTable } from '../../lib/demos/table-run.ts'
 import { runOurProgram } from '../../lib/grading/lesson/programs.ts'
 import { runProblemDesign } from '../../lib/grading/lesson/run-problem.ts'
 import { paintPlain } from '../../lib/render/format/paint.ts'
@@ -82,7 +82,7 @@ describe.each(graded.filter(({ grader }) => grader.replicas))(
       expect(listEvents(buildStory(buildNetworkView(earlier.trace), example.story ?? {}))).not.toEqual(
         listEvents(story),
       )
-      expect(comparison.earlier).not.toEqual(comparison.current)
+      expect(await measureEarlierDesign(task, 1, sandbox)).not.toEqual(comparison.current)
     })
 
     it('marks no correct program, and shows what its clients would read', async () => {

@@ -39,6 +39,7 @@ export function fakeServices(
     getProgress: (task) =>
       task === basicBroadcast ? { ...progress } : { status: 'new', stars: 0, attempts: 0, hints: [] },
     readTask: () => text,
+    measureEarlierDesign: async () => ['1'],
     runTable: async () => ({ program: { kind: 'own', file: '/a.ts' }, run: { kind: 'no-state' } }),
     findCurrentFailure: async () => undefined,
     runProblem: async () => problemRun(),

@@ -74,6 +74,10 @@ export function createServices(
       const runner = getSandbox().reserve(signal, { isUrgent: true })
       return (await import('../programs/load-table.ts')).loadTable(request, runner)
     },
+    async measureEarlierDesign({ task, seed }, signal) {
+      const runner = getSandbox().reserve(signal, { isUrgent: true })
+      return (await import('../../demos/table-run.ts')).measureEarlierDesign(task, seed, runner)
+    },
     readHints: readTaskHints,
     getFile: (task) => taskFilePath(workspace, task),
     isStarted: (task) => isTaskStarted(workspace, task),

@@ -26,12 +26,13 @@ export function describeTableSetup(program: TableProgram, run: TableRun): string
 export function renderTableEnding(
   program: TableProgram,
   { comparison, story }: FinishedRun,
+  earlier: string[],
   { paint, symbols, width }: RenderOptions,
 ): string[] {
-  const { headings, earlierDesign, earlier, current } = comparison
+  const { headings, earlierDesign, current } = comparison
   const isOwn = program.kind === 'own'
   const rows = [
-    [earlierDesign, ...earlier],
+    ...(earlier.length > 0 ? [[earlierDesign, ...earlier]] : []),
     [isOwn ? 'Your program' : 'Our solution', ...current.map((text) => sanitize(text))],
   ]
   const table = renderTable({ head: ['', ...headings], rows, align: ['left'] }, width, paint)
@@ -41,13 +42,21 @@ export function renderTableEnding(
 }
 
 /** The whole story and its ending, or why there's no table. */
-export function renderTableRun(program: TableProgram, run: TableRun, style: RenderOptions): string[] {
+export function renderTableRun(
+  program: TableProgram,
+  run: TableRun,
+  earlier: string[],
+  style: RenderOptions,
+): string[] {
   const { paint, symbols, width } = style
   const renderFailure = (text: string) => wrap(paint('bad', `${symbols.failed} ${sanitize(text)}`), width)
   switch (run.kind) {
     case 'finished': {
       const { header, rows, legend } = renderStory(run.story, style)
-      return joinParagraphs([[...header, ...rows.flat(), ...legend], renderTableEnding(program, run, style)])
+      return joinParagraphs([
+        [...header, ...rows.flat(), ...legend],
+        renderTableEnding(program, run, earlier, style),
+      ])
     }
     case 'error': {
       const { fatalError, frame = '', endedIn } = run.error

@@ -61,7 +61,9 @@ export function parseStackLocations(stack: string, bundle: Bundle): SourceLocati
       ...(name ? { name } : {}),
     })
   }
-  return locations
+  // A program may wrap a method of `node`, as 2.5's stub does. If that method rejects a message, its caller is at fault.
+  const isWrapper = /^node\d*\.(send|rpc|reply)\b/.test(locations[0]?.name ?? '')
+  return isWrapper && locations.length > 1 ? locations.slice(1) : locations
 }
 
 /** A Go stack frame has two lines: the function, then a tab and "file:line". */

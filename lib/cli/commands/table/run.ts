@@ -3,7 +3,7 @@ import { defaultSeed } from '../../../course/track/default-seed.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
 import { resolveSubmission, type TaskSubmission } from '../../../course/workspace/submission.ts'
-import type { TableRun } from '../../../demos/table-run.ts'
+import { measureEarlierDesign, type TableRun } from '../../../demos/table-run.ts'
 import { renderSuggestedCommand } from '../../../render/format/suggested-command.ts'
 import { screenReaderSymbols } from '../../../render/format/symbols.ts'
 import { wrap } from '../../../render/format/text.ts'
@@ -35,12 +35,13 @@ export async function run(invocation: TableInvocation): Promise<number> {
   if (ui) return ui.playTable(request, loaded, { context, sandbox, workspace: submission?.workspace })
 
   const { program, run: result } = loaded
+  const earlier = result.kind === 'finished' ? await measureEarlierDesign(task, seed, sandbox) : []
   const style = isScreenReader ? { ...context.style, symbols: screenReaderSymbols } : context.style
   context.print(
     ...wrap(style.paint('title', `${task.number} ${task.title}`), style.width),
     ...wrap(describeTableSetup(program, result), style.width),
     '',
-    ...renderTableRun(program, result, style),
+    ...renderTableRun(program, result, earlier, style),
   )
   if (submission && program.kind === 'own') await printNextStep(submission, result, invocation)
   if (result.kind === 'error') return getExitCode([result.error])

@@ -40,6 +40,8 @@ export type TuiServices = {
   runProblem(task: Task): Promise<LoadedProblem>
   /** Runs the task's example. Rejects soon after `signal` aborts. */
   runTable(request: TableRequest, signal: AbortSignal): Promise<LoadedTable | GossipTable>
+  /** The figures that a table's ending compares the program with. */
+  measureEarlierDesign(request: TableRequest, signal: AbortSignal): Promise<string[]>
   /** The task's saved result, if it has a failing run of the program that is now in `file`. */
   findCurrentFailure(task: Task, file: string): Promise<SavedResult | undefined>
   calculateFanout(query: FanoutQuery, signal: AbortSignal): Promise<FanoutResults>

@@ -29,6 +29,25 @@ export function createTableLoader({ services, dispatch, getState }: AppStore) {
   )
 }
 
+/** Runs the earlier design once the first row has been shown, so that it doesn't delay that row. */
+export function createEarlierDesignLoader({ services, dispatch, getState, notify }: AppStore) {
+  return createEffect(
+    () => {
+      const table = tableSlot.find(getState())
+      const hasBegun = table?.playback && (table.playback.position >= 1 || getState().isScreenReader)
+      return hasBegun && table.earlier === undefined && table.request
+    },
+    async (request, signal) => {
+      try {
+        const earlier = await services.measureEarlierDesign(request, signal)
+        if (!signal.aborted) dispatch(tableSlot.set({ earlier }))
+      } catch (error) {
+        if (!signal.aborted) notify(formatError(error))
+      }
+    },
+  )
+}
+
 /** A save plays the learner's program, even if our solution was on display. */
 export function createTableWatcher({ services, dispatch, getState, tryOrNotify }: AppStore) {
   const replay = tableSlot.update(({ request }) => ({

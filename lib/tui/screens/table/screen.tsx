@@ -12,7 +12,13 @@ import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { NetworkPane } from '../../kit/panes/network.tsx'
 import { PlaybackBar } from '../../kit/panes/playback-bar.tsx'
-import { createFailureFinder, createTableLoader, createTableTicker, createTableWatcher } from './effects.ts'
+import {
+  createEarlierDesignLoader,
+  createFailureFinder,
+  createTableLoader,
+  createTableTicker,
+  createTableWatcher,
+} from './effects.ts'
 import { getTableKeymap } from './keys.ts'
 import {
   getOwnFile,
@@ -27,7 +33,13 @@ import {
 export const tableScreen = defineScreen(tableSlot, {
   View: TableScreen,
   getKeymap: getTableKeymap,
-  effects: [createTableWatcher, createTableLoader, createFailureFinder, createTableTicker],
+  effects: [
+    createTableWatcher,
+    createTableLoader,
+    createEarlierDesignLoader,
+    createFailureFinder,
+    createTableTicker,
+  ],
   opensOn: {
     'open-table': ({ task, isReference = false }, { services, dispatch }) => {
       const request = { task, file: services.getFile(task), isReference, seed: defaultSeed }
@@ -72,7 +84,7 @@ function formatStatus(table: TableState, { paint, symbols }: Theme): string {
 }
 
 function StoryView({
-  table: { result, playback },
+  table: { result, playback, earlier },
   isScreenReader,
 }: {
   table: TableState
@@ -82,8 +94,8 @@ function StoryView({
   const width = useWindowSize().columns - 2
   const rowCount = playback && !isScreenReader ? Math.floor(playback.position) + 1 : Infinity
   const { intro, header, body } = useMemo(
-    () => renderPage(result, rowCount, { ...theme, width }),
-    [result, rowCount, theme, width],
+    () => renderPage(result, earlier ?? [], rowCount, { ...theme, width }),
+    [result, earlier, rowCount, theme, width],
   )
   const lines = [...intro, ...header, ...body]
   if (isScreenReader) return <Text>{lines.join('\n')}</Text>
@@ -101,15 +113,16 @@ function StoryView({
 }
 
 /** The story's first `rowCount` rows, or why there's no story. The ending counts as one more row. */
-function renderPage(result: TableState['result'], rowCount: number, style: RenderOptions) {
+function renderPage(result: TableState['result'], earlier: string[], rowCount: number, style: RenderOptions) {
   if (result?.kind !== 'loaded') {
     const message = result?.message ?? `Running the example${style.symbols.ellipsis}`
     return { intro: [], header: [], body: wrap(message, style.width) }
   }
   const { program, run } = result
   const intro = [...wrap(describeTableSetup(program, run), style.width), '']
-  if (run.kind !== 'finished') return { intro, header: [], body: renderTableRun(program, run, style) }
+  if (run.kind !== 'finished')
+    return { intro, header: [], body: renderTableRun(program, run, earlier, style) }
   const { header, rows, legend } = renderStory(run.story, style)
-  const ending = rowCount > rows.length ? ['', ...renderTableEnding(program, run, style)] : []
+  const ending = rowCount > rows.length ? ['', ...renderTableEnding(program, run, earlier, style)] : []
   return { intro, header, body: [...rows.slice(0, rowCount).flat(), ...legend, ...ending] }
 }

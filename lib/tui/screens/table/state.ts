@@ -15,6 +15,8 @@ export type TableState = {
   result: ({ kind: 'loaded' } & LoadedTable) | { kind: 'error'; message: string } | undefined
   /** Undefined unless the program finished the example. */
   playback: StoryPlayback | undefined
+  /** The earlier design's metrics, once they've been measured. */
+  earlier?: string[] | undefined
   /** The last grading of the program on display, if it failed. */
   failure: SavedResult | undefined
   tab: 'Table' | 'Network'
@@ -48,7 +50,15 @@ export const tableSlot = createSlot<TableState, PlaybackAction>('table', ({ play
 }))
 
 export function openTable(request: TableRequest): TableState {
-  return { request, isDue: true, result: undefined, playback: undefined, failure: undefined, tab: 'Table' }
+  return {
+    request,
+    isDue: true,
+    result: undefined,
+    playback: undefined,
+    earlier: undefined,
+    failure: undefined,
+    tab: 'Table',
+  }
 }
 
 /** Starts to play a run from its first row. */

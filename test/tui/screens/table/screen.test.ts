@@ -17,7 +17,7 @@ const run: TableRun = {
   network,
   setup: 'Two values.',
   story: buildStory(network, {}, undefined),
-  comparison: { headings: ['messages'], earlierDesign: 'Earlier', earlier: ['1'], current: ['2'] },
+  comparison: { headings: ['messages'], earlierDesign: 'Earlier', current: ['2'] },
 }
 const runTable: TuiServices['runTable'] = async ({ isReference }) => ({
   program: { kind: isReference ? 'reference' : 'own', file: '/a.ts' },
