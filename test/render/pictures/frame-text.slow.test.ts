@@ -109,7 +109,7 @@ it('names every counter that a narrow table hides', () => {
       height: 20,
     })
     const hidden = ['sent', 'dups'].filter((name) => !lines[1]?.includes(name))
-    expect(lines.find((line) => line.endsWith('hidden'))?.match(/sent|dups/g) ?? []).toEqual(hidden)
+    expect(lines.find((line) => line.includes('no room for'))?.match(/sent|dups/g) ?? []).toEqual(hidden)
     return hidden.length
   })
   expect(new Set(hiddenCounts)).toEqual(new Set([0, 1, 2]))
