@@ -8,6 +8,7 @@ import { Run } from '../../lib/rules/checks/run.ts'
 import { isolateAll, isolateNode, partition } from '../../lib/rules/scenarios/partitions.ts'
 import { fullMeshTopology, nodeIds } from '../../lib/rules/scenarios/topologies.ts'
 import type { Value } from '../../lib/simulator/protocol/message.ts'
+import type { Fault, Plan } from '../../lib/simulator/trace/plan.ts'
 import { bundleOrThrow, setUpHarness } from '../runtime/sandbox/harness.ts'
 import type { ProgramMain } from '../support/in-process-program.ts'
 import { createNodeHarness } from '../support/node-harness.ts'
@@ -110,33 +111,85 @@ it('3.3 needs only one repair for a value that the whole tree missed', async () 
   expect(run.messages({ type: 'repair' })).toHaveLength(1)
 })
 
-it("5.6's replicas agree after a crash destroys the only copy of an overwrite", async () => {
-  const nodes = nodeIds(3)
-  const write = (at: number, key: string, value: string) => ({
+describe('5.6', () => {
+  const write = (at: number, node: string, key: string, value: Value) => ({
     at,
     client: 'c1',
-    node: 'n1',
+    node,
     body: { type: 'write', key, value },
   })
-  // The overwrite fits in no packet, so it's certain to be unsent. n2 gets "old", and n3 then hears only from n1.
-  const writes = [write(10, 'k', 'old'), write(2000, 'other', 'x'), write(2000, 'k', '.'.repeat(1400))]
-  const plan = createPlan({
-    nodes,
-    contract: storeContract,
-    observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: ['k'] },
-    operations: [
-      ...writes,
-      ...nodes.map((node) => ({ at: 6000, client: 'c2', node, body: { type: 'kv_read', key: 'k' } })),
-    ],
-    faults: [
-      partition('n3 alone', 0, 2100, isolateNode(nodes, 'n3')),
-      partition('n2 alone', 1900, 4000, isolateNode(nodes, 'n2')),
-      { kind: 'crash', node: 'n1', at: 4000, restartAt: 4100 },
-    ],
-    until: 6100,
+  const readKeys = (at: number, node: string, keys: string[]) =>
+    keys.map((key) => ({ at, client: 'c2', node, body: { type: 'kv_read', key } }))
+  const restart = (node: string, at: number): Fault => ({ kind: 'crash', node, at, restartAt: at + 100 })
+
+  /** Runs a program, and returns the values that its clients read, in order. */
+  async function listReads(file: string, setup: Partial<Plan>) {
+    const plan = createPlan({
+      contract: storeContract,
+      maxPacketBytes: 1400,
+      observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: ['k0'] },
+      ...setup,
+    })
+    const bundle = await bundleOrThrow(locate(`5-beyond-the-track/6-bounded-packets/${file}`))
+    const runs: Run[] = []
+    await harness.sandbox.run(bundle, [plan], (trace) => void runs.push(new Run(trace)))
+    return runs.flatMap((run) => run.requests('kv_read')).map(({ reply }) => reply?.body.value)
+  }
+
+  const nodes = nodeIds(3)
+  const keys = Array.from({ length: 10 }, (_, i) => `k${i}`)
+  /** Write number i stores the value i, at i * gapMs. The nodes and the keys take turns. */
+  const writeInTurn = (count: number, gapMs: number) =>
+    Array.from({ length: count }, (_, i) => write(i * gapMs, `n${1 + (i % 3)}`, `k${i % 10}`, i))
+
+  // The second row is the weakness that the lesson and the variant's comment describe.
+  it.each([
+    ['solution.ts', nodes, ['old', 'old', 'old']],
+    ['variants/scuttlebutt.ts', ['n2', 'n3'], ['old', undefined]],
+  ])('%s, after a crash destroys the only copy of an overwrite', async (file, readers, expected) => {
+    // The overwrite fits in no packet, so it's certain to be unsent. n2 gets "old", and n3 then hears only from n1.
+    const reads = await listReads(file, {
+      nodes,
+      operations: [
+        write(10, 'n1', 'k0', 'old'),
+        write(2000, 'n1', 'other', 'x'),
+        write(2000, 'n1', 'k0', '.'.repeat(1400)),
+        ...readers.flatMap((node) => readKeys(6000, node, ['k0'])),
+      ],
+      faults: [
+        partition('n3 alone', 0, 2100, isolateNode(nodes, 'n3')),
+        partition('n2 alone', 1900, 4000, isolateNode(nodes, 'n2')),
+        restart('n1', 4000),
+      ],
+      until: 6100,
+    })
+    expect(reads).toEqual(expected)
   })
-  const bundle = await bundleOrThrow(locate('5-beyond-the-track/6-bounded-packets/solution.ts'))
-  const runs: Run[] = []
-  await harness.sandbox.run(bundle, [plan], (trace) => void runs.push(new Run(trace)))
-  expect(runs[0]?.requests('kv_read').map(({ reply }) => reply?.body.value)).toEqual(['old', 'old', 'old'])
+
+  it('catches up within 2 s after 5,000 writes, so a rolling restart rolls nothing back', async () => {
+    const restartTimes = nodes.map((node, i) => ({ node, at: 8000 + 2100 * i }))
+    const reads = await listReads('solution.ts', {
+      nodes,
+      operations: [
+        ...writeInTurn(5000, 1),
+        ...restartTimes.flatMap(({ node, at }) => readKeys(at + 2000, node, keys)),
+      ],
+      faults: restartTimes.map(({ node, at }) => restart(node, at)),
+      until: 14_500,
+    })
+    const lastValues = keys.map((_, i) => 4990 + i)
+    expect(reads).toEqual([...lastValues, ...lastValues, ...lastValues])
+  })
+
+  it('converges after a rolling restart during writes', async () => {
+    const reads = await listReads('solution.ts', {
+      nodes,
+      operations: [...writeInTurn(300, 10), ...nodes.flatMap((node) => readKeys(6000, node, keys))],
+      faults: nodes.map((node, i) => restart(node, 1000 * (i + 1))),
+      until: 6100,
+    })
+    const onFirstNode = reads.slice(0, keys.length)
+    expect(onFirstNode).toEqual(keys.map(() => expect.any(Number)))
+    expect(reads).toEqual([...onFirstNode, ...onFirstNode, ...onFirstNode])
+  })
 })

@@ -1,27 +1,36 @@
-import { type Example, type ExampleMetric, format, type Problem } from '#checks'
+import { type Example, type ExampleMetric, format, type Problem, type Run } from '#checks'
 import { nodeIds, partition, partitionInHalf, times } from '#scenarios'
-import { envelopeBytes } from '#trace'
 import { listFinalValues } from '../../shared/metrics.ts'
 import { converges } from './checks.ts'
+import { getSize } from './explain.ts'
 import { earlierDeadlineMs, planWrites } from './scenarios.ts'
 
 const keys = times(60, (index) => `k${index + 1}`)
 
 const keysCopied: ExampleMetric = {
-  heading: 'keys on n2 after 5 s',
+  heading: 'keys on n2',
   measure: (run) => `${listFinalValues(run, 'n2').length} of ${keys.length}`,
+}
+
+/** The size of the largest message that was sent at or after `from`. */
+function formatLargestMessage(run: Run, from: number) {
+  const messages = run.messages().filter(({ event }) => event.at >= from)
+  return format.bytes(Math.max(0, ...messages.map(getSize)))
 }
 
 const largestMessage: ExampleMetric = {
   heading: 'largest message',
-  measure(run) {
-    const sizes = run.messages().map(({ event }) => envelopeBytes(event.src, event.dest, event.body))
-    return format.bytes(Math.max(0, ...sizes))
-  },
+  measure: (run) => formatLargestMessage(run, 0),
+}
+
+const largestLateMessage: ExampleMetric = {
+  heading: 'largest after 3 s',
+  measure: (run) => formatLargestMessage(run, 3000),
 }
 
 export const example: Example = {
   setup: 'n2 misses writes to 60 keys. The network drops any message over 1,400 bytes.',
+  solutionNote: "It answers each packet of digests separately, so its packets of keys aren't full.",
   plan: () =>
     planWrites(
       keys.map((key, index) => ({ at: 100, node: 'n1', key, value: 1000 + index })),
@@ -33,8 +42,8 @@ export const example: Example = {
       keys,
     ),
 
-  earlierDesign: 'Sending the whole store (4.3)',
-  metrics: [keysCopied, largestMessage],
+  earlierDesign: 'The whole store (4.3)',
+  metrics: [keysCopied, largestMessage, largestLateMessage],
 }
 
 export const problem: Problem = {

@@ -1,82 +1,75 @@
-// Scuttlebutt (van Renesse et al., 2008). Each writer numbers its writes, and a
-// node applies them in order, without gaps. So one version per writer says what
-// a node lacks, and a delta can stop wherever the packet is full.
+// A Merkle tree. Two nodes compare hashes from the root down, and send only the
+// keys under the leaves that differ. A node remembers nothing about its peers,
+// so the next round repairs a lost message and a restart alike.
 //
-// Unlike the paper, it keeps overwritten entries, so memory and catch-up time
-// grow with every write. Dropping them leaves gaps that a digest can't show. If
-// a crash then destroys the overwrite, replicas disagree for good.
-//
-// It assumes that a node's clock isn't behind when it restarts, and that the
-// digest and each entry fit in a packet. Every restart adds a writer to the
-// digest, so a real system also expires old ones.
+// This assumes that each entry fits in a packet, and that a node's clock isn't
+// behind when it restarts. A write is lost if its node crashes before any peer
+// has fetched it. A leaf is sent whole, so a larger store needs a deeper tree.
+import { createHash } from 'node:crypto'
 import type { Node } from 'gossip-workbench'
 
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
-type Entry = {
-  key: string
-  value: Json
-  ts: number
-  writer: string
-  version: number
-}
-/** The highest version that a node has applied, for each writer. */
-type Digest = { [writer: string]: number }
+type Entry = { key: string; value: Json; ts: number; node: string }
 
-const gossipIntervalMs = 100
+// A bucket holds the keys whose hashes start with its name. The root is '',
+// one of its 16 children is 'a', and one of the 256 leaves is 'a7'.
+const root = ''
+const leafDepth = 2
+const hexDigits = [...'0123456789abcdef']
+
+const gossipIntervalMs = 200
 const maxPacketBytes = 1400
-/** Room for all but the entries: src, dest, type, IDs and punctuation. */
+/** Room for all but the items: src, dest, type and punctuation. */
 const headerBytes = 120
 const epsilonSeconds = 1e-6
 
-const countBytes = (data: unknown) =>
-  new TextEncoder().encode(JSON.stringify(data)).length
-
 export default function (node: Node<'5.6'>) {
-  // Versions start again after a restart, so each incarnation is a new writer.
-  const self = `${node.id}-${node.random().toString(36).slice(2, 9)}`
-  const digest: Digest = {}
-  /** All of each writer's entries, in version order. */
-  const logs = new Map<string, Entry[]>()
   /** The winning entry for each key. */
   const store = new Map<string, Entry>()
+  /** Each leaf's keys. They're sorted, so that equal leaves hash alike. */
+  const leafKeys = new Map<string, string[]>()
+  /** Each bucket's hash, until an entry in that bucket changes. */
+  const cachedHashes = new Map<string, string>()
 
-  function apply(entry: Entry) {
-    const { key, writer, version } = entry
-    const log = logs.get(writer) ?? []
-    // A late reply repeats entries, or skips some if this node has restarted.
-    if (version !== log.length + 1) return
-    log.push(entry)
-    logs.set(writer, log)
-    digest[writer] = version
-    const current = store.get(key)
-    if (current === undefined || compare(entry, current) > 0)
-      store.set(key, entry)
+  function merge(entry: Entry) {
+    const current = store.get(entry.key)
+    if (current !== undefined && !beats(entry, current)) return
+    store.set(entry.key, entry)
+
+    const leaf = hash(entry.key).slice(0, leafDepth)
+    const keys = leafKeys.get(leaf) ?? []
+    if (current === undefined) leafKeys.set(leaf, [...keys, entry.key].sort())
+    for (let depth = 0; depth <= leafDepth; depth++)
+      cachedHashes.delete(leaf.slice(0, depth))
   }
 
-  /** As many of the entries that a peer lacks as fit in one packet. */
-  function buildDelta(theirs: Digest): Entry[] {
-    const queues = [...logs].map(([writer, log]) =>
-      log.slice(theirs[writer] ?? 0),
-    )
-    const delta: Entry[] = []
-    let room = maxPacketBytes - headerBytes
-    // The writers take turns, oldest entry first, so that one writer's backlog
-    // doesn't hold up the others.
-    for (let turn = 0; queues.some(({ length }) => turn < length); turn++) {
-      for (const entry of queues.flatMap((queue) => queue[turn] ?? [])) {
-        room -= countBytes(entry) + ','.length
-        // Skipping to a smaller entry would leave a gap.
-        if (room < 0) return delta
-        delta.push(entry)
-      }
-    }
-    return delta
+  function listEntries(leaf: string): Entry[] {
+    const keys = leafKeys.get(leaf) ?? []
+    return keys.flatMap((key) => store.get(key) ?? [])
+  }
+
+  function hashBucket(bucket: string): string {
+    const cached = cachedHashes.get(bucket)
+    if (cached !== undefined) return cached
+    // A key, a timestamp and a node identify a write, without its value.
+    const contents = isLeaf(bucket)
+      ? listEntries(bucket).map((entry) => [entry.key, entry.ts, entry.node])
+      : listChildren(bucket).map(hashBucket)
+    const result = hash(contents)
+    cachedHashes.set(bucket, result)
+    return result
+  }
+
+  function sendHashes(peer: string, buckets: string[]) {
+    const pairs = buckets.map((bucket) => [bucket, hashBucket(bucket)])
+    for (const hashes of splitIntoPackets(pairs))
+      node.send(peer, { type: 'compare', hashes })
   }
 
   node.on('write', ({ key, value }) => {
     const now = node.now() / 1000
     const ts = Math.max(now, (store.get(key)?.ts ?? 0) + epsilonSeconds)
-    apply({ key, value, ts, writer: self, version: (digest[self] ?? 0) + 1 })
+    merge({ key, value, ts, node: node.id })
     return { type: 'write_ok', ts }
   })
 
@@ -87,29 +80,66 @@ export default function (node: Node<'5.6'>) {
     return { type: 'kv_read_ok', key, value: entry.value, ts: entry.ts }
   })
 
-  node.on('pull', (request) => ({
-    type: 'pull_ok',
-    entries: buildDelta(request.digest),
-  }))
-
-  node.every(gossipIntervalMs, async () => {
+  node.every(gossipIntervalMs, () => {
     const peer = node.peers[Math.floor(node.random() * node.peers.length)]
-    if (peer === undefined) return
-    try {
-      const { entries } = await node.rpc(peer, { type: 'pull', digest })
-      for (const entry of entries) apply(entry)
-    } catch {
-      // Timed out. The digest is unchanged, so the next round asks for the
-      // same entries.
+    if (peer !== undefined) sendHashes(peer, [root])
+  })
+
+  // The two nodes take turns, one level at a time. Entries flow only one way
+  // in an exchange, which is enough because every node starts exchanges.
+  node.on('compare', ({ hashes }, { src }) => {
+    const children: string[] = []
+    const repairs: Entry[] = []
+    for (const [bucket, theirHash] of hashes) {
+      if (hashBucket(bucket) === theirHash) continue
+      if (isLeaf(bucket)) repairs.push(...listEntries(bucket))
+      else children.push(...listChildren(bucket))
     }
+    sendHashes(src, children)
+    for (const entries of splitIntoPackets(repairs))
+      node.send(src, { type: 'repair', entries })
+  })
+
+  node.on('repair', ({ entries }) => {
+    for (const entry of entries) merge(entry)
   })
 }
 
-/**
- * Positive if `a` wins. A writer's name starts with its node's ID, so that ID
- * breaks ties.
- */
-function compare(a: Entry, b: Entry): number {
-  if (a.ts !== b.ts) return a.ts - b.ts
-  return a.writer < b.writer ? -1 : a.writer > b.writer ? 1 : 0
+function isLeaf(bucket: string): boolean {
+  return bucket.length === leafDepth
+}
+
+function listChildren(bucket: string): string[] {
+  return hexDigits.map((digit) => bucket + digit)
+}
+
+/** The first 64 bits of SHA-256, in hex. */
+function hash(data: unknown): string {
+  const sha256 = createHash('sha256').update(JSON.stringify(data))
+  return sha256.digest('hex').slice(0, 16)
+}
+
+/** The higher timestamp wins, and then the higher node ID. */
+function beats(a: Entry, b: Entry): boolean {
+  return a.ts === b.ts ? a.node > b.node : a.ts > b.ts
+}
+
+function countBytes(data: unknown): number {
+  return new TextEncoder().encode(JSON.stringify(data)).length
+}
+
+/** Groups the items so that each group fits in one message. */
+function splitIntoPackets<Item>(items: Item[]): Item[][] {
+  const packets: Item[][] = []
+  let room = 0
+  for (const item of items) {
+    const bytes = countBytes(item) + ','.length
+    if (bytes > room) {
+      packets.push([])
+      room = maxPacketBytes - headerBytes
+    }
+    packets.at(-1)?.push(item)
+    room -= bytes
+  }
+  return packets
 }

@@ -14,7 +14,7 @@ export const counters: Defect[] = [
     name: 'version-wraps',
     summary: 'Keeps a version in 8 bits, or an incarnation in 4.',
     source: 'https://github.com/jonbo372/efflux/pull/1',
-    scopes: [only('3.3 4.4 4.5 5.1 5.2 5.3 5.6', "The solution doesn't number its updates.")],
+    scopes: [only('3.3 4.4 4.5 5.1 5.2 5.3', "The solution doesn't number its updates.")],
     edits: {
       '3.3': [['byId.size}', 'byId.size % 256}']],
       '4.4': [['[src]: counter }', '[src]: counter % 256 }']],
@@ -22,7 +22,6 @@ export const counters: Defect[] = [
       '5.1': [['entry.incarnation + 1', '(entry.incarnation + 1) % 16']],
       '5.2': [['++version]', '++version % 256]']],
       '5.3': [['(seen[incarnation] ?? 0) + 1', '((seen[incarnation] ?? 0) + 1) % 256']],
-      '5.6': [['(digest[self] ?? 0) + 1', '((digest[self] ?? 0) + 1) % 256']],
     },
   },
   {

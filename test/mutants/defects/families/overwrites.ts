@@ -66,7 +66,7 @@ export const overwrites: Defect[] = [
           'if (!store.get(key)?.some((old) => old.value === value)) store.set(key, pruneDominated(',
         ],
       ],
-      '5.6': [['apply({ key, value,', 'if (store.get(key)?.value !== value) apply({ key, value,']],
+      '5.6': [['merge({ key, value,', 'if (store.get(key)?.value !== value) merge({ key, value,']],
       '5.3': [['elements.set(element, {', 'if (!elements.has(element)) elements.set(element, {']],
     },
   },
