@@ -17,7 +17,7 @@ const root = ''
 const leafDepth = 2
 const hexDigits = [...'0123456789abcdef']
 
-const gossipIntervalMs = 200
+const gossipIntervalMs = 100
 const maxPacketBytes = 1400
 /** Room for all but the items: src, dest, type and punctuation. */
 const headerBytes = 120
