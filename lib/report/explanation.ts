@@ -119,7 +119,10 @@ const explainedEvent = z.object({
   arrow: arrow.optional(),
   changes: z.array(nodeChange),
   comparison: comparison.optional(),
-  /** A view without room for every event keeps the lowest numbers, and counts what the others stand for. */
+  /**
+   * A view without room for every event keeps the lowest numbers, and counts what the others stand for. Events with 0
+   * decide the failure, so they may take rows from the code.
+   */
   priority: count.optional(),
   standsFor: standsFor.optional(),
   /** The event's call, and perhaps one that led to it. Absent if the event's code wasn't recorded. */

@@ -38,6 +38,7 @@ export const step = schemaFor<Step>()(
     link: z.object({ from: string, to: string }).optional(),
     value: value.optional(),
     isCause: z.literal(true).optional(),
+    isDecisive: z.literal(true).optional(),
     isContext: z.literal(true).optional(),
     standsFor: standsFor.optional(),
     comparison: comparison.optional(),

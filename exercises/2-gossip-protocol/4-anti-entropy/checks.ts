@@ -1,7 +1,7 @@
 import {
+  abbreviateValue,
   fail,
   format,
-  formatExcerpt,
   groupBy,
   maxBy,
   memoizePerRun,
@@ -40,6 +40,9 @@ export const repairBudget = { fraction: 0.2, drainMs: 500 }
 /** With this many exchanges that transfer values, a push-pull protocol will have used both directions. */
 const minExchanges = 12
 
+/** A longer digest is quoted with a checksum, so two different ones still look different. */
+const maxDigestWidth = 24
+
 export function* digestsMatchSets(run: Run) {
   for (const { isCollision, earlier, later } of findConflicts(getDigestSamples(run)))
     yield fail({
@@ -48,7 +51,7 @@ export function* digestsMatchSets(run: Run) {
         ? 'Two different sets have the same digest. This is a collision, and nodes with these sets would skip a repair that they need.'
         : 'The same set produced two different digests. Equal sets must have equal digests.',
       at: later.at,
-      steps: [earlier, later].map(({ replyEvent, text }) => step.event(replyEvent, text)),
+      steps: [earlier, later].map(({ replyEvent, text }) => step.decisive(step.event(replyEvent, text))),
     })
 }
 
@@ -58,8 +61,9 @@ export const getDigestSamples = memoizePerRun((run) =>
     const { node, arrival, reply } = exchange
     const values = run.replicas.valuesAt(node, arrival)
     const json = JSON.stringify(values)
-    const contents = json.length <= 60 ? json : format.count(values.length, 'value')
-    const text = `${node} had ${contents} and returned the digest ${formatExcerpt(reply.digest)}.`
+    const contents = json.length <= 60 ? format.value(values) : format.count(values.length, 'value')
+    const quote = abbreviateValue(format.value(reply.digest), maxDigestWidth)
+    const text = `${node} had ${contents} and returned the digest ${quote}.`
     const set = values.map(valueKey).sort().join()
     return { ...exchange, values, set, digest: valueKey(reply.digest ?? null), text }
   }),

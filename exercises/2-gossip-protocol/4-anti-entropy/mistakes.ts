@@ -16,15 +16,13 @@ export const mistakes: Mistake[] = [
     fix: 'Check that the values are sorted before hashing, and that no two can tie. A plain sort() ties 1 and "1", and localeCompare ties some strings.',
     reasons: ['unstable-digest'],
     explainsUnusualData: true,
-    /** Digests match whenever the order does, even on different nodes, which rules out a dependence on the node. */
     *evidence(run) {
-      const order = ({ values }: DigestSample) => JSON.stringify(values)
-      const samples = getDigestSamples(run).filter(
-        (sample) => sample.values.length > 1 && JSON.stringify(findBroadcasts(run, sample)) === order(sample),
-      )
-      if (groupBy(samples, order).size === samples.length || !determinesDigest(samples, order)) return
+      const samples = findOrderedSamples(run)
+      if (!determinesDigest(samples, getOrder)) return
       for (const conflict of findConflicts(samples)) if (!conflict.isCollision) yield citeConflict(conflict)
     },
+    // A run in which no order repeats can't rule out a digest that depends on the node.
+    isRefutedBy: (run) => !determinesDigest(findOrderedSamples(run), getOrder),
   },
   {
     slug: 'count-as-digest',
@@ -132,6 +130,15 @@ function countDistinctValues({ replicas }: Run, sends: SentMessage[]): number {
   const bodies = [...new Map(sends.map(({ event: { body } }) => [getContentKey(body), body])).values()]
   if (bodies.length === 1) return replicas.countValuesIn(bodies[0] as Body)
   return new Set(bodies.flatMap((body) => [...replicas.valuesIn(body)])).size
+}
+
+const getOrder = ({ values }: DigestSample) => JSON.stringify(values)
+
+/** The samples whose insertion order is known, because each of their values came from a client, once. */
+function findOrderedSamples(run: Run): DigestSample[] {
+  return getDigestSamples(run).filter(
+    (sample) => sample.values.length > 1 && JSON.stringify(findBroadcasts(run, sample)) === getOrder(sample),
+  )
 }
 
 const findCollisions = (run: Run) =>

@@ -134,7 +134,7 @@ export function* reachesLiveNodes(run: Run) {
     return deadline
   }
   for (const { value, write, deadline, missing } of findLateValues(run, getDeadline)) {
-    const path = explainTreePath(run, value, missing, write)
+    const path = explainTreePath(run, value, missing, write, deadline)
     const isNew = ({ eventId }: Step) => path.every((other) => other.eventId !== eventId)
     yield fail({
       reason: 'live-node-missed-value',
@@ -221,7 +221,13 @@ function* findLateValues(run: Run, getDeadline: (node: string, writtenAt: number
 }
 
 /** Explains where a value stopped on its tree path to the first `missing` node, and why the fallback didn't help. */
-function explainTreePath(run: Run, value: Value, missing: string[], write: Operation): Step[] {
+function explainTreePath(
+  run: Run,
+  value: Value,
+  missing: string[],
+  write: Operation,
+  deadline: number,
+): Step[] {
   const [target = ''] = missing
   const path = findTreePath(run, write.node, target)
   const learned = run.replicas.learned(value)
@@ -233,10 +239,12 @@ function explainTreePath(run: Run, value: Value, missing: string[], write: Opera
   const { node: lastHolder, at } = lastLearn
   const isLive = (node: string) => run.liveNodes.includes(node)
   const steps = [step.requested(write, value)]
+  const sent = findSends(run, value).find(({ event }) => event.src === lastHolder && event.dest === nextHop)
+  const ackSteps = explainAckBeforeCrash(run, value, upstream, target)
+  if (ackSteps) return [...steps, ...(sent ? [step.sent(sent, value)] : []), ...ackSteps].map(step.decisive)
   if (path.length > 2)
     steps.push(step.note(write.invokedAt, `The tree path to ${target} is ${path.join('–')}.`))
   if (upstream.length > 1) steps.push(describeArrival(run, lastLearn))
-  const sent = findSends(run, value).find(({ event }) => event.src === lastHolder && event.dest === nextHop)
   const direct = findDirectSends(run, value)
   if (sent !== undefined) steps.push(step.sent(sent, value))
   // A node that got the value from the fallback isn't expected to forward it.
@@ -258,9 +266,54 @@ function explainTreePath(run: Run, value: Value, missing: string[], write: Opera
         value,
       ),
     )
-  const text = `${sender} didn't send ${format.value(value)} directly to ${target} by ${format.time(run.endsAt)}.`
+  const text = `${sender} didn't send ${format.value(value)} directly to ${target} by ${format.time(deadline)}.`
   const subject = { node: sender, link: { from: sender, to: target }, value }
   return targets.includes(target) ? steps : [...steps, step.missing(first?.at ?? at, text, subject)]
+}
+
+/**
+ * Blames a relay that acked the value to the last survivor among the `upstream` nodes, and then crashed. That survivor was
+ * the only node left to fall back, and the ack told it not to.
+ */
+function explainAckBeforeCrash(
+  run: Run,
+  value: Value,
+  upstream: string[],
+  target: string,
+): Step[] | undefined {
+  const findCrash = (node: string) => {
+    const end = run.replicas.spansOf(node, value)[0]?.endEvent
+    return end?.kind === 'crash' ? end : undefined
+  }
+  const [sender, relay] = upstream.slice(upstream.findLastIndex((node) => !findCrash(node)))
+  if (sender === undefined || relay === undefined || hasEndToEndAcks(run)) return undefined
+  const learn = run.replicas.learned(value).get(relay)
+  const ack = listAcks(run, value).find(({ event }) => event.src === relay && event.dest === sender)
+  const delivery = ack?.deliveries[0]
+  const crash = findCrash(relay)
+  const hasFallenBack = findSends(run, value).some(
+    ({ event }) => event.src === sender && event.dest === target,
+  )
+  if (!learn || !ack || !delivery || !crash || hasFallenBack) return undefined
+  const label = format.value(value)
+  const subject = { node: sender, link: { from: sender, to: target }, value }
+  return [
+    describeArrival(run, learn),
+    step.cause(step.event(ack.event, `${relay} acked ${label} before ${target} had it.`, value)),
+    step.fault(crash),
+    step.missing(delivery.at, `${sender} got the ack, and never sent ${label} to ${target}.`, subject),
+  ]
+}
+
+/** Whether a node acks past the one that sent it the value. Such an ack goes to the origin, and vouches only for its sender. */
+export function hasEndToEndAcks(run: Run): boolean {
+  const overlay = getReportedNeighbors(run)
+  return run.messages({ type: 'broadcast_ack' }).some(({ event: { src, dest, body }, isReply }) => {
+    if (isReply) return false
+    const skipsTree = overlay.get(src)?.includes(dest) === false
+    const sends = findSends(run, body.message as Value)
+    return skipsTree && !sends.some(({ event }) => event.src === dest && event.dest === src)
+  })
 }
 
 /** Includes both endpoints. Empty if the reported tree doesn't connect them. */

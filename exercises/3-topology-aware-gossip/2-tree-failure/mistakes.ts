@@ -1,6 +1,14 @@
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { getReportedNeighbors } from '#gossip'
-import { findAck, findDirectSends, findSends, findTreePath, listReceivers, wasDelivered } from './checks.ts'
+import {
+  findAck,
+  findDirectSends,
+  findSends,
+  findTreePath,
+  hasEndToEndAcks,
+  listReceivers,
+  wasDelivered,
+} from './checks.ts'
 
 export const mistakes: Mistake[] = [
   {
@@ -92,13 +100,7 @@ export const mistakes: Mistake[] = [
       const text = `${gap.crashed} acked ${format.value(gap.value)} at ${format.time(gap.ack.at)} and then crashed. The value never reached ${gap.skipped}, behind ${gap.crashed}.`
       yield cite([gap.ack], text)
     },
-    /** An ack that skips the tree goes to the origin, and vouches only for its sender. */
-    isRefutedBy(run) {
-      const overlay = getReportedNeighbors(run)
-      return run
-        .messages({ type: 'broadcast_ack' })
-        .some(({ event }) => overlay.get(event.src)?.includes(event.dest) === false)
-    },
+    isRefutedBy: hasEndToEndAcks,
   },
 ]
 

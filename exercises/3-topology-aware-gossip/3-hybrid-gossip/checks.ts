@@ -1,5 +1,5 @@
-import { fail, format, groupBy, maxBy, Run, step, subjects, sum } from '#checks'
-import { describeMessageTypes, findFirstArrivals, treeMessageType } from '#gossip'
+import { fail, format, groupBy, maxBy, Run, type Step, step, subjects, sum } from '#checks'
+import { describeMessageTypes, Forest, findFirstArrivals, treeMessageType } from '#gossip'
 import {
   checkAckedValuesAfterHeal,
   checkConvergenceDeadline,
@@ -9,7 +9,7 @@ import {
   findWrites,
   broadcastWorkload as workload,
 } from '#sets'
-import { getBodyBytes, type Value, valueKey } from '#trace'
+import { getBodyBytes, type SentMessage, type Value, valueKey } from '#trace'
 
 /** In a fault-free run, the first value spreads alone and unmeasured until this time, so that a program can prune its tree. */
 export const warmUpEndsAt = 2000
@@ -49,13 +49,23 @@ export function* spreadsAtTreeSpeed(run: Run) {
     const arrival = findFirstArrivals(run).get(`${first} ${valueKey(value)}`)
     // A value can be thousands of characters long, so only the first step quotes it.
     const text = `${first} got it${arrival?.from ? ` from ${arrival.from}, in ${format.type(arrival.type)}` : ''}.`
-    yield fail({
-      reason: 'slower-than-tree',
+    const failure = {
       message: `${format.list(late)} didn't receive a value within ${format.time(hops * hopMs)}. The limit for ${run.nodes.length} nodes is ${hops} hops of ${hopMs} ms.`,
       at: deadline,
       value,
       expected: hops * hopMs,
       actual: learn && learn.at - broadcastAt,
+    }
+    const skipped = explainSkippedLink(run, value, write.node, first, deadline)
+    if (skipped) {
+      // Shrinking preserves a failure's reason, so a separate one keeps the messages that reveal the tree.
+      const steps = [step.requested(write, value), ...skipped]
+      yield fail({ ...failure, reason: 'not-forwarded', nodes: late, picture: 'sequence', steps })
+      continue
+    }
+    yield fail({
+      ...failure,
+      reason: 'slower-than-tree',
       steps: learn
         ? [
             step.requested(write, value),
@@ -65,6 +75,64 @@ export function* spreadsAtTreeSpeed(run: Run) {
         : explainMissingValue(run, value, [first], write),
     })
   }
+}
+
+/**
+ * Blames the node on the tree path to `missed` that received the value and never passed it on. Nodes don't report their
+ * tree in this task, so only the links that other messages took can tell that node from a leaf.
+ */
+function explainSkippedLink(
+  run: Run,
+  value: Value,
+  origin: string,
+  missed: string,
+  deadline: number,
+): Step[] | undefined {
+  const { tree, messages } = inferTree(run, origin) ?? {}
+  const path = tree?.findPath(origin, missed) ?? []
+  const copies = run.messages({ type: treeMessageType, carrying: value })
+  const findCopyTo = (node: string) =>
+    copies.find(({ deliveries: [delivery] }) => delivery?.dest === node && delivery.at <= deadline)
+  const [node, next] = path.slice(path.findLastIndex((other) => other === origin || findCopyTo(other)))
+  // Without any copy, the messages may just encode the value.
+  if (node === undefined || next === undefined || copies.length === 0) return undefined
+  const learn = run.replicas.learned(value).get(node)
+  if (!learn || copies.some(({ event }) => event.src === node && event.dest === next)) return undefined
+
+  const receipt = findCopyTo(node)?.deliveries[0] ?? learn
+  const hadValue = learn.id < receipt.id
+  const label = format.value(value)
+  const action = hadValue ? 'already had' : 'received'
+  const text = `${node} ${action} ${label}, and didn't forward it to ${next}.`
+  // The shrinker first tries keeping only the values that the steps name.
+  const example = messages?.find(({ event }) =>
+    [event.src, event.dest].every((end) => end === node || end === next),
+  )
+  const [exampleValue] = example ? run.replicas.valuesIn(example.event.body) : []
+  const route = `Other tree messages show that the path to ${missed} is ${path.join('–')}.`
+  return [
+    ...(hadValue ? [describeArrival(run, learn)] : []),
+    step.cause(step.event(receipt, text, value)),
+    step.note(receipt.at, route, { value: exampleValue }),
+  ].map(step.decisive)
+}
+
+/**
+ * The tree that an origin's values follow, and the messages that show it. All tree messages together form a cycle if the
+ * program floods during the warm-up, or has a tree for each origin, so it then tries fewer.
+ */
+function inferTree(run: Run, origin: string) {
+  const writes = findWrites(run, workload)
+  const isFromOrigin = ({ event }: SentMessage) =>
+    [...run.replicas.valuesIn(event.body)].some((value) => writes.get(value)?.[0]?.node === origin)
+  const all = run.messages({ type: treeMessageType })
+  const measured = all.filter(({ event }) => event.at >= warmUpEndsAt)
+  for (const messages of [all, measured, measured.filter(isFromOrigin)]) {
+    const tree = new Forest()
+    const hasCycle = messages.some(({ event }) => tree.add(event.src, event.dest))
+    if (!hasCycle) return { tree, messages }
+  }
+  return undefined
 }
 
 /** If the tree never reached a node, the bug is where forwarding stopped, not in the gossip that repaired it. */

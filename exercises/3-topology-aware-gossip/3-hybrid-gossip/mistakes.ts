@@ -66,7 +66,7 @@ export const mistakes: Mistake[] = [
     cause:
       'The node gossips new values too soon, so some peers get them by gossip before the tree delivers them.',
     fix: 'Check that a tree message is forwarded even if gossip brought its value, and that gossip leaves a value out for its first 500 ms.',
-    reasons: ['low-tree-share', 'slower-than-tree'],
+    reasons: ['low-tree-share', 'slower-than-tree', 'not-forwarded'],
     *evidence(run, finding) {
       const arrivals = findPeerArrivals(run)
       const byGossip = arrivals.filter(({ via }) => via === 'gossip')

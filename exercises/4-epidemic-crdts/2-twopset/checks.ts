@@ -68,7 +68,7 @@ export function* staysRemoved(run: Run) {
       message: `${format.value(value)} appeared on ${node} after it was removed. Removal must be permanent.${others}`,
       value,
       steps: [
-        step.event(removal, `${node} ${action} ${format.value(value)}.`, value),
+        step.decisive(step.event(removal, `${node} ${action} ${format.value(value)}.`, value)),
         ...explainReappearance(run, twoPhaseSet, reappearance),
       ],
     })

@@ -312,7 +312,7 @@ export function* converges(run: Run) {
       winners: rival && winners.map(({ entryId }) => entryId),
       expected: expected.map(({ value, vc }) => ({ value, vc })),
       actual: versions,
-      steps: [...describeWrites(run, key, received, missing), ...cause, describeRead(read)],
+      steps: [...describeWrites(run, key, received, missing), ...cause, step.decisive(describeRead(read))],
     })
   }
 }

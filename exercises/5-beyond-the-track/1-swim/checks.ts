@@ -161,7 +161,11 @@ export function* dropsCrashedNodes(run: Run) {
         nodes: [observer],
         message: `${observer} dropped the crashed ${member}, and then listed it again without a higher incarnation. ${member} hadn't restarted.`,
         value: member,
-        steps: [step.fault(crash), describeChange(run, drop), step.cause(describeChange(run, entry))],
+        steps: [
+          step.fault(crash),
+          step.decisive(describeChange(run, drop)),
+          step.cause(describeChange(run, entry)),
+        ],
       })
     }
   }

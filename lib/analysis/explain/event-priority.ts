@@ -28,10 +28,10 @@ export function prioritizeEvent(event: ExplainedEvent, { steps, cause }: Subject
   // A learner may send any request, and random faults survive shrinking together with the one that the failure needs.
   const isIncidental = standsFor?.kind === 'fault' ? standsFor.count > 1 : !isCited && !run.plan.shrunkFrom
   const tiers = [
-    shown.some((step) => step === cause || step.passesIf || step.comparison),
+    shown.some((step) => step === cause || step.isDecisive || step.passesIf || step.comparison),
     standsFor !== undefined && !isRead && !isIncidental,
     isCited && !isRead && event.arrow?.outcome !== 'in-flight',
     true,
   ]
-  return { ...event, standsFor, priority: tiers.indexOf(true) }
+  return { ...event, standsFor, priority: event.priority ?? tiers.indexOf(true) }
 }

@@ -1,4 +1,4 @@
-import { formatExactTime, formatTimeClause } from '../../common/format.ts'
+import { formatExactTime, formatTime, formatTimeClause } from '../../common/format.ts'
 import type { ExplainedEvent, Explanation, NodeChange } from '../../report/explanation.ts'
 import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { addSlipToExplanation } from '../../report/slip.ts'
@@ -103,6 +103,7 @@ function addCode(
     if (calls.isIdleTimer(failing)) addEvent(calls.findInputs(failing)[0]?.call)
   }
   addEvent(findTimeout(entries, subject, calls))
+  insertPendingTimer(entries, subject, calls)
 
   const described = entries.map((entry): Entry => {
     const { own, shown, event } = entry
@@ -128,6 +129,24 @@ function insertCall(entries: Entry[], call: RecordedCall, subject: Subject, call
   const index = entries.findIndex(isLater)
   const entry = { event: describeUncitedCall(call, calls, subject.value), own: call, shown: call }
   entries.splice(index === -1 ? entries.length : index, 0, entry)
+}
+
+/**
+ * A node that failed to act may have been waiting for a timer that wasn't due until after the deadline. The trace has no
+ * event for setting a timer, so a check can't cite it.
+ */
+function insertPendingTimer(entries: Entry[], { cause, failsAt }: Subject, calls: CallIndex): void {
+  if (cause?.kind !== 'missing' || cause.node === undefined) return
+  const timer = calls.timersOf(cause.node).findLast(({ setBy, delayMs, canceled }) => {
+    const endsAt = Math.min(setBy.at + delayMs, canceled?.call.at ?? Infinity)
+    return setBy.at < failsAt && failsAt < endsAt && entries.some(({ own }) => own === setBy)
+  })
+  if (timer === undefined) return
+  const { setBy, delayMs, line } = timer
+  const { at, node } = setBy
+  const text = `${node} set ${line ? 'a timer' : 'an RPC timeout'} of ${formatTime(delayMs)}.`
+  const event: ExplainedEvent = { at, node, kind: 'timer', text, changes: [], priority: 0 }
+  entries.splice(entries.findLastIndex(({ own }) => own === setBy) + 1, 0, { event, shown: setBy })
 }
 
 /** The first timeout of a request that one of the events' calls sent to another node of the failure. */

@@ -10,7 +10,9 @@ import { listEditedTexts, type RecordedEdit } from './variable-edits.ts'
 export type Subject = {
   steps: Step[]
   cause: Step | undefined
-  /** When the run broke the rule, or the time of the last step if that's later. */
+  /** When the run broke the rule. */
+  failsAt: number
+  /** `failsAt`, or the time of the last step if that's later. */
   endsAt: number
   value: Value | undefined
   /** Whether the failure is about how fast the value spread. */
@@ -45,6 +47,7 @@ export function findSubject(check: CheckResult, run: Run): Subject {
   return {
     steps,
     cause,
+    failsAt: at,
     endsAt: Math.max(at, ...steps.map((step) => step.at)),
     value,
     isLate: check.picture === 'spread',

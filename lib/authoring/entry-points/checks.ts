@@ -1,5 +1,6 @@
 // `#checks`, the entry point that every grader uses. docs/writing-tasks.md introduces the main names.
 
+export { abbreviateValue } from '../../common/abbreviate.ts'
 export { groupBy, maxBy, pairwise, sum } from '../../common/collections.ts'
 export { format } from '../../common/format.ts'
 export { cite } from '../../rules/checks/evidence.ts'

@@ -184,7 +184,10 @@ function describeViolation({ deadlineMs, picture }: Check, run: Run, finding: Vi
   const slow = deadlineMs === undefined ? undefined : explainSlowSpread(run, finding)
   const retold = slow ?? finding.shownAs
   const shown = retold && run.plan.shrunkFrom ? addContextSteps(run, retold) : (retold ?? finding)
-  return { ...toFailureDetails(shown), ...describePicture(slow ? 'spread' : picture, shown) }
+  return {
+    ...toFailureDetails(shown),
+    ...describePicture(slow ? 'spread' : (shown.picture ?? picture), shown),
+  }
 }
 
 export function isRequiredFailure({ check, finding }: RunEvaluation['findings'][number]): boolean {

@@ -18,6 +18,7 @@ import { listNameReductions, type Renaming } from './name-reductions.ts'
 import type { ShrinkOptions } from './options.ts'
 import { nodeReduction, reductions, requestReduction, simplifyNetwork } from './plan-reductions.ts'
 import type { PlanReduction } from './reduction.ts'
+import { sharedRequestReduction } from './request-reductions.ts'
 import { shrinkToThreshold } from './threshold.ts'
 import { timeReduction } from './time-reduction.ts'
 
@@ -49,7 +50,12 @@ async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
   await shrinker.focus()
   await shrinker.removeStartSpread()
   // Isolated nodes don't affect each other, but their dropped gossip would use up the event budget.
-  if (areNodesIsolated(shrinker.best.run)) await shrinker.reduce(nodeReduction)
+  if (areNodesIsolated(shrinker.best.run)) {
+    await shrinker.keepNodes(findInvolvedNodes(options.failingRun))
+    await shrinker.reduce(nodeReduction)
+    // They're isolated so that a check can compare them, which needs them to keep the same requests.
+    await shrinker.reduce(sharedRequestReduction)
+  }
   for (let improved = true; improved; ) {
     improved = false
     for (const reduction of shrinker.isGenerated ? [...reductions, timeReduction] : reductions)
@@ -89,15 +95,18 @@ class Shrinker {
   /** A shortcut: most failures involve one value among many, so first try dropping everything else. */
   async focus(): Promise<void> {
     const requests = findInvolvedRequests(this.best)
-    const nodes = new Set(findInvolvedNodes(this.best))
+    const nodes = findInvolvedNodes(this.best)
     await this.#tryKeeping(
       requestReduction,
       this.#plan.operations.map((request) => requests.includes(request)),
     )
-    for (const { node } of this.#plan.operations) nodes.add(node)
+    await this.keepNodes([...nodes, ...this.#plan.operations.map(({ node }) => node)])
+  }
+
+  async keepNodes(nodes: string[]): Promise<void> {
     await this.#tryKeeping(
       nodeReduction,
-      this.#plan.nodes.map((node) => nodes.has(node)),
+      this.#plan.nodes.map((node) => nodes.includes(node)),
     )
   }
 

@@ -57,7 +57,7 @@ type FaultStart = EventOf<'crash' | 'pause' | 'clock' | 'partition'>
 
 const faultNames = { crash: 'crashes', pause: 'pauses', clock: 'clock jumps', partition: 'partitions' }
 
-function listFaults(run: Run, { ids, messages, until }: CitedEvents): Step[] {
+function listFaults(run: Run, { ids, messages, value, until }: CitedEvents): Step[] {
   const faults = run.events('crash', 'pause', 'clock', 'partition').filter((event) => {
     if (event.at > until || ids.has(event.id)) return false
     if (event.kind === 'pause' && pausesEveryNode(run, event)) return event.node === run.nodes[0]
@@ -68,8 +68,11 @@ function listFaults(run: Run, { ids, messages, until }: CitedEvents): Step[] {
     const isImplied = messages.some(({ drops }) => drops.some(({ by }) => by === event.name))
     return !(isImplied && run.partitions.length === 1 && run.plan.shrunkFrom)
   })
+  const copies = value === undefined ? [] : run.messages({ carrying: value })
+  const droppedBy = new Set(copies.flatMap(({ drops }) => drops.map(({ by }) => by)))
   function describe(event: FaultStart): Step {
-    const fault = step.fault(event)
+    const hasDroppedValue = event.kind === 'partition' && droppedBy.has(event.name)
+    const fault = hasDroppedValue ? step.decisive(step.fault(event)) : step.fault(event)
     const end = findEnd(run, event)
     if (end && pausesEveryNode(run, event))
       return { ...fault, text: `Every node was paused for ${formatSkew(end.at - event.at)}.` }

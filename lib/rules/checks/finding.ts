@@ -39,6 +39,8 @@ export type Violation = {
    * `sizeOf` is in bytes, and defaults to the size of the body.
    */
   counted?: { noun: string; messages: SentMessage[]; sizeOf?: (message: SentMessage) => number } | undefined
+  /** Replaces the check's picture, if that one doesn't suit this way of failing. */
+  picture?: PictureKind | undefined
   /** A clearer instance of the same failure, for the report. The shrinker and the mistake detectors ignore it. */
   shownAs?: Violation | undefined
   /** Set if the run's later checks would mislead, as after a malformed reply. It says why, as for `skip`. */

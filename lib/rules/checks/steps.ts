@@ -31,6 +31,8 @@ export type Step = {
   value?: Value | undefined
   /** Marks the step that shows the bug; see `findCauseStep`. */
   isCause?: true
+  /** Marks a step that the cause makes no sense without, such as the other side of a comparison. A short view keeps it. */
+  isDecisive?: true
   /** Set if the check didn't cite this step; see `addContextSteps` and `addErrorSteps`. */
   isContext?: true
   /** The requests or faults that this step accounts for, if its event doesn't make that plain. */
@@ -92,6 +94,10 @@ export const step = {
 
   cause(cause: Step): Step {
     return { ...cause, isCause: true }
+  },
+
+  decisive(decisive: Step): Step {
+    return { ...decisive, isDecisive: true }
   },
 
   requested({ sent, client, node, request }: Operation, value?: Value): Step {

@@ -1,12 +1,15 @@
+import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { assert, describe, expect, it } from 'vitest'
 import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
+import { renderExplanation } from '../../../lib/render/pictures/explanation/explanation.ts'
 import type { Explanation } from '../../../lib/report/explanation.ts'
 import { failedChecks } from '../../../lib/report/report.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
 import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import { plainStyle } from '../../render/style.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { toLockstepGrading } from '../../support/lockstep.ts'
 import { findUnfounded } from './find-unfounded.ts'
@@ -211,4 +214,32 @@ it("shows a constant with its function, and doesn't mark a branch that wasn't ta
   expect(listShown(explanation).flatMap(({ line, hasRun }) => (hasRun ? line : []))).toEqual([5, 9, 10, 11])
   const { text, skipped } = findShown(explanation, 10) ?? {}
   expect(text?.slice(skipped?.from, skipped?.to)).toBe("node.send('n2', { type, message })")
+})
+
+describe('the first screen at 80×24', () => {
+  const draw = (explanation: Explanation) =>
+    renderExplanation(explanation, plainStyle(80), { height: 20 }).join('\n')
+
+  it('draws a premature ack, the crash after it, and the code that sent it', async () => {
+    const { explanation } = await explain('3.2-acks-before-children')
+    // In this tree of three nodes, n1 is the only relay.
+    expect(draw(explanation)).toMatch(/▸[^\n]*broadcast_ack 1111.*n1 crashed.*got the ack.*lacks 1111/s)
+    expect(draw(explanation)).toMatch(/─ n1 handles broadcast.*▌ +return src.*Likely cause: Premature ack/s)
+  })
+
+  it('blames the node that dropped a value, rather than the last leaf to receive it', async () => {
+    const { explanation } = await explain('3.3-gossip-suppresses-tree')
+    expect(draw(explanation)).toMatch(/gossip.*▸[^\n]*tree_broadcast.*this\.seen\.has\(message\) = true/s)
+    // With four children each, only n1 to n6 of 25 nodes aren't leaves.
+    expect(draw(explanation)).toMatch(/n[1-6] already had \S+, and didn't forward it/)
+  })
+
+  it('shows both digests of a set, in a run with nothing else', async () => {
+    const { explanation, run } = await explain('2.4-sort-ties')
+    expect(run.requests('broadcast')).toHaveLength(4)
+    for (const json of ['[1,"1"]', '["1",1]']) {
+      expect(draw(explanation)).toContain(`had ${json}`)
+      expect(draw(explanation)).toContain(createHash('sha256').update(json).digest('hex').slice(0, 8))
+    }
+  })
 })

@@ -4,6 +4,7 @@ import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
 import { evaluateRun, listFailedResults } from '../../../lib/grading/evaluate/evaluate.ts'
 import { renderExplanation } from '../../../lib/render/pictures/explanation/explanation.ts'
 import { Run } from '../../../lib/rules/checks/run.ts'
+import { partition, partitionInHalf } from '../../../lib/rules/scenarios/partitions.ts'
 import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
 import type { Body } from '../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
@@ -88,6 +89,8 @@ it('shows a timer inside the function that set its variable', async () => {
     operations: [broadcast(1200, 'n3', 1111)],
   })
   expect(draw()).toMatch(/─ n3's timer fires.*const pending.*▌ +for/s)
+  // The deadline is 2 s after the broadcast.
+  expect(draw()).toContain('by 3.2 s')
 })
 
 it("shows the write that didn't change the variable that a timer tests", async () => {
@@ -123,4 +126,20 @@ it("shows the round that left a key out, rather than the sender's merge of what 
     ),
   })
   expect(draw()).toMatch(/─ n1's timer fires.*slice\(0, 2\)/s)
+})
+
+it('keeps the timer that outlasts the deadline, and each partition that dropped the value', async () => {
+  const nodes = ['n1', 'n2']
+  const draw = await explain('1.5-uncapped-backoff', {
+    scenario: 'generated',
+    topology: { n1: ['n2'], n2: ['n1'] },
+    until: 72_000,
+    faults: [
+      partition('first', 1000, 53_000, partitionInHalf(nodes)),
+      partition('second', 54_000, 65_000, partitionInHalf(nodes)),
+    ],
+    operations: [broadcast(2000, 'n2', 1111)],
+  })
+  // The tenth attempt is the last before the heal, and it backs off for 100 ms × 2⁹.
+  expect(draw()).toMatch(/healed at 53.*healed at 65.*n2 set a timer of 51\.2 s.*lacks 1111/s)
 })

@@ -15,6 +15,8 @@ import { renderSlip } from './slip.ts'
 /** The share of the rows that the code may take before the events get any. */
 const codeShare = 0.6
 const minCodeRows = 8
+/** The rows that the code keeps when the deciding events need the others. */
+const guaranteedCodeRows = 4
 /** The headline stands on its own, so a short view leaves out the check's name. */
 const minTitledRows = 24
 const maxPrintedFunctionLines = 40
@@ -158,10 +160,14 @@ function renderStory(
   // Seeing every event at once is worth a few lines of code, and more so if a likely cause names the bug.
   const spareCodeRows = explanation.cause ? 4 : 2
   const slack = hasCode && picture.kind === 'sequence' ? spareCodeRows : 0
-  const eventRows =
+  const usualRows =
     allRows <= room - figure.length + slack
       ? allRows
       : Math.min(allRows, Math.max(room - figure.length + slack / 2, tallest))
+  const deciding = blocks.filter(({ event }, index) => event.priority === 0 && index !== opensOn)
+  const decidingRows = sum(deciding.map(({ brief }) => brief.length)) + (blocks[opensOn]?.full.length ?? 0)
+  const maxRows = room - figure.length + Math.max(0, codeRows - guaranteedCodeRows)
+  const eventRows = Math.max(usualRows, Math.min(decidingRows, maxRows))
   const { rows, omitted } = fitEvents(blocks, { selected, opensOn, height: eventRows }, style)
   return { rows: [...head, ...figure, ...rows], omitted }
 }

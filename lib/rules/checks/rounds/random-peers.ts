@@ -49,7 +49,7 @@ function findRotation(run: Run, transitions: [GossipRound, GossipRound][]) {
   return fail({
     reason: distance === 0 ? 'same-peers' : 'round-robin',
     message: `The choice of peers isn't random: in ${format.number(matches.length)} of ${format.count(transitions.length, 'round')}, the node ${pattern}. ${advice}`,
-    steps: [...new Set(example)].map(describeRound),
+    steps: [...new Set(example)].map(describeRound).map(step.decisive),
   })
 }
 
