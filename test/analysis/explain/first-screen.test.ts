@@ -89,8 +89,20 @@ it('shows a timer inside the function that set its variable', async () => {
     operations: [broadcast(1200, 'n3', 1111)],
   })
   expect(draw()).toMatch(/─ n3's timer fires.*const pending.*▌ +for/s)
-  // The deadline is 2 s after the broadcast.
-  expect(draw()).toContain('by 3.2 s')
+})
+
+it('says that a fallback was due 2 s after the broadcast, not at the end of the run', async () => {
+  const nodes = ['n1', 'n2', 'n3']
+  const draw = await explain('3.2-waits-only-for-neighbors', {
+    scenario: 'steady-load',
+    nodes,
+    faults: [{ kind: 'crash', node: 'n1', at: 1100 }],
+    operations: [
+      ...nodes.map((node) => send(1000, node, { type: 'tree_info' })),
+      broadcast(1200, 'n3', 1111),
+    ],
+  })
+  expect(draw()).toContain('directly to n2 by 3.2 s')
 })
 
 it("shows the write that didn't change the variable that a timer tests", async () => {
