@@ -97,8 +97,8 @@ function planRestarts(rng: Rng, size: number, keyCount: number) {
   const nodes = nodeIds(size)
   const [node = '', peer = ''] = toShuffled(rng, nodes)
   const old = drawWrites(rng, keyCount, 100, [node, peer, node, ...nodes])
-  // The node is up for longer than it gets to recover. Otherwise, a message counter that restarts would catch up in time.
-  const crashAt = 100 + keyCount + quietMs + 10_000
+  // The node is up for much longer than it gets to recover, so a message counter that restarts can't catch up in time.
+  const crashAt = 100 + keyCount + 3 * quietMs
   const restartAt = crashAt + randInt(rng, 300, 3000)
   const healAt = restartAt + randInt(rng, 1500, 3000)
   const whileDown = drawWrites(rng, 1, crashAt + 100, [peer], keyCount + 1)
