@@ -17,7 +17,10 @@ import type { Report } from './report.ts'
 
 /** Why a run ended early, or undefined if it finished normally. */
 export type ExitReason =
-  | Pick<Report, 'verdict' | 'fatalError' | 'isUnsupported' | 'needsRuntime' | 'dataRace' | 'frame'>
+  | Pick<
+      Report,
+      'verdict' | 'fatalError' | 'isUnsupported' | 'needsRuntime' | 'dataRace' | 'isStorm' | 'frame'
+    >
   | undefined
 
 /** `file` is the learner's program. The message falls back to its name if there is no source location. */
@@ -63,10 +66,12 @@ export function getExitReason(
         return {
           verdict: 'budget-exceeded',
           fatalError: `${location}: the nodes caused a message storm.`,
+          isStorm: true,
         }
       return {
         verdict: 'budget-exceeded',
         fatalError: `${location}: ${isStorm ? 'a message storm: ' : ''}${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? formatTimeClause(end.at, `at ${end.at} ms`) : activity}.`,
+        ...(isStorm && { isStorm }),
       }
   }
 }

@@ -25,6 +25,7 @@ export type FatalError = Pick<
   | 'isUnsupported'
   | 'needsRuntime'
   | 'dataRace'
+  | 'isStorm'
 >
 
 export function explainBuildError(error: BuildError, file: string): FatalError {

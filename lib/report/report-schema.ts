@@ -125,6 +125,8 @@ export const reportSchema = z.object({
   endedIn: z.object({ ...run, replay: string.optional(), circumstances: strings }).optional(),
   /** Set if the fatal error is a data race. */
   dataRace: dataRace.optional(),
+  /** Set if the fatal error is a message storm, as it is in real time. A simulated storm fails a check instead. */
+  isStorm: z.literal(true).optional(),
   /** Set if the fatal error is a limit of the sandbox, so that the program may be correct. */
   isUnsupported: z.literal(true).optional(),
   /** The runtime that has the missing feature, unless it's Node.js. */

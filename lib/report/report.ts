@@ -21,7 +21,7 @@ export type RunOutcome =
   /** Traffic rules failed, but no other required check did. */
   | 'over-budget'
   | 'incorrect'
-  /** The program crashed, hung or caused a storm. */
+  /** The program crashed, hung or, in real time, caused a storm. */
   | 'fatal'
 
 /** The failure that every view leads with, and that `explanation` is about. There's none after a fatal error. */

@@ -203,7 +203,7 @@ export function* limitsIdleTraffic(run: Run) {
       expected: bytesPerSecond * seconds,
       actual: bytes,
       counted: { noun: 'message', messages: sent, sizeOf },
-      steps: [step.note(from, 'All nodes had the same values.'), describeLargest(sent)],
+      steps: [step.note(from, 'All nodes had the same values.'), describeLargest(run, sent)],
     })
   }
 }
@@ -226,7 +226,7 @@ export function* limitsRepairCost(run: Run) {
     counted: { noun: 'message', messages: sent, sizeOf },
     steps: [
       step.note(from, `The partition healed. Traffic counts until ${format.time(to)}.`),
-      describeLargest(sent),
+      describeLargest(run, sent),
     ],
   })
 }
@@ -252,10 +252,18 @@ function isSentBetween(from: number, to: number) {
   return ({ event }: SentMessage) => event.at >= from && event.at < to
 }
 
-function describeLargest(messages: SentMessage[]) {
+function describeLargest(run: Run, messages: SentMessage[]) {
   const largest = maxBy(messages, sizeOf)
   if (largest === undefined) return undefined
   const { src, dest, body } = largest.event
   const text = `${src} sent ${dest} ${format.type(body.type)} of ${format.number(sizeOf(largest))} bytes, the largest of ${format.count(messages.length, 'message')}.`
-  return step.event(largest.event, text)
+  const known = [...run.replicas.valuesIn(body)].filter((value) =>
+    run.replicas.has(dest, value, largest.event),
+  )
+  // A single match may be a coincidence, such as a count that equals a value.
+  if (known.length < 2) return step.event(largest.event, text)
+  return step.event(
+    largest.event,
+    `${text} It carried ${format.count(known.length, 'value')} that ${dest} already had.`,
+  )
 }

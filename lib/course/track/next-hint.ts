@@ -2,14 +2,16 @@ import { limitsTag } from './limit-hint.ts'
 import type { Hint } from './task-text.ts'
 
 /** `threshold` is set if the check failed in a limit run. */
-type HintedFailure = { id: string; threshold?: object | undefined }
+type HintedFailure = { id: string; reason?: string | undefined; threshold?: object | undefined }
 
 export function isSpoiler({ step }: Hint): boolean {
   return step === 'code'
 }
 
 /** A program that fails a limit run has passed the ordinary runs, so it already does what the check's own hints advise. */
-export function isHintFor({ checks }: Hint, { id, threshold }: HintedFailure): boolean {
+export function isHintFor({ checks }: Hint, { id, reason, threshold }: HintedFailure): boolean {
+  // The protocol's hints are about replies to clients, which a storm has nothing to do with.
+  if (id === 'protocol' && reason === 'message-storm') return false
   return checks.includes(threshold ? limitsTag : id)
 }
 

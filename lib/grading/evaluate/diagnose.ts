@@ -35,7 +35,10 @@ const relevanceTests = new WeakMap<RunFailure, (evidence: Evidence) => boolean>(
 
 /** The detector's first observation that is about this failure. Every diagnosis goes through this function. */
 export function findEvidence(mistake: Mistake, failure: RunFailure): Evidence | undefined {
-  const { run, finding } = failure
+  const { run } = failure
+  // A storm's steps show only its first lap, but the evidence for its cause may be anywhere in the run.
+  const isStoppedStorm = failure.finding?.reason === 'message-storm' && run.trace.end.kind === 'capped'
+  const finding = isStoppedStorm ? undefined : failure.finding
   // A run that crashed or hung stops mid-handler, so a missing event in it proves nothing.
   const { kind } = run.trace.end
   if (finding === undefined && kind !== 'capped' && mistake.explainsCrashes !== true) return undefined

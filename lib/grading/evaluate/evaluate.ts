@@ -7,6 +7,7 @@ import { runIdForPlan } from '../../report/run-id.ts'
 import { addContextSteps } from '../../rules/checks/context-steps.ts'
 import { addErrorSteps } from '../../rules/checks/error-steps.ts'
 import { type Finding, fail, skip, type Violation } from '../../rules/checks/finding.ts'
+import { explainStorm } from '../../rules/checks/network/storm-loop.ts'
 import { afterMalformedReply } from '../../rules/checks/requests/replies.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { step } from '../../rules/checks/steps.ts'
@@ -45,7 +46,8 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
 export function* evaluateChecks(grader: Grader, run: Run): Generator<RunEvaluation['findings'][number]> {
   let blocker: Violation | undefined
   for (const check of grader.checks.filter((other) => canEvaluate(other, run))) {
-    const finding: Finding = blocker ? judgeAfter(blocker, check, run) : judgeRun(check, run)
+    const finding: Finding =
+      blocker && !isStormRule(check) ? judgeAfter(blocker, check, run) : judgeRun(check, run)
     if (finding.kind === 'fails' && finding.skipsLaterChecks) blocker = finding
     yield { check, finding }
   }
@@ -179,8 +181,15 @@ export function buildFailedResult(
   }
 }
 
-/** A late value is retold only here, because the shrinker and the mistake detectors need the check's own steps. */
-function describeViolation({ deadlineMs, picture }: Check, run: Run, finding: Violation) {
+/** A late value, or a storm that broke a traffic rule, is retold only here, because the shrinker and the mistake detectors need the check's own steps. */
+function describeViolation(check: Check, run: Run, finding: Violation) {
+  const { deadlineMs, picture } = check
+  const isAboutVolume = isTrafficRule(check) && finding.counted && finding.value === undefined
+  const storm = isAboutVolume && explainStorm(run)
+  if (storm) {
+    const { steps, value } = run.plan.shrunkFrom ? addContextSteps(run, storm) : storm
+    return toFailureDetails({ ...finding, steps, value })
+  }
   const slow = deadlineMs === undefined ? undefined : explainSlowSpread(run, finding)
   const retold = slow ?? finding.shownAs
   const shown = retold && run.plan.shrunkFrom ? addContextSteps(run, retold) : (retold ?? finding)
@@ -197,6 +206,8 @@ export function hasFailed({ run, findings }: RunEvaluation): boolean {
 }
 
 export const isTrafficRule = ({ modes }: Check) => modes.includes('traffic')
+
+export const isStormRule = ({ modes }: Check) => modes.includes('storm')
 
 /** Smallest first. Ties keep their order, because graders list their simplest scenarios first. */
 export function sortBySize(failing: FailingRun[]): FailingRun[] {

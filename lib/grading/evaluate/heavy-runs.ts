@@ -1,11 +1,11 @@
 import { isHeavyTraffic } from '../../rules/checks/network/heavy-traffic.ts'
 import { isSelfFeeding } from '../../rules/checks/network/storms.ts'
 import { Run } from '../../rules/checks/run.ts'
-import type { Grader } from '../../rules/grader/grader.ts'
+import type { Check, Grader } from '../../rules/grader/grader.ts'
 import type { SandboxRunOptions } from '../../runtime/sandbox/sandbox.ts'
 import { defaultCaps, type Plan, type ResourceCaps } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { evaluateRun, hasHitLimit } from './evaluate.ts'
+import { evaluateRun, hasHitLimit, isStormRule } from './evaluate.ts'
 import { classifyRun } from './run-outcome.ts'
 
 export type MaxCaps = Pick<ResourceCaps, 'messages' | 'events' | 'bytes' | 'timers' | 'logFlood'>
@@ -29,6 +29,11 @@ export function limitCaps(plan: Plan, max: MaxCaps): Plan {
   const excessive = listCaps(max).filter((cap) => getPlanCaps(plan)[cap] > max[cap])
   if (excessive.length === 0) return plan
   return { ...plan, caps: { ...plan.caps, ...Object.fromEntries(excessive.map((cap) => [cap, max[cap]])) } }
+}
+
+/** The caps for rerunning a failure without its cause. A shrunk storm's plan has too low a cap for a healthy run. */
+export function getRerunCaps(plan: Plan, check: Check | undefined): MaxCaps {
+  return check && isStormRule(check) ? maxCaps : getPlanCaps(plan)
 }
 
 /**

@@ -13,7 +13,7 @@ export function classifyRun({ run, findings }: RunEvaluation): RunOutcome {
     // A storm is a bug, not a cost.
     return isOnlyCost && !isStorm(run) ? 'over-budget' : 'incorrect'
   }
-  if (!hasHitLimit(run) || isStorm(run)) return 'fatal'
+  if (!hasHitLimit(run)) return 'fatal'
   // The violation came first, and may be why the run hit the limit.
   if (!isOnlyCost) return 'incorrect'
   if (!isHeavyTraffic(run)) return 'fatal'

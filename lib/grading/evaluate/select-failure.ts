@@ -4,7 +4,14 @@ import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
 import { buildDiagnosis, findMistake } from './diagnose.ts'
-import { type FailedCheck, type FailingRun, isTrafficRule, sortBySize, uniqueById } from './evaluate.ts'
+import {
+  type FailedCheck,
+  type FailingRun,
+  isStormRule,
+  isTrafficRule,
+  sortBySize,
+  uniqueById,
+} from './evaluate.ts'
 import { getCheckTally, type Tally } from './tally.ts'
 
 /** The failure that a report leads with, and the mistake that explains it. */
@@ -37,7 +44,7 @@ export function selectFailure(tally: Tally): FeaturedFailure | undefined {
   return { kind: 'violation', check, failingRun, mistake: found?.mistake }
 }
 
-/** The failed checks that a report may lead with: those about correctness, or else the traffic rules. */
+/** The failed checks that a report may lead with: a storm, or else those about correctness, or else the traffic rules. */
 export function listRivalChecks(tally: Tally): Check[] {
   const { grader } = tally
   const failed = uniqueById(grader.checks)
@@ -45,7 +52,7 @@ export function listRivalChecks(tally: Tally): Check[] {
     .filter((check) => !check.isStar && getCheckTally(tally, check).failingRuns.length > 0)
   const broken = failed.filter((check) => !isTrafficRule(check))
   const applicable = broken.filter((check) => !explainNotApplicable(grader, check))
-  return [applicable, broken].find(({ length }) => length > 0) ?? failed
+  return [failed.filter(isStormRule), applicable, broken].find(({ length }) => length > 0) ?? failed
 }
 
 /** The run that the report shows for a failed check. */

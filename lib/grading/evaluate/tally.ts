@@ -33,7 +33,7 @@ export type Tally = Readonly<{
   witnesses: { failed: Run[]; passed: Run[] }
   /** The runs that the task's debrief reads. */
   debriefRuns: Run[]
-  /** The first run that crashed, hung or caused a storm. */
+  /** The first run that crashed, hung or, in real time, caused a storm. */
   fatalRun?: Run | undefined
   /** The first run that hit a limit, but wasn't fatal. */
   stoppedRun?: Run | undefined

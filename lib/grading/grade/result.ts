@@ -3,6 +3,7 @@ import { describeAmount } from '../../course/track/limits.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { describeStoppedRun } from '../../report/stopped-run.ts'
+import { isStorm } from '../../rules/checks/network/storms.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import { hashBundle } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
@@ -96,7 +97,8 @@ function listNotes(
   if (endlessRetries && standing !== 'incorrect')
     notes.push({ id: 'endless-retries', message: endlessRetries })
   if (replyLoop) notes.push({ id: 'reply-loop', message: replyLoop })
-  if (stoppedRun && !fatalError) notes.push({ id: 'stopped-run', message: describeStoppedRun(stoppedRun) })
+  if (stoppedRun && !fatalError && !isStorm(stoppedRun))
+    notes.push({ id: 'stopped-run', message: describeStoppedRun(stoppedRun) })
   const others = unfinished.filter(({ plan }) => plan !== stoppedRun?.plan)
   const describe = (isAbandoned: boolean, noun: string) => {
     const scenarios = others.flatMap(({ plan, end }) =>

@@ -30,6 +30,7 @@ export async function decideVerdict(job: GradingJob, tally: Tally): Promise<Judg
     ...(job.isStub && { isStub: true }),
     ...(job.passedWith !== undefined && { passedWith: job.passedWith }),
     verdict: fatalError?.verdict ?? (isViolated ? 'violated' : 'passed'),
+    ...(fatalError?.isStorm && { isStorm: true }),
     ...(tally.standing === 'over-budget' && {
       overBudget: { isCorrect: isFullyChecked(job, tally, checks) },
     }),

@@ -2,15 +2,17 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Run } from '../../rules/checks/run.ts'
 import { findEntryToken } from '../../rules/checks/store/explain.ts'
 import { getStoreHistory } from '../../rules/checks/store/history.ts'
+import type { Check } from '../../rules/grader/grader.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import type { Mistake } from '../../rules/mistakes/mistake.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
 import { startsInLockstep } from '../../simulator/trace/start-times.ts'
 import { findEvidence } from '../evaluate/diagnose.ts'
-import { type FailingRun, getRunSize, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { type FailingRun, getRunSize, isStormRule, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { trySolution } from '../evaluate/fairness.ts'
-import { getPlanCaps } from '../evaluate/heavy-runs.ts'
+import { getPlanCaps, getRerunCaps, type MaxCaps } from '../evaluate/heavy-runs.ts'
 import { type ProgramUnderTest, runAndCheckAll } from '../evaluate/run-and-check.ts'
 import { findUnobservedKey } from '../evaluate/unobserved-keys.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
@@ -27,6 +29,8 @@ const eventBudget = 100_000
 const renamingBudget = 20_000
 /** The fixed cost of a run, in events. */
 const runOverhead = 500
+/** The caps on messages to try for a storm. The lowest still leaves room for many laps of a small loop. */
+const stormCaps = [200, 800, 3200]
 
 /**
  * Shrinks a failing run while it still fails the same check with the same reason and diagnosis. Uses delta debugging
@@ -41,17 +45,18 @@ export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun>
 }
 
 async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
-  if (options.failingRun.run.trace.end.kind !== 'finished' || options.check.modes.includes('no-shrink'))
-    return options.failingRun
+  const { failingRun, check } = options
+  if (!canShrinkAfter(failingRun.run.trace.end, check) || check.modes.includes('no-shrink')) return failingRun
   options.onShrink(options.failingRun)
   const shrinker = new Shrinker(options)
+  await shrinker.stopStormSooner()
   // This comes first, because the steps of a shrunk run also cite the requests that aren't involved.
   await shrinker.focus()
   await shrinker.removeStartSpread()
   // Isolated nodes don't affect each other, but their dropped gossip would use up the event budget.
   if (areNodesIsolated(shrinker.best.run)) await shrinker.reduce(nodeReduction)
   for (let improved = true; improved; ) {
-    improved = false
+    improved = await shrinker.stopStormSooner()
     for (const reduction of shrinker.isGenerated ? [...reductions, timeReduction] : reductions)
       if (await shrinker.reduce(reduction)) improved = true
     if (await shrinker.simplifyNetwork()) improved = true
@@ -59,6 +64,11 @@ async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
   await shrinker.removeStartSpread()
   await shrinker.simplifyNames()
   return shrinker.best
+}
+
+/** Runs that end abnormally are slow, and no easier to read. A storm is the exception, because a lower cap makes it cheap. */
+function canShrinkAfter({ kind }: RunEnd, check: Check): boolean {
+  return kind === 'finished' || (kind === 'capped' && isStormRule(check))
 }
 
 class Shrinker {
@@ -84,6 +94,16 @@ class Shrinker {
 
   get #shouldStop(): boolean {
     return this.#eventsUsed >= this.#eventBudget || this.#options.shrinkSignal?.aborted === true
+  }
+
+  /** A fixed program can still finish the resulting plan, because `superviseHeavyRuns` raises the cap unless there's a storm. */
+  async stopStormSooner(): Promise<boolean> {
+    if (!isStormRule(this.#options.check)) return false
+    for (const messages of stormCaps.filter((cap) => cap < getPlanCaps(this.#plan).messages)) {
+      const plan = { ...this.#plan, caps: { ...this.#plan.caps, messages } }
+      if ((await this.#tryPlans([plan])) !== undefined) return true
+    }
+    return false
   }
 
   /** A shortcut: most failures involve one value among many, so first try dropping everything else. */
@@ -167,17 +187,17 @@ class Shrinker {
 
   /** Accepts the first plan that reproduces the failure, and returns its index. */
   async #tryPlans(plans: Plan[], isAcceptable = (_: FailingRun) => true): Promise<number | undefined> {
-    const { program, grader } = this.#options
+    const { program, grader, check } = this.#options
     if (this.#shouldStop) return undefined
     const candidates = plans.map((plan) => ({
       ...(grader.repairPlan?.(plan) ?? plan),
       shrunkFrom: this.#shrunkFrom,
     }))
-    const evaluations = await runAndCheckAll(this.#toSubject(program), candidates)
+    const caps = getPlanCaps(plans[0] ?? this.#plan)
+    const evaluations = await runAndCheckAll(this.#toSubject(program, caps), candidates)
     const traces = evaluations.map(({ run }) => run.trace)
     this.#eventsUsed += traces.reduce((sum, { events }) => sum + events.length + runOverhead, 0)
-    // Give up after a storm, hang or crash: further runs would be slow and no easier to read.
-    if (traces.some(({ end }) => end.kind !== 'finished')) this.#eventsUsed = this.#eventBudget
+    if (traces.some(({ end }) => !canShrinkAfter(end, check))) this.#eventsUsed = this.#eventBudget
     for (const [index, evaluation] of evaluations.entries()) {
       const failingRun = await this.#confirmFailure(evaluation)
       if (failingRun === undefined || !isAcceptable(failingRun)) continue
@@ -189,9 +209,9 @@ class Shrinker {
   }
 
   /** Applies only the check that failed. */
-  #toSubject(program: Bundle): ProgramUnderTest {
+  #toSubject(program: Bundle, caps: MaxCaps): ProgramUnderTest {
     const { grader, check, sandbox } = this.#options
-    return { program, sandbox, grader: { ...grader, checks: [check] }, caps: getPlanCaps(this.#plan) }
+    return { program, sandbox, grader: { ...grader, checks: [check] }, caps }
   }
 
   /** It must be the same failure, and our solution must finish the run and pass. */
@@ -203,7 +223,8 @@ class Shrinker {
     const wasObserved = findUnobservedKey(this.best.run, this.best.finding) === undefined
     if (wasObserved && findUnobservedKey(run, finding) !== undefined) return undefined
     if (mistake !== undefined && findEvidence(mistake, { run, finding }) === undefined) return undefined
-    const ours = await trySolution(this.#toSubject(reference), run.plan)
+    const caps = getRerunCaps(this.#plan, check)
+    const ours = await trySolution(this.#toSubject(reference, caps), run.plan)
     return ours.passes(check) ? { run, finding } : undefined
   }
 }

@@ -10,7 +10,7 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, evaluateRun, type FailedCheck, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
 import { type GradingContext, restrictGraderToPlan } from '../evaluate/fairness.ts'
-import { getPlanCaps } from '../evaluate/heavy-runs.ts'
+import { getRerunCaps } from '../evaluate/heavy-runs.ts'
 import { runAndCheck } from '../evaluate/run-and-check.ts'
 import { diagnoseSelection, type Selection } from '../evaluate/select-failure.ts'
 import { getCheckTally } from '../evaluate/tally.ts'
@@ -107,7 +107,8 @@ function createRerun(
   let budget = eventBudget
   return async (plan: Plan) => {
     if (signal?.aborted || budget <= 0) return 'unknown'
-    const evaluation = await runAndCheck({ grader, sandbox, program, caps: getPlanCaps(plan) }, plan)
+    const caps = getRerunCaps(plan, failure?.check)
+    const evaluation = await runAndCheck({ grader, sandbox, program, caps }, plan)
     const { run, findings } = evaluation
     const { events, end } = run.trace
     budget = isRepeatable(run) ? budget - events.length - runOverhead : 0

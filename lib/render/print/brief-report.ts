@@ -1,9 +1,9 @@
 import { formatNumber } from '../../common/format.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
-import { failedChecks } from '../../report/report.ts'
+import { findLeadingCheck } from '../../report/report.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderSuggestedCommand } from '../format/suggested-command.ts'
-import { formatPath, pluralize, sanitize, wrap, wrapIndented } from '../format/text.ts'
+import { formatPath, joinParagraphs, pluralize, sanitize, wrap, wrapIndented } from '../format/text.ts'
 import { renderCause, renderExplanation, renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
 import { getCheckBadge } from '../wording/check-wording.ts'
@@ -60,11 +60,18 @@ export function renderNextStep(
     : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}${level}`, style)
 }
 
-function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
-  // A fatal error takes the place of the first failed check.
-  const [first] = report.fatalError === '' ? failedChecks(report) : []
-  const others = report.checks.filter((check) => check.status === 'failed' && check !== first)
-  const renderOther = report.overBudget ? renderFinding : renderTitle
+/** For one of our example programs: only the failure that it demonstrates, and how to replay it. */
+export function renderExampleReport(report: Report, style: ReportRenderOptions): string[] {
+  const first = findLeadingCheck(report)
+  const replay = first ? renderReplay(first, style) : []
+  return [
+    ...renderVerdict(report, style),
+    ...joinParagraphs([...renderLeadingFailure(report, style), replay]),
+  ]
+}
+
+function renderLeadingFailure(report: Report, style: ReportRenderOptions): string[][] {
+  const first = findLeadingCheck(report)
   return [
     report.explanation ? [] : renderUnusualData(report.mistakes[0], style),
     report.explanation
@@ -74,6 +81,15 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
           ...(first ? renderFinding(first, style) : renderFatalError(report, style)),
           ...renderCause(report.mistakes[0], style),
         ],
+  ]
+}
+
+function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
+  const first = findLeadingCheck(report)
+  const others = report.checks.filter((check) => check.status === 'failed' && check !== first)
+  const renderOther = report.overBudget ? renderFinding : renderTitle
+  return [
+    ...renderLeadingFailure(report, style),
     [
       ...renderExerciseCommand(report, style),
       ...(first ? renderReplay(first, style) : []),

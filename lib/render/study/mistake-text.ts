@@ -84,6 +84,5 @@ export function renderExampleNotice(
       width,
     ),
     `  ${paint('accent', program)}`,
-    ...wrap('Here is how the grader reports it.', width),
   ]
 }

@@ -30,11 +30,12 @@ export function getVerdictBadge(
 export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget']>) =>
   isCorrect ? 'correct, but over budget' : 'over budget'
 
-export function describeEarlyVerdict({ verdict, isStub, passedWith, overBudget }: EarlyVerdict): {
+export function describeEarlyVerdict({ verdict, isStub, passedWith, overBudget, isStorm }: EarlyVerdict): {
   label: string
   tone: Tone
 } {
   if (isStub) return { label: formatStubLabel(passedWith), tone: 'strong' }
+  if (isStorm) return { label: 'caused a message storm', tone: 'bad' }
   if (overBudget) return { label: formatBudgetLabel(overBudget), tone: 'warn' }
   return {
     label: verdict === 'violated' ? 'failed' : labels[verdict],
@@ -69,6 +70,7 @@ export function describeVerdict({
   passedWith,
   isUnsupported,
   dataRace,
+  isStorm,
   overBudget,
   notes,
 }: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
@@ -112,7 +114,7 @@ export function describeVerdict({
     case 'out-of-memory':
       return 'The program ran out of memory.'
     case 'budget-exceeded':
-      return 'The program exceeded a resource limit.'
+      return isStorm ? 'The program caused a message storm.' : 'The program exceeded a resource limit.'
     case 'inconclusive':
       return `No verdict: a run was too heavy to finish.${duration}`
   }

@@ -1,5 +1,6 @@
 import { listPlanValues } from '../../simulator/trace/integer-values.ts'
 import { applyRule, type Rule, skip } from '../checks/finding.ts'
+import { checkNoStorm } from '../checks/network/storm-loop.ts'
 import type { Run } from '../checks/run.ts'
 import { isAmbiguousValue } from '../scenarios/data.ts'
 import type { Check, CheckMode, Grader } from './grader.ts'
@@ -31,6 +32,20 @@ export function star(id: string, name: string, rule: Rule, options: OptionsWithS
   return { ...check(id, name, rule, options), isStar: true }
 }
 
+/** A storm fails every task. It counts against the check that traffic stops or, in a task without one, against the protocol. */
+function addStormRule(checks: CheckSpec[]): CheckSpec[] {
+  const owner = checks.find(({ id }) => id === 'quiescence') ?? checks.find(({ id }) => id === 'protocol')
+  if (owner === undefined) return checks
+  return checks.toSpliced(checks.indexOf(owner) + 1, 0, {
+    id: owner.id,
+    name: owner.name,
+    ...(owner.judges && { judges: owner.judges }),
+    rule: 'Messages between nodes must not keep triggering each other in a loop.',
+    evaluate: checkNoStorm,
+    modes: ['storm', 'partial-runs'],
+  })
+}
+
 /** Throws if the grader refers to a scenario that it doesn't have, because that check would silently never run. */
 export function defineGrader(spec: Omit<Grader, 'checks'> & { checks: CheckSpec[] }): Grader {
   const names = spec.scenarios.map(({ name }) => name)
@@ -47,7 +62,7 @@ export function defineGrader(spec: Omit<Grader, 'checks'> & { checks: CheckSpec[
     isGeneratedPlan(spec, run.plan) && listPlanValues(run.plan).some(isAmbiguousValue)
       ? skip("this run's values can't be told from other fields of a message")
       : evaluate(run)
-  const checks = spec.checks.map(({ only = names, except = [], modes = [], ...rest }) => ({
+  const checks = addStormRule(spec.checks).map(({ only = names, except = [], modes = [], ...rest }) => ({
     ...rest,
     ...(modes.includes('searches-messages') && { evaluate: unlessAmbiguous(rest.evaluate) }),
     scenarios: only.filter((name) => !except.includes(name)),

@@ -160,6 +160,8 @@ export type CheckMode =
   | 'string-values'
   /** Counts the bytes of long strings, so it's skipped for stdin/stdout nodes. */
   | 'long-strings'
+  /** The rule against message storms, which `defineGrader` adds. It leads a report, because a storm breaks other rules too. */
+  | 'storm'
 
 export type Check = {
   /** Entries with the same ID and name are parts of one requirement, and are reported as one check. */

@@ -8,7 +8,7 @@ export const noDedup: Mistake = {
   title: 'Known values are forwarded again',
   cause:
     'The node forwards a value that it already has, so each repeat spreads again, and can loop forever around a cycle. Its deduplication is missing, comes too late, or forgets values.',
-  fix: "Check that a value is forwarded only if it isn't in a set of seen values, that it's added before it's sent, and that it's never removed.",
+  fix: "Forward a value only if it isn't in a set of seen values. Add it before sending it, and never remove it.",
   exampleTask: '1.1',
   /**
    * Detects a node that forwards a value again each time a peer sends it. Repeated client requests don't count, because

@@ -94,9 +94,13 @@ describe('the stages of grading', () => {
     expect(result.report.metrics).toMatchObject({ serverMessages: 1, writes: 1 })
   })
 
-  it('record the run that ended abnormally', () => {
+  it('record the run that ended abnormally, which is fatal unless a check explains it', () => {
     const storm = runLargeScenario(noDedup)
-    expect(judge([storm]).tally.fatalRun?.trace).toBe(storm.trace)
+    const withoutQuiescence = { ...createTestGrader(), checks: [lostValuesCheck] }
+    expect(judge([storm], withoutQuiescence).tally.fatalRun?.trace).toBe(storm.trace)
+    const { standing, fatalRun, stoppedRun } = judge([storm]).tally
+    expect([standing, fatalRun]).toEqual(['incorrect', undefined])
+    expect(stoppedRun).toBe(storm)
   })
 
   it('fail a run that a check and a detector throw on', () => {

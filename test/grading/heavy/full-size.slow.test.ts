@@ -58,7 +58,8 @@ it('reports the violation that made the state explode, not the limit', async () 
 
 it('stops at the first run in which nodes reply to replies, and shows the loop', async () => {
   const { report, runs, noteIds } = await gradeFile('1.5-error-ping-pong', 'node.cjs')
-  expect([report.verdict, runs.length, noteIds]).toEqual(['budget-exceeded', 1, ['reply-loop']])
+  expect([report.verdict, runs.length, noteIds]).toEqual(['violated', 1, ['reply-loop']])
+  expect(failedChecks(report)[0]?.reason).toBe('message-storm')
 })
 
 it('gives no verdict, and passes no check of that scenario, if a run cannot finish', async () => {

@@ -98,7 +98,8 @@ it('stops a heavy run that is over budget, and passes no check on it', async () 
 
 it('still calls forwarding duplicates a storm', async () => {
   const report = await gradeOn('1.1', flood.replace(' && !values.has(body.message)', ''), ['mesh-25'])
-  expect(report).toMatchObject({ verdict: 'budget-exceeded', fatalError: expect.stringContaining('storm') })
+  expect(report).toMatchObject({ verdict: 'violated', fatalError: '' })
+  expect(failedChecks(report)[0]?.reason).toBe('message-storm')
   expect(report.overBudget).toBeUndefined()
 })
 

@@ -25,7 +25,7 @@ function summarize(result: RepairResult) {
 
 /** The outcomes of the replay, the grading and the search. Between them, the half-repairs need each stage. */
 export const halfRepairs: Record<string, string[]> = {
-  'no-dedup': ['survived', 'budget-exceeded', 'found'],
+  'no-dedup': ['survived', 'violated', 'found'],
   'fire-and-forget': ['survived', 'violated', 'found'],
   'always-full-state': ['survived', 'violated', 'not-found'],
   'premature-ack': ['survived', 'violated', 'found'],

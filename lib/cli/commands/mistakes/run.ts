@@ -5,6 +5,7 @@ import { loadKeyMistakes } from '../../../course/study/key-mistakes.ts'
 import { didYouMean, findClosestMatches } from '../../../course/track/closest-matches.ts'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
 import { allTasks } from '../../../course/track/load.ts'
+import { renderSuggestedCommand } from '../../../render/format/suggested-command.ts'
 import {
   renderExampleNotice,
   renderMistake,
@@ -60,8 +61,9 @@ async function runAndPrint(mistake: KnownMistake, invocation: MistakesInvocation
   // The report says "your program", so first explain that this is an example.
   print(...renderExampleNotice({ ...mistake, program }, style), '')
   const report = await gradeMistake(mistake, invocation)
-  const { renderReport } = await import('../../../render/print/report-text.ts')
-  print(...renderReport(report, { ...style, base: cwd, fileArg: program }))
+  const { renderExampleReport } = await import('../../../render/print/brief-report.ts')
+  print(...renderExampleReport(report, { ...style, fileArg: program }))
+  print(...renderSuggestedCommand('More:', `npx workbench mistakes ${mistake.slug}`, style))
 }
 
 function selectBySlug(all: KnownMistake[], name: string, scope: StudyScope): KnownMistake[] {

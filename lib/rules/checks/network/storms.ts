@@ -1,4 +1,3 @@
-import { sum } from '../../../common/collections.ts'
 import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
@@ -9,10 +8,16 @@ import type { Run } from '../run.ts'
  * earlier in the same cascade, and that cascade is still going. A timer or a client starts a new cascade, so gossip rounds
  * and retries never count. Neither does the reply to a request, or a flood with a hop limit, whose body differs at each hop.
  */
-export const isSelfFeeding = memoizePerRun((run) => {
+export function isSelfFeeding(run: Run): boolean {
+  const { repeats, counted } = findRepeats(run)
+  return repeats.length > counted / 2
+}
+
+/** The repeated responses in the cascades that are still going, out of `counted` messages. */
+export const findRepeats = memoizePerRun((run) => {
   const positions = new Map<SentMessage, { cascade: number; hops: number }>()
   const firstHops = new Map<string, number>()
-  const repeats = new Map<number, number>()
+  const repeats: { sent: SentMessage; cascade: number }[] = []
   const ongoing = new Set<number>()
   let counted = 0
   for (const sent of run.index.serverMessages) {
@@ -31,9 +36,9 @@ export const isSelfFeeding = memoizePerRun((run) => {
     const key = `${cascade} ${src} ${dest} ${getContentKey(body)} ${getContentKey(trigger.body)}`
     const first = firstHops.get(key)
     if (first === undefined) firstHops.set(key, hops)
-    else if (first !== hops) repeats.set(cascade, (repeats.get(cascade) ?? 0) + 1)
+    else if (first !== hops) repeats.push({ sent, cascade })
   }
-  return sum([...ongoing].map((cascade) => repeats.get(cascade) ?? 0)) > counted / 2
+  return { repeats: repeats.filter(({ cascade }) => ongoing.has(cascade)).map(({ sent }) => sent), counted }
 })
 
 /** A few large messages can reach a limit on size and then stop by themselves, so such a limit never proves a storm. */

@@ -77,7 +77,8 @@ export function describeRerun({ rerun, previous, completed }: RunState, { paint,
   if (!rerun) return ''
   const fail = (result: string) => paint('bad', `${symbols.failed} The last failing run ${result}.`)
   const { kind } = rerun.network.trace.end
-  if (kind !== 'finished') return fail(kind === 'threw' ? 'ends with an error' : "doesn't finish")
+  const isStorm = rerun.focus?.check.reason === 'message-storm'
+  if (kind !== 'finished' && !isStorm) return fail(kind === 'threw' ? 'ends with an error' : "doesn't finish")
   if (rerun.focus)
     return fail(
       rerun.focus.check.id === previous?.focus?.check.id ? 'still fails' : 'now fails a different check',
