@@ -246,10 +246,14 @@ export const scenarios: Scenario[] = [
     title: 'Three replicas with several writes in the same millisecond.',
     plan: planTiedWrites,
   },
-  ...twoReplicaScenarios('store', ({ nodes, writes, keys, lastAt }) => {
-    const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
-    return planReadsAfter(lastAt, nodes, requests, keys)
-  }),
+  ...twoReplicaScenarios(
+    'store',
+    ({ nodes, writes, keys, lastAt }) => {
+      const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
+      return planReadsAfter(lastAt, nodes, requests, keys)
+    },
+    { reorders: false },
+  ),
   ...benchmarks,
   generatedScenario({
     runs: replaceShapes(standardRuns, { shortBacklog: 'hotItems' }),

@@ -5,10 +5,12 @@ import {
   drawOperationMix,
   extraRuns,
   generatedScenario,
+  midExchangeScenario,
   nodeIds,
   partition,
   partitionInHalf,
   pickRandom,
+  type ReplicaWrite,
   type ReplySchemas,
   type Rng,
   randInt,
@@ -35,6 +37,9 @@ export const add = (at: number, node: string, delta: number) => ({ at, node, bod
 /** Sends each node one add at about the same time, before it can hear about the others. */
 const addToEach = (rng: Rng, at: number, nodes: string[], sign: number) =>
   nodes.map((node) => add(at + randInt(rng, 0, 4), node, sign * randInt(rng, 1, 50)))
+
+const planIncrements = ({ nodes, writes }: { nodes: string[]; writes: ReplicaWrite[] }) =>
+  plan({ nodes, requests: writes.map(({ at, node }) => add(at, node, 1)) })
 
 export const scenarios: Scenario[] = [
   {
@@ -69,7 +74,8 @@ export const scenarios: Scenario[] = [
       return plan({ nodes, requests, faults, readAt: healAt + settleMs })
     },
   },
-  backlogScenario(({ nodes, writes }) => plan({ nodes, requests: writes.map((w) => add(w.at, w.node, 1)) })),
+  backlogScenario(planIncrements),
+  midExchangeScenario(planIncrements),
   {
     name: 'many-adds',
     title: 'Two nodes; one accepts 1,000 adds during a partition.',

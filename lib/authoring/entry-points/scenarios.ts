@@ -98,5 +98,10 @@ export {
   versionsContract,
   versionsReplySchemas,
 } from '../../rules/scenarios/versions.ts'
-export { backlogScenario, type ReplicaWrite, twoReplicaScenarios } from '../../rules/scenarios/writes.ts'
+export {
+  backlogScenario,
+  midExchangeScenario,
+  type ReplicaWrite,
+  twoReplicaScenarios,
+} from '../../rules/scenarios/writes.ts'
 export { createRng, type Rng } from '../../simulator/random.ts'

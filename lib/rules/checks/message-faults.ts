@@ -87,14 +87,18 @@ function listReordering(run: Run, { ids, messages, value, until }: CitedEvents):
   const firstCarriers = [...groupBy([...carriers], getChannel).values()].map(([first]) => first)
   for (const message of [...messages.toReversed(), ...firstCarriers]) {
     const own = findCopies(run, message)
-    const [ownArrival] = own?.arrivals ?? []
-    if (!own || ownArrival?.message !== message.event.message) continue
+    const [ownArrival] = message.deliveries
+    if (!own || !ownArrival) continue
+    // A repeat of earlier content counts only if its arrival is cited, and a message that was sent later overtook it.
+    const isFirstCopy = own.arrivals[0] === ownArrival
+    if (!isFirstCopy && !ids.has(ownArrival.id)) continue
     for (const other of getCopies(run).get(getChannel(message))?.values() ?? []) {
       const [arrival] = other.arrivals
       if (!arrival || arrival.at > until || ids.has(arrival.id) || messages.includes(run.messageOf(arrival)))
         continue
       // It makes no difference which of them brings the value.
       if (!messages.includes(message) && carriers.has(run.messageOf(arrival))) continue
+      if (!isFirstCopy && other.sentId < message.event.id) continue
       const isNewer = other.sentId > own.sentId
       if (other === own || isNewer !== arrival.id < ownArrival.id) continue
       // The older content may have arrived only in a later message, and then the network reordered nothing.

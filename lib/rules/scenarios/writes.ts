@@ -1,5 +1,6 @@
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
+import { scaleCaps } from './generated.ts'
 import { partition, partitionBetween } from './partitions.ts'
 import { evenlySpacedTimes } from './periodic.ts'
 import type { ScenarioRun } from './run-seeds.ts'
@@ -7,7 +8,7 @@ import { pickInTurn, times } from './sampling.ts'
 
 // Two-node scenarios for any replicated data type. Each task turns the writes into its own requests.
 
-/** Values are unique. On a node's second write to a key, `replaces` is the value of the first. */
+/** Values are unique. `replaces` is a value that the node wrote to the key earlier, which a set may remove instead. */
 export type ReplicaWrite = { at: number; node: string; key: string; value: Value; replaces?: Value }
 
 /** `keys` are the ones to observe. */
@@ -43,6 +44,52 @@ const inFlightScenario = (buildPlan: BuildPlan) => ({
       ]
     })
     return { ...planWrites(buildPlan, writes), latency: { kind: 'constant', ms: 20 } }
+  },
+})
+
+/**
+ * Exposes a cursor or a flag that skips a write which lands between two steps of an exchange. Any later write would
+ * repair that, so each burst is followed by silence until its deadline. A burst's writes are just under a round trip
+ * apart, and each burst comes that much later in the gossip round, until they have covered a round of 500 ms.
+ */
+export const midExchangeScenario = (buildPlan: BuildPlan) => ({
+  name: 'mid-exchange',
+  title: 'Two replicas; one accepts short bursts of updates, each followed by 6 s without any.',
+  plan(): PlanDraft {
+    const latencyMs = 20
+    const stepMs = 2 * latencyMs - 1
+    // A multiple of the usual gossip intervals, so that only `stepMs` shifts a burst within the round.
+    const silenceMs = 6000
+    const burstStarts = times(Math.ceil(500 / stepMs), (burst) => 600 + burst * (silenceMs + stepMs))
+    const writes = burstStarts
+      .flatMap((from) => times(3, (i) => from + i * stepMs))
+      .map((at, i) => ({ at, node: 'n1', key: 'x', value: 74_001 + i }))
+    const draft = planWrites(buildPlan, writes)
+    return { ...draft, latency: { kind: 'constant', ms: latencyMs }, caps: scaleCaps(draft) }
+  },
+})
+
+/** Task 4.1 states this. It outlasts a round of 500 ms, but a reply that is this late still beats the default RPC timeout. */
+const longestDelayMs = 800
+
+/**
+ * Exposes a late message that replaces newer state. Delaying every fifth message hits each step of an exchange of up to
+ * three, and leaves that step on time in the next round. A program that times out sooner just sees three lost messages.
+ */
+const overtakenScenario = (buildPlan: BuildPlan) => ({
+  name: 'overtaken',
+  title: `Two replicas; one accepts updates, and a few of its messages take ${longestDelayMs} ms.`,
+  plan(): PlanDraft {
+    const writes = evenlySpacedTimes({ from: 50, to: 3050, everyMs: 150 }).map((at, i): ReplicaWrite => {
+      const write = { at, node: 'n1', key: 'x', value: 75_001 + i }
+      return i % 3 === 2 ? { ...write, replaces: write.value - 2 } : write
+    })
+    return {
+      ...planWrites(buildPlan, writes),
+      deliveryDelays: Object.fromEntries([3, 8, 13].map((count) => [`n1>n2#${count}`, [longestDelayMs]])),
+      // A node that started early would send those messages before the first write.
+      startSpreadMs: 0,
+    }
   },
 })
 
@@ -115,9 +162,18 @@ export const backlogScenario = (buildPlan: BuildPlan, { withRemoves = false } = 
 /** A store compares one value per key. Equal entries under two keys cancel in a digest that leaves out the keys. */
 const storeLookalikes: typeof lookalikes = [[[7777, 7777], []], ...lookalikes.slice(0, 2)]
 
-/** For every replicated data type: writes that race with acks, values that look alike, and a backlog. */
-export const twoReplicaScenarios = (kind: 'set' | 'store', buildPlan: BuildPlan) => [
+/**
+ * For every replicated data type: writes that race with an exchange, late messages, values that look alike, and a backlog.
+ * Turn `reorders` off if the task doesn't say that its network reorders messages.
+ */
+export const twoReplicaScenarios = (
+  kind: 'set' | 'store',
+  buildPlan: BuildPlan,
+  { reorders = true } = {},
+) => [
   inFlightScenario(buildPlan),
   lookalikeScenario(buildPlan, kind === 'set' ? lookalikes : storeLookalikes),
   backlogScenario(buildPlan, { withRemoves: kind === 'set' }),
+  ...(reorders ? [overtakenScenario(buildPlan)] : []),
+  midExchangeScenario(buildPlan),
 ]

@@ -211,7 +211,7 @@ const encoder = new Utf8Encoder()
 
 /**
  * Go derives its monotonic clock from these two. Nanoseconds since 1970 lose precision in a double, which makes timers
- * fire early, so the clock counts from one second before the node's start instead.
+ * fire early, so the clock counts from one second before the node's own `performance.timeOrigin` instead.
  */
 const clock = {
   performance: { now: () => performance.now() },

@@ -1,3 +1,4 @@
+import { createRng } from '../../simulator/random.ts'
 import { unsupportedGlobalNames, virtualEntryPath } from '../program/node-js-names.ts'
 import { consoleInputFeature } from '../program/other-runtimes.ts'
 import type { ProcessInfo } from '../realm/bridge.ts'
@@ -83,10 +84,10 @@ function createGlobalStub(name: string): object {
   })
 }
 
-function createProcess({ exit, log, processInfo: { pid, env } }: ProcessOptions): EventEmitter {
+function createProcess({ id, exit, log, processInfo: { pid, env } }: ProcessOptions): EventEmitter {
   return Object.assign(new EventEmitter(), {
     ...packageProcess,
-    hrtime: createHrtime(pid),
+    hrtime: createHrtime(id, pid),
     platform: 'linux',
     arch: 'x64',
     version: 'v20.0.0',
@@ -107,9 +108,10 @@ function createProcess({ exit, log, processInfo: { pid, env } }: ProcessOptions)
   })
 }
 
-/** Counts from an arbitrary point before the node's start, such as the machine's boot. */
-function createHrtime(pid: number) {
-  const originMs = performance.timeOrigin % 1e9
+/** Counts from the boot of the node's machine, so it differs between nodes, and keeps counting through a restart. */
+function createHrtime(id: string, pid: number) {
+  const bootOffsetMs = Math.floor(createRng(0, `boot ${id}`)() * 3_600_000)
+  const originMs = (performance.timeOrigin % 1e9) + bootOffsetMs
   const readClock = createNanosecondClock(pid, () => originMs + Math.floor(performance.now()))
   const readNanos = () => {
     const { ms, nanos } = readClock()

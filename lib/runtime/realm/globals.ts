@@ -16,7 +16,8 @@ export type IncarnationContext = Pick<NodeJsHost, 'loadLibrary' | 'loadModule' |
     /** The wall clock. */
     now(): number
     uptime(): number
-    startedAt: number
+    /** The wall-clock time at which `uptime` was 0. */
+    timeOrigin: number
   }
 
 const { apply } = Reflect
@@ -44,7 +45,7 @@ export function installGlobals(current: () => IncarnationContext): void {
       ),
       now: () => current().uptime(),
       get timeOrigin() {
-        return current().startedAt
+        return current().timeOrigin
       },
     },
     crypto: createCrypto(random, (feature) => current().rejectFeature(feature)),

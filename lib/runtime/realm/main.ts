@@ -77,7 +77,7 @@ export function boot(bridge: HostBridge): RealmInstance {
     const shim = incarnation.installShim(nodeJs)
     const identity = { id: port.id, nodeIds: [...port.nodeIds], incarnation: bridge.incarnation }
     clock.setHeadStart(chooseHeadStartMs(identity, port.random()))
-    incarnation.startedAt = clock.now()
+    incarnation.timeOrigin = clock.now() - clock.uptime()
     const processInfo = { pid: assignPid(identity), env: copyIn(bridge.env as Json) as Environment }
     return shim.run(program, port, runtime, module && createWasmContext(module), processInfo)
   }
@@ -96,7 +96,7 @@ export function boot(bridge: HostBridge): RealmInstance {
           return undefined
         }
         clock.setHeadStart(0)
-        incarnation.startedAt = clock.now()
+        incarnation.timeOrigin = clock.now() - clock.uptime()
         const main = resolveDefaultExport(loaded.exported)
         if (typeof main === 'string') return main
         const result: unknown = main(runtime.node)
@@ -192,7 +192,7 @@ function createIncarnation(bridge: HostBridge, isJavaScript: () => boolean) {
     loadModule,
     installShim,
     rejectFeature,
-    startedAt: port.now(),
+    timeOrigin: now() - uptime(),
   }
 }
 

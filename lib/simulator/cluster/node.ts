@@ -3,7 +3,7 @@ import { type Body, isClient, isStartupTopology, type Message, maxIdLength } fro
 import { createRng } from '../random.ts'
 import { getEpochMs } from '../trace/clock.ts'
 import { isLargeCluster, type Plan } from '../trace/plan.ts'
-import { getTimerStartMs } from '../trace/start-times.ts'
+import { getClockOriginMs, getTimerStartMs } from '../trace/start-times.ts'
 import type { EventCause } from './cause.ts'
 import { type Micros, toMicros, toMs } from './event-queue.ts'
 import { StateObserver } from './observer.ts'
@@ -152,6 +152,7 @@ export class SimNode {
     const incarnation = this.#incarnation
     const createdAt = context.now()
     const timersStartAt = toMicros(getTimerStartMs(context.plan, this.id, toMs(createdAt)))
+    const clockOrigin = incarnation === 1 ? toMicros(getClockOriginMs(context.plan, this.id)) : createdAt
     const clock = () => Math.floor(getEpochMs(context.plan) + toMs(context.now()) + this.#clockOffset)
     return {
       id: this.id,
@@ -188,7 +189,7 @@ export class SimNode {
         this.#timers.delete(timer)
       },
       now: clock,
-      uptime: () => toMs(context.now() - createdAt),
+      uptime: () => toMs(context.now() - clockOrigin),
       random,
       log: (text, frame) => {
         if (!this.#isObserving) context.onLog(this, text, frame)

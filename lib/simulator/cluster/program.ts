@@ -18,7 +18,7 @@ export type NodeHost = {
   setTimer(timer: number, ms: number): void
   clearTimer(timer: number): void
   now(): number
-  /** Monotonic time since the node started. */
+  /** Monotonic time. Each node counts from its own origin, and from 0 after a restart. */
   uptime(): number
   random(): number
   /** `frame` is the caller's position in the bundle. */

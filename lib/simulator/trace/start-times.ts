@@ -28,6 +28,15 @@ export function getStartMs(plan: Plan, node: string): number {
   return -1 - Math.floor(createRng(seed, `start ${rngIds?.[node] ?? node}`)() * startSpreadMs)
 }
 
+/**
+ * When the node's monotonic clock read 0, until it restarts. The origins are as far apart as the start times. A node runs
+ * code before its start time, so they're all earlier by the spread, which keeps every reading from being negative.
+ */
+export function getClockOriginMs(plan: Plan, node: string): number {
+  const { startSpreadMs = 0 } = plan
+  return startsInLockstep(plan) ? 0 : getStartMs(plan, node) - startSpreadMs
+}
+
 /** The time of the run's first event. */
 export function getFirstStartMs(plan: Plan): number {
   return plan.nodes.reduce((first, node) => Math.min(first, getStartMs(plan, node)), 0)

@@ -7,7 +7,7 @@ import { setUpHarness } from './harness.ts'
 import { createStartRunner } from './start-runner.ts'
 
 const harness = await setUpHarness()
-const { nodes, runSetup } = createStartRunner(harness)
+const { nodes, runSetup, runSource } = createStartRunner(harness)
 
 /** Each node must have logged its clock at startup, and then every 200 ms. */
 function expectOwnPhases(logs: Awaited<ReturnType<typeof runSetup>>): void {
@@ -85,4 +85,26 @@ it('starts nodes throughout the spread, at times that follow the seed and surviv
   expect(await listStarts({ nodes: ['n1', 'n2'], rngIds: { n2: 'n9' } })).toEqual([starts[0], starts[8]])
   expect(await listStarts({ seed: 2 })).not.toEqual(starts.slice(0, 5))
   expect(await listStarts({ startSpreadMs: 0 })).toEqual([0, 0, 0, 0, 0])
+})
+
+describe('each node has its own monotonic clock', () => {
+  const runStdio = (code: string) => runSource(`process.stdin.resume(); setImmediate(() => { ${code} })`)
+
+  it.each([
+    ['the node API', runSetup],
+    ['stdin and stdout', runStdio],
+  ])('whose origin is performance.timeOrigin, with %s', async (_, run) => {
+    const logs = await run('console.error(performance.now(), Date.now() - performance.timeOrigin)')
+    const readings = logs.flat().map(({ text }) => text.split(' ').map(Number))
+    expect(new Set(readings.map(([now]) => now)).size).toBe(nodes.length)
+    for (const [now, sinceOrigin] of readings) {
+      expect(now).toBeGreaterThanOrEqual(0)
+      expect(now).toBe(sinceOrigin)
+    }
+  })
+
+  it.each(['process.uptime()', 'process.hrtime()[0]'])('in %s', async (clock) => {
+    const logs = await runStdio(`console.error(${clock})`)
+    expect(new Set(logs.flat().map(({ text }) => text)).size).toBe(nodes.length)
+  })
 })

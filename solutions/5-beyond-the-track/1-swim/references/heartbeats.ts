@@ -2,8 +2,9 @@ import type { Node } from 'gossip-workbench'
 
 /** All-to-all heartbeats, for comparison with SWIM. Suspects a node once its heartbeat is 1 s overdue. */
 export default function (node: Node) {
+  const startedAt = performance.now()
   const lastHeartbeatAt = new Map<string, number>()
-  const isSilent = (id: string) => performance.now() - (lastHeartbeatAt.get(id) ?? 0) > 2000
+  const isSilent = (id: string) => performance.now() - (lastHeartbeatAt.get(id) ?? startedAt) > 2000
 
   function sendHeartbeats() {
     for (const peer of node.peers) node.send(peer, { type: 'heartbeat' })

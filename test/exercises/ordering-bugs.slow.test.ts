@@ -1,0 +1,69 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { grade, gradeRuns } from '../../lib/grading/grade/grade.ts'
+import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
+import { setUpHarness } from '../runtime/sandbox/harness.ts'
+
+const harness = await setUpHarness()
+
+type Edit = [from: string, to: string]
+
+/** `name` starts with the task number. */
+function loadProgram(name: string, edits: Edit[] = []) {
+  let source = readFileSync(new URL(`../cli/regressions/${name}.txt`, import.meta.url), 'utf8')
+  for (const [from, to] of edits) {
+    expect(source).toContain(from)
+    source = source.replace(from, to)
+  }
+  return harness.createGradeOptions(name.slice(0, 3), source)
+}
+
+async function expectVerdict(verdict: string, name: string, scenario: string, edits: Edit[] = []) {
+  const options = await loadProgram(name, edits)
+  // A bug must fail on every seed. Its fix is only a control.
+  const seeds = verdict === 'passed' ? [1] : [1, 2, 3]
+  for (const seed of seeds) {
+    const runs = planRuns(
+      { ...options.grader, scenarios: options.grader.scenarios.filter(({ name }) => name === scenario) },
+      seed,
+    )
+    expect(runs).not.toEqual([])
+    expect((await gradeRuns(options, runs)).report.verdict, `seed ${seed}`).toBe(verdict)
+  }
+}
+
+const useContentRevision: Edit = ['latest.revision', 'content.revision']
+const ignoreOlderSnapshots: Edit = [
+  'snapshots.set(src,',
+  'if (snapshot.version > (snapshots.get(src)?.version ?? -1)) snapshots.set(src,',
+]
+
+describe.each([
+  ['4.1-revision-read-after-the-content', 'mid-exchange', useContentRevision],
+  ['4.4-revision-read-after-the-content', 'mid-exchange', useContentRevision],
+  ['4.2-late-snapshot-replaces-newer', 'overtaken', ignoreOlderSnapshots],
+  ['4.3-late-snapshot-replaces-newer', 'overtaken', ignoreOlderSnapshots],
+])('%s in %s', (name, scenario, fix) => {
+  it.each([100, 300, 500])('fails with rounds of %i ms, and passes once fixed', async (intervalMs) => {
+    const interval: Edit = ['every(300', `every(${intervalMs}`]
+    await expectVerdict('violated', name, scenario, [interval])
+    await expectVerdict('passed', name, scenario, [interval, fix])
+  })
+})
+
+it.each(['mid-exchange', 'overtaken'])('%s accepts an RPC timeout of 50 ms', async (scenario) => {
+  const timeout: Edit = ["{ type: 'pull' }", "{ type: 'pull' }, { timeoutMs: 50 }"]
+  await expectVerdict('passed', '4.3-late-snapshot-replaces-newer', scenario, [timeout, ignoreOlderSnapshots])
+})
+
+it('shows the message that overtook the late one', async () => {
+  const options = await loadProgram('4.2-late-snapshot-replaces-newer')
+  const scenarios = options.grader.scenarios.filter(({ name }) => name === 'overtaken')
+  const { report } = await grade({ ...options, grader: { ...options.grader, scenarios } })
+  const steps = report.checks.flatMap(({ steps = [] }) => steps.map(({ text }) => text))
+  expect(steps).toContain(`n2 received n1's "sync" before an older one.`)
+})
+
+it("fails a program that compares two nodes' monotonic clocks", async () => {
+  await expectVerdict('violated', '1.5-cursor-from-own-uptime', 'partitioned-line')
+})
