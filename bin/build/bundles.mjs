@@ -6,6 +6,7 @@ import { extraEntryPoints, extraSources } from './extras.mjs'
 import {
   createRealmPlugins,
   createTextPlugin,
+  deferEmojiPatternPlugin,
   disableInkDevtoolsPlugin,
   realmSources,
   root,
@@ -41,6 +42,7 @@ export const commandLineOptions = {
   // esbuild has a native binary, which npm installs per platform.
   external: ['esbuild'],
   plugins: [
+    deferEmojiPatternPlugin,
     disableInkDevtoolsPlugin,
     ...extraSources.map(([specifier, buildText]) => createTextPlugin(specifier, buildText)),
   ],

@@ -121,6 +121,24 @@ export const disableInkDevtoolsPlugin = {
 }
 
 /**
+ * string-width's pattern for all emoji takes about 70 ms to parse and compile, in every command that lays out text. This
+ * defers it until a character could match: each emoji has either emoji presentation or the selector U+FE0F.
+ * @type {import('esbuild').Plugin}
+ */
+export const deferEmojiPatternPlugin = {
+  name: 'defer-emoji-pattern',
+  setup({ onLoad }) {
+    const eager = String.raw`/^\p{RGI_Emoji}$/v`
+    const deferred = String.raw`{
+      test: (text) => /[\p{Emoji_Presentation}\uFE0F]/u.test(text) && new RegExp("^\\p{RGI_Emoji}$", "v").test(text),
+    }`
+    onLoad({ filter: /[\\/]string-width[\\/]index\.js$/ }, ({ path: file }) => ({
+      contents: readFileSync(file, 'utf8').replace(eager, () => deferred),
+    }))
+  },
+}
+
+/**
  * Finds the script behind a package's command. The shims in node_modules/.bin aren't portable.
  * @param {string} name
  * @param {string} [command]

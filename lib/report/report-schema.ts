@@ -151,7 +151,13 @@ export const reportSchema = z.object({
   /** Set if a stdin/stdout node fails a task that is based on a Maelstrom exercise. */
   originalExercise: originalExercise.optional(),
   /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every run that a pass takes. */
-  overBudget: z.object({ isCorrect: z.boolean() }).optional(),
+  overBudget: z
+    .object({
+      isCorrect: z.boolean(),
+      /** Set if only latency limits failed, so that sending less wouldn't help. */
+      isOnlySlow: z.literal(true).optional(),
+    })
+    .optional(),
   /** Observations that don't affect the verdict. */
   notes: z
     .array(

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { benchFanout } from './fanout.ts'
+import { benchFirstFailure, benchTuning } from './first-failure.ts'
 import { benchGrade } from './grade.ts'
 import { benchHeavy, benchMessages } from './heavy.ts'
 import { benchNodes } from './nodes.ts'
@@ -16,6 +17,8 @@ const [name, argument] = process.argv.slice(2)
 if (name === 'verdict') await benchVerdict(root)
 else if (name === 'why') await benchWhy(root, argument && path.resolve(argument))
 else if (name === 'grade' && argument !== undefined) await benchGrade(root, path.resolve(argument))
+else if (name === 'failure' && argument !== undefined) await benchFirstFailure(root, path.resolve(argument))
+else if (name === 'tuning' && argument !== undefined) await benchTuning(root, path.resolve(argument))
 else if (name === 'startup' && argument !== undefined) benchStartup(root, path.resolve(argument))
 else if (name === 'fanout') await benchFanout(root)
 else if (name === 'table') await benchTable(root, argument && path.resolve(argument))
@@ -27,7 +30,7 @@ else if (name === 'memory') await benchMemory(root)
 else if (name === 'screens') await benchScreens(root)
 else {
   console.error(
-    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | startup <another built checkout> | fanout | table [another built checkout] | heavy | race | nodes | messages | memory | screens',
+    'Usage: npm run bench -- verdict | why [another built checkout] | grade <another built checkout> | failure <another built checkout> | tuning <another built checkout> | startup <another built checkout> | fanout | table [another built checkout] | heavy | race | nodes | messages | memory | screens',
   )
   process.exitCode = 2
 }

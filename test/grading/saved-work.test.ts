@@ -11,9 +11,13 @@ const harness = await setUpHarness()
 const options = await harness.createGradeOptions('2.5')
 const runs = planRuns(options.grader, 1)
 
-it('plans heavy runs after every seed of the light ones', () => {
+it('plans the load before any second seed, and the other heavy run last', () => {
   const names = runs.filter(({ plan }) => !plan.limit).map(({ plan }) => plan.scenario)
-  expect([names[0], ...names.slice(-2)]).toEqual(['mesh-5', 'load', 'load-partitioned'])
+  expect([names[0], names[names.lastIndexOf('mesh-5') - 1], names.at(-1)]).toEqual([
+    'mesh-5',
+    'load',
+    'load-partitioned',
+  ])
 })
 
 it("skips the heavy runs of an incorrect program, and doesn't pass the checks that need them", async () => {

@@ -1,3 +1,4 @@
+import { type LazyList, toArray } from '../../lib/common/lazy-list.ts'
 import type { Bundle } from '../../lib/runtime/program/source-location.ts'
 import type { Sandbox, SandboxRunOptions } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
@@ -10,11 +11,11 @@ export function createInProcessSandbox(programs: { [name: string]: ProgramMain }
   const sandbox = {
     async run(
       { file }: Bundle,
-      plans: Plan[],
+      plans: LazyList<Plan>,
       onTrace: (trace: Trace, index: number) => void,
       { getRunLimit, beforeTrace }: SandboxRunOptions = {},
     ) {
-      for (const [index, plan] of plans.entries()) {
+      for (const [index, plan] of toArray(plans).entries()) {
         if (index >= (getRunLimit?.() ?? plans.length)) break
         const { trace } = simulateProgram(programs[file] as ProgramMain, plan)
         await beforeTrace?.(trace)

@@ -1,5 +1,6 @@
 import path from 'node:path'
-import { type CallExcerpt, type ExcerptFunction, shortenFunction } from '../../report/explanation.ts'
+import type { CallExcerpt, ExcerptFunction } from '../../report/explanation.ts'
+import { shortenFunction } from '../../report/shorten-function.ts'
 import type { CodeLine, RecordedCall } from '../../runtime/program/code-recording.ts'
 import type { CallIndex } from './calls.ts'
 import { type IndexedLine, listSkippedRanges, maxLineLength } from './source-index.ts'

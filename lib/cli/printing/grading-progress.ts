@@ -9,7 +9,7 @@ import { createProgressLog } from './progress-log.ts'
 /**
  * Shows grading progress on stderr, and erases it when grading ends. An interactive terminal also gets the
  * propagation table and the first failure, unless `silent` is set. The verdict appears as soon as it's known. A pipe gets
- * a line now and then, and only if grading is slow.
+ * a line now and then, if grading is slow or a run misses a budget.
  */
 export async function showProgress(
   context: CliContext,
@@ -28,7 +28,8 @@ export async function showProgress(
       verdict = `${context.style.paint(tone, `Verdict: ${label}.`)} `
     }
     snapshot = applyEvent(snapshot, event, context.style.symbols.arrows.right)
-    if (snapshot) display.show({ ...snapshot, status: verdict + snapshot.status })
+    const isRunCount = event.kind === 'run'
+    if (snapshot) display.show({ ...(!silent && snapshot), status: verdict + snapshot.status, isRunCount })
     else display.clear()
   }
 }

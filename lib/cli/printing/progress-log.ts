@@ -1,9 +1,12 @@
+import { sanitize } from '../../common/sanitize.ts'
+import type { CheckResult } from '../../report/report.ts'
 import type { CliContext } from '../process/context.ts'
 
 const defaultIntervalSeconds = 5
 
 /**
  * Prints the latest status on stderr at an interval, so that a long grading in a pipe or in CI doesn't look hung.
+ * A missed budget's numbers are printed at once, because a learner who is tuning needs nothing else.
  * `WORKBENCH_PROGRESS_SECONDS` sets the interval, and 0 turns the lines off.
  */
 export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' | 'now' | 'notify'>) {
@@ -11,10 +14,16 @@ export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' |
   const intervalMs = 1000 * (seconds >= 0 ? Math.min(seconds, 3600) : defaultIntervalSeconds)
   let latest = ''
   let timer: NodeJS.Timeout | undefined
+  let hasPrintedBudget = false
   return {
-    show({ status }: { status: string }): void {
+    show({ status, failure }: { status: string; failure?: CheckResult | undefined }): void {
       latest = status.trim().replace(/([^.])$/, '$1.')
-      if (timer !== undefined || intervalMs === 0) return
+      if (intervalMs === 0) return
+      if (failure?.traffic && !hasPrintedBudget) {
+        hasPrintedBudget = true
+        notify(`Still grading. ${sanitize(failure.message)}`)
+      }
+      if (timer !== undefined) return
       const startedAt = now()
       const print = () => notify(`Still grading after ${Math.round((now() - startedAt) / 1000)} s. ${latest}`)
       timer = setInterval(print, intervalMs).unref()
@@ -22,6 +31,7 @@ export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' |
     clear(): void {
       clearInterval(timer)
       timer = undefined
+      hasPrintedBudget = false
     },
   }
 }

@@ -1,5 +1,6 @@
 // A failure found here isn't confirmed yet; see run-and-confirm.ts. Reruns of a known failure need no more than this.
 
+import { type LazyList, mapLazily } from '../../common/lazy-list.ts'
 import type { GradeEvent } from '../../report/grade-event.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { type Execution, selectExecution } from '../../rules/grader/execution.ts'
@@ -33,7 +34,7 @@ export type EvaluationOptions = Omit<BatchOptions, 'beforeTrace'> & {
 /** Adapts the plans to the program, runs them concurrently under supervision, and applies the checks in plan order. */
 export async function runAndCheckEach(
   subject: ProgramUnderTest,
-  plans: Plan[],
+  plans: LazyList<Plan>,
   onEvaluation: (evaluation: RunEvaluation) => void,
   { selectChecks = () => subject.grader, ...batchOptions }: EvaluationOptions,
 ): Promise<void> {
@@ -61,7 +62,7 @@ export async function runAndCheckEach(
   }
   await sandbox.run(
     program,
-    plans.map((plan) => limitCaps(execution.adaptPlan(plan), caps)),
+    mapLazily(plans, (plan) => limitCaps(execution.adaptPlan(plan), caps)),
     (trace) => onEvaluation(evaluate(trace)),
     {
       ...superviseHeavyRuns(grader, caps),

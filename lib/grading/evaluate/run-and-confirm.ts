@@ -1,3 +1,4 @@
+import { dropLazily, type LazyList } from '../../common/lazy-list.ts'
 import type { Task } from '../../course/track/task.ts'
 import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
@@ -27,7 +28,7 @@ type ConfirmOptions = Pick<EvaluationOptions, 'getRunLimit' | 'selectChecks'> & 
  */
 export async function runAndConfirmEach(
   subject: Subject,
-  plans: Plan[],
+  plans: LazyList<Plan>,
   onOutcome: (outcome: ConfirmedRun, index: number) => void,
   options: ConfirmOptions = {},
 ): Promise<void> {
@@ -53,7 +54,7 @@ export async function runAndConfirmEach(
       if (needsConfirmation(evaluation)) unconfirmed = evaluation
       else report({ kind: 'judged', evaluation })
     }
-    await runAndCheckEach(subject, plans.slice(first), onEvaluation, {
+    await runAndCheckEach(subject, dropLazily(plans, first), onEvaluation, {
       selectChecks,
       getRunLimit: () => (unconfirmed ? 0 : getRunLimit() - first),
       ...(abandonment && { abandonment: { ...abandonment, onAbandon: () => report({ kind: 'abandoned' }) } }),

@@ -1,6 +1,6 @@
 // docs/architecture.md follows one call of `grade` down to a learner's handler, and back.
 
-import { type PlannedRun, planRuns } from '../../rules/grader/planned-runs.ts'
+import { type PlannedRun, planRuns, type SeededRun } from '../../rules/grader/planned-runs.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
 import { buildJob, type GradeOptions, type GradingJob } from './job.ts'
 import { addLastFailure, rerunLastFailure } from './last-failure.ts'
@@ -10,7 +10,7 @@ import { runScenarios } from './run-scenarios.ts'
 import { decideVerdict, type Judgment } from './verdict.ts'
 
 /** Planning takes up to 150 ms, and every save of a program needs the same plans. */
-let lastRuns: PlannedRun[] = []
+let lastRuns: SeededRun[] = []
 
 /** Grades a program on all of a task's scenarios. Throws HarnessFailure on an internal error. */
 export async function grade(

@@ -3,7 +3,6 @@ import { describeAmount } from '../../course/track/limits.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { describeStoppedRun } from '../../report/stopped-run.ts'
-import { isGeneratedPlan } from '../../rules/grader/planned-runs.ts'
 import { hashBundle } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
@@ -88,7 +87,7 @@ export function finishGrading({ now, startedAt, onEvent }: GradingJob, graded: G
 }
 
 function listNotes(
-  { task, grader, runs, omittedRuns, unreachedLimits }: GradingJob,
+  { task, runs, omittedRuns, unreachedLimits }: GradingJob,
   { tally, fatalError }: Judgment,
 ): NonNullable<Report['notes']> {
   const { standing, endlessRetries, replyLoop, stoppedRun, unfinished } = tally
@@ -120,7 +119,7 @@ function listNotes(
       id: 'unfair-runs',
       message: `Grading ignored ${pluralize(unfair.length, 'generated run')} that our solution fails too (${formatList(unfair)}).`,
     })
-  const generated = runs.filter(({ plan }) => isGeneratedPlan(grader, plan)).length
+  const generated = runs.filter(({ scenario }) => scenario.faultModel !== undefined).length
   if (omittedRuns > 0 && standing === 'holds')
     notes.push({
       id: 'fewer-runs',

@@ -1,3 +1,4 @@
+import { mapLazily } from '../../common/lazy-list.ts'
 import { explainNotApplicable } from '../../rules/grader/integer-grader.ts'
 import { isHeavyRun, isLimitRun, type PlannedRun } from '../../rules/grader/planned-runs.ts'
 import { heavyWork } from '../../runtime/sandbox/run-in-order.ts'
@@ -30,7 +31,7 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
     if (outcome.kind === 'judged')
       onEvent({ kind: 'run', done, runs: runs.length, ...summarizeRun(job, outcome.evaluation) })
   }
-  const plans = runs.map(({ plan }) => plan)
+  const plans = mapLazily(runs, ({ plan }) => plan)
   await runAndConfirmEach({ ...job, program: bundled.bundle }, plans, onOutcome, {
     getRunLimit: () => getRunLimit(tally, runs),
     selectChecks: (run) => selectChecks(tally, run),

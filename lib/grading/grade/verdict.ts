@@ -31,11 +31,21 @@ export async function decideVerdict(job: GradingJob, tally: Tally): Promise<Judg
     ...(job.passedWith !== undefined && { passedWith: job.passedWith }),
     verdict: fatalError?.verdict ?? (isViolated ? 'violated' : 'passed'),
     ...(tally.standing === 'over-budget' && {
-      overBudget: { isCorrect: isFullyChecked(job, tally, checks) },
+      overBudget: {
+        isCorrect: isFullyChecked(job, tally, checks),
+        ...(isOnlySlow(tally) && { isOnlySlow: true }),
+      },
     }),
   }
   onEvent({ kind: 'verdict', ...verdict })
   return { tally, failure, verdict, fatalError }
+}
+
+/** Whether every required check that failed is a limit on latency. */
+function isOnlySlow({ checks }: Tally): boolean {
+  return [...checks]
+    .filter(([{ isStar }, { failingRuns }]) => !isStar && failingRuns.length > 0)
+    .every(([{ expects }]) => typeof expects === 'object' && expects.latency !== undefined)
 }
 
 /** Whether the program went through everything that a pass takes. Only a repeatable runner gets every run and fault. */

@@ -1,4 +1,5 @@
 import { formatNumber } from '../../common/format.ts'
+import { needsTuning } from '../../demos/fanout/tuning.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
 import { failedChecks } from '../../report/report.ts'
 import type { RenderOptions } from '../format/render-options.ts'
@@ -7,7 +8,7 @@ import { formatPath, pluralize, sanitize, wrap, wrapIndented } from '../format/t
 import { renderCause, renderExplanation, renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
 import { getCheckBadge } from '../wording/check-wording.ts'
-import { formatReplayCommand } from '../wording/commands.ts'
+import { formatReplayCommand, formatTuningCommand } from '../wording/commands.ts'
 import type { ReportRenderOptions } from './check-text.ts'
 import { renderDebrief, renderNotes } from './debrief-text.ts'
 import {
@@ -40,7 +41,7 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
 }
 
 export function renderNextStep(
-  { task, verdict, isStub, passedWith, needsRuntime, dataRace }: Report,
+  { task, verdict, isStub, passedWith, needsRuntime, dataRace, checks }: Report,
   style: ReportRenderOptions,
 ): string[] {
   // No hint is about locks.
@@ -55,9 +56,16 @@ export function renderNextStep(
       ...renderSuggestedCommand('Read the task:', `npx workbench show ${task}`, style),
       ...renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}`, style),
     ]
-  return verdict === 'passed'
-    ? renderSuggestedCommand('See our solution and other designs:', `npx workbench solution ${task}`, style)
-    : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}${level}`, style)
+  if (verdict === 'passed')
+    return renderSuggestedCommand(
+      'See our solution and other designs:',
+      `npx workbench solution ${task}`,
+      style,
+    )
+  const hint = renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}${level}`, style)
+  if (!needsTuning({ task, checks })) return hint
+  const label = 'To predict the latency, put your own fanout and interval in this command:'
+  return [...renderSuggestedCommand(label, formatTuningCommand(), style), ...hint]
 }
 
 function renderFailure(report: Report, style: ReportRenderOptions): string[][] {

@@ -1,5 +1,6 @@
 import { formatBinOption } from '../../common/bin-option.ts'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
+import { tuningModel } from '../../demos/fanout/tuning.ts'
 import type { Report } from '../../report/report.ts'
 import type { DebriefFindings } from '../../rules/grader/lesson.ts'
 import { getRuntimeCommand, type OtherRuntime } from '../../runtime/program/other-runtimes.ts'
@@ -26,6 +27,11 @@ export function formatExerciseCommand(
 
 export function formatRuntimeCommand(task: string, runtime: OtherRuntime, file: string): string {
   return `npx workbench grade ${task} ${formatBinOption(getRuntimeCommand(runtime, sanitize(file)))}`
+}
+
+export function formatTuningCommand(): string {
+  const { nodes, fanout, intervalMs, latencyMs, deadlineMs } = tuningModel.settings
+  return `npx workbench fanout ${nodes} --latency ${latencyMs} --deadline ${deadlineMs} --fanout ${fanout} --interval ${intervalMs}`
 }
 
 export function formatMistakeCommand(slug: string): string {

@@ -27,8 +27,23 @@ export function getVerdictBadge(
     : { glyph: symbols.failed, tone: 'bad' }
 }
 
-export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget']>) =>
-  isCorrect ? 'correct, but over budget' : 'over budget'
+type OverBudget = NonNullable<Report['overBudget']>
+
+export const formatShortBudgetLabel = ({ isOnlySlow }: OverBudget) =>
+  isOnlySlow ? 'too slow' : 'over budget'
+
+export function formatBudgetLabel(overBudget: OverBudget): string {
+  const label = formatShortBudgetLabel(overBudget)
+  return overBudget.isCorrect ? `correct, but ${label}` : label
+}
+
+function describeOverBudget({ isCorrect, isOnlySlow }: OverBudget, notes: Report['notes']): string {
+  const correct = isCorrect ? 'Correct' : 'Correct as far as checked'
+  if (isOnlySlow) return `${correct}, but values spread too slowly.`
+  if (notes?.some(({ id }) => id === 'stopped-run' || id === 'skipped-runs'))
+    return "Over this task's budget, and too heavy to check in full."
+  return `${correct}, but over this task's budget.`
+}
 
 export function describeEarlyVerdict({ verdict, isStub, passedWith, overBudget }: EarlyVerdict): {
   label: string
@@ -97,10 +112,7 @@ export function describeVerdict({
       return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
     }
     case 'violated':
-      if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
-      if (overBudget && notes?.some(({ id }) => id === 'stopped-run' || id === 'skipped-runs'))
-        return `Over this task's budget, and too heavy to check in full.${duration}`
-      if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
+      if (overBudget) return describeOverBudget(overBudget, notes) + duration
       return `Not yet: ${formatFailureCount({ checks })}.${duration}`
     case 'build-error':
       return 'The program does not build.'

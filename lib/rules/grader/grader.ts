@@ -24,7 +24,7 @@ export type Grader = {
   replySchemas: ReplySchemas
   /** What a node's state is, and what it should be. The checks and the table both use it. Without it, there's no table. */
   replicas?: ReplicaSpec
-  /** The scenario whose first run is shown after a pass. */
+  /** The scenario whose first run is shown after a pass. It runs early, even if it's heavy. */
   featuredScenario: string
   /** Set if the links that a value takes are the task's lesson. Its runs then have a Network tab. */
   teachesTopology?: boolean

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import path from 'node:path'
 import PQueue from 'p-queue'
+import type { LazyList } from '../../common/lazy-list.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Bundle } from '../program/source-location.ts'
@@ -77,7 +78,7 @@ export class Sandbox {
    */
   async run(
     bundle: Bundle,
-    plans: Plan[],
+    plans: LazyList<Plan>,
     onTrace: (trace: Trace, index: number) => void,
     options: SandboxRunOptions = {},
   ): Promise<void> {
@@ -88,7 +89,7 @@ export class Sandbox {
     priority: number,
     signal: AbortSignal | undefined,
     bundle: Bundle,
-    plans: Plan[],
+    plans: LazyList<Plan>,
     onTrace: (trace: Trace, index: number) => void,
     options: SandboxRunOptions = {},
   ): Promise<void> {
@@ -98,7 +99,7 @@ export class Sandbox {
         size: plans.length,
         schedule: (run) => this.#queue.add(run, { priority }),
         runPlan: (index, listeners) =>
-          this.#runPlan(bundle, plans[index] as Plan, { ...options, ...listeners }),
+          this.#runPlan(bundle, plans.at(index) as Plan, { ...options, ...listeners }),
         onTrace,
         signal,
         isClosed: () => this.#closed,

@@ -19,7 +19,13 @@ import { useWindowSize } from '../kit/hooks/use-window-size.ts'
 import { PropagationTable } from '../kit/panes/propagation-table.tsx'
 import { adaptForInk } from './terminal.ts'
 
-export type GradingSnapshot = { status: string; failure?: CheckResult | undefined; trace?: Trace | undefined }
+export type GradingSnapshot = {
+  status: string
+  /** Set if the status only counts the finished runs. */
+  isRunCount?: boolean
+  failure?: CheckResult | undefined
+  trace?: Trace | undefined
+}
 
 const frameMs = 100
 const maxHeight = 20
@@ -28,17 +34,30 @@ const maxHeight = 20
 export function createLiveGrading(output: NodeJS.WriteStream, theme: Theme) {
   const stdout = adaptForInk(output)
   let ink: Instance | undefined
+  let latest: GradingSnapshot | undefined
+  let nextFrame: NodeJS.Timeout | undefined
+  function cancelFrame(): void {
+    clearTimeout(nextFrame)
+    nextFrame = undefined
+  }
+  function draw(): void {
+    cancelFrame()
+    const element = <ThemeContext value={theme}>{latest && <LiveGrading {...latest} />}</ThemeContext>
+    if (ink) ink.rerender(element)
+    else ink = render(element, { stdout, patchConsole: false, maxFps: 240 })
+  }
   return {
     show(snapshot: GradingSnapshot) {
-      const element = (
-        <ThemeContext value={theme}>
-          <LiveGrading {...snapshot} />
-        </ThemeContext>
-      )
-      if (ink) ink.rerender(element)
-      else ink = render(element, { stdout, patchConsole: false, maxFps: 240 })
+      const isNewFailure = snapshot.failure !== latest?.failure
+      // Drawing a frame takes longer than most runs do, so runs that only advance the count share one.
+      const isRoutine = ink !== undefined && !isNewFailure && snapshot.isRunCount
+      latest = snapshot
+      if (isRoutine) nextFrame ??= setTimeout(draw, frameMs)
+      else draw()
     },
     clear() {
+      cancelFrame()
+      latest = undefined
       // Unmounting draws a final frame. An empty one takes one row, so move back over it.
       ink?.rerender(null)
       ink?.unmount()

@@ -106,7 +106,7 @@ describe.each([
     const evaluation = evaluateRun(grader, runPlan(program, buildScenarioPlan(grader, 'backlog')))
     expect(listUnobservedKeys(evaluation)).toEqual(['k64'])
     const sandbox: ProgramRunner = {
-      run: async (_, [plan], onTrace) => onTrace(runPlan(program, plan as Plan).trace, 0),
+      run: async (_, plans, onTrace) => onTrace(runPlan(program, plans.at(0) as Plan).trace, 0),
     }
     const observed = await observeFailingKeys(
       { grader, sandbox, program: createFakeBundle('store') },

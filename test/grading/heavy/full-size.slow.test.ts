@@ -35,6 +35,7 @@ describe('full-state gossip on 2.5', () => {
       ])
       // A heavy run was skipped, so the program isn't called correct.
       expect(report).toMatchObject({ verdict: 'violated', overBudget: { isCorrect: false } })
+      expect(report.overBudget?.isOnlySlow).toBeUndefined()
       expect(noteIds).toEqual(['skipped-runs'])
       expect(report.checks.find(({ id }) => id === 'convergence')?.status).toBe('skipped')
     },

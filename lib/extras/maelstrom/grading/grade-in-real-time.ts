@@ -1,3 +1,4 @@
+import { toArray } from '../../../common/lazy-list.ts'
 import { addDebrief } from '../../../grading/grade/grade.ts'
 import { buildJob, type GradeOptions } from '../../../grading/grade/job.ts'
 import { reportJudgment } from '../../../grading/grade/report-judgment.ts'
@@ -60,7 +61,8 @@ export async function gradeInRealTime(
   let runCount = 0
   let runWithStackTrace: Trace | undefined
   const sandbox: ProgramRunner = {
-    async run(_bundle, plans, onTrace) {
+    async run(_bundle, lazyPlans, onTrace) {
+      const plans = toArray(lazyPlans)
       let index = 0
       const failedProbe = runCount === 0 && (await probeReads(grader, plans, runNow))
       const traces = failedProbe

@@ -1,5 +1,6 @@
 import { pluralize } from '../../../common/format.ts'
-import { type CallExcerpt, type ExcerptFunction, shortenFunction } from '../../../report/explanation.ts'
+import type { CallExcerpt, ExcerptFunction } from '../../../report/explanation.ts'
+import { shortenFunction } from '../../../report/shorten-function.ts'
 import type { ColumnRange, SyntaxToken } from '../../../runtime/program/code-recording.ts'
 import { listSyntaxTokens } from '../../format/highlight.ts'
 import type { RenderOptions } from '../../format/render-options.ts'

@@ -1,6 +1,7 @@
 import { Box } from 'ink'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
 import {
+  formatShortBudgetLabel,
   formatStubLabel,
   formatVerdictLabel,
   getVerdictBadge,
@@ -41,7 +42,8 @@ export function summarizeChecks(report: Report | undefined, { paint, symbols }: 
   if (!report) return 'not graded yet'
   if (report.isStub) return formatStubLabel(report.passedWith)
   if (report.verdict === 'passed') return paint('good', `${symbols.passed} passed`)
-  if (report.overBudget) return paint('warn', `${symbols.failed} over budget`)
+  if (report.overBudget)
+    return paint('warn', `${symbols.failed} ${formatShortBudgetLabel(report.overBudget)}`)
   const required = report.checks.filter((check) => check.required)
   const failed = required.filter(({ status }) => status === 'failed')
   const { verdict } = report

@@ -1,3 +1,4 @@
+import { tuningModel } from '../../../demos/fanout/tuning.ts'
 import { type FanoutSettings, unset } from './inputs.ts'
 
 /** The settings of a task's debrief. `difference` says why the calculator's numbers don't match it, if they don't. */
@@ -41,8 +42,7 @@ export const taskModels: TaskModel[] = [
       "Here, nodes only push one value. Task 2.3's debrief times many values, and your nodes may also pull, so the times differ.",
   },
   {
-    task: '2.5',
-    settings: { nodes: 25, model: 'forever', fanout: 2, intervalMs: 200, latencyMs: 100, deadlineMs: 600 },
+    ...tuningModel,
     difference:
       'Here, nodes only push one value. In task 2.5, values share messages, and your nodes may also pull, so costs and times differ.',
   },

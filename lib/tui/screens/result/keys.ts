@@ -1,6 +1,13 @@
 import { dirname, resolve } from 'node:path'
+import { needsTuning } from '../../../demos/fanout/tuning.ts'
 import { bind, bindAction, type KeyBinding, type Keymap, unless } from '../../kit/keys/keymap.ts'
-import { back, bindChallenge, openComparisons, openInterview } from '../../kit/keys/shared-bindings.ts'
+import {
+  back,
+  bindChallenge,
+  openCalculator,
+  openComparisons,
+  openInterview,
+} from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { openLostWrite } from '../lww/keys.ts'
 import { describeMissingViewer, getRunKeymap, hasPassed, type RunKeys } from '../run/keys.ts'
@@ -47,7 +54,9 @@ function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: R
       'rerun',
     ),
   )
-  const fixing = [bindEdit(task, state, findShownLine(run, task)), bindHint(task)]
+  const report = getReport(run)
+  const tuning = report && needsTuning(report) ? [openCalculator] : []
+  const fixing = [bindEdit(task, state, findShownLine(run, task)), ...tuning, bindHint(task)]
   const primary = isPassed ? [bindNextTask(task, state), solution] : [...fixing, ...(hasCause ? [cause] : [])]
   // An 80-column footer must have room for the tab's own keys, and for the key that switches tabs.
   const hasEvents = tab === 'Why' && run.why !== undefined

@@ -33,6 +33,12 @@ export function GradingView({ run }: { run: RunState }) {
     const text = tone === 'bad' ? paint('strong', sanitize(name)) : sanitize(name)
     return wrapIndented(` ${paint(tone, glyph || label)} `, text, columns)
   })
+  // A learner who is tuning needs only these numbers, and the remaining runs can take many seconds.
+  const failure = run.viewer?.focus?.check
+  const measurement =
+    failure?.required && failure.traffic
+      ? wrapIndented(` ${paint('bad', symbols.failed)} `, sanitize(failure.message), columns)
+      : []
   const position = completed.findIndex((other) => isSameRun(other, preview?.source.plan))
   const isRerun = preview !== undefined && preview.source === run.rerun?.network.trace
   const name = isRerun || position === -1 ? 'The last failing run' : `Run ${position + 1}`
@@ -42,13 +48,14 @@ export function GradingView({ run }: { run: RunState }) {
         <Text wrap="truncate">{describeRerun(run, theme)}</Text>
       </Box>
       <Lines lines={checklist} />
-      {preview && rows - checklist.length - 4 >= minTableRows && (
+      {preview && rows - checklist.length - measurement.length - 4 >= minTableRows && (
         <Pane
           title={`${name} at ${formatShortTime(preview.viewer.at)}${symbols.separator}${describeConditions(preview.source.plan)}`}
         >
           <PropagationTable viewer={preview.viewer} />
         </Pane>
       )}
+      <Lines lines={measurement} />
     </>
   )
 }
