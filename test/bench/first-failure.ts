@@ -11,6 +11,8 @@ import { startInTerminal } from '../tui/harness/terminal.ts'
 import { formatMs, print, quantile } from './measure.ts'
 import { startUi } from './ui.ts'
 
+// For a quick run, set BENCH_PAIRS=1 BENCH_TASKS=1.5,2.5.
+const selectedTasks = process.env.BENCH_TASKS?.split(',')
 const pairsPerCase = Number(process.env.BENCH_PAIRS ?? 3)
 const latencyText = /The time to reach every node was \d+ ms/
 
@@ -20,7 +22,7 @@ type Pair = { baseline: number; own: number }
 export async function benchFirstFailure(root: string, baselineRoot: string): Promise<void> {
   print('grade to first failure', 'baseline → here')
   const pairs: Pair[] = []
-  for (const task of loadTrack(root).tasks) {
+  for (const task of loadTrack(root).tasks.filter(({ number }) => selectedTasks?.includes(number) ?? true)) {
     const [file] = listPrograms(task, 'mistakes') as [string]
     const pair = await compare(root, baselineRoot, (checkout) => timeGrade(checkout, task, file, /^✗/m))
     printPair(`${task.number} ${path.parse(file).name}`, pair)
