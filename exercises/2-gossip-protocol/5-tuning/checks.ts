@@ -144,7 +144,8 @@ export function* limitsLatency(run: Run, costLimit = limits.perOp) {
         }),
         ...describePath(run, value, node),
         cause,
-        !isComplete && step.missing(run.trace.end.at, `${node} never stored it.`, { node, value }),
+        !isComplete &&
+          step.missing(run.trace.end.at, `${node} hadn't stored it when the run ended.`, { node, value }),
       ],
     })
   // Show the first slow value, because only the start of the run has its code recorded.
@@ -159,8 +160,10 @@ function describeCost(run: Run, limit: number): string {
 }
 
 function describeLatency(run: Run): string {
-  const { medianMs, maxMs } = measureLatency(run)
-  const show = (ms: number) => (Number.isFinite(ms) ? format.time(ms) : 'infinite')
+  const { medianMs, maxMs, spreads } = measureLatency(run)
+  // A value that was still spreading when the run ended had at least this long.
+  const tailMs = run.endsAt - Math.max(...spreads.map(({ requestedAt }) => requestedAt))
+  const show = (ms: number) => (Number.isFinite(ms) ? format.time(ms) : `over ${format.time(tailMs)}`)
   return `The time to reach every node was ${show(medianMs)} for the median value (limit ${show(limits.medianMs)}), and ${show(maxMs)} for the slowest (limit ${show(limits.maxMs)}).`
 }
 

@@ -1,5 +1,5 @@
 import { check, defineGrader, type Run, star, subjects } from '#checks'
-import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
+import { checkAckedValuesAfterHeal, checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
 import {
   readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
@@ -17,7 +17,14 @@ const isCheaperAndFast = (run: Run) => [
   ...limitsCost(run, limits.starPerOp),
   ...limitsLatency(run, limits.starPerOp),
 ]
-const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, healWithinMs)
+const loadScenarios = ['load', 'load-partitioned']
+
+/** A load ends before its last values are due, so a value that is still spreading at the end isn't lost. */
+function converges(run: Run) {
+  return loadScenarios.includes(run.plan.scenario)
+    ? checkAckedValuesAfterHeal(run, workload, healWithinMs)
+    : checkConvergenceAfterHeal(run, workload, healWithinMs)
+}
 
 /**
  * Tunable gossip within a budget. The `load` scenario has 25 nodes, 100 ms per hop and 100 requests/s, half of them reads.
@@ -37,12 +44,12 @@ export default defineGrader({
     readsAtOnceWithoutSideEffects(workload, { only: ['mesh-5', 'partition'] }),
     check('stats', 'gossip_stats matches what the node really received, sent and stored', reportsStats, {
       judges: subjects.replies('gossip_stats'),
-      except: ['load', 'load-partitioned'],
+      except: loadScenarios,
       modes: ['partial-runs'],
     }),
     check('message-cost', 'Costs under 30 messages per request, with or without a partition', isCheap, {
       judges: subjects.all(subjects.messages, fullLoad),
-      only: ['load', 'load-partitioned'],
+      only: loadScenarios,
       modes: ['traffic', 'no-shrink', 'partial-runs'],
     }),
     check(

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
 import { planLoad } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
+import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { computeMetrics } from '../../../../lib/grading/evaluate/run-metrics.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import flood from '../../../../solutions/2-gossip-protocol/5-tuning/references/flood.ts'
@@ -35,6 +36,23 @@ describe('the load scenario', () => {
     const times = plan.operations.map(({ at }) => at)
     expect(Math.max(...times) - Math.min(...times)).toBe(19_990)
     expect(plan.until).toBe(Math.min(...times) + 22_000)
+  })
+
+  it.each([
+    [3000, 'holds'],
+    [6000, 'fails'],
+  ])('gives a value 5 s, so if a flood takes %i ms, convergence %s', (totalMs, kind) => {
+    // The grid's corners are eight hops apart, and the run ends 2 s after the last write.
+    const run = simulateProgram(flood, {
+      ...planLoad(createRng(1, 'slow'), { from: 1000, to: 5000 }),
+      scenario: 'load',
+      latency: { kind: 'constant', ms: totalMs / 8 },
+    })
+    const { findings } = evaluateRun(
+      { ...grader, checks: grader.checks.filter(({ id }) => id === 'convergence') },
+      run,
+    )
+    expect(findings.map(({ finding }) => finding.kind)).toEqual([kind])
   })
 
   it('differs from seed to seed', () => {
