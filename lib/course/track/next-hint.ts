@@ -8,11 +8,14 @@ export function isSpoiler({ step }: Hint): boolean {
   return step === 'code'
 }
 
+/** Whether this is a storm that broke the protocol check. That check's hints are all about replies to clients. */
+export function lacksHints({ id, reason }: HintedFailure): boolean {
+  return id === 'protocol' && reason === 'message-storm'
+}
+
 /** A program that fails a limit run has passed the ordinary runs, so it already does what the check's own hints advise. */
-export function isHintFor({ checks }: Hint, { id, reason, threshold }: HintedFailure): boolean {
-  // The protocol's hints are about replies to clients, which a storm has nothing to do with.
-  if (id === 'protocol' && reason === 'message-storm') return false
-  return checks.includes(threshold ? limitsTag : id)
+export function isHintFor({ checks }: Hint, failure: HintedFailure): boolean {
+  return !lacksHints(failure) && checks.includes(failure.threshold ? limitsTag : failure.id)
 }
 
 /**

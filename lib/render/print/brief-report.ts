@@ -1,4 +1,5 @@
 import { formatNumber } from '../../common/format.ts'
+import { lacksHints } from '../../course/track/next-hint.ts'
 import { needsTuning } from '../../demos/fanout/tuning.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
 import { findLeadingCheck } from '../../report/report.ts'
@@ -46,6 +47,7 @@ export function renderNextStep(
 ): string[] {
   // No hint is about locks.
   if (dataRace) return []
+  if (checks.some(lacksHints)) return []
   const level = style.hintLevel === undefined ? '' : ` --level ${style.hintLevel}`
   if (passedWith)
     return wrapIndented('', 'To regrade that program, use grade with --file or --bin.', style.width)

@@ -36,7 +36,7 @@ export function explainStorm(run: Run): Violation | undefined {
   const wasKnown = value !== undefined && arrival && run.replicas.has(src, value, arrival)
   const text = wasKnown
     ? `${src} already had ${formatValue(value)}, but sent it to ${dest} again.`
-    : `${src} responded by sending ${dest} the same message again.`
+    : `That made ${src} send ${dest} the same message again.`
   return fail({
     reason: 'message-storm',
     message: `Message storm: ${subject} ${motion}.`,

@@ -60,7 +60,8 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const at = Math.max(reachableAt, (recovery ?? drop ?? transmission?.deliveries[0] ?? since).at)
   if (transmission && !transmission.isReply && !link.isEncoded && lost.length + exchange.length === 0) {
     const prefix = recovery ? `${describeRecovery(run, recovery).text} ` : ''
-    const text = `${prefix}${from} didn't resend ${label} to ${to} between ${formatTime(transmission.event.at)} and ${formatTime(until)}.`
+    const verb = limit ? "didn't resend" : 'never resent'
+    const text = `${prefix}${from} ${verb} ${label} to ${to}${limit}.`
     return [...steps, step.missing(at, text + describeLaterSend(run, link), subject)]
   }
 

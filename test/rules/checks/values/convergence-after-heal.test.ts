@@ -45,7 +45,7 @@ describe('checkAckedValuesAfterHeal fails', () => {
 
   it('with only the interval that it saw, when a slow retry is still due', () => {
     const { steps } = expectFailure(check(createRetryingProgram(60_000)))
-    expect(steps.at(-1)?.text).toMatch(/n1 didn't resend 4711 to n2 between 2 s and [\d.]+ s\.$/)
+    expect(steps.at(-1)?.text).toMatch(/n1 never resent 4711 to n2\.$/)
   })
 
   it('when the retry comes too late', () => {
