@@ -95,7 +95,7 @@ async function findExerciseEntryPoints() {
   const files = await readdir(path.join(root, 'exercises'), { recursive: true })
   return files
     .map((file) => `exercises/${file.replaceAll(path.sep, '/')}`)
-    .filter((file) => /\/(\d[^/]*\/grader|study\/comparisons\/\d[^/]*)\.ts$/.test(file))
+    .filter((file) => /\/(\d[^/]*\/grader\/grader|study\/comparisons\/\d[^/]*)\.ts$/.test(file))
     .sort()
     .map((file) => ({ in: file, out: file.replace(/\.ts$/, '') }))
 }

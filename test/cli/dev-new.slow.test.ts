@@ -39,7 +39,7 @@ describe('dev new', () => {
 
   it.each([
     ['1.99', 'node-id', number],
-    ['99.1', 'node-id', 'subtrack.md'],
+    ['99.1', 'node-id', 'README.md'],
     [number, 'Not a slug', '"Not a slug"'],
     [number, 'batching', '1.4'],
   ])('rejects %s %s with an error that mentions %s', async (taskNumber, slug, detail) => {
@@ -127,7 +127,7 @@ describe('a scaffolded task', () => {
         debrief: {},
       })
     const write = (file: string, text: string) => addFiles(repoCopy, { [file]: text })
-    const taskFile = `exercises/${folder}/task.md`
+    const taskFile = `exercises/${folder}/README.md`
     const addTaskTo = (file: string) =>
       write(file, readFromCopy(file).replace(/^tasks: .*/m, `$&, ${number}`))
     const template = readFromCopy(taskFile)
@@ -144,8 +144,10 @@ describe('a scaffolded task', () => {
       () => addTaskTo('exercises/study/interview.md'),
       () => addTaskTo('exercises/study/concepts.md'),
       // Adds a dependency. The "12.75" causes a new lint problem (an untested number), which the next fix resolves.
-      () =>
-        write(taskFile, readFromCopy(taskFile).replace('\n---\n', '\nbuilds: 1.1\n---\nIt takes 12.75 s.\n')),
+      () => {
+        write(`exercises/${folder}/grader/task.json`, JSON.stringify({ level: 'beginner', builds: ['1.1'] }))
+        write(taskFile, `${readFromCopy(taskFile)}\nIt takes 12.75 s.\n`)
+      },
       () => write('test/course/track/task-numbers.test.ts', `'${number}'`),
     ]
     for (const fix of fixes) {

@@ -28,7 +28,7 @@ afterAll(() => sandbox.close())
 /** Returns the messages that the failure's steps point at, and the step that it highlights. */
 async function explain(name: string, overrides: Partial<Plan> & { scenario: string }) {
   const folder = tasks.find(({ number }) => name.startsWith(number))?.folder ?? ''
-  const { default: grader } = (await import(join(folder, 'grader.ts'))) as { default: Grader }
+  const { default: grader } = (await import(join(folder, 'grader', 'grader.ts'))) as { default: Grader }
   const file = join(createTempDir(), 'program.ts')
   copyFileSync(new URL(`regressions/${name}.txt`, import.meta.url), file)
   const bundled = await bundleProgram(file)

@@ -1,6 +1,6 @@
 // Traffic that the workload forces isn't the program's fault. Each test pairs it with similar traffic that is.
 import { expect, it } from 'vitest'
-import { limitsForwardRate } from '../../exercises/1-naive-broadcast/3-random-gossip/checks.ts'
+import { limitsForwardRate } from '../../exercises/1-naive-broadcast/3-random-gossip/grader/checks.ts'
 import { describeEndlessRetries } from '../../lib/rules/checks/network/endless-retries.ts'
 import { isHeavyTraffic } from '../../lib/rules/checks/network/heavy-traffic.ts'
 import { describeReplyLoop } from '../../lib/rules/checks/network/reply-loops.ts'

@@ -53,7 +53,7 @@ function mute(node: Node): Node {
 }
 
 describe.each(allTasks(loadTrack()))('$number', async (task) => {
-  const grader: Grader = (await import(path.join(task.folder, 'grader.ts'))).default
+  const grader: Grader = (await import(path.join(task.folder, 'grader', 'grader.ts'))).default
   const listPassed = (main: ProgramMain) =>
     grade(grader, main).flatMap(({ id, status }) => (status === 'passed' ? id : []))
 

@@ -44,7 +44,7 @@ function listRequests(grader: Grader): Body[] {
 
 // Maelstrom's Go library exits on a message type that has no handler.
 it.each(tasks)('sends only the message types that task $number lists', ({ task, grader }) => {
-  const text = readFileSync(join(task.folder, 'task.md'), 'utf8').replace(/\bno\s+`\w+`/g, '')
+  const text = readFileSync(join(task.folder, 'README.md'), 'utf8').replace(/\bno\s+`\w+`/g, '')
   const types = new Set(listRequests(grader).map(({ type }) => type))
   expect([...types].filter((type) => !new RegExp(`[\`"]${type}\\b`).test(text))).toEqual([])
 })

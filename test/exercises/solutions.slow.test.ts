@@ -2,7 +2,7 @@
 import path from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { contract as storeContract } from '../../exercises/5-beyond-the-track/6-bounded-packets/scenarios.ts'
+import { contract as storeContract } from '../../exercises/5-beyond-the-track/6-bounded-packets/grader/scenarios.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { Run } from '../../lib/rules/checks/run.ts'
 import { isolateAll, isolateNode, partition } from '../../lib/rules/scenarios/partitions.ts'

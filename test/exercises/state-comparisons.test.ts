@@ -6,7 +6,7 @@ import { runPlan } from '../support/run.ts'
 import { buildScenarioPlan, loadBuggyPrograms } from '../support/task-grading.ts'
 
 async function findComparisons(task: string, slug: string, scenario: string): Promise<StateComparison[]> {
-  const url = new URL(`../../exercises/${task}/grader.ts`, import.meta.url)
+  const url = new URL(`../../exercises/${task}/grader/grader.ts`, import.meta.url)
   const { default: grader } = (await import(url.href)) as { default: Grader }
   const run = runPlan((await loadBuggyPrograms(task))(slug), buildScenarioPlan(grader, scenario))
   return evaluateRun(grader, run)

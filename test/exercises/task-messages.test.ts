@@ -6,7 +6,7 @@ import { renderTaskMessages } from './render-task-messages.ts'
 
 const tasks = await Promise.all(
   allTasks(loadTrack()).map(async ({ number, title, folder }) => {
-    const grader: Grader = (await import(join(folder, 'grader.ts'))).default
+    const grader: Grader = (await import(join(folder, 'grader', 'grader.ts'))).default
     return { number, title, grader }
   }),
 )

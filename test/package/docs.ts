@@ -18,3 +18,12 @@ export function readCodeBlock(file: string, language: string, index = 0): string
   if (code === undefined) throw new Error(`${file} has no ${language} code block at index ${index}`)
   return code
 }
+
+/** A document's links and images, in order. */
+export function readLinks(file: string): { text: string; href: string }[] {
+  const links: { text: string; href: string }[] = []
+  marked.walkTokens(marked.lexer(readDoc(file)), (token) => {
+    if (token.type === 'link' || token.type === 'image') links.push({ text: token.text, href: token.href })
+  })
+  return links
+}

@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { commands } from '../../lib/cli/commands.ts'
+import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { createTempDir, executable, learnerProgramPath } from '../cli/workbench.ts'
-import { readCodeBlock, readCodeBlocks, readDoc } from './docs.ts'
+import { readCodeBlock, readCodeBlocks, readDoc, readLinks } from './docs.ts'
 import { repository } from './npm.ts'
 
 const tutorial = 'docs/learning.md'
@@ -58,14 +59,34 @@ it('the command reference lists every command', () => {
   expect(new Set(documented)).toEqual(new Set(commands.map(({ name }) => name)))
 })
 
-const guides = readdirSync(join(repository, 'docs'))
-  .filter((name) => name.endsWith('.md'))
-  .map((name) => `docs/${name}`)
+const documents = ['docs', 'exercises', 'lib', 'solutions', 'test'].flatMap((top) =>
+  readdirSync(join(repository, top), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => join(top, name)),
+)
 
-it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...guides])(
+it('the table of contents links to every part and task, in order, by its title', () => {
+  const track = loadTrack()
+  const expected = track.subtracks.flatMap((part) => {
+    const partFolder = `${part.number}-${part.slug}`
+    const tasks = allTasks(track).filter(({ subtrack }) => subtrack === part)
+    return [
+      { text: `${part.number}. ${part.title}`, href: `${partFolder}/README.md` },
+      ...tasks.map((task) => ({
+        text: `${task.number} ${task.title}`,
+        href: `${partFolder}/${basename(task.folder)}/README.md`,
+      })),
+    ]
+  })
+  expect(readLinks('exercises/README.md').filter(({ href }) => /^\d/.test(href))).toEqual(expected)
+})
+
+it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...documents])(
   '%s has no broken relative links',
   (file) => {
-    const links = readDoc(file).match(/(?<=\]\()(?!https?:)[^)]+/g) ?? []
+    const links = readLinks(file)
+      .map(({ href }) => href)
+      .filter((href) => !URL.canParse(href))
     const broken = links.filter((link) => {
       const [path, anchor] = link.split('#')
       const target = path ? join(dirname(file), path) : file

@@ -62,9 +62,10 @@ describe('the installed package', () => {
   it('includes tasks, solutions and compiled graders, but no grader sources', async () => {
     const task = path.join('1-naive-broadcast', '1-basic-broadcast')
     const exercise = await readdir(packagePath('exercises', task))
-    expect(exercise.sort()).toEqual(['hints.md', 'stub.ts', 'task.md'])
+    expect(exercise.sort()).toEqual(['README.md', 'grader', 'hints.md', 'stub.ts'])
+    expect(await readdir(packagePath('exercises', task, 'grader'))).toEqual(['task.json'])
     expect(await readdir(packagePath('solutions', task))).toContain('solution.ts')
-    expect(await readdir(packagePath('dist', 'exercises', task))).toEqual(['grader.js'])
+    expect(await readdir(packagePath('dist', 'exercises', task, 'grader'))).toEqual(['grader.js'])
   })
 
   it('includes no source maps', async () => {

@@ -34,7 +34,7 @@ const runNode = (...args: string[]) =>
 afterEach(killAllTerminals)
 
 it.each([
-  ['an edited grader', 'npm run build', () => edit(`${task}/grader.ts`)],
+  ['an edited grader', 'npm run build', () => edit(`${task}/grader/grader.ts`)],
   ['a deleted source', 'npm run build', () => remove('lib/runtime/realm/main.ts')],
   ['an unfinished build', 'npm run build', () => remove('dist/source-stamps.json')],
   ['a new lock file', 'npm ci && npm run build', () => edit('package-lock.json')],
@@ -52,7 +52,7 @@ it.each([
 it('new mtimes, a stray file and edited texts need no rebuild', async () => {
   writeFileSync(join(clone, task, 'mine.ts'), '')
   edit(`${task}/stub.ts`)
-  edit(`${task}/task.md`)
+  edit(`${task}/README.md`)
   expect(await run('list')).toMatchObject({ code: 0 })
 })
 
@@ -62,7 +62,7 @@ it('a copy without lib/ counts as installed', async () => {
 })
 
 it('a stale build still completes words, but has no testing API', async () => {
-  edit(`${task}/grader.ts`)
+  edit(`${task}/grader/grader.ts`)
   expect((await run('complete', '--', 'gr')).stdout).toContain('grade')
   expect((await runNode('dist/testing.js')).stderr).toContain("code: 'stale-build'")
 })
@@ -100,15 +100,15 @@ it.each(['dist/workbench.js', 'dist/testing.js', 'bin/build.mjs'])(
 )
 
 it.each([
-  ['grading with a new text', 'g', () => edit(`${task}/task.md`)],
-  ['showing a new text', '\r', () => edit(`${task}/task.md`)],
+  ['grading with a new text', 'g', () => edit(`${task}/README.md`)],
+  ['showing a new text', '\r', () => edit(`${task}/README.md`)],
   ['loading a deleted chunk', 'g', () => remove('dist/chunks')],
 ])('a UI that is open during an update asks for a restart instead of %s', async (_, key, change) => {
   const args = [join(clone, 'dist/workbench.js'), 'start']
   const terminal = startInTerminal(process.execPath, args, { columns: 100, rows: 30 }, {}, createTempDir())
   await terminal.waitForText('1.1')
   if (key === 'g') await terminal.pressAndWait('\r', 'g grade')
-  edit(`${task}/grader.ts`)
+  edit(`${task}/grader/grader.ts`)
   change()
   await terminal.pressAndWait(key, 'Restart it')
   expect(terminal.output()).not.toContain('Internal error')

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import healingGrader from '../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
+import healingGrader from '../../exercises/1-naive-broadcast/5-partition-healing/grader/grader.ts'
 import { grade } from '../../lib/grading/grade/grade.ts'
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import type { Finding } from '../../lib/rules/checks/finding.ts'

@@ -1,5 +1,5 @@
-import type { Entry } from '../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
-import { contract, observeKeys } from '../../exercises/4-epidemic-crdts/3-lww-kv/scenarios.ts'
+import type { Entry } from '../../exercises/4-epidemic-crdts/3-lww-kv/grader/model.ts'
+import { contract, observeKeys } from '../../exercises/4-epidemic-crdts/3-lww-kv/grader/scenarios.ts'
 import type { Run } from '../../lib/rules/checks/run.ts'
 import { compareEntries } from '../../lib/rules/checks/store/write-order.ts'
 import { partitionBetween } from '../../lib/rules/scenarios/partitions.ts'

@@ -19,7 +19,9 @@ export async function setUpMutants() {
   const harness = await setUpHarness()
   return async function loadTask(number: string) {
     const task = resolveTask(number, { cwd: process.cwd() })
-    const { default: grader } = (await import(path.join(task.folder, 'grader.ts'))) as { default: Grader }
+    const { default: grader } = (await import(path.join(task.folder, 'grader', 'grader.ts'))) as {
+      default: Grader
+    }
     const withLimitRuns = addLimitRuns(grader, task.limits)
     /** Grades one of the task's programs after replacing `from` with `to` in its source. */
     const gradeMutant = async (file: string, from: string, to: string, runs: string) => {

@@ -2,8 +2,8 @@ import { sum } from '#checks'
 import { type Comparison, type ComparisonMetric, createHalvesFault } from '#demos'
 import { createRng, evenlySpacedTimes, nodeIds, pickRandom } from '#scenarios'
 import type { Fault } from '#trace'
-import { findEarlyRejections, findSales } from '../../5-beyond-the-track/4-last-seat/checks.ts'
-import { planSale } from '../../5-beyond-the-track/4-last-seat/scenarios.ts'
+import { findEarlyRejections, findSales } from '../../5-beyond-the-track/4-last-seat/grader/checks.ts'
+import { planSale } from '../../5-beyond-the-track/4-last-seat/grader/scenarios.ts'
 
 const taskDir = 'solutions/5-beyond-the-track/4-last-seat'
 const nodes = nodeIds(5)

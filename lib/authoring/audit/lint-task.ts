@@ -61,9 +61,9 @@ export function lintTask(
   const unverified = findUnverifiedNumbers(root, task)
   const sections = readTaskSections(task)
   return [
-    sections.opening === '' && 'Start task.md with a sentence that says what the learner will build.',
+    sections.opening === '' && 'Start README.md with a sentence that says what the learner will build.',
     [sections.problem, sections.idea, sections.goal].includes('') &&
-      'task.md needs a "## Problem", an "## Idea" and a "## Goal" section.',
+      'README.md needs a "## Problem", an "## Idea" and a "## Goal" section.',
     sections.prediction === undefined &&
       'End the Idea with a prediction, and one of the commands in docs/writing-tasks.md that answers it.',
     sections.checks.filter(({ isStar }) => !isStar).length > maxRequiredChecks + 1 &&
@@ -88,15 +88,15 @@ export function lintTask(
     !coversTask(loadConcepts(root, track)) &&
       `Add ${task.number} to the "tasks" of each concept it uses in exercises/study/concepts.md.`,
     !coversTask(loadPrerequisites(root, track)) &&
-      `The task has no prerequisites. Add a line such as "builds: 1.1" to the front matter of task.md, or add ${task.number} to a "from" in exercises/study/prerequisites.md.`,
+      `The task has no prerequisites. Add one to "builds" in grader/task.json, or add ${task.number} to a "from" in exercises/study/prerequisites.md.`,
     unverified.length > 0 &&
-      `task.md has numbers that aren't in its grader: ${unverified.join(', ')}. Verify them in test/course/track/task-numbers.test.ts.`,
+      `README.md has numbers that aren't in its grader: ${unverified.join(', ')}. Verify them in test/course/track/task-numbers.test.ts.`,
     ...findHeadingMismatches(sections, checks),
   ].filter((warning) => warning !== false)
 }
 
 /**
- * Finds decimals and percentages in task.md that could go stale, because no test reads the text and they appear in
+ * Finds decimals and percentages in README.md that could go stale, because no test reads the text and they appear in
  * neither the task's code nor its tests. Ignores plain integers, which are mostly names, years and simple counts.
  */
 function findUnverifiedNumbers(root: string, task: Task): string[] {
@@ -105,7 +105,7 @@ function findUnverifiedNumbers(root: string, task: Task): string[] {
   if (!existsSync(tests)) return []
   const taskTests = readSources(path.join(tests, path.relative(root, task.folder)))
   const sharedTest = readFileSync(path.join(tests, 'course', 'track', 'task-numbers.test.ts'), 'utf8')
-  if (taskTests.includes('task.md') || sharedTest.includes(`'${task.number}'`)) return []
+  if (taskTests.includes('README.md') || sharedTest.includes(`'${task.number}'`)) return []
   const code = readSources(task.folder) + taskTests
   const numbers = new Set(code.match(/\b\d[\d_]*(\.\d+)?\b/g)?.map(parseNumber))
   return extractQuantities(readTaskText(task)).filter((quantity) => {

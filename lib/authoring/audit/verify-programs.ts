@@ -204,7 +204,7 @@ async function verifyMistakes(audit: TaskAudit) {
       const message =
         file === undefined
           ? `No program makes this mistake: write ${path.relative(root, mistakeFile(task, slug))}.`
-          : `The grader doesn't declare this mistake: define it in ${path.relative(root, path.join(task.folder, 'mistakes.ts'))}.`
+          : `The grader doesn't declare this mistake: define it in ${path.relative(root, path.join(task.folder, 'grader', 'mistakes.ts'))}.`
       mistakes.push({
         task: task.number,
         slug,

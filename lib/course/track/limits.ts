@@ -47,9 +47,9 @@ export type Amount = { quantity: Quantity; amount: number }
 
 export const describeAmount = ({ quantity, amount }: Amount) => quantities[quantity].describe(amount)
 
-/** Parses the `limits` field of a task.md, as in "nodes=100, values". Throws a ContentError that names `file`. */
-export function parseLimits(field: string | undefined, file: string): Amount[] {
-  return (field?.split(/,\s*/) ?? []).map((entry) => {
+/** Parses the `limits` of a task.json, as in ["nodes=100", "values"]. Throws a ContentError that names `file`. */
+export function parseLimits(entries: string[], file: string): Amount[] {
+  return entries.map((entry) => {
     const [, name = '', amount] = /^([a-z-]+)(?:=([1-9]\d*))?$/.exec(entry) ?? []
     if (!Object.hasOwn(quantities, name))
       throw new ContentError(

@@ -1,11 +1,10 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { readCourseFile } from '../installation/build-guard.ts'
 import { ContentError } from './content-error.ts'
-import { parseFrontMatter, requireField } from './front-matter.ts'
-import { parseLimits } from './limits.ts'
+import { readReadme } from './readme.ts'
 import { findPackageRoot } from './root.ts'
-import { isOptional, type Subtrack, type Task, type TaskLevel } from './task.ts'
+import { isOptional, type Subtrack, type Task } from './task.ts'
+import { readTaskSettings, settingsFile } from './task-settings.ts'
 
 export type Track = {
   /** Includes the optional subtracks. */
@@ -56,32 +55,18 @@ function listNumberedFolders(parent: string, { minNumber = 1, allowGaps = false 
 }
 
 function loadSubtrack({ folder, number, slug }: NumberedFolder): Subtrack {
-  const file = join(folder, 'subtrack.md')
-  const frontMatter = parseFrontMatter(readCourseFile(file), file, ['title'])
-  return { number, slug, title: requireField(frontMatter, 'title', file) }
+  return { number, slug, title: readReadme(folder, `${number}.`).title }
 }
 
-function loadTask({ folder, number, slug }: NumberedFolder, subtrack: Subtrack): Task {
-  const file = join(folder, 'task.md')
-  const frontMatter = parseFrontMatter(readCourseFile(file), file, taskFields)
-  return {
-    number: `${subtrack.number}.${number}`,
-    slug,
-    title: requireField(frontMatter, 'title', file),
-    level: parseLevel(requireField(frontMatter, 'level', file), file),
-    subtrack,
-    builds: frontMatter.fields.get('builds')?.split(/,\s*/) ?? [],
-    limits: parseLimits(frontMatter.fields.get('limits'), file),
-    folder,
-  }
+function loadTask({ folder, number: position, slug }: NumberedFolder, subtrack: Subtrack): Task {
+  const number = `${subtrack.number}.${position}`
+  const { title } = readReadme(folder, number)
+  return { number, slug, title, ...readTaskSettings(folder), subtrack, folder }
 }
-
-/** The front matter fields allowed in `task.md`. */
-export const taskFields = ['title', 'level', 'builds', 'limits'] as const
 
 /** Learners can skip optional tasks, so only tasks in the same subtrack may depend on them. */
 function addTask(track: Track, task: Task): void {
-  const file = join(task.folder, 'task.md')
+  const file = settingsFile(task.folder)
   const eligible = allTasks(track).filter((other) => !isOptional(other) || other.subtrack === task.subtrack)
   for (const number of task.builds) {
     if (!eligible.some((other) => other.number === number))
@@ -95,9 +80,4 @@ function addTask(track: Track, task: Task): void {
       `${duplicate.folder} already uses the slug "${task.slug}".`,
     )
   ;(isOptional(task) ? track.optional : track.tasks).push(task)
-}
-
-function parseLevel(text: string, file: string): TaskLevel {
-  if (text === 'beginner' || text === 'intermediate' || text === 'advanced') return text
-  throw new ContentError('invalid-level', file, `expected beginner, intermediate or advanced, got "${text}".`)
 }

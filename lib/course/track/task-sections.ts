@@ -66,7 +66,7 @@ function parseCheckSection([, headings = '', rule = '']: RegExpMatchArray): Chec
   }))
 }
 
-/** Compares the headings in task.md with the grader's checks and returns a message for each mismatch. */
+/** Compares the headings in README.md with the grader's checks and returns a message for each mismatch. */
 export function findHeadingMismatches(
   { checks }: Pick<TaskSections, 'checks'>,
   graderChecks: { name: string; isStar?: boolean }[],
@@ -76,10 +76,12 @@ export function findHeadingMismatches(
   return [
     ...expected
       .filter((heading) => !headings.includes(heading))
-      .map((heading) => `Add "${heading}" to the details in task.md, and describe what the check enforces.`),
+      .map(
+        (heading) => `Add "${heading}" to the details in README.md, and describe what the check enforces.`,
+      ),
     ...headings
       .filter((heading) => !expected.includes(heading))
-      .map((heading) => `"${heading}" in task.md doesn't match a check. Use the name from grader.ts.`),
+      .map((heading) => `"${heading}" in README.md doesn't match a check. Use the name from grader.ts.`),
   ]
 }
 

@@ -2,9 +2,8 @@ import { join } from 'node:path'
 import { readCourseFile } from '../installation/build-guard.ts'
 import { ContentError } from './content-error.ts'
 import { unusualDataTag, unusualDataTopic, writeDataHint } from './data-hint.ts'
-import { parseFrontMatter } from './front-matter.ts'
 import { limitsTag, writeLimitHint } from './limit-hint.ts'
-import { taskFields } from './load.ts'
+import { readReadme } from './readme.ts'
 import type { Task } from './task.ts'
 
 /** A topic's hints, from the one that gives away least. */
@@ -30,8 +29,7 @@ export function formatHintTitle({ topic, step }: Hint): string {
 }
 
 export function readTaskText(task: Task): string {
-  const file = join(task.folder, 'task.md')
-  return parseFrontMatter(readCourseFile(file), file, taskFields).body
+  return readReadme(task.folder, task.number).body
 }
 
 /** The hints in hints.md, then the generated ones about limits and unusual data. */

@@ -28,7 +28,7 @@ export function renderCheckNames(
   )
 }
 
-/** task.md writes every star's heading with ★, which on screen means that the star has been earned. */
+/** README.md writes every star's heading with ★, which on screen means that the star has been earned. */
 export function markStarHeadings(
   details: string,
   { star, noStar }: RenderOptions['symbols'],

@@ -20,7 +20,7 @@ type OptionsWithSubject = CheckOptions & Required<Pick<Check, 'judges'>>
 export type CheckSpec = Omit<Check, 'scenarios' | 'modes'> & CheckOptions
 
 /**
- * A requirement of the task. `name` is a sentence that includes the limit, and must be a heading in task.md. Checks
+ * A requirement of the task. `name` is a sentence that includes the limit, and must be a heading in README.md. Checks
  * with the same ID are parts of one requirement, and are reported together.
  */
 export function check(id: string, name: string, rule: Rule, options: OptionsWithSubject): CheckSpec {

@@ -31,7 +31,7 @@ export type Grader = {
   /** The request type that writes a new value, for per-write metrics. */
   writeType?: string
   scenarios: Scenario[]
-  /** How to reach each limit. `loadGrader` adds a scenario for those that task.md states. */
+  /** How to reach each limit. `loadGrader` adds a scenario for those that task.json states. */
   limitRuns?: LimitRuns
   /** A report shows a run that fails the first failed check, and leads with its earliest violation. Ties go to the first. */
   checks: Check[]

@@ -12,7 +12,7 @@ import type { Grader } from './grader.ts'
 
 /** The path of a task's compiled grader. */
 export function graderFile(root: string, task: Task): string {
-  return path.join(root, 'dist', path.relative(root, task.folder), 'grader.js')
+  return path.join(root, 'dist', path.relative(root, task.folder), 'grader', 'grader.js')
 }
 
 /** Imports a task's compiled grader and completes it from the task description, with each check's rule and the limit runs. */

@@ -27,7 +27,7 @@ async function play(
   requests: Request[],
   overrides: Partial<Plan> = {},
 ): Promise<Trace> {
-  const plan = createPlaygroundPlan(await load(`exercises/${task}/grader`), { nodes: 3, seed: 1 })
+  const plan = createPlaygroundPlan(await load(`exercises/${task}/grader/grader`), { nodes: 3, seed: 1 })
   const operations = requests.map(([at, node, body], index) => ({ at, node, body, client: `c${10 + index}` }))
   const main = await load(`${program === 'stub' ? 'exercises' : 'solutions'}/${task}/${program}`)
   return runPlan(main, {

@@ -25,21 +25,46 @@ export function addFiles(folder: string, files: { [path: string]: string }): voi
   }
 }
 
+type TaskFixture = { title?: string; text?: string; level?: string; builds?: string[] }
+
+/** The README and the settings of a task. `folder` is like "1-rumors/2-second-hand". */
+export function buildTaskFiles(
+  folder: string,
+  { title = 'T', text = 'Text.', ...settings }: TaskFixture = {},
+) {
+  const number = folder.split('/').map((name) => Number.parseInt(name, 10))
+  return {
+    [`exercises/${folder}/README.md`]: `# ${number.join('.')} ${title}\n\n${text}\n`,
+    [`exercises/${folder}/grader/task.json`]: JSON.stringify({ level: 'beginner', ...settings }),
+  }
+}
+
 /** A small track: two subtracks, three tasks. */
 export const exercises = {
-  'exercises/1-rumors/subtrack.md': '---\ntitle: Rumors\n---\n\nText.\n',
-  'exercises/1-rumors/1-first-word/task.md':
-    '---\ntitle: Say the First Word\nlevel: beginner\n---\n\nSay it.\n',
+  'exercises/1-rumors/README.md': '# 1. Rumors\n\nText.\n',
+  ...buildTaskFiles('1-rumors/1-first-word', {
+    title: 'Say the First Word',
+    text: 'Say it.',
+    level: 'beginner',
+  }),
   'exercises/1-rumors/1-first-word/hints.md':
     '## Start\n\n### Nudge\n\nFirst hint.\n\n## Replies: answers, reads\n\n### Code\n\nSecond hint.\n',
   'exercises/1-rumors/1-first-word/stub.ts': 'export default function () {}\n',
-  'exercises/1-rumors/2-second-hand/task.md':
-    '---\ntitle: Pass It On\nlevel: intermediate\nbuilds: 1.1\n---\n\nText.\n',
+  ...buildTaskFiles('1-rumors/2-second-hand', {
+    title: 'Pass It On',
+    text: 'Text.',
+    level: 'intermediate',
+    builds: ['1.1'],
+  }),
   'exercises/1-rumors/2-second-hand/hints.md': '## Start\n\n### Nudge\n\nText.\n',
   'exercises/1-rumors/2-second-hand/stub.ts': 'export default function () {}\n',
-  'exercises/2-trees/subtrack.md': '---\ntitle: Trees\n---\n\nText.\n',
-  'exercises/2-trees/1-tree-house/task.md':
-    '---\ntitle: Live in a Tree\nlevel: advanced\nbuilds: 1.1, 1.2\n---\n\nClimb.\n\nThen stay.\n',
+  'exercises/2-trees/README.md': '# 2. Trees\n\nText.\n',
+  ...buildTaskFiles('2-trees/1-tree-house', {
+    title: 'Live in a Tree',
+    text: 'Climb.\n\nThen stay.',
+    level: 'advanced',
+    builds: ['1.1', '1.2'],
+  }),
   'exercises/2-trees/1-tree-house/hints.md': '## Start\n\n### Nudge\n\nUp.\n',
   'exercises/2-trees/1-tree-house/stub.ts': 'export default function () {}\n',
   'exercises/study/concepts.md': 'Not a task.\n',

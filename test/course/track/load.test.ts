@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { isOptional } from '../../../lib/course/track/task.ts'
-import { contentError, createTempFolder, exercises } from './exercises.ts'
+import { buildTaskFiles, contentError, createTempFolder, exercises } from './exercises.ts'
 
 describe('loadTrack', () => {
   it('loads subtracks and tasks in folder order', () => {
@@ -31,13 +31,9 @@ describe('loadTrack', () => {
   })
 
   it('sorts folders numerically', () => {
-    const files = Object.fromEntries(
-      Array.from({ length: 11 }, (_, index) => [
-        `exercises/1-rumors/${index + 1}-task-${index + 1}/task.md`,
-        `---\ntitle: T\nlevel: beginner\n---\n\nText.\n`,
-      ]),
-    )
-    const subtrack = { 'exercises/1-rumors/subtrack.md': exercises['exercises/1-rumors/subtrack.md'] }
+    const folders = Array.from({ length: 11 }, (_, index) => `1-rumors/${index + 1}-task-${index + 1}`)
+    const files = Object.assign({}, ...folders.map((folder) => buildTaskFiles(folder)))
+    const subtrack = { 'exercises/1-rumors/README.md': exercises['exercises/1-rumors/README.md'] }
     const { tasks } = loadTrack(createTempFolder({ ...files, ...subtrack }))
     expect(tasks.at(1)?.number).toBe('1.2')
     expect(tasks.at(-1)?.number).toBe('1.11')
@@ -46,14 +42,14 @@ describe('loadTrack', () => {
   it('accepts CRLF line endings', () => {
     const crlfFiles = Object.entries(exercises).map(([path, text]) => [path, text.replaceAll('\n', '\r\n')])
     const { tasks } = loadTrack(createTempFolder(Object.fromEntries(crlfFiles)))
-    expect(tasks[2]?.builds).toEqual(['1.1', '1.2'])
+    expect(tasks[2]?.title).toBe('Live in a Tree')
   })
 })
 
 describe('an optional task', () => {
   const warmUp = {
-    'exercises/0-before/subtrack.md': '---\ntitle: Before\n---\n\nText.\n',
-    'exercises/0-before/1-stretch/task.md': buildTaskFile(),
+    'exercises/0-before/README.md': '# 0. Before\n\nText.\n',
+    ...buildTaskFiles('0-before/1-stretch'),
   }
 
   it('in part 0 comes first and is excluded from track.tasks', () => {
@@ -68,10 +64,10 @@ describe('an optional task', () => {
   it('in part 5 comes last, and may have dependencies and numbering gaps', () => {
     const laterParts = {
       ...Object.fromEntries(
-        [3, 4, 5].map((part) => [`exercises/${part}-p/subtrack.md`, '---\ntitle: P\n---\n\nText.\n']),
+        [3, 4, 5].map((part) => [`exercises/${part}-p/README.md`, `# ${part}. P\n\nText.\n`]),
       ),
-      'exercises/5-p/2-far/task.md': buildTaskFile('builds: 1.1'),
-      'exercises/5-p/4-farther/task.md': buildTaskFile('builds: 5.2, 2.1'),
+      ...buildTaskFiles('5-p/2-far', { builds: ['1.1'] }),
+      ...buildTaskFiles('5-p/4-farther', { builds: ['5.2', '2.1'] }),
     }
     const track = loadTrack(createTempFolder({ ...exercises, ...warmUp, ...laterParts }))
     expect(track.tasks.map(({ number }) => number)).toEqual(['1.1', '1.2', '2.1'])
@@ -79,14 +75,14 @@ describe('an optional task', () => {
   })
 
   it.each([
-    ['be a dependency of a required task', '1-rumors/1-first-word', 'builds: 0.1', 'invalid-dependency'],
-    ['share a slug with a required task', '2-trees/2-stretch', '', 'duplicate'],
-    ['be task 0 of a required subtrack', '2-trees/0-seed', '', 'misnumbered'],
-  ])("can't %s", (_, folder, fields, reason) => {
+    ['be a dependency of a required task', '1-rumors/1-first-word', ['0.1'], 'invalid-dependency'],
+    ['share a slug with a required task', '2-trees/2-stretch', [], 'duplicate'],
+    ['be task 0 of a required subtrack', '2-trees/0-seed', [], 'misnumbered'],
+  ])("can't %s", (_, folder, builds, reason) => {
     const root = createTempFolder({
       ...exercises,
       ...warmUp,
-      [`exercises/${folder}/task.md`]: buildTaskFile(fields),
+      ...buildTaskFiles(folder, { builds }),
     })
     expect(() => loadTrack(root)).toThrow(expect.objectContaining({ reason }))
   })
@@ -94,25 +90,26 @@ describe('an optional task', () => {
 
 describe('loadTrack rejects', () => {
   it.each([
-    ['missing front matter', 'Say it.\n', 'no-front-matter'],
-    ['unclosed front matter', '---\ntitle: T\n', 'no-front-matter'],
-    ['a missing title', '---\nlevel: beginner\n---\n\nText.\n', 'missing'],
-    ['an unknown level', '---\ntitle: T\nlevel: hard\n---\n\nText.\n', 'invalid-level'],
-    ['an empty body', '---\ntitle: T\nlevel: beginner\n---\n', 'empty'],
-    ['a dependency on a later task', buildTaskFile('builds: 2.1'), 'invalid-dependency'],
-    ['a task that depends on itself', buildTaskFile('builds: 1.1'), 'invalid-dependency'],
+    ['a missing heading', 'Say it.\n', 'invalid-heading'],
+    ["another task's number", '# 1.2 T\n\nText.\n', 'invalid-heading'],
+    ['a missing title', '# 1.1 \n\nText.\n', 'invalid-heading'],
+    ['an empty body', '# 1.1 T\n', 'empty'],
   ])('%s', (_, text, reason) => {
-    const root = createTempFolder({ ...exercises, 'exercises/1-rumors/1-first-word/task.md': text })
-    expect(() => loadTrack(root)).toThrow(contentError(reason, '1-first-word.task.md'))
+    const root = createTempFolder({ ...exercises, 'exercises/1-rumors/1-first-word/README.md': text })
+    expect(() => loadTrack(root)).toThrow(contentError(reason, '1-first-word.README.md'))
   })
 
   it.each([
-    ['a misspelled field', buildTaskFile('titel: T'), 'unknown-field'],
-    ['a duplicate field', buildTaskFile('title: U'), 'duplicate'],
-    ['a field without a value', buildTaskFile('builds'), 'invalid-field'],
-  ])('%s, with its line', (_, text, reason) => {
-    const root = createTempFolder({ ...exercises, 'exercises/1-rumors/1-first-word/task.md': text })
-    expect(() => loadTrack(root)).toThrow(contentError(reason, '1-first-word.task.md:4'))
+    ['an unknown level', '{"level": "hard"}', 'invalid-level'],
+    ['a dependency on a later task', '{"level": "beginner", "builds": ["2.1"]}', 'invalid-dependency'],
+    ['a task that depends on itself', '{"level": "beginner", "builds": ["1.1"]}', 'invalid-dependency'],
+    ['a misspelled field', '{"level": "beginner", "bulids": []}', 'unknown-field'],
+    ['a string in place of an array', '{"level": "beginner", "limits": "nodes"}', 'invalid-field'],
+    ['an unknown limit', '{"level": "beginner", "limits": ["ndoes"]}', 'invalid-field'],
+    ['a field without a value', '{"level"}', 'invalid-json'],
+  ])('%s', (_, text, reason) => {
+    const root = createTempFolder({ ...exercises, 'exercises/1-rumors/1-first-word/grader/task.json': text })
+    expect(() => loadTrack(root)).toThrow(contentError(reason, '1-first-word.grader.task.json'))
   })
 
   it.each([
@@ -120,13 +117,13 @@ describe('loadTrack rejects', () => {
     ['a numbering gap', '2-trees/3-b', contentError('misnumbered', '3-b')],
     ['a duplicate slug', '2-trees/2-first-word', contentError('duplicate', '2-first-word')],
   ])('%s', (_, folder, error) => {
-    const root = createTempFolder({ ...exercises, [`exercises/${folder}/task.md`]: buildTaskFile() })
+    const root = createTempFolder({ ...exercises, ...buildTaskFiles(folder) })
     expect(() => loadTrack(root)).toThrow(error)
   })
 
-  it('a task folder without task.md', () => {
+  it('a task folder without README.md', () => {
     const root = createTempFolder({ ...exercises, 'exercises/2-trees/2-bare/notes.txt': '' })
-    expect(() => loadTrack(root)).toThrow(/2-bare.task\.md/)
+    expect(() => loadTrack(root)).toThrow(/2-bare.README\.md/)
   })
 
   it('a track without tasks', () => {
@@ -134,7 +131,3 @@ describe('loadTrack rejects', () => {
     expect(() => loadTrack(root)).toThrow(contentError('no-tasks', 'exercises'))
   })
 })
-
-function buildTaskFile(extraFields = ''): string {
-  return `---\ntitle: T\nlevel: beginner\n${extraFields}\n---\n\nText.\n`
-}

@@ -15,7 +15,7 @@ import type { Grader } from '../../../lib/rules/grader/grader.ts'
 const tasks = allTasks(loadTrack())
 
 async function loadGrader({ folder }: Task): Promise<Grader> {
-  const { default: grader } = await import(pathToFileURL(join(folder, 'grader.ts')).href)
+  const { default: grader } = await import(pathToFileURL(join(folder, 'grader', 'grader.ts')).href)
   return grader
 }
 

@@ -5,7 +5,7 @@ import { findMinRounds } from '../../../lib/theory/minimum-rounds.ts'
 import { computeExpectedRounds } from '../../support/expected-rounds.ts'
 import { matchQuote } from '../../support/quotes.ts'
 
-// Verifies the explanatory numbers quoted from task.md files. Grading limits are tested with each grader.
+// Verifies the explanatory numbers quoted from README.md files. Grading limits are tested with each grader.
 
 const { tasks } = loadTrack()
 

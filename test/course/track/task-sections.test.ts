@@ -2,10 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { findHeadingMismatches, readTaskSections } from '../../../lib/course/track/task-sections.ts'
 import { loadFixtureTask } from './exercises.ts'
 
-const text = `---
-title: Say the First Word
-level: beginner
----
+const text = `# 1.1 Say the First Word
+
 You'll build it.
 
 ## Problem
@@ -50,7 +48,7 @@ const batches = { name: 'Batches', isStar: true, rule: 'Star rule.' }
 
 describe('readTaskSections', () => {
   it("extracts each part, and adds the course's protocol", () => {
-    const task = loadFixtureTask('1.1', { 'exercises/1-rumors/1-first-word/task.md': text })
+    const task = loadFixtureTask('1.1', { 'exercises/1-rumors/1-first-word/README.md': text })
     const { opening, problem, idea, prediction, goal, checks, details } = readTaskSections(task)
     expect([problem, goal]).toEqual(['It falls short.', 'Make it hold.'])
     expect(opening).toBe("You'll build it.")

@@ -7,7 +7,7 @@ import { readTaskHints, readTaskText } from '../../../lib/course/track/task-text
 import { contentError, loadFixtureTask } from './exercises.ts'
 
 describe('readTaskText', () => {
-  it('strips the front matter', () => {
+  it('strips the title', () => {
     expect(readTaskText(loadFixtureTask('2.1'))).toBe('Climb.\n\nThen stay.')
   })
 })
@@ -47,7 +47,7 @@ describe('readTaskHints', () => {
 })
 
 /** A terminal's width, minus the code block's indent. A goal must fit one screen, so its diagram may use 80 columns. */
-const getMaxCodeWidth = (file: string) => (file.endsWith('task.md') ? 80 : 60) - 2
+const getMaxCodeWidth = (file: string) => (file.endsWith('README.md') ? 80 : 60) - 2
 
 describe('Markdown files in exercises/', () => {
   const exercisesFolder = join(findPackageRoot(), 'exercises')

@@ -5,7 +5,7 @@ import { UserError } from '../../../lib/common/user-error.ts'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { createWorkspace, ensureWorkspace } from '../../../lib/course/workspace/create.ts'
 import { taskFilePath } from '../../../lib/course/workspace/workspace.ts'
-import { addFiles } from '../track/exercises.ts'
+import { addFiles, buildTaskFiles } from '../track/exercises.ts'
 import { declarations, it } from './fixture.ts'
 
 describe('createWorkspace', () => {
@@ -67,10 +67,10 @@ describe('ensureWorkspace', () => {
 
   it('copies the stubs of new tasks, including optional ones', ({ root, workspace, types }) => {
     addFiles(root, {
-      'exercises/0-before/subtrack.md': '---\ntitle: Before\n---\n\nText.\n',
-      'exercises/0-before/1-stretch/task.md': '---\ntitle: Stretch\nlevel: beginner\n---\n\nReach.\n',
+      'exercises/0-before/README.md': '# 0. Before\n\nText.\n',
+      ...buildTaskFiles('0-before/1-stretch', { title: 'Stretch', text: 'Reach.', level: 'beginner' }),
       'exercises/0-before/1-stretch/stub.ts': 'export default 0\n',
-      'exercises/2-trees/2-crown/task.md': '---\ntitle: Climb Higher\nlevel: advanced\n---\n\nUp.\n',
+      ...buildTaskFiles('2-trees/2-crown', { title: 'Climb Higher', text: 'Up.', level: 'advanced' }),
       'exercises/2-trees/2-crown/stub.ts': 'export default 2\n',
     })
     const added = ensureWorkspace(workspace, loadTrack(root), { types })

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { buildDeclarations } from '../../../bin/build/declarations.mjs'
-import tuningGrader from '../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
+import tuningGrader from '../../../exercises/2-gossip-protocol/5-tuning/grader/grader.ts'
 import { allTasks } from '../../../lib/course/track/load.ts'
 import { requireTask } from '../../../lib/course/track/resolve-task.ts'
 import { readStub } from '../../../lib/course/track/stubs.ts'

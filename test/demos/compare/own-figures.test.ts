@@ -1,5 +1,5 @@
 import { assert, describe, expect, it } from 'vitest'
-import gsetGrader from '../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
+import gsetGrader from '../../../exercises/4-epidemic-crdts/1-gset/grader/grader.ts'
 import { findCrdtClient } from '../../../lib/demos/compare/crdt-clients.ts'
 import { measureBroadcastProgram } from '../../../lib/demos/compare/own-broadcasts.ts'
 import { measureCrdtProgram } from '../../../lib/demos/compare/own-crdts.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { buysAt, planSale } from '../../../exercises/5-beyond-the-track/4-last-seat/scenarios.ts'
+import { buysAt, planSale } from '../../../exercises/5-beyond-the-track/4-last-seat/grader/scenarios.ts'
 import seats from '../../../exercises/study/comparisons/8-seats.ts'
 import { simulateProgram } from '../../support/run.ts'
 

@@ -1,9 +1,9 @@
 // One store that speaks the protocols of 4.3 to 4.5, so that each defect is tried on all three graders.
 
 import { describe, expect, it } from 'vitest'
-import lwwGrader from '../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
-import versionsGrader from '../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader.ts'
-import benchmarkGrader from '../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
+import lwwGrader from '../../../exercises/4-epidemic-crdts/3-lww-kv/grader/grader.ts'
+import versionsGrader from '../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/grader.ts'
+import benchmarkGrader from '../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/grader.ts'
 import { evaluateRun, isRequiredFailure } from '../../../lib/grading/evaluate/evaluate.ts'
 import { listUnobservedKeys, observeFailingKeys } from '../../../lib/grading/evaluate/unobserved-keys.ts'
 import { readEveryKey } from '../../../lib/rules/scenarios/key-reads.ts'

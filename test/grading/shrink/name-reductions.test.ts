@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import lwwGrader from '../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
+import lwwGrader from '../../../exercises/4-epidemic-crdts/3-lww-kv/grader/grader.ts'
 import { listNameReductions } from '../../../lib/grading/shrink/name-reductions.ts'
 import { planSchema } from '../../../lib/playground/play/plan-schema.ts'
 import type { Run } from '../../../lib/rules/checks/run.ts'

@@ -25,7 +25,7 @@ const style = { width: 80, paint: paintPlain, symbols: asciiSymbols }
 /** Runs a task's solution in its first few scenarios. */
 async function simulateTask(folder: string): Promise<NetworkView[]> {
   const load = (file: string) => import(new URL(`../../../${file}`, import.meta.url).href)
-  const { default: grader } = await load(`exercises/${folder}/grader.ts`)
+  const { default: grader } = await load(`exercises/${folder}/grader/grader.ts`)
   const { default: main } = await load(`solutions/${folder}/solution.ts`)
   return grader.scenarios
     .slice(0, 5)

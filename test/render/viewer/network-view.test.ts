@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { contract, twoPhaseSet } from '../../../exercises/4-epidemic-crdts/2-twopset/checks.ts'
+import { contract, twoPhaseSet } from '../../../exercises/4-epidemic-crdts/2-twopset/grader/checks.ts'
 import { buildNetworkView } from '../../../lib/analysis/propagation/network-view.ts'
 import { buildTableFrame } from '../../../lib/analysis/table/build-frame.ts'
 import { getRunShape } from '../../../lib/render/pictures/network/topology-shape.ts'

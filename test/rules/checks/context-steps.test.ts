@@ -1,5 +1,5 @@
 import { assert, expect, it } from 'vitest'
-import grader from '../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import grader from '../../../exercises/1-naive-broadcast/1-basic-broadcast/grader/grader.ts'
 import { evaluateCheck } from '../../../lib/grading/evaluate/evaluate.ts'
 import { addContextSteps } from '../../../lib/rules/checks/context-steps.ts'
 import { findCauseStep } from '../../../lib/rules/checks/steps.ts'

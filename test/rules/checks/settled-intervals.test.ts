@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { convergesToTotal } from '../../../exercises/5-beyond-the-track/5-pn-counter/checks.ts'
-import counterGrader from '../../../exercises/5-beyond-the-track/5-pn-counter/grader.ts'
+import { convergesToTotal } from '../../../exercises/5-beyond-the-track/5-pn-counter/grader/checks.ts'
+import counterGrader from '../../../exercises/5-beyond-the-track/5-pn-counter/grader/grader.ts'
 import { findSettledIntervals } from '../../../lib/rules/checks/settled-intervals.ts'
 import { checkConvergenceDeadline } from '../../../lib/rules/checks/values/convergence-deadline.ts'
 import { isolateAll } from '../../../lib/rules/scenarios/partitions.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader.ts'
+import grader from '../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/grader.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { repairContexts } from '../../../lib/rules/scenarios/versions.ts'
 import type { VersionVector } from '../../../lib/simulator/protocol/version-vector.ts'

@@ -27,7 +27,7 @@ const tasks = loadTrack(findPackageRoot()).tasks.filter(({ number }) => taskNumb
 const realms = new RealmPool()
 
 describe.each(tasks)('the schedules of $number', async (task) => {
-  const grader: ExplorableGrader = (await import(join(task.folder, 'grader.ts'))).default
+  const grader: ExplorableGrader = (await import(join(task.folder, 'grader', 'grader.ts'))).default
   const { schedules } = grader
   const programs = await Promise.all([solutionFile(task), ...listPrograms(task, 'variants')].map(loadProgram))
   const sizes = listSearchSizes(schedules)

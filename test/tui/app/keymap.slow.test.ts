@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import grader from '../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import grader from '../../../exercises/1-naive-broadcast/1-basic-broadcast/grader/grader.ts'
 import { createPlaygroundPlan } from '../../../lib/playground/play/setup.ts'
 import type { Report } from '../../../lib/report/report.ts'
 import { getKeymap, showScreen } from '../../../lib/tui/app/screens.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { echoesEachValue, isJsonEqual } from '../../../../exercises/0-warm-up/1-echo/checks.ts'
+import { echoesEachValue, isJsonEqual } from '../../../../exercises/0-warm-up/1-echo/grader/checks.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

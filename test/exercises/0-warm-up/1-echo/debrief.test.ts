@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/0-warm-up/1-echo/grader.ts'
+import grader from '../../../../exercises/0-warm-up/1-echo/grader/grader.ts'
 import solution from '../../../../solutions/0-warm-up/1-echo/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { repliesWithLatest } from './echoer.ts'

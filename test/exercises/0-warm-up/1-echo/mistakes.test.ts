@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/0-warm-up/1-echo/grader.ts'
+import grader from '../../../../exercises/0-warm-up/1-echo/grader/grader.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createEvidenceFinder } from '../../../support/task-grading.ts'

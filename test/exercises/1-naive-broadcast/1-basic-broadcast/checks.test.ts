@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   limitsForwards,
   skipsSender,
-} from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/checks.ts'
+} from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader/checks.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import {
   fullMeshTopology,

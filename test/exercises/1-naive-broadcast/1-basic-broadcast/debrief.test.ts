@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader/grader.ts'
 import solution from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import tree from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader/grader.ts'
 import { missingReply } from '../../../../lib/rules/mistakes/missing-reply.ts'
 import { fullMeshTopology, gridTopology, ringTopology } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { limitsForwards, limitsHops } from '../../../../exercises/1-naive-broadcast/2-tree-topology/checks.ts'
+import {
+  limitsForwards,
+  limitsHops,
+} from '../../../../exercises/1-naive-broadcast/2-tree-topology/grader/checks.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import {
   fullMeshTopology,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/1-naive-broadcast/2-tree-topology/grader.ts'
+import grader from '../../../../exercises/1-naive-broadcast/2-tree-topology/grader/grader.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import solution from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
 import deepTree from '../../../../solutions/1-naive-broadcast/2-tree-topology/variants/kruskal-batches.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/1-naive-broadcast/2-tree-topology/grader.ts'
+import grader from '../../../../exercises/1-naive-broadcast/2-tree-topology/grader/grader.ts'
 import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import { fullMeshTopology, gridTopology, lineTopology } from '../../../../lib/rules/scenarios/topologies.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { debrief } from '../../../../exercises/1-naive-broadcast/3-random-gossip/debrief.ts'
-import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader.ts'
+import { debrief } from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader/debrief.ts'
+import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader/grader.ts'
 import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
 import { solutionFile } from '../../../../lib/course/track/solutions.ts'
 import { runOurProgram } from '../../../../lib/grading/lesson/programs.ts'

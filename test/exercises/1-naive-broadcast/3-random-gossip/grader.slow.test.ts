@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { convergenceMs } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks.ts'
-import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader.ts'
+import { convergenceMs } from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader/checks.ts'
+import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader/grader.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import { checkConvergenceDeadline } from '../../../../lib/rules/checks/values/convergence-deadline.ts'
 import { randInt } from '../../../../lib/rules/scenarios/sampling.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader.ts'
+import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader/grader.ts'
 import { fullMeshTopology } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'

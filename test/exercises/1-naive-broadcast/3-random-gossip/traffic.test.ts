@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   limitsForwardRate,
   limitsIdleTraffic,
-} from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks.ts'
+} from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader/checks.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { evenlySpacedTimes } from '../../../../lib/rules/scenarios/periodic.ts'
 import { fullMeshTopology } from '../../../../lib/rules/scenarios/topologies.ts'

@@ -4,7 +4,7 @@ import {
   flushesInTime,
   keepsAckedValues,
   sendsOnlyBatches,
-} from '../../../../exercises/1-naive-broadcast/4-batching/checks.ts'
+} from '../../../../exercises/1-naive-broadcast/4-batching/grader/checks.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import { fullMeshTopology, lineTopology } from '../../../../lib/rules/scenarios/topologies.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader.ts'
+import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader/grader.ts'
 import ticker from '../../../../solutions/1-naive-broadcast/4-batching/variants/fixed-interval.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { noBatching } from './unbatched.ts'

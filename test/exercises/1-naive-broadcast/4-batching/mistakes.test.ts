@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader.ts'
+import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader/grader.ts'
 import { lineTopology } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/fixed-interval.ts'

@@ -3,7 +3,7 @@ import {
   findBusiestWindow,
   limitsPartitionTraffic,
   limitsRetryRate,
-} from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
+} from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader/checks.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { partitionOneWay } from '../../../../lib/rules/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { limitsRetryRate } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
-import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
+import { limitsRetryRate } from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader/checks.ts'
+import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { checkAckedValuesAfterHeal } from '../../../../lib/rules/checks/values/convergence-after-heal.ts'
 import { stalledSender } from '../../../../lib/rules/mistakes/stalled-sender.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { countBound } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/count-bound.ts'
+import { countBound } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/count-bound.ts'
 import { fillBinomialPmf } from '../../../../lib/theory/exact/binomial.ts'
 
 /** The exact probability that a Binomial(n, p) count is rejected. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   measureCoverage,
   testCoverage,
-} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/checks.ts'
 import { sum } from '../../../../lib/common/collections.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import { computeReachDistribution } from '../../../../lib/theory/forward-once.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
+import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/grader.ts'
 import solution from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { createForwarder, selectFirst } from './forwarder.ts'

@@ -1,4 +1,4 @@
-import { contract } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/scenarios.ts'
+import { contract } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/scenarios.ts'
 import { toShuffled } from '../../../../lib/rules/scenarios/sampling.ts'
 import { fullMeshTopology } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import {
   forwardsOnce,
   readsReceivedValues,
-} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
-import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import {
   selectsIndependently,
   selectsUniformlyForEachSender,
-} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/independence.ts'
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/independence.ts'
 import { toShuffled } from '../../../../lib/rules/scenarios/sampling.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import { type PeerSelector, peersExcept, runLoad, selectFirst, selectRandom } from './forwarder.ts'

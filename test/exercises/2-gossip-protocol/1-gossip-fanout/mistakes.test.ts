@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
+import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/grader.ts'
 import { toShuffled } from '../../../../lib/rules/scenarios/sampling.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   countPeerSelections,
   selectsPeersUniformly,
-} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/checks.ts'
 import { sum } from '../../../../lib/common/collections.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { type PeerSelector, runLoad, selectByRandomSort, selectFirst, selectRandom } from './forwarder.ts'

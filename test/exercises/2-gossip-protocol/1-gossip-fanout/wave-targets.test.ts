@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   forwardsOnce,
   sendsOnlyGossip,
-} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader/checks.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'

@@ -1,5 +1,5 @@
-import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
-import { planScript } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/scenarios.ts'
+import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/checks.ts'
+import { planScript } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/scenarios.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'

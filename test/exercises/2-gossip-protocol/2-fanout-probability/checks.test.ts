@@ -6,8 +6,8 @@ import {
   matchesTheory,
   poolSimulations,
   variesResults,
-} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
-import { mistakes } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes.ts'
+} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/checks.ts'
+import { mistakes } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/mistakes.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import { toShuffled } from '../../../../lib/rules/scenarios/sampling.ts'

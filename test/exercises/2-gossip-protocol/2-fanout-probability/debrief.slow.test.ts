@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader.ts'
+import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/grader.ts'
 import forwardOnce from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
 import solution from '../../../../solutions/2-gossip-protocol/2-fanout-probability/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

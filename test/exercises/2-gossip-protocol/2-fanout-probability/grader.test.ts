@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest'
 import {
   type Calculation,
   epidemicModel,
-} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
-import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader.ts'
+} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/grader.ts'
 import {
   fixedCases,
   listClearCases,
-} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/scenarios.ts'
+} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/scenarios.ts'
 import { sum } from '../../../../lib/common/collections.ts'
 import { computeDelivery } from '../../../../lib/theory/delivery.ts'
 import { computeSingleSenderMiss } from '../../../../lib/theory/independent-fanout.ts'
@@ -19,7 +19,7 @@ import { getCheck, measureFailureRate } from '../../../support/failure-rate.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 import { findMinFanout } from './calculator.ts'
 
-const taskText = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/task.md', 'utf8')
+const taskText = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/README.md', 'utf8')
 const hints = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/hints.md', 'utf8')
 const unwrap = (text: string) => text.replace(/\s+/g, ' ')
 const example: Calculation = { nodes: 25, target: 0.99, rounds: 5 }
@@ -28,7 +28,7 @@ const missInEpidemic = (fanout: number) => epidemicModel.computeMiss(example, fa
 
 const minFanoutFor99 = (miss: (fanout: number) => number) => findMinFanout(example, (k) => miss(k) <= 0.01)
 
-describe('the numbers in task.md and hints.md', () => {
+describe('the numbers in README.md and hints.md', () => {
   it.each([
     ['given', (fanout: number) => computeSingleSenderMiss(example, fanout), 15],
     ['all', missInEpidemic, 3],
@@ -73,7 +73,7 @@ describe('the find_fanout requests', () => {
     return sum(terms)
   }
 
-  it('have the size and the margins that task.md promises', () => {
+  it('have the size and the margins that README.md promises', () => {
     for (const { nodes, missAtAnswer, missBelow } of cases) {
       expect(nodes).toBeLessThanOrEqual(20)
       expect(missAtAnswer).toBeLessThanOrEqual(0.001)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
-import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader.ts'
+import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader/grader.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import { computeSingleSenderMiss } from '../../../../lib/theory/independent-fanout.ts'
 import { detectMistakes } from '../../../support/task-grading.ts'

@@ -3,7 +3,7 @@ import {
   getPeriods,
   keepsInterval,
   sendsOnlyRounds,
-} from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks.ts'
+} from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader/checks.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'

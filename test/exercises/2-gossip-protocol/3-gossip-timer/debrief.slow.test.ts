@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader.ts'
+import grader from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader/grader.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { createGossiper } from '../../../support/gossiper.ts'
 

@@ -3,9 +3,9 @@ import {
   deadlineMs,
   defaults,
   pullDeadlineMs,
-} from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks.ts'
-import grader from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader.ts'
-import { loss } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/scenarios.ts'
+} from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader/grader.ts'
+import { loss } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader/scenarios.ts'
 import { solveInfectForever } from '../../../../lib/theory/exact/infect-forever.ts'
 import noTimer from '../../../../solutions/2-gossip-protocol/3-gossip-timer/mistakes/no-timer.ts'
 import oneWay from '../../../../solutions/2-gossip-protocol/3-gossip-timer/variants/push-only.ts'

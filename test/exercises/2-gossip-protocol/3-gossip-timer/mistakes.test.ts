@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader.ts'
+import grader from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader/grader.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import {

@@ -6,8 +6,8 @@ import {
   limitsRepairCost,
   repairsBothSides,
   repairsBothSidesEveryTime,
-} from '../../../../exercises/2-gossip-protocol/4-anti-entropy/checks.ts'
-import grader from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader.ts'
+} from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader.ts'
+import grader from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader/grader.ts'
 import periodic from '../../../../solutions/2-gossip-protocol/3-gossip-timer/solution.ts'
 import oneDigest from '../../../../solutions/2-gossip-protocol/4-anti-entropy/variants/syn-ack-ack2.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

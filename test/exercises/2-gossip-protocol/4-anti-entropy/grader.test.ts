@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader.ts'
+import grader from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader/grader.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import threeWayExchange from '../../../../solutions/2-gossip-protocol/4-anti-entropy/variants/syn-ack-ack2.ts'

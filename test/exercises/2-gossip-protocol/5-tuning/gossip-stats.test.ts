@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { reportsStats } from '../../../../exercises/2-gossip-protocol/5-tuning/checks.ts'
-import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
+import { reportsStats } from '../../../../exercises/2-gossip-protocol/5-tuning/grader/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
-import { planLoad } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
+import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader/grader.ts'
+import { planLoad } from '../../../../exercises/2-gossip-protocol/5-tuning/grader/scenarios.ts'
 import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { computeMetrics } from '../../../../lib/grading/evaluate/run-metrics.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'

@@ -4,8 +4,8 @@ import {
   limitsLatency,
   measureCost,
   measureLatency,
-} from '../../../../exercises/2-gossip-protocol/5-tuning/checks.ts'
-import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
+} from '../../../../exercises/2-gossip-protocol/5-tuning/grader/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'

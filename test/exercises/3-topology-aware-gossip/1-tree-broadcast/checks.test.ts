@@ -3,8 +3,8 @@ import {
   countCopies,
   sendsOneCopyPerNode,
   usesOnlyTreeEdges,
-} from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/checks.ts'
-import grader from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader.ts'
+} from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader/checks.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import { nodeIds } from '../../../../lib/rules/scenarios/topologies.ts'

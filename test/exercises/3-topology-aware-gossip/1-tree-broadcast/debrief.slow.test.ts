@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader/grader.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/solution.ts'
 import wideTree from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/variants/wide-tree.js'
 import { measureDebrief } from '../../../support/debrief.ts'

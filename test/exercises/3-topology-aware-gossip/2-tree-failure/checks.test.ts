@@ -6,8 +6,8 @@ import {
   crossesEachEdgeOnce,
   findOutages,
   reachesLiveNodes,
-} from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks.ts'
-import grader from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader.ts'
+} from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader/checks.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import type { Body, Node } from '../../../../lib/simulator/node/api.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader/grader.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/solution.ts'
 import delayedAcks from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

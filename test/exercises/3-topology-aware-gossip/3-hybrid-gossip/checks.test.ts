@@ -7,8 +7,8 @@ import {
   repairsLosses,
   spreadsAtTreeSpeed,
   treeBeatsGossip,
-} from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks.ts'
-import grader from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader.ts'
+} from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader/checks.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import { findFirstArrivals } from '../../../../lib/rules/checks/values/first-arrivals.ts'

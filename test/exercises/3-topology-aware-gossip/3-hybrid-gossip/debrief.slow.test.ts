@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader/grader.ts'
 import gossipWithoutTree from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/shortcuts/gossip-without-tree.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

@@ -5,7 +5,7 @@ import {
   converges,
   findGroups,
   getBlocklist,
-} from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks.ts'
+} from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader/checks.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'

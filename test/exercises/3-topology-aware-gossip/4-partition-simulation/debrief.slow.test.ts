@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader/grader.ts'
 import noMerge from '../../../../solutions/3-topology-aware-gossip/4-partition-simulation/mistakes/no-merge-after-heal.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/4-partition-simulation/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

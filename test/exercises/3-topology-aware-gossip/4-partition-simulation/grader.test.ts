@@ -3,8 +3,8 @@ import {
   convergeWithinMs,
   findBlockedArrivals,
   findGroups,
-} from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks.ts'
-import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader.ts'
+} from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader/checks.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader/grader.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, testScenarios } from '../../../support/task-grading.ts'
 import { createProgram, sendUnlessBlocked } from './fixtures.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader.ts'
+import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader/grader.ts'
 import { findMistake } from '../../../../lib/grading/evaluate/diagnose.ts'
 import { evaluateRun, isRequiredFailure } from '../../../../lib/grading/evaluate/evaluate.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { workload } from '../../../../exercises/4-epidemic-crdts/1-gset/checks.ts'
-import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
+import { workload } from '../../../../exercises/4-epidemic-crdts/1-gset/grader/checks.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader/grader.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import { checkAckedWritesVisible } from '../../../../lib/rules/checks/values/acked-writes.ts'
 import { checkNoLostValues, checkNoPhantoms } from '../../../../lib/rules/checks/values/set-workload.ts'

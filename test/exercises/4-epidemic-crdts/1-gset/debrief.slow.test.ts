@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader/grader.ts'
 import overwrites from '../../../../solutions/4-epidemic-crdts/1-gset/mistakes/merge-overwrites-set.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/1-gset/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

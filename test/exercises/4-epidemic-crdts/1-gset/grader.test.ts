@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { laws } from '../../../../exercises/4-epidemic-crdts/1-gset/checks.ts'
-import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
+import { laws } from '../../../../exercises/4-epidemic-crdts/1-gset/grader/checks.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader/grader.ts'
 import { findMergeViolation } from '../../../../lib/rules/checks/values/merge-laws.ts'
 import { convergeWithinMs, replicaLossRate } from '../../../../lib/rules/scenarios/replicas.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'

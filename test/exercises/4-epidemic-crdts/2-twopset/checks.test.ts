@@ -4,8 +4,8 @@ import {
   staysRemoved,
   twoPhaseSet,
   workload,
-} from '../../../../exercises/4-epidemic-crdts/2-twopset/checks.ts'
-import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
+} from '../../../../exercises/4-epidemic-crdts/2-twopset/grader/checks.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader/grader.ts'
 import { rejectsRemovesOfAbsentElements } from '../../../../exercises/shared/sets.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'

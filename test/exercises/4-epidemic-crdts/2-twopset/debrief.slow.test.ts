@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader/grader.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { createTwoPhaseSet } from './two-phase-set.ts'
 

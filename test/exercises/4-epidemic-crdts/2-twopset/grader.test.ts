@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader/grader.ts'
 import dropsEarlyTombstones from '../../../../solutions/4-epidemic-crdts/2-twopset/mistakes/drops-early-tombstones.ts'
 import log from '../../../../solutions/4-epidemic-crdts/2-twopset/variants/operation-log.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

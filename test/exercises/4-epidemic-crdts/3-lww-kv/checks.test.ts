@@ -11,8 +11,11 @@ import {
   storesOnlyWrittenValues,
   timestampsFollowClock,
   writesWin,
-} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks.ts'
-import { type Entry, runReferenceModel } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
+} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/checks.ts'
+import {
+  type Entry,
+  runReferenceModel,
+} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/model.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import { formatStoreEntry } from '../../../../lib/simulator/trace/writes.ts'

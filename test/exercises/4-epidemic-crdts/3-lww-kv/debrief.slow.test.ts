@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/grader.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { createLwwStore } from '../../../support/lww-store.ts'
 

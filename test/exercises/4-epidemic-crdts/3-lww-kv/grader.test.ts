@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
-import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/grader.ts'
+import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/model.ts'
 import { compareEntries } from '../../../../lib/rules/checks/store/write-order.ts'
 import { canonicalJson } from '../../../../lib/simulator/protocol/canonical-json.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
-import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/grader.ts'
+import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/model.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { explainOrder } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks.ts'
-import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
+import { explainOrder } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/checks.ts'
+import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/model.ts'
 import { compareEntries } from '../../../../lib/rules/checks/store/write-order.ts'
 
 const entry = (ts: number, node: string, value = 0): Entry => ({ value, ts, node })

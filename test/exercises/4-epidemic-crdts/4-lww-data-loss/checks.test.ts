@@ -9,9 +9,9 @@ import {
   readsSiblings,
   readsWrittenVersions,
   returnsContext,
-} from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks.ts'
-import { findTransitions } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/model.ts'
-import { getWrites } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/writes.ts'
+} from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/checks.ts'
+import { findTransitions } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/model.ts'
+import { getWrites } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/writes.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { isLwwMode } from '../../../../lib/rules/checks/store/write-order.ts'
 import { definePlans } from '../../../../lib/rules/scenarios/define-plans.ts'

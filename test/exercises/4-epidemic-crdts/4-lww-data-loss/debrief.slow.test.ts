@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/grader.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader/grader.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import correctStore from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/variants/push-to-all.ts'

@@ -9,8 +9,8 @@ import {
   reportsLagSummary,
   storesOnlyWrittenValues,
   writesAreVisible,
-} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
-import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
+} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/checks.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import omitsSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/uncounted-message-type.ts'

@@ -1,15 +1,18 @@
 import { describe, expect, it } from 'vitest'
-import { findPercentile, getWrites } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
+import {
+  findPercentile,
+  getWrites,
+} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/checks.ts'
 import {
   isStale,
   measureConvergence,
   measureStore,
-} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/debrief.ts'
-import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
+} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/debrief.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/grader.ts'
 import {
   type DebriefFault,
   planFixedLoad,
-} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/scenarios.ts'
+} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/scenarios.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/solution.ts'

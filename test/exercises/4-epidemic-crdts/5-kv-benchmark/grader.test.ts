@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/grader.ts'
 import { createKvStore } from '../../../support/kv-store.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks } from '../../../support/task-grading.ts'

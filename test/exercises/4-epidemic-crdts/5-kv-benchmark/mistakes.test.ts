@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/grader.ts'
 import type { Run } from '../../../../lib/rules/checks/run.ts'
 import measuresFromTimestamp from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/measures-from-timestamp.ts'
 import {

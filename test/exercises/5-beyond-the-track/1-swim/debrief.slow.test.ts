@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader.ts'
+import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader/grader.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import roundRobin from '../../../../solutions/5-beyond-the-track/1-swim/variants/round-robin.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

@@ -3,8 +3,8 @@ import {
   dropsCrashedNodes,
   hasValidLists,
   limitsMessageSize,
-} from '../../../../exercises/5-beyond-the-track/1-swim/checks.ts'
-import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader.ts'
+} from '../../../../exercises/5-beyond-the-track/1-swim/grader/checks.ts'
+import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader/grader.ts'
 import { findMistake } from '../../../../lib/grading/evaluate/diagnose.ts'
 import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'

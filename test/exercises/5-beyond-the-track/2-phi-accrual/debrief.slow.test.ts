@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader.ts'
+import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader/grader.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import solution from '../../../../solutions/5-beyond-the-track/2-phi-accrual/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import {
   hasValidEntries,
   replayReference,
-} from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks.ts'
-import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader.ts'
+} from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader/checks.ts'
+import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { runPlan } from '../../../support/run.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/5-beyond-the-track/3-orset/grader.ts'
+import grader from '../../../../exercises/5-beyond-the-track/3-orset/grader/grader.ts'
 import twoPhaseSet from '../../../../solutions/4-epidemic-crdts/2-twopset/solution.ts'
 import solution from '../../../../solutions/5-beyond-the-track/3-orset/solution.ts'
 import tags from '../../../../solutions/5-beyond-the-track/3-orset/variants/unique-tags.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/5-beyond-the-track/3-orset/grader.ts'
+import grader from '../../../../exercises/5-beyond-the-track/3-orset/grader/grader.ts'
 import { toRunSeed } from '../../../../lib/rules/scenarios/run-seeds.ts'
 import { basicRuns } from '../../../../lib/rules/scenarios/run-shapes.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'

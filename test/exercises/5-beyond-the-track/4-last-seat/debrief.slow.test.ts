@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader.ts'
+import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader/grader.ts'
 import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/no-rebalancing.ts'
 import ledger from '../../../../solutions/5-beyond-the-track/4-last-seat/variants/gossiped-ledger.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

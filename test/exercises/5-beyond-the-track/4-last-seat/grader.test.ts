@@ -1,6 +1,9 @@
 import { assert, expect, it } from 'vitest'
-import { neverOversells, sellsOut } from '../../../../exercises/5-beyond-the-track/4-last-seat/checks.ts'
-import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader.ts'
+import {
+  neverOversells,
+  sellsOut,
+} from '../../../../exercises/5-beyond-the-track/4-last-seat/grader/checks.ts'
+import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader/grader.ts'
 import stub from '../../../../exercises/5-beyond-the-track/4-last-seat/stub.ts'
 import { requestReduction } from '../../../../lib/grading/shrink/plan-reductions.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'

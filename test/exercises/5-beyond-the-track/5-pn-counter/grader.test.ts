@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/5-beyond-the-track/5-pn-counter/grader.ts'
+import grader from '../../../../exercises/5-beyond-the-track/5-pn-counter/grader/grader.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import solution from '../../../../solutions/5-beyond-the-track/5-pn-counter/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/5-beyond-the-track/5-pn-counter/grader.ts'
+import grader from '../../../../exercises/5-beyond-the-track/5-pn-counter/grader/grader.ts'
 import { findMistake } from '../../../../lib/grading/evaluate/diagnose.ts'
 import { evaluateRun, isRequiredFailure } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { expectFailure } from '../../../support/finding.ts'

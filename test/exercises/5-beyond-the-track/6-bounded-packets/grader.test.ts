@@ -1,10 +1,10 @@
 import { assert, expect, it } from 'vitest'
-import { findOversizedMessage } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/explain.ts'
-import grader from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader.ts'
+import { findOversizedMessage } from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/explain.ts'
+import grader from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/grader.ts'
 import {
   getWrites,
   listQuietIntervals,
-} from '../../../../exercises/5-beyond-the-track/6-bounded-packets/model.ts'
+} from '../../../../exercises/5-beyond-the-track/6-bounded-packets/grader/model.ts'
 import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { createPlaygroundPlan } from '../../../../lib/playground/play/setup.ts'
 import { planRuns } from '../../../../lib/rules/grader/planned-runs.ts'
@@ -63,7 +63,7 @@ it('sets a deadline 30 s after each write or fault that nothing follows for that
   ])
 })
 
-it.each([1, 2])("keeps task.md's promises with seed %i", (seed) => {
+it.each([1, 2])("keeps README.md's promises with seed %i", (seed) => {
   for (const { plan } of planRuns(grader, seed)) {
     const writes = plan.operations.filter(({ body }) => body.type === 'write')
     const sizes = writes.map(({ body }) =>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader.ts'
-import treeFailure from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader.ts'
-import lww from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
+import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader/grader.ts'
+import treeFailure from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader/grader.ts'
+import lww from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/grader.ts'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import {

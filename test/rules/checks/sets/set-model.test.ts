@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { orSet as setSpec } from '../../../../exercises/5-beyond-the-track/3-orset/checks.ts'
+import { orSet as setSpec } from '../../../../exercises/5-beyond-the-track/3-orset/grader/checks.ts'
 import { checkSetConvergence } from '../../../../lib/rules/checks/sets/set-checks.ts'
 import { judgeElements } from '../../../../lib/rules/checks/sets/set-model.ts'
 import { partition, partitionBetween } from '../../../../lib/rules/scenarios/partitions.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader/grader.ts'
 import { UserError } from '../../../../lib/common/user-error.ts'
 import { listActions } from '../../../../lib/playground/play/actions.ts'
 import { createPlaygroundPlan } from '../../../../lib/playground/play/setup.ts'

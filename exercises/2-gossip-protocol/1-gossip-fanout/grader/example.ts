@@ -1,0 +1,48 @@
+import { type Example, fail, type Problem, step } from '#checks'
+import {
+  broadcastContract,
+  broadcastDefaults,
+  broadcastRequest,
+  definePlans,
+  fullMeshTopology,
+  nodeIds,
+} from '#scenarios'
+import { messagesSent, nodesReached } from '../../../shared/metrics.ts'
+import { contract } from './scenarios.ts'
+
+export const example: Example = {
+  setup: 'One value, and nine nodes that can all reach each other. No message is lost.',
+  solutionNote: 'It forwards once, so it may miss some nodes.',
+  plan: () =>
+    definePlans({ ...broadcastDefaults, contract })({
+      nodes: nodeIds(9),
+      requests: [broadcastRequest(100, 'n1', 42)],
+    }),
+  checks: ['forward-once'],
+  story: { countsCopies: true, messages: 'values' },
+  earlierDesign: 'Gossip in rounds (1.3)',
+  metrics: [nodesReached, messagesSent],
+}
+
+export const problem: Problem = {
+  task: '1.3',
+  name: 'Stops sending once every node has the value',
+  plan: () => ({ ...example.plan(), contract: broadcastContract, topology: fullMeshTopology(9) }),
+  *evaluate(run) {
+    const last = run.events('learn').at(-1)
+    const sent = run.messages({ since: run.requests('broadcast')[0]?.invokedAt ?? 0 })
+    const later = sent.filter(({ event }) => last && event.at > last.at)
+    const final = later.at(-1)?.event
+    if (!last || !final || later.length < run.nodes.length) return
+    yield fail({
+      reason: 'keeps-sending',
+      message: `The nodes sent ${sent.length} messages to spread one value to ${run.nodes.length} nodes, and ${later.length} of those after every node had it.`,
+      value: 42,
+      counted: { noun: 'message', messages: sent },
+      steps: [
+        step.event(last, `${last.node} was the last node to get 42.`, 42),
+        step.event(final, `${final.src} was still sending.`),
+      ],
+    })
+  },
+}

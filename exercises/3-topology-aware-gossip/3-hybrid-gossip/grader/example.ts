@@ -1,0 +1,57 @@
+import { type Example, fail, format, type Problem, step } from '#checks'
+import {
+  broadcastDefaults,
+  broadcastRequest,
+  definePlans,
+  fullMeshTopology,
+  nodeIds,
+  partition,
+  partitionInHalf,
+} from '#scenarios'
+import { timeAfterHeal } from '../../../shared/metrics.ts'
+
+export const example: Example = {
+  setup: 'Six nodes. A partition hides a write from half of them for 2 s.',
+  solutionNote: 'It runs a tree, and gossips with random peers.',
+  plan: () =>
+    definePlans(broadcastDefaults)({
+      topology: fullMeshTopology(6),
+      allowsAnyLink: true,
+      latency: { kind: 'constant', ms: 25 },
+      requests: [broadcastRequest(1200, 'n1', 42)],
+      faults: [partition('halves', 1100, 3100, partitionInHalf(nodeIds(6)))],
+      readAt: 18_100,
+      lingerMs: 100,
+    }),
+  expects: { convergesByEnd: true },
+  story: { messages: 'types' },
+  earlierDesign: 'A tree that resends once (3.2)',
+  metrics: [timeAfterHeal],
+}
+
+export const problem: Problem = {
+  task: '3.2',
+  name: 'Every node gets the value once the network heals',
+  expects: { convergesByEnd: true },
+  plan: example.plan,
+  *evaluate(run) {
+    const missing = run.replicas.nodesMissing(42)
+    const [target = ''] = missing
+    const sends = run.messages({ to: target, carrying: 42 })
+    const last = sends.at(-1)?.event
+    const heal = run.events('heal')[0]
+    if (last === undefined) return
+    const text = `No node sent 42 to ${target} again.`
+    yield fail({
+      reason: 'fallback-lost',
+      nodes: missing,
+      message: `A 2 s partition dropped every copy of 42 for ${format.list(missing)}. Fifteen seconds after it healed, 42 was still missing there.`,
+      value: 42,
+      steps: [
+        ...sends.slice(0, 3).map((sent) => step.sent(sent, 42)),
+        heal && step.fault(heal),
+        step.missing((heal ?? last).at, text, { node: last.src, value: 42 }),
+      ],
+    })
+  },
+}

@@ -1,0 +1,78 @@
+import { check, defineGrader, subjects } from '#checks'
+import { convergeWithinMs } from '#scenarios'
+import {
+  protocolCheck,
+  readValidator,
+  repliesAsDocumented,
+  withoutConsequences,
+} from '../../../shared/checks.ts'
+import {
+  converges,
+  neverReverts,
+  readsMatchStore,
+  reportsExactCounts,
+  reportsLag,
+  reportsLagSummary,
+  storesOnlyWrittenValues,
+  writesAreVisible,
+} from './checks.ts'
+import { debrief } from './debrief.ts'
+import { example, problem } from './example.ts'
+import { mistakes } from './mistakes.ts'
+import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
+
+const convergenceTime = 'Reports the median, 95th percentile and maximum convergence time'
+
+/**
+ * A last-writer-wins store, under loss and partitions. `bench_report` returns a node's counts of writes, messages and
+ * keys, and how long other nodes' writes took to reach it.
+ */
+export default defineGrader({
+  contract,
+  replySchemas,
+  writeType: 'bench_write',
+  replicas: { kind: 'register-store', conflicts: 'last-writer-wins' },
+  scenarios,
+  limitRuns,
+  featuredScenario: 'replicas-5-loss',
+  checks: [
+    repliesAsDocumented(replySchemas),
+    protocolCheck(
+      'A read returns the stored value, without changing any state.',
+      readValidator(readsMatchStore),
+    ),
+    protocolCheck(
+      "A node's reads include every write that the node has acknowledged.",
+      withoutConsequences(writesAreVisible),
+    ),
+    protocolCheck(
+      'Store only values that a client wrote and that reached the node in messages.',
+      storesOnlyWrittenValues,
+    ),
+    // A value that comes back also keeps replicas from converging, so it's reported first.
+    check('no-reverts', 'An overwritten value never comes back', neverReverts, {
+      judges: subjects.discardedValues,
+      modes: ['partial-runs'],
+    }),
+    check('convergence', "Converges within 5 s of a key's last write or of healing", converges, {
+      judges: subjects.writesToSpread('bench_write'),
+      deadlineMs: convergeWithinMs,
+    }),
+    check('metrics', 'Reports exact metrics, including retries and lost messages', reportsExactCounts, {
+      judges: subjects.all(subjects.replies('bench_report'), subjects.storedValues),
+      modes: ['loose-timing', 'partial-runs'],
+    }),
+    check('convergence-time', convergenceTime, reportsLagSummary, {
+      judges: subjects.all(subjects.replies('bench_report'), subjects.messages, subjects.storedValues),
+      modes: ['partial-runs'],
+    }),
+    check('convergence-time', convergenceTime, reportsLag, {
+      judges: subjects.all(subjects.replies('bench_report'), subjects.messages, subjects.storedValues),
+      modes: ['exact-timing'],
+    }),
+  ],
+  mistakes,
+  problem,
+  example,
+  debrief,
+})

@@ -1,0 +1,45 @@
+import { type Example, fail, type Problem, step } from '#checks'
+import { definePlans, nodeIds, partition, partitionInHalf, replicaDefaults } from '#scenarios'
+import { finalRead } from '../../../shared/metrics.ts'
+import { addRequest as add, removeRequest as remove } from '../../../shared/sets.ts'
+import { contract } from './checks.ts'
+
+export const example: Example = {
+  setup: 'During a partition, n1 removes milk while n2 adds it again.',
+  plan: () =>
+    definePlans({ ...replicaDefaults, contract })({
+      latency: { kind: 'constant', ms: 10 },
+      nodes: nodeIds(2),
+      faults: [partition('halves', 1500, 3000, partitionInHalf(nodeIds(2)))],
+      requests: [
+        { at: 100, node: 'n1', body: add('milk') },
+        { at: 1600, node: 'n1', body: remove('milk') },
+        { at: 2000, node: 'n2', body: add('milk') },
+      ],
+      readAt: 8100,
+    }),
+  expects: { convergesByEnd: true },
+  earlierDesign: '2P-Set (4.2)',
+  metrics: [finalRead],
+}
+
+export const problem: Problem = {
+  task: '4.2',
+  name: 'An element can be added again',
+  expects: { convergesByEnd: true },
+  plan: example.plan,
+  *evaluate(run) {
+    if (!run.replicas.stored.has('milk') || run.replicas.nodesMissing('milk').length < run.nodes.length)
+      return
+    yield fail({
+      reason: 'add-lost',
+      message:
+        'n2 acknowledged a second add of "milk", but the tombstone from n1 hides that add too, forever.',
+      value: 'milk',
+      steps: [
+        ...run.requests('add', 'remove').map((update) => step.requested(update, 'milk')),
+        step.missing(run.trace.end.at, 'n1 still didn\'t have "milk".', { node: 'n1', value: 'milk' }),
+      ],
+    })
+  },
+}
