@@ -41,9 +41,10 @@ export function secondRestartScenario(
   buildPlan: (setup: SecondRestartSetup, rng: Rng) => ReturnType<Scenario['plan']>,
   { endsUnderLoad = false } = {},
 ): Scenario {
+  const thirdRestart = endsUnderLoad ? ', and again during steady writes' : ''
   return {
     name: 'second-restart',
-    title: `Two nodes converge. Then one restarts twice, with no write in between${endsUnderLoad ? ', and again during steady writes' : ''}.`,
+    title: `Two nodes converge. Then one restarts twice, with no write in between${thirdRestart}.`,
     plan(rng) {
       const nodes = nodeIds(2)
       const [node = '', origin = ''] = toShuffled(rng, nodes)

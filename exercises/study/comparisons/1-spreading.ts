@@ -18,7 +18,7 @@ const latencyMs = 10
 const partition = { from: 1000, to: 4000 }
 const downtimeMs = 1000
 const settleMs = 2000
-/** Long enough for any design with a repair mechanism to converge. */
+/** The time allowed for repairs: long enough for any design with a repair mechanism to converge. */
 const repairMs = 5000
 const halfwayAt = writes.from + (valueCount / 2) * writes.everyMs
 
@@ -42,10 +42,15 @@ function crashInteriorNode(seed: number) {
   return { kind: 'crash', node, at: halfwayAt } as const
 }
 
+const partitionSeconds = (partition.to - partition.from) / 1000
+
 const comparison: Comparison = {
   slug: 'spreading',
   title: 'Flood, tree, gossip, hybrid',
-  question: `How should a value get from one node to all the others? There are ${nodes.length} nodes with ${latencyMs} ms of latency. Clients broadcast ${valueCount} values, one every ${writes.everyMs} ms.`,
+  question:
+    'How should a value get from one node to all the others? ' +
+    `There are ${nodes.length} nodes with ${latencyMs} ms of latency. ` +
+    `Clients broadcast ${valueCount} values, one every ${writes.everyMs} ms.`,
   contenders: [
     {
       name: 'flood',
@@ -91,7 +96,7 @@ const comparison: Comparison = {
     },
     {
       name: 'partition',
-      title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
+      title: `The network is partitioned in half for ${partitionSeconds} s, and both sides accept writes.`,
       plan: (seed) =>
         buildPlan(seed, { faults: [createHalvesFault(nodes, partition)], until: partition.to + repairMs }),
       metrics: [metrics.lostValues, metrics.convergenceTime],

@@ -12,7 +12,7 @@ import {
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
 const nodes = nodeIds(25)
 const valueCount = 20
-/** Out of step with the rounds, so that writes fall at many points of a round. */
+/** The time between writes. It's out of step with the rounds, so that writes fall at many points of a round. */
 const everyMs = 147
 const latencyMs = 10
 const settleMs = 2000
@@ -32,10 +32,17 @@ function buildPlan(seed: number, setup: PlanSetup) {
 
 const latencyMetrics = [metrics.halfCoverageTime, metrics.medianLatency, metrics.maxLatency]
 
+const settleSeconds = settleMs / 1000
+const lossPercent = 100 * loss
+
 const comparison: Comparison = {
   slug: 'push-pull',
   title: 'Push, pull, push-pull',
-  question: `Every 100 ms, each of ${nodes.length} nodes contacts one random peer. Should it push its state, pull the peer's, or both? Latency is ${latencyMs} ms. Clients broadcast ${valueCount} values, one every ${everyMs} ms.`,
+  question:
+    `Every 100 ms, each of ${nodes.length} nodes contacts one random peer. ` +
+    "Should it push its state, pull the peer's, or both? " +
+    `Latency is ${latencyMs} ms. ` +
+    `Clients broadcast ${valueCount} values, one every ${everyMs} ms.`,
   contenders: [
     { name: 'push', program: `${programDir}/push.ts`, description: 'sends its full state' },
     { name: 'pull', program: `${programDir}/pull.ts`, description: "requests the peer's full state" },
@@ -48,19 +55,21 @@ const comparison: Comparison = {
   trials: [
     {
       name: 'fault-free',
-      title: `No faults. Measured until ${settleMs / 1000} s after the last value.`,
+      title: `No faults. Measured until ${settleSeconds} s after the last value.`,
       plan: (seed) => buildPlan(seed, { lingerMs: settleMs }),
       metrics: [metrics.messagesPerValue, metrics.bytesPerValue, ...latencyMetrics],
     },
     {
       name: 'loss',
-      title: `The network drops ${100 * loss}% of messages.`,
+      title: `The network drops ${lossPercent}% of messages.`,
       plan: (seed) => buildPlan(seed, { loss, lingerMs: 3000 }),
       metrics: latencyMetrics,
     },
     {
       name: 'restart',
-      title: `After the last value, ${restartCount} nodes restart in turn with empty state. A restarted node's own first round comes a full interval later.`,
+      title:
+        `After the last value, ${restartCount} nodes restart in turn with empty state. ` +
+        "A restarted node's own first round comes a full interval later.",
       plan(seed) {
         const victims = toShuffled(createRng(seed, 'crash'), nodes).slice(0, restartCount)
         const faults = victims.map((node, index) => {

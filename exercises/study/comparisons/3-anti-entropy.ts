@@ -52,10 +52,17 @@ function buildPlan(seed: number, { name }: Contender, addedAt: number[], faults:
   return plan({ requests: [...configure, ...initial, ...added], faults })
 }
 
+const inSyncSeconds = (divergeAt - settledAt) / 1000
+const partitionSeconds = (partition.to - partition.from) / 1000
+
 const comparison: Comparison = {
   slug: 'anti-entropy',
   title: 'Full state, digest, bucketed digest',
-  question: `How do two replicas find their differences? ${nodes.length} nodes hold ${initialCount} values, and each syncs with a random peer twice a second. Latency is 5 to 20 ms. The designs share one encoding, and each sync repairs both replicas.`,
+  question:
+    'How do two replicas find their differences? ' +
+    `${nodes.length} nodes hold ${initialCount} values, and each syncs with a random peer twice a second. ` +
+    'Latency is 5 to 20 ms. ' +
+    'The designs share one encoding, and each sync repairs both replicas.',
   contenders: [
     {
       name: 'full state',
@@ -76,7 +83,7 @@ const comparison: Comparison = {
   trials: [
     {
       name: 'small-difference',
-      title: `The replicas are in sync for ${(divergeAt - settledAt) / 1000} s, then ${addedCount.few} new values arrive at once.`,
+      title: `The replicas are in sync for ${inSyncSeconds} s, then ${addedCount.few} new values arrive at once.`,
       plan: (seed, contender) => buildPlan(seed, contender, Array(addedCount.few).fill(divergeAt)),
       metrics: [
         {
@@ -92,7 +99,7 @@ const comparison: Comparison = {
     },
     {
       name: 'partition',
-      title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and ${addedCount.many} new values arrive.`,
+      title: `The network is partitioned in half for ${partitionSeconds} s, and ${addedCount.many} new values arrive.`,
       plan(seed, contender) {
         const addedAt = times(addedCount.many, (index) => partition.from + 50 + 100 * index)
         return buildPlan(seed, contender, addedAt, [createHalvesFault(nodes, partition)])

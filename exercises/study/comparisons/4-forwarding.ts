@@ -46,7 +46,11 @@ const trialMetrics = [
 const comparison: Comparison = {
   slug: 'forwarding',
   title: 'Forward once, forward forever',
-  question: `Is it enough to forward a value once? Each of ${nodes.length} nodes forwards values to random peers, with 10 ms of latency. Clients broadcast ${valueCount} values, one every ${everyMs} ms. No node crashes.`,
+  question:
+    'Is it enough to forward a value once? ' +
+    `Each of ${nodes.length} nodes forwards values to random peers, with 10 ms of latency. ` +
+    `Clients broadcast ${valueCount} values, one every ${everyMs} ms. ` +
+    'No node crashes.',
   contenders: [
     { name: 'once to 2', program: forwardOnce, description: 'forwards each new value to two random peers' },
     { name: 'once to 5', program: forwardOnce, description: 'forwards each new value to five random peers' },

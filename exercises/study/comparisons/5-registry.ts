@@ -29,10 +29,16 @@ function buildPlan(seed: number, setup: PlanSetup = {}) {
   })
 }
 
+const partitionSeconds = (partition.to - partition.from) / 1000
+
 const comparison: Comparison = {
   slug: 'registry',
   title: 'Gossip or a central registry',
-  question: `Centralized or peer-to-peer? Every 100 ms, each of ${nodes.length} nodes syncs with the registry or with a random peer. Latency is 10 ms. Clients broadcast ${valueCount} values, one every ${everyMs} ms, to nodes other than n1.`,
+  question:
+    'Centralized or peer-to-peer? ' +
+    `Every 100 ms, each of ${nodes.length} nodes syncs with the registry or with a random peer. ` +
+    'Latency is 10 ms. ' +
+    `Clients broadcast ${valueCount} values, one every ${everyMs} ms, to nodes other than n1.`,
   contenders: [
     {
       name: 'registry',
@@ -61,7 +67,7 @@ const comparison: Comparison = {
     },
     {
       name: 'partition',
-      title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
+      title: `The network is partitioned in half for ${partitionSeconds} s, and both sides accept writes.`,
       plan: (seed) =>
         buildPlan(seed, { faults: [createHalvesFault(nodes, partition)], until: partition.to + repairMs }),
       metrics: [metrics.lostValues, metrics.medianLatency, metrics.convergenceTime],

@@ -77,10 +77,15 @@ const { winnerLabel: _, ...removeWins } = {
   legend: 'Neither outcome of a conflict is an error. The G-Set rejects every remove.',
 }
 
+const maxSkewSeconds = maxSkewMs / 1000
+
 const comparison: Comparison = {
   slug: 'crdt-sets',
   title: 'G-Set, 2P-Set, LWW-set, OR-set',
-  question: `What does it cost a replicated set to support removal, and which wins when an add and a remove are concurrent? ${nodes.length} replicas exchange full state five times a second, with up to ${maxSkewMs / 1000} s of clock skew. Clients add ${elementCount} elements.`,
+  question:
+    'What does it cost a replicated set to support removal, and which wins when an add and a remove are concurrent? ' +
+    `${nodes.length} replicas exchange full state five times a second, with up to ${maxSkewSeconds} s of clock skew. ` +
+    `Clients add ${elementCount} elements.`,
   contenders: [
     {
       name: 'G-Set',

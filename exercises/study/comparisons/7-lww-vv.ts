@@ -46,7 +46,10 @@ function createTrial(name: string, title: string, params: LostWriteParams): Comp
 const comparison: Comparison = {
   slug: 'lww-vv',
   title: 'Last writer wins, version vectors',
-  question: `What happens to concurrent writes to one key? Each client reads a shopping cart, adds an item and writes it back, ${writes} times in two seconds. The ${replicas} replicas gossip continuously, with no partitions or message loss.`,
+  question:
+    'What happens to concurrent writes to one key? ' +
+    `Each client reads a shopping cart, adds an item and writes it back, ${writes} times in two seconds. ` +
+    `The ${replicas} replicas gossip continuously, with no partitions or message loss.`,
   contenders: [
     { name: 'last writer wins', program, description: 'keeps only the write with the latest timestamp' },
     { name: 'version vectors', program, description: 'keeps concurrent writes as siblings' },

@@ -62,7 +62,9 @@ const metrics = [sold, oversold, rejectedEarly, meanWait]
 const comparison: Comparison = {
   slug: 'seats',
   title: 'Merged set, majority, escrow',
-  question: `How can ${nodes.length} nodes sell ${seats} seats without overselling? A buyer arrives at a random node every ${buyers.everyMs} ms, and latency is 5 to 20 ms.`,
+  question:
+    `How can ${nodes.length} nodes sell ${seats} seats without overselling? ` +
+    `A buyer arrives at a random node every ${buyers.everyMs} ms, and latency is 5 to 20 ms.`,
   contenders: [
     {
       name: 'set',

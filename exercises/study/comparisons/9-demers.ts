@@ -4,9 +4,9 @@ import { nodeIds } from '#scenarios'
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
 const nodes = nodeIds(1000)
 const cycleMs = 100
-/** A run with push ends when the rumor dies out, long before this. */
+/** The cycle limit for push. A run ends when the rumor dies out, long before this. */
 const maxPushCycles = 1000
-/** Nodes that pull never stop polling, and the polls dominate the cost of a run. */
+/** The cycle limit for pull. Nodes that pull never stop polling, and the polls dominate the cost of a run. */
 const maxPullCycles = 30
 
 const pull = {
@@ -37,7 +37,11 @@ function createTrial(k: number): ComparisonTrial {
 const comparison: Comparison = {
   slug: 'demers',
   title: 'Rumor mongering, as in Demers et al. (1987)',
-  question: `One of 1,000 nodes starts a rumor. As in the paper, the nodes run in lockstep. In each ${cycleMs} ms cycle, the nodes that know it spread it to random peers, until they lose interest. How many nodes never hear it, and do our programs match the paper?`,
+  question:
+    'One of 1,000 nodes starts a rumor. ' +
+    'As in the paper, the nodes run in lockstep. ' +
+    `In each ${cycleMs} ms cycle, the nodes that know it spread it to random peers, until they lose interest. ` +
+    'How many nodes never hear it, and do our programs match the paper?',
   contenders: [
     {
       name: 'push, feedback, counter',
@@ -71,10 +75,16 @@ const comparison: Comparison = {
       ],
     ],
     notes: [
-      'Residue: the fraction of nodes that never got the rumor. Traffic: rumors sent per node, without polls and feedback. t_ave and t_last: the mean and the last cycle in which a node first got the rumor.',
+      'Residue: the fraction of nodes that never got the rumor. ' +
+        'Traffic: rumors sent per node, without polls and feedback. ' +
+        't_ave and t_last: the mean and the last cycle in which a node first got the rumor.',
       "Where our t_ave for push differs from the paper's, we don't know why.",
-      'With a coin and k = 1, the rumor follows a single chain of nodes. Its length varies widely and is skewed toward long chains, so those intervals are rough.',
-      `The network has no faults. To save time, runs with pull stop after ${maxPullCycles} cycles. We repeat 6 of the 13 rows in the paper's Tables 1 to 3: k = 1 and 2 of each. The paper goes up to k = 5 for push and k = 3 for pull.`,
+      'With a coin and k = 1, the rumor follows a single chain of nodes. ' +
+        'Its length varies widely and is skewed toward long chains, so those intervals are rough.',
+      'The network has no faults. ' +
+        `To save time, runs with pull stop after ${maxPullCycles} cycles. ` +
+        "We repeat 6 of the 13 rows in the paper's Tables 1 to 3: k = 1 and 2 of each. " +
+        'The paper goes up to k = 5 for push and k = 3 for pull.',
     ],
   },
 }

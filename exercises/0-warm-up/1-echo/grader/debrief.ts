@@ -7,7 +7,9 @@ export const debrief: DebriefSpec = {
     const clients = new Set(operations.map(({ client }) => client)).size
     const delays = operations.map(({ invokedAt, reply }) => (reply?.at ?? invokedAt) - invokedAt)
     return {
-      summary: `Your node answered ${operations.length} requests from ${clients} concurrent clients. Every reply named its request in \`in_reply_to\`, so no client had to rely on the order of messages.`,
+      summary:
+        `Your node answered ${operations.length} requests from ${clients} concurrent clients. ` +
+        'Every reply named its request in `in_reply_to`, so no client had to rely on the order of messages.',
       table: {
         columns: [{ heading: 'clients' }, { heading: 'requests' }, { heading: 'slowest reply', unit: 'ms' }],
         rows: [[clients, operations.length, Math.max(...delays)]],

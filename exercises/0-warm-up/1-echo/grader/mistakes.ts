@@ -6,7 +6,8 @@ export const mistakes: Mistake[] = [
     slug: 'missing-in-reply-to',
     title: "The reply doesn't name its request",
     cause:
-      "node.send doesn't link the message to a request. A client can have several requests pending, so it ignores messages without the right in_reply_to.",
+      "node.send doesn't link the message to a request. " +
+      'A client can have several requests pending, so it ignores messages without the right in_reply_to.',
     fix: "Return { type: 'echo_ok', echo } from the handler: in_reply_to is filled in with the request's msg_id.",
     *evidence(run) {
       for (const operation of run.requests('echo').filter(({ reply }) => !reply)) {
@@ -17,7 +18,12 @@ export const mistakes: Mistake[] = [
         // A message that names a request may be a late reply to an earlier one.
         if (!sent || ('in_reply_to' in sent.body && run.triggerOf(sent).message !== operation.sent)) continue
         const detail = 'in_reply_to' in sent.body ? 'with the wrong' : 'without'
-        const text = `${node} sent ${client} ${format.type(sent.body.type)} ${detail} "in_reply_to" at ${format.time(sent.at)}, so request ${request.msg_id}, sent at ${format.time(invokedAt)}, got no reply.`
+        const messageType = format.type(sent.body.type)
+        const sentAt = format.time(sent.at)
+        const requestedAt = format.time(invokedAt)
+        const text =
+          `${node} sent ${client} ${messageType} ${detail} "in_reply_to" at ${sentAt}, ` +
+          `so request ${request.msg_id}, sent at ${requestedAt}, got no reply.`
         yield cite([operation, sent], text)
       }
     },

@@ -19,7 +19,8 @@ export const challenges: Challenge[] = [
     evaluate: leavesGap(({ missing }) => missing.length > 1 && 'the goal is exactly one node'),
     hint: 'A node can get a copy from each of its neighbors. Which nodes have the fewest neighbors?',
     lesson:
-      "A flood's spare copies hide most losses, but nothing replaces the last one. Task 1.3 keeps gossiping, so a later round repairs any loss.",
+      "A flood's spare copies hide most losses, but nothing replaces the last one. " +
+      'Task 1.3 keeps gossiping, so a later round repairs any loss.',
     attacks: (nodes) =>
       nodes.slice(1).map((victim) => [send('n1', broadcast), drop(victim), drop(victim), drop(victim)]),
   },
@@ -58,9 +59,11 @@ function keepsSending(run: Run) {
   const last = run.messages().at(-1)
   if (last === undefined || last.event.at < run.endsAt - 1000)
     return notMet(`The traffic stopped after ${format.count(run.messages().length, 'message')}.`)
+  const broadcastCount = format.count(run.requests('broadcast').length, 'broadcast')
+  const messageCount = format.count(run.messages().length, 'message')
   return fail({
     reason: 'message-storm',
-    message: `${format.count(run.requests('broadcast').length, 'broadcast')} caused ${format.count(run.messages().length, 'message')}, and the nodes are still sending.`,
+    message: `${broadcastCount} caused ${messageCount}, and the nodes are still sending.`,
     at: last.event.at,
     steps: explainCycle(run, last),
   })

@@ -39,14 +39,15 @@ function* enforceBudget(run: Run, budget: (value: Value) => number, formula: str
     if (excess === undefined) continue
     const subject = value === undefined ? format.count(values.size, 'value') : `Value ${format.value(value)}`
     const explanation = explainRedundantForward(run, forwards, value) ?? [step.sent(excess, value)]
+    const forwardCount = format.count(forwards.length, 'forward')
     yield fail({
       reason: 'too-many-forwards',
-      message: `${subject} took ${format.count(forwards.length, 'forward')}, but the limit is ${format.number(limit)} (per value, ${formula}).`,
+      message: `${subject} took ${forwardCount}, but the limit is ${format.number(limit)} (per value, ${formula}).`,
       at: excess.event.at,
       value,
       expected: limit,
       actual: forwards.length,
-      // For one value, the sequence of its copies says more.
+      // Only a total gets a breakdown by count. For one value, the sequence of its copies says more.
       counted: value === undefined ? { noun: 'forward', messages: forwards } : undefined,
       steps: [...explanation, ...describeMessageTypes(forwards)],
     })

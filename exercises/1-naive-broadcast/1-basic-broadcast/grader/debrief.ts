@@ -37,8 +37,13 @@ export const debrief: DebriefSpec = {
       line.sent < grid.sent && grid.sent < mesh.sent
         ? ' With the same 25 nodes, more links cost more messages.'
         : ''
+    const messageCount = format.count(grid.sent, 'message')
+    const otherNodes = format.count(grid.reached, 'other node')
+    const redundantShare = format.percent(grid.redundant)
     return {
-      summary: `On the grid, you sent ${format.count(grid.sent, 'message')} to reach ${format.count(grid.reached, 'other node')}, so ${format.percent(grid.redundant)} of the messages were redundant.${trend}`,
+      summary:
+        `On the grid, you sent ${messageCount} to reach ${otherNodes}, ` +
+        `so ${redundantShare} of the messages were redundant.${trend}`,
       table: {
         columns: [
           { heading: 'network' },

@@ -7,7 +7,9 @@ export const mistakes: Mistake[] = [
     slug: 'ack-loop',
     title: 'Acks are acknowledged',
     cause: 'The node answers each ack or reply with another one, so two nodes keep answering each other.',
-    fix: 'Never send a message in response to an ack. Send each ack as a reply to the request, and ignore any "broadcast_ok" that you receive.',
+    fix:
+      'Never send a message in response to an ack. ' +
+      'Send each ack as a reply to the request, and ignore any "broadcast_ok" that you receive.',
     /** Looks for a ping-pong of same-type messages, while other types spread the values. */
     *evidence(run) {
       const triggers = run.events('learn').map((event) => run.triggerOf(event))
@@ -22,7 +24,10 @@ export const mistakes: Mistake[] = [
       const loops = groupBy(bounces, ({ src, dest, body }) => `${[src, dest].sort()} ${body.type}`)
       for (const [, , third] of loops.values()) {
         if (third === undefined) continue
-        const text = `By ${format.time(third.at)}, ${third.src} and ${third.dest} had exchanged "${third.body.type}" 3 times, each in response to the previous one.`
+        const time = format.time(third.at)
+        const text =
+          `By ${time}, ${third.src} and ${third.dest} had exchanged "${third.body.type}" 3 times, ` +
+          'each in response to the previous one.'
         yield cite([third], text)
       }
     },
@@ -31,9 +36,10 @@ export const mistakes: Mistake[] = [
     slug: 'evicts-seen-values',
     title: 'An old value is flooded again',
     cause:
-      'When a late copy of a value arrives, the node floods it as if it were new. Look for seen values that are forgotten, either after a timeout or to make room for newer ones.',
+      'When a late copy of a value arrives, the node floods it as if it were new. ' +
+      'Look for seen values that are forgotten, either after a timeout or to make room for newer ones.',
     fix: 'Check that the set of seen values is keyed by the value alone, and that nothing is ever evicted from it.',
-    // Without any deduplication, the flood wouldn't end, and an earlier check would fail.
+    // Applies only to a flood that ends. Without any deduplication, it wouldn't, and an earlier check would fail.
     reasons: ['too-many-forwards'],
     *evidence(run, finding) {
       const value = finding?.value
@@ -46,7 +52,11 @@ export const mistakes: Mistake[] = [
           return event.at > first.at + 500 && kind === 'node' && run.replicas.isCarriedBy(body, value)
         })
         if (repeat === undefined) continue
-        const text = `${first.src} forwarded ${format.value(value)} at ${format.time(first.at)}, and again at ${format.time(repeat.event.at)} in response to a peer.`
+        const firstTime = format.time(first.at)
+        const repeatTime = format.time(repeat.event.at)
+        const text =
+          `${first.src} forwarded ${format.value(value)} at ${firstTime}, ` +
+          `and again at ${repeatTime} in response to a peer.`
         yield cite([first, repeat], text)
       }
     },
@@ -59,7 +69,7 @@ export const mistakes: Mistake[] = [
     cause: 'The node sends to every node in the cluster instead of only its neighbors.',
     fix: 'Check that the node saves only its own entry from the "topology" request, and sends only to the nodes in that entry.',
     *evidence(run) {
-      // In a smaller cluster, a miscalculated neighbor list could include every node by coincidence.
+      // Skip small clusters, where a miscalculated neighbor list could include every node by coincidence.
       if (run.nodes.length < 10) return
       for (const { request, node, client, invokedAt } of run.requests('broadcast')) {
         const others = run.nodes.filter((other) => other !== node)
@@ -67,7 +77,11 @@ export const mistakes: Mistake[] = [
         const sends = run.forwards({ from: node, carrying: request.message as Value })
         const recipients = new Set(sends.map(({ event }) => event.dest))
         if (neighbors.length * 2 > others.length || !others.every((other) => recipients.has(other))) continue
-        const text = `${client} broadcast ${format.value(request.message)} at ${format.time(invokedAt)}, and ${node} sent it to all ${others.length} other nodes instead of just ${format.list(neighbors)}.`
+        const value = format.value(request.message)
+        const time = format.time(invokedAt)
+        const text =
+          `${client} broadcast ${value} at ${time}, ` +
+          `and ${node} sent it to all ${others.length} other nodes instead of just ${format.list(neighbors)}.`
         yield cite([sends.find(({ event }) => !neighbors.includes(event.dest))], text)
       }
     },

@@ -20,7 +20,8 @@ export const challenges: Challenge[] = [
     ),
     hint: 'Broadcast once without faults, and watch which links the tree uses. Which node has two others on each side?',
     lesson:
-      'The grid still connects the live nodes, but a tree has only one path between any two. Task 1.3 adds redundancy by gossiping with random neighbors.',
+      'The grid still connects the live nodes, but a tree has only one path between any two. ' +
+      'Task 1.3 adds redundancy by gossiping with random neighbors.',
     attacks: (nodes) =>
       listPairs(nodes).map(([relay, origin]) => [crash(relay), wait(1000), send(origin, broadcast)]),
   },

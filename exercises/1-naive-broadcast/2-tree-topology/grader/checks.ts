@@ -13,9 +13,12 @@ export function* limitsForwards(run: Run) {
     const excess = forwards[treeEdges]
     if (excess === undefined) continue
     const explanation = explainSecondCopy(write ? [write.sent, ...forwards] : forwards, value)
+    const forwardCount = format.count(forwards.length, 'forward')
     yield fail({
       reason: 'too-many-forwards',
-      message: `Value ${format.value(value)} took ${format.count(forwards.length, 'forward')}, but a spanning tree needs only n − 1 = ${treeEdges}, one per link.`,
+      message:
+        `Value ${format.value(value)} took ${forwardCount}, ` +
+        `but a spanning tree needs only n − 1 = ${treeEdges}, one per link.`,
       at: excess.event.at,
       value,
       expected: treeEdges,
@@ -27,9 +30,13 @@ export function* limitsForwards(run: Run) {
   const excess = all[limit]
   if (excess === undefined) return
   const empty = all.filter(({ values }) => values.length === 0)
+  const valueCount = format.count(writes.size, 'value')
+  const forwardCount = format.count(all.length, 'forward')
   yield fail({
     reason: 'forwards-without-values',
-    message: `${format.count(writes.size, 'value')} took ${format.count(all.length, 'forward')}, but the limit is ${format.number(limit)} (n − 1 per value). Every message that isn't a reply counts, including the ${format.number(empty.length)} that carried no value.`,
+    message:
+      `${valueCount} took ${forwardCount}, but the limit is ${format.number(limit)} (n − 1 per value). ` +
+      `Every message that isn't a reply counts, including the ${format.number(empty.length)} that carried no value.`,
     at: excess.forward.event.at,
     expected: limit,
     actual: all.length,
@@ -65,11 +72,15 @@ export function* limitsHops(run: Run) {
     const longest = maxBy(routes, ({ path }) => path.length)
     if (longest === undefined || longest.path.length - 1 <= 2 * radius) continue
     const { event, path } = longest
+    const hopCount = format.count(path.length - 1, 'hop')
+    const maxHops = 2 * radius
     yield fail({
       reason: 'too-many-hops',
-      message: `Value ${format.value(value)} took ${format.count(path.length - 1, 'hop')}, but the limit is ${2 * radius}, twice the topology's radius. To meet it, build a tree of shortest paths from a most central node (here, ${format.list(centers)}).`,
+      message:
+        `Value ${format.value(value)} took ${hopCount}, but the limit is ${maxHops}, twice the topology's radius. ` +
+        `To meet it, build a tree of shortest paths from a most central node (here, ${format.list(centers)}).`,
       value,
-      expected: { maxHops: 2 * radius, centers },
+      expected: { maxHops, centers },
       actual: { path },
       steps: [step.event(event, `${event.node} received it via ${path.join(' → ')}.`)],
     })

@@ -25,7 +25,10 @@ export const problem: Problem = {
     const finding = applyRule(limitsForwards, run)
     if (finding.kind !== 'fails') return finding
     const { actual, expected } = finding
-    const message = `One value took ${actual} messages to reach ${expected} other nodes, so ${Number(actual) - Number(expected)} of them were redundant.`
+    const redundant = Number(actual) - Number(expected)
+    const message =
+      `One value took ${actual} messages to reach ${expected} other nodes, ` +
+      `so ${redundant} of them were redundant.`
     return { ...finding, message, counted: { noun: 'message', messages: run.forwards({ carrying: 42 }) } }
   },
 }

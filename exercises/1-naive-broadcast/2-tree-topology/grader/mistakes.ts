@@ -9,7 +9,9 @@ export const mistakes: Mistake[] = [
     slug: 'floods-instead-of-tree',
     title: "The links in use don't form a tree",
     cause:
-      'Nodes forward values over every link of the topology. If you do build a tree, look for two bugs: each node using itself as the root, and a traversal that visits a node twice and keeps both links.',
+      'Nodes forward values over every link of the topology. ' +
+      'If you do build a tree, look for two bugs: each node using itself as the root, ' +
+      'and a traversal that visits a node twice and keeps both links.',
     fix: 'Check that values go only to tree neighbors, and that every node builds its tree from the same root.',
     *evidence(run) {
       // Flooding is correct if the topology is already a tree.
@@ -20,7 +22,12 @@ export const mistakes: Mistake[] = [
         const crossedEveryEdge = run.nodes.every((a) =>
           run.plan.topology?.[a]?.every((b) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
         )
-        const text = `${format.value(value)} crossed every link of the topology: ${format.count(forwards.length, 'forward')} over ${format.count(countEdges(run.plan), 'link')}. A tree needs ${run.nodes.length - 1}.`
+        const forwardCount = format.count(forwards.length, 'forward')
+        const linkCount = format.count(countEdges(run.plan), 'link')
+        const treeEdges = run.nodes.length - 1
+        const text =
+          `${format.value(value)} crossed every link of the topology: ${forwardCount} over ${linkCount}. ` +
+          `A tree needs ${treeEdges}.`
         if (crossedEveryEdge) yield cite(forwards, text)
       }
     },
@@ -29,7 +36,8 @@ export const mistakes: Mistake[] = [
     slug: 'inconsistent-trees',
     title: 'Nodes disagree about the tree',
     cause:
-      'Only one endpoint of a link treats it as part of the tree, so values miss nodes or arrive twice. Check whether each node uses itself as the root, or chooses links randomly.',
+      'Only one endpoint of a link treats it as part of the tree, so values miss nodes or arrive twice. ' +
+      'Check whether each node uses itself as the root, or chooses links randomly.',
     fix: 'Check that every node uses the same root (not node.id), makes no random choices, and sends to both its parent and its children.',
     /**
      * Looks for an edge used in one direction: A sends to B, but B never sends to A, even with a value from elsewhere.
@@ -48,7 +56,11 @@ export const mistakes: Mistake[] = [
         if (links.has(`${b}>${a}`) || !relays.has(b)) continue
         for (const { node, from, value, delivery } of arrivals) {
           if (node !== b || from === a) continue
-          const text = `${a} sent ${format.value(values[0])} to ${b} at ${format.time(at)}. ${b} never sent a value to ${a}, even after receiving ${format.value(value)} from ${delivery.src} at ${format.time(delivery.at)}.`
+          const received = format.value(value)
+          const receivedAt = format.time(delivery.at)
+          const text =
+            `${a} sent ${format.value(values[0])} to ${b} at ${format.time(at)}. ` +
+            `${b} never sent a value to ${a}, even after receiving ${received} from ${delivery.src} at ${receivedAt}.`
           yield cite([forward, delivery], text)
         }
       }

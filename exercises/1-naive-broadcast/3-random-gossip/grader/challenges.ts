@@ -15,7 +15,8 @@ export const challenges: Challenge[] = [
     evaluate: leavesGap(({ holders }) => holders.length === 0 && 'one of them must have it'),
     hint: 'Gossip repairs any number of lost messages, but a node only ever talks to its neighbors.',
     lesson:
-      'Gossip repairs a loss only while a path of live neighbors keeps trying. Task 2.3 picks its peers from the whole cluster, so no crash can cut a node off.',
+      'Gossip repairs a loss only while a path of live neighbors keeps trying. ' +
+      'Task 2.3 picks its peers from the whole cluster, so no crash can cut a node off.',
     attacks: () => [[crash('n2'), crash('n4'), wait(1000), send('n6', broadcast)]],
   },
 ]

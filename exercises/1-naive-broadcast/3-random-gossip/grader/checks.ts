@@ -2,10 +2,10 @@ import { earliest, fail, format, groupBy, pairwise, type Run, step, subjects } f
 import { describeBusiestLink, isCatchingUp } from '#gossip'
 import type { SentMessage } from '#trace'
 
-/** Measured from the last broadcast or restart. */
+/** The convergence deadline, measured from the last broadcast or restart. */
 export const convergenceMs = 5000
 
-/** Per node, in any sliding window. Replies don't count. */
+/** The limit on each node's forwards in any sliding window. Replies don't count. */
 export const forwardRateLimit = { maxForwards: 18, windowMs: 1000 }
 
 /** Messages per node per second, replies included, for `forMs` from `afterMs` after the last broadcast or restart. */
@@ -24,9 +24,12 @@ function* findForwardBursts(run: Run) {
       const burst = forwards
         .slice(forwards.indexOf(first))
         .filter(({ event }) => event.at < first.event.at + windowMs)
+      const messageCount = format.count(burst.length, 'message')
       yield fail({
         reason: 'forward-rate-exceeded',
-        message: `${node} sent ${format.count(burst.length, 'message')} besides replies within ${format.time(windowMs)}, but the limit is ${maxForwards}.`,
+        message:
+          `${node} sent ${messageCount} besides replies within ${format.time(windowMs)}, ` +
+          `but the limit is ${maxForwards}.`,
         expected: maxForwards,
         actual: burst.length,
         counted: { noun: 'message', messages: burst },
@@ -77,9 +80,14 @@ export const idlePeriod = subjects.define(
 export function* limitsIdleTraffic(run: Run) {
   const { from, to, messages, rate } = measureIdleTraffic(run)
   if (rate < idleTraffic.limit) return
+  const nodeCount = format.count(run.nodes.length, 'node')
+  const messageCount = format.count(messages.length, 'message')
   yield fail({
     reason: 'idle-traffic',
-    message: `From ${format.time(from)} to ${format.time(to)}, long after the last new value, ${format.count(run.nodes.length, 'node')} sent ${format.count(messages.length, 'message')}. That's ${format.number(rate)}/s per node, and it should be below ${idleTraffic.limit}/s.`,
+    message:
+      `From ${format.time(from)} to ${format.time(to)}, ` +
+      `long after the last new value, ${nodeCount} sent ${messageCount}. ` +
+      `That's ${format.number(rate)}/s per node, and it should be below ${idleTraffic.limit}/s.`,
     at: from,
     expected: idleTraffic.limit,
     actual: rate,

@@ -2,11 +2,11 @@ import { type DebriefSpec, format, type Run, sum } from '#checks'
 import { broadcastDefaults, broadcastRequest, definePlans, gridTopology, planSeeds } from '#scenarios'
 import { convergenceMs } from './checks.ts'
 
-/** One value's time varies by about a fifth with the phases of the timers. */
+/** The runs to average, because one value's time varies by about a fifth with the phases of the timers. */
 const seeds = 10
 const loss = 0.2
 
-/** After any gossip at startup. */
+/** When the value is broadcast: after any gossip at startup. */
 const writeAt = 1000
 
 const plan = definePlans({
@@ -35,12 +35,18 @@ export const debrief: DebriefSpec = {
     ])
     const [, lossless, tree, gossip] = rows
     const misses = lossless.misses + gossip.misses
+    const runCount = 2 * seeds
     const detail =
       misses === 0
         ? `Depending on the run, yours took ${format.durationRange(gossip.spreadsMs)}.`
-        : `In ${misses} of your ${2 * seeds} runs here, a node still lacked the value after 5 s ("incomplete"), so your gossip meets the deadline only some of the time.`
+        : `In ${misses} of your ${runCount} runs here, a node still lacked the value after 5 s ("incomplete"), ` +
+          'so your gossip meets the deadline only some of the time.'
+    const gossipCoverage = format.percent(gossip.reached)
+    const treeCoverage = format.percent(tree.reached)
     return {
-      summary: `With 20% loss, your gossip reached ${format.percent(gossip.reached)} of the nodes, and our tree reached ${format.percent(tree.reached)}. ${detail}`,
+      summary:
+        `With 20% loss, your gossip reached ${gossipCoverage} of the nodes, ` +
+        `and our tree reached ${treeCoverage}. ${detail}`,
       table: {
         columns: [
           { heading: 'design' },
@@ -54,7 +60,7 @@ export const debrief: DebriefSpec = {
           row.design,
           row.loss,
           row.reached,
-          // A design that gives up early mustn't look fast.
+          // Show a time only if every node was reached, so that a design that gives up early doesn't look fast.
           row.reached === 1 ? row.spreadMs : 'incomplete',
           row.spreading,
           row.afterward,
@@ -63,7 +69,8 @@ export const debrief: DebriefSpec = {
       ...(misses > 0 && { whyPassStands: 'the graded runs all converged, and these are extra' }),
       method: `One value from a corner of a 5×5 grid, for 5 s. Mean of ${seeds} seeds.`,
       limitation:
-        "gossip can't promise when a value arrives. Until it does, a read at that node misses a write that another node has already acknowledged.",
+        "gossip can't promise when a value arrives. " +
+        'Until it does, a read at that node misses a write that another node has already acknowledged.',
     }
   },
 }

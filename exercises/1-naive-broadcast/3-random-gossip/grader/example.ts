@@ -28,7 +28,9 @@ export const problem: Problem = {
   evaluate(run) {
     const finding = checkNoLostValues(run, workload)
     const lost = run.messages().filter(({ deliveries }) => deliveries.length === 0)
-    const message = `The network lost ${format.count(lost.length, 'message')}, and ${format.count(run.replicas.nodesMissing(42).length, 'node')} never got the value.`
+    const lostMessages = format.count(lost.length, 'message')
+    const missedNodes = format.count(run.replicas.nodesMissing(42).length, 'node')
+    const message = `The network lost ${lostMessages}, and ${missedNodes} never got the value.`
     return finding.kind === 'fails' ? { ...finding, message } : finding
   },
 }

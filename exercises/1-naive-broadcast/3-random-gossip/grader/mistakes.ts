@@ -15,7 +15,8 @@ export const mistakes: Mistake[] = [
     slug: 'gossips-once',
     title: 'Each value is gossiped only once',
     cause:
-      "The node forwards each value once and doesn't resend it in time. A lost message or an unlucky choice of peers then leaves another node without the value.",
+      "The node forwards each value once and doesn't resend it in time. " +
+      'A lost message or an unlucky choice of peers then leaves another node without the value.',
     fix: 'Check that a timer sends the known values to newly selected neighbors every 200 ms, even if nothing is new.',
     reasons: missedDeadline,
     *evidence(run, finding) {
@@ -29,7 +30,10 @@ export const mistakes: Mistake[] = [
       for (const { node, at, peers, sends } of missing.length > 0 ? findGossipRounds(run) : []) {
         // A node that no longer has the value can't resend it.
         if (missing.includes(node) || !run.replicas.valuesIn(sends[0].event.body).has(value)) continue
-        const text = `${node} sent ${format.value(value)} to ${format.list(peers)} at ${format.time(at)}, and no node resent a value before the run ended at ${format.time(run.endsAt)}. ${format.list(missing)} still didn't have it.`
+        const text =
+          `${node} sent ${format.value(value)} to ${format.list(peers)} at ${format.time(at)}, ` +
+          `and no node resent a value before the run ended at ${format.time(run.endsAt)}. ` +
+          `${format.list(missing)} still didn't have it.`
         yield cite([sends[0]], text)
       }
     },
@@ -39,7 +43,8 @@ export const mistakes: Mistake[] = [
     slug: 'newest-only',
     title: 'Only the newest values are gossiped',
     cause:
-      'Each round carries only the latest value, or the latest few. Older values are never resent, so a node that missed one never gets it.',
+      'Each round carries only the latest value, or the latest few. ' +
+      'Older values are never resent, so a node that missed one never gets it.',
     fix: 'Check that each round carries all known values, or all values that the neighbor may lack.',
     reasons: missedDeadline,
     /** Until the end, a node kept sending its newest value, even to a peer that lacked an older one. */
@@ -54,7 +59,10 @@ export const mistakes: Mistake[] = [
         const payloads = tail.map(({ event }) => run.replicas.valuesIn(event.body))
         if (newest === undefined || !last || missing.includes(node)) continue
         if (!payloads.every((values) => values.has(newest) && !values.has(value))) continue
-        const text = `In the last ${format.time(tailMs)}, ${node} sent its newest value, ${format.value(newest)}, ${format.times(tail.length)}. It always left out ${format.value(value)}, even when it sent to ${last.dest}, which lacked it.`
+        const howOften = format.times(tail.length)
+        const text =
+          `In the last ${format.time(tailMs)}, ${node} sent its newest value, ${format.value(newest)}, ${howOften}. ` +
+          `It always left out ${format.value(value)}, even when it sent to ${last.dest}, which lacked it.`
         yield cite([learned, last], text)
       }
     },

@@ -22,7 +22,8 @@ export const challenges: Challenge[] = [
     }),
     hint: 'Each node holds a value for up to 2 s before it forwards it. Where is the value during that time?',
     lesson:
-      "A buffer is only in memory, so a crash loses whatever hasn't been flushed. With a write-ahead log, the node could still send it after a restart.",
+      "A buffer is only in memory, so a crash loses whatever hasn't been flushed. " +
+      'With a write-ahead log, the node could still send it after a restart.',
     attacks: (nodes) =>
       nodes
         .slice(1)

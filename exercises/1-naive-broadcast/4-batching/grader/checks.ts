@@ -61,7 +61,9 @@ function* learnsOnlyFromBatches(run: Run) {
         field === undefined ? format.value(body) : `the "${field}" field of ${format.type(body.type)}`
       yield fail({
         reason: 'value-outside-batch',
-        message: `${node} learned ${format.value(value)} from ${source}. Nodes should exchange values only in the "messages" array of a "batch".`,
+        message:
+          `${node} learned ${format.value(value)} from ${source}. ` +
+          'Nodes should exchange values only in the "messages" array of a "batch".',
         at: learned.at,
         value,
         actual: body,
@@ -144,9 +146,16 @@ export const beatsFloodingBy = (factor: number) => (run: Run) => {
   const forwards = run.forwards({ since: 0 })
   const excess = forwards[limit]
   if (values < defaultLimits.maxBatch || excess === undefined) return undefined
+  const valueCount = format.count(values, 'value')
+  const forwardCount = format.count(forwards.length, 'forward')
+  const edgeCount = format.count(edges, 'edge')
+  const nodeCount = format.count(nodes, 'node')
   return fail({
     reason: 'too-many-forwards',
-    message: `${format.count(values, 'value')} took ${format.count(forwards.length, 'forward')}, but the limit is ${format.number(limit)}. That's 1/${factor} of flooding, which takes ${values} × (2E − (n − 1)) = ${format.number(floodingCost)} for ${format.count(edges, 'edge')} and ${format.count(nodes, 'node')}.`,
+    message:
+      `${valueCount} took ${forwardCount}, but the limit is ${format.number(limit)}. ` +
+      `That's 1/${factor} of flooding, ` +
+      `which takes ${values} × (2E − (n − 1)) = ${format.number(floodingCost)} for ${edgeCount} and ${nodeCount}.`,
     at: excess.event.at,
     expected: limit,
     actual: forwards.length,
@@ -158,7 +167,10 @@ export const beatsFloodingBy = (factor: number) => (run: Run) => {
 function describeBatchSizes(run: Run): string {
   const sizes = getBatches(run).map(({ values }) => values.length)
   if (sizes.length === 0) return 'None of the forwards was a batch.'
-  return `The ${format.count(sizes.length, 'batch', 'batches')} averaged ${format.count(sum(sizes) / sizes.length, 'value')}, and the largest had ${Math.max(...sizes)}.`
+  const batchCount = format.count(sizes.length, 'batch', 'batches')
+  const meanSize = format.count(sum(sizes) / sizes.length, 'value')
+  const maxSize = Math.max(...sizes)
+  return `The ${batchCount} averaged ${meanSize}, and the largest had ${maxSize}.`
 }
 
 /** Every live node must end up with every acknowledged value. Unacknowledged values may be lost. */
@@ -174,7 +186,9 @@ export function* keepsAckedValues(run: Run) {
     const hasCrash = path.some(({ kind }) => kind === 'crash')
     yield fail({
       reason: 'acked-value-lost',
-      message: `${write.node} acknowledged ${format.value(value)}, but ${format.list(missing)} ended the run without it. An acknowledged value must survive a crash.${describeOtherValues(lost.length)}`,
+      message:
+        `${write.node} acknowledged ${format.value(value)}, but ${format.list(missing)} ended the run without it. ` +
+        `An acknowledged value must survive a crash.${describeOtherValues(lost.length)}`,
       at: crash?.at ?? write.reply?.at,
       value,
       steps: [...path, step.replied(write), !hasCrash && crash && step.fault(crash)],

@@ -45,11 +45,20 @@ export const debrief: DebriefSpec = {
 
 type Row = { maxDelayMs: number; forwards: number; latencyMs: number | null; medians: number[] }
 
-/** A program may flush early, so the longer delay doesn't have to change anything. */
+/** Compares a short delay with a long one. They may not differ, because a program may flush early. */
 function describeChange(short: Row, long: Row): string {
-  const forwards = `Raising max_delay_ms from ${short.maxDelayMs} to ${long.maxDelayMs} took your messages per value from ${format.metric(short.forwards)} to ${format.metric(long.forwards)}`
+  const costBefore = format.metric(short.forwards)
+  const costAfter = format.metric(long.forwards)
+  const forwards =
+    `Raising max_delay_ms from ${short.maxDelayMs} to ${long.maxDelayMs} ` +
+    `took your messages per value from ${costBefore} to ${costAfter}`
   if (short.latencyMs === null || long.latencyMs === null) return `${forwards}.`
-  const change = `${forwards}, and the median latency from ${format.duration(short.latencyMs)} to ${format.duration(long.latencyMs)} (${format.durationRange(long.medians)} across runs).`
+  const latencyBefore = format.duration(short.latencyMs)
+  const latencyAfter = format.duration(long.latencyMs)
+  const latencyRange = format.durationRange(long.medians)
+  const change =
+    `${forwards}, and the median latency from ${latencyBefore} to ${latencyAfter} ` +
+    `(${latencyRange} across runs).`
   const isTradeOff = short.forwards > minRatio * long.forwards && long.latencyMs > minRatio * short.latencyMs
   return isTradeOff ? `${change} You send fewer messages, but values arrive later.` : change
 }

@@ -30,9 +30,13 @@ export const problem: Problem = {
     const last = onLink.at(-1)
     const values = run.replicas.stored.size
     if (first === undefined || last === undefined || onLink.length < values) return
+    const messageCount = run.forwards({ since: 0 }).length
+    const duration = format.time(last.event.at - first.event.at)
     yield fail({
       reason: 'one-value-per-message',
-      message: `Three nodes sent ${run.forwards({ since: 0 }).length} messages for ${values} values. In ${format.time(last.event.at - first.event.at)}, n1 sent n2 ${onLink.length} messages that could have been one.`,
+      message:
+        `Three nodes sent ${messageCount} messages for ${values} values. ` +
+        `In ${duration}, n1 sent n2 ${onLink.length} messages that could have been one.`,
       counted: { noun: 'message', messages: run.forwards({ since: 0 }) },
       steps: onLink.map((sent) => step.sent(sent)),
     })

@@ -2,7 +2,7 @@ import { cite, format, groupBy, type Mistake, pairwise, type Run } from '#checks
 import { type Value, valueKey } from '#trace'
 import { getBatches, getBufferEntries, getLimitsAt, slackMs } from './checks.ts'
 
-/** Simulated times are rounded to the microsecond. */
+/** The tolerance for comparing times, because simulated times are rounded to the microsecond. */
 const toleranceMs = 0.002
 
 export const mistakes: Mistake[] = [
@@ -32,7 +32,9 @@ export const mistakes: Mistake[] = [
           (next) => next.cause === cause && next.id > id && lacks(run, next.dest, value),
         )
         if (empty === undefined) continue
-        const text = `At ${format.time(at)}, ${node} sent ${format.value(value)} to ${dest} and then an empty batch to ${empty.dest}, which never got the value.`
+        const text =
+          `At ${format.time(at)}, ${node} sent ${format.value(value)} to ${dest} ` +
+          `and then an empty batch to ${empty.dest}, which never got the value.`
         yield cite([flush, empty], text)
       }
     },
@@ -41,14 +43,21 @@ export const mistakes: Mistake[] = [
     slug: 'stale-timer-handle',
     title: 'The flush timer is never restarted',
     cause:
-      'The node stops starting timers, so later values wait until the buffer fills. Usually a variable still holds the old timer, so the node assumes that a timer is running.',
-    fix: 'Check that every flush, whether from the timer or from a full buffer, clears the variable that holds the timer, so that the next value starts a new one.',
+      'The node stops starting timers, so later values wait until the buffer fills. ' +
+      'Usually a variable still holds the old timer, so the node assumes that a timer is running.',
+    fix:
+      'Check that every flush, whether from the timer or from a full buffer, clears the variable that holds the timer, ' +
+      'so that the next value starts a new one.',
     *evidence(run) {
       const stuck = findOverdueValues(run).filter(({ lastTimerFlush }) => lastTimerFlush)
       if (stuck.every(({ flush }) => flush)) return
       for (const { node, value, learned, flush, lastTimerFlush } of stuck) {
         const outcome = flush ? `waited until ${format.time(flush.event.at)}` : 'was still waiting'
-        const text = `${node}'s timer flushed at ${format.time(lastTimerFlush?.at ?? 0)} and not again before the run ended at ${format.time(run.endsAt)}. ${format.value(value)} arrived at ${format.time(learned.at)} and ${outcome}.`
+        const flushedAt = format.time(lastTimerFlush?.at ?? 0)
+        const endedAt = format.time(run.endsAt)
+        const text =
+          `${node}'s timer flushed at ${flushedAt} and not again before the run ended at ${endedAt}. ` +
+          `${format.value(value)} arrived at ${format.time(learned.at)} and ${outcome}.`
         yield cite([learned, flush], text)
       }
     },
@@ -79,11 +88,17 @@ export const mistakes: Mistake[] = [
           }
         }
       }
-      // One or two skips could have another cause.
+      // Require three skips, because one or two could have another cause.
       if (skips.length < 3) return
       for (const { node, peer, sent, supplied, missed } of skips) {
         for (const value of missed) {
-          const text = `At ${format.time(sent.event.at)}, ${node} flushed ${format.value(value)} and ${format.value(supplied)} but skipped ${peer}, the sender of ${format.value(supplied)}. ${peer} never got ${format.value(value)}.`
+          const time = format.time(sent.event.at)
+          const missedValue = format.value(value)
+          const suppliedValue = format.value(supplied)
+          const text =
+            `At ${time}, ${node} flushed ${missedValue} and ${suppliedValue} but skipped ${peer}, ` +
+            `the sender of ${suppliedValue}. ` +
+            `${peer} never got ${missedValue}.`
           yield cite([sent], text)
         }
       }
@@ -109,7 +124,9 @@ export const mistakes: Mistake[] = [
         const outcome = flush
           ? `sent it only at ${format.time(flush.event.at)}`
           : `hadn't sent it by ${format.time(run.trace.end.at)}`
-        const text = `${node} stored ${format.value(value)} at ${format.time(learned.at)} and ${outcome}. Nodes sent full batches, but none from a timer.`
+        const text =
+          `${node} stored ${format.value(value)} at ${format.time(learned.at)} and ${outcome}. ` +
+          'Nodes sent full batches, but none from a timer.'
         yield cite([learned, flush], text)
       }
     },
@@ -119,7 +136,8 @@ export const mistakes: Mistake[] = [
     slug: 'timer-reset-starvation',
     title: 'Every value resets the flush timer',
     cause:
-      'Each new value cancels and restarts the timer. Under steady traffic, the timer never fires, so the oldest value waits far longer than max_delay_ms.',
+      'Each new value cancels and restarts the timer. ' +
+      'Under steady traffic, the timer never fires, so the oldest value waits far longer than max_delay_ms.',
     fix: "Start the timer only if it isn't already running. The delay applies to the oldest buffered value.",
     needsExactTiming: true,
     /**
@@ -141,7 +159,10 @@ export const mistakes: Mistake[] = [
         const lastReset = resets.at(-1) ?? from
         const couldHaveFired = pairwise([from, ...resets]).some(([a, b]) => b - a > maxDelayMs)
         if (couldHaveFired || Math.abs(to - lastReset - maxDelayMs) >= toleranceMs) return
-        const text = `${node} buffered ${format.value(value)} from ${format.time(from)} to ${format.time(to)}. New values arrived ${format.times(resets.length)} meanwhile, and it flushed ${maxDelayMs} ms after the last one, which arrived at ${format.time(lastReset)}.`
+        const text =
+          `${node} buffered ${format.value(value)} from ${format.time(from)} to ${format.time(to)}. ` +
+          `New values arrived ${format.times(resets.length)} meanwhile, ` +
+          `and it flushed ${maxDelayMs} ms after the last one, which arrived at ${format.time(lastReset)}.`
         if (resets.length > 1) observations.push(cite([learned, flush], text))
       }
       yield* observations

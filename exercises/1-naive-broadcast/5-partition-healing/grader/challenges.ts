@@ -21,7 +21,8 @@ export const challenges: Challenge[] = [
     evaluate: readsDiverge,
     hint: 'Your program repairs everything after a heal. What can a client see before that?',
     lesson:
-      'The program stays available, so each side of a partition builds its own history (the CAP theorem). To prevent that, a side without a majority quorum must reject requests.',
+      'The program stays available, so each side of a partition builds its own history (the CAP theorem). ' +
+      'To prevent that, a side without a majority quorum must reject requests.',
     attacks: () => [
       [
         partition('n1', 'n2'),
@@ -93,7 +94,9 @@ function* readsDiverge(run: Run) {
       const b = findOnlyIn(second, first)
       if (!a || !b) continue
       const ageMs = first.at - Math.max(a.at, b.at)
-      const message = `${first.node} returned ${format.value(first.reply.messages)}, and ${second.node} returned ${format.value(second.reply.messages)}`
+      const firstValues = format.value(first.reply.messages)
+      const secondValues = format.value(second.reply.messages)
+      const message = `${first.node} returned ${firstValues}, and ${second.node} returned ${secondValues}`
       if (ageMs < minAgeMs)
         yield notMet(`${message}, but both reads must come at least 3 s after both writes.`)
       else

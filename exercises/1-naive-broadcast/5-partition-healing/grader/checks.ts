@@ -25,10 +25,15 @@ export function* limitsRetryRate(run: Run) {
     const overLimit = messages[limit] as SentMessage
     const { src, dest, body, at } = overLimit.event
     const payload = value === undefined ? `the same "${body.type}" message` : format.value(value)
-    const repeats = limit > retryLimit ? ` for each of ${limit / retryLimit} broadcasts of one value` : ''
+    const broadcastCount = limit / retryLimit
+    const repeats = limit > retryLimit ? ` for each of ${broadcastCount} broadcasts of one value` : ''
+    const howOften = format.times(messages.length)
+    const partitionName = run.partitionAt(at, overLimit.event)?.name
     yield fail({
       reason: value === undefined ? 'probe-rate-exceeded' : 'retry-rate-exceeded',
-      message: `${src} sent ${payload} to ${dest} ${format.times(messages.length)} in one second during the partition "${run.partitionAt(at, overLimit.event)?.name}". The limit is ${retryLimit} per second${repeats}.`,
+      message:
+        `${src} sent ${payload} to ${dest} ${howOften} in one second during the partition "${partitionName}". ` +
+        `The limit is ${retryLimit} per second${repeats}.`,
       value,
       expected: limit,
       actual: messages.length,
@@ -58,9 +63,12 @@ export function* limitsPartitionTraffic(run: Run) {
       const last = repeats?.at(-1)?.event
       if (busiest.length <= limit || !repeats || !last) continue
       const valueCount = writes.filter(([first]) => first && first.invokedAt < at).length
+      const messageCount = format.count(busiest.length, 'message')
       yield fail({
         reason: 'traffic-during-partition',
-        message: `${node} sent ${format.count(busiest.length, 'message')} in one second during the partition "${partition.name}", counting replies. Once writes stop, the limit is ${limit}, however many values are pending.`,
+        message:
+          `${node} sent ${messageCount} in one second during the partition "${partition.name}", counting replies. ` +
+          `Once writes stop, the limit is ${limit}, however many values are pending.`,
         at,
         expected: limit,
         actual: busiest.length,

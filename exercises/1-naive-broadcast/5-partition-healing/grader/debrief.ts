@@ -5,7 +5,7 @@ import { envelopeBytes, type PlanDraft } from '#trace'
 import { healWithinMs } from './checks.ts'
 import { planPartition } from './scenarios.ts'
 
-/** The mean time can be off by 40%, but even 10 seeds can be off by 30%, and each seed costs eight runs. */
+/** The runs to average. The mean can be off by 40%, but 10 seeds still leave 30%, and each seed costs eight runs. */
 const seeds = 3
 const writes = 30
 const partitionMs = 10_000
@@ -59,7 +59,10 @@ export const debrief: DebriefSpec = {
         ? `Your nodes converged ${format.durationRange(delays)} after the partition healed.`
         : "Your nodes didn't always converge after the partition healed."
     return {
-      summary: `${outcome} With only ${seeds} seeds, these times are rough. Anti-entropy also repairs a node that restarts empty. Retrying until an ack doesn't, because that node has already acked the values that it lost.`,
+      summary:
+        `${outcome} With only ${seeds} seeds, these times are rough. ` +
+        'Anti-entropy also repairs a node that restarts empty. ' +
+        "Retrying until an ack doesn't, because that node has already acked the values that it lost.",
       table: {
         columns: [
           { heading: 'design' },
@@ -84,7 +87,8 @@ export const debrief: DebriefSpec = {
       ...((delays.length < seeds || Math.max(...delays) > healWithinMs) && ungradedRuns),
       method: `5 nodes, ${writes} writes, a 10 s partition. We retry after 1 s. Mean of ${seeds} seeds.`,
       limitation:
-        "reads miss the other side's writes. In a partition, no design can both answer every request and keep reads up to date (the CAP theorem).",
+        "reads miss the other side's writes. " +
+        'In a partition, no design can both answer every request and keep reads up to date (the CAP theorem).',
     }
   },
 }

@@ -3,13 +3,13 @@ import { fireAndForget, stalledSender } from '#mistakes'
 import type { Operation, Value } from '#trace'
 import { findRetryBursts } from './checks.ts'
 
-/** Ample for a node that doesn't wait for its peers, even if it replies from a timer. */
+/** The limit for a prompt reply. It's ample for a node that doesn't wait for its peers, even if it uses a timer. */
 const promptReplyMs = 500
 
 /** Sends closer together than this may be duplicates from two code paths rather than retries. */
 const minRetrySpanMs = 200
 
-/** A node that retries every second or two hasn't given up. */
+/** The longest acceptable wait for a retry. A node that retries every second or two hasn't given up. */
 const maxRetryDelayMs = 2500
 
 export const mistakes: Mistake[] = [
@@ -32,7 +32,9 @@ export const mistakes: Mistake[] = [
         if (dropped.length === 0 || (!reply && !writes.some(hasPromptReply))) continue
         const outcome = reply ? `didn't reply until ${format.time(reply.at)}` : 'never replied'
         const unreachable = format.list([...new Set(dropped.map(({ event }) => event.dest))])
-        const text = `${client} broadcast ${format.value(request.message)} at ${format.time(invokedAt)}. ${node} forwarded it across the partition to ${unreachable} and ${outcome}.`
+        const text =
+          `${client} broadcast ${format.value(request.message)} at ${format.time(invokedAt)}. ` +
+          `${node} forwarded it across the partition to ${unreachable} and ${outcome}.`
         yield cite([sent, dropped[0]], text)
       }
     },
@@ -41,8 +43,11 @@ export const mistakes: Mistake[] = [
     slug: 'retry-storm',
     title: 'Retry storm',
     cause:
-      "Retries flood the partitioned link with messages that can't arrive. Either the interval is too short, or the node keeps starting new timers.",
-    fix: 'If the retry interval is under 500 ms, raise it. If each value or failed attempt starts a timer, use one timer per neighbor instead.',
+      "Retries flood the partitioned link with messages that can't arrive. " +
+      'Either the interval is too short, or the node keeps starting new timers.',
+    fix:
+      'If the retry interval is under 500 ms, raise it. ' +
+      'If each value or failed attempt starts a timer, use one timer per neighbor instead.',
     /** Counts only sends from timers. A send in response to a message isn't a retry. */
     *evidence(run, finding) {
       if (finding !== undefined && finding.reason !== 'retry-rate-exceeded') return
@@ -50,7 +55,10 @@ export const mistakes: Mistake[] = [
       for (const { value, messages } of findRetryBursts(run, retries)) {
         const [first, next] = messages.map(({ event }) => event)
         if (value === undefined || !first || !next) continue
-        const text = `${first.src}'s timers sent ${format.value(value)} across the partition to ${first.dest} ${format.times(messages.length)} in one second: at ${format.time(first.at)}, ${format.time(next.at)} and so on.`
+        const howOften = format.times(messages.length)
+        const text =
+          `${first.src}'s timers sent ${format.value(value)} across the partition to ${first.dest} ` +
+          `${howOften} in one second: at ${format.time(first.at)}, ${format.time(next.at)} and so on.`
         yield cite([first, next], text)
       }
     },
@@ -60,7 +68,8 @@ export const mistakes: Mistake[] = [
     slug: 'gives-up-retrying',
     title: 'Retries stop or become too rare',
     cause:
-      'During a long partition, the node stops retrying unacknowledged values or retries them too rarely. Look for a retry limit, a deadline, a neighbor marked as dead, or uncapped exponential backoff.',
+      'During a long partition, the node stops retrying unacknowledged values or retries them too rarely. ' +
+      'Look for a retry limit, a deadline, a neighbor marked as dead, or uncapped exponential backoff.',
     fix: 'If you limit retries, remove the limit, so that only an ack ends them. If you back off, cap the delay at one second.',
     /** A partition dropped every attempt. The node then stopped retrying, or its backoff delayed the next retry. */
     *evidence(run) {
@@ -79,7 +88,11 @@ export const mistakes: Mistake[] = [
         const dueAt = last.at + 1.5 * Math.max(...delays)
         const hasStopped = dueAt < healedAt && !receivesInput(run, last.src, last.at, dueAt)
         const next = sends.find(({ deliveries }) => deliveries.length > 0)?.event
-        const summary = `${last.src} sent ${format.value(value)} to ${last.dest} ${format.times(attempts.length)} by ${format.time(last.at)}, and every attempt was dropped. The partition healed at ${format.time(healedAt)},`
+        const howOften = format.times(attempts.length)
+        const summary =
+          `${last.src} sent ${format.value(value)} to ${last.dest} ${howOften} by ${format.time(last.at)}, ` +
+          'and every attempt was dropped. ' +
+          `The partition healed at ${format.time(healedAt)},`
         if (!next && (hasStopped || isBackingOff))
           yield cite(
             [first, last],

@@ -25,7 +25,7 @@ const defaultFanout = 2
 /** The deadline for forwarding a new value. */
 const maxDelayMs = 50
 
-/** Allows for programs that round fractional times to whole milliseconds. */
+/** The tolerance on times, for programs that round fractional times to whole milliseconds. */
 const slackMs = 1
 
 /**
@@ -147,9 +147,12 @@ export function* sendsOnlyGossip(run: Run) {
   for (const sent of run.forwards().filter((sent) => !isGossip(sent))) {
     const { src, body } = sent.event
     const isMalformed = body.type === 'gossip'
+    const defect = isMalformed ? ` whose "message" isn't a single value` : ''
     yield fail({
       reason: isMalformed ? 'malformed-gossip' : 'unexpected-message-type',
-      message: `${src} sent ${format.type(body.type)}${isMalformed ? ` whose "message" isn't a single value` : ''}. Nodes may send each other only {"type":"gossip","message":…}.`,
+      message:
+        `${src} sent ${format.type(body.type)}${defect}. ` +
+        'Nodes may send each other only {"type":"gossip","message":…}.',
       actual: body,
       steps: [step.sent(sent)],
     })
@@ -205,7 +208,8 @@ function* checkWave(run: Run, wave: Wave) {
 function describeExpectedWave({ fanout, from, candidates }: Wave): string {
   if (candidates.length === 0) return 'It has no other peers, so it should send nothing.'
   const sample = `${format.count(fanout, 'peer')}${from === undefined ? '' : ` other than ${from}`}`
-  return `With fanout ${fanout}, it should forward the value once to ${candidates.length <= fanout ? format.list(candidates, 8) : sample}.`
+  const recipients = candidates.length <= fanout ? format.list(candidates, 8) : sample
+  return `With fanout ${fanout}, it should forward the value once to ${recipients}.`
 }
 
 /** The duplicate of the value that triggered `sent`, directly or through timers, if there was one. */
@@ -236,11 +240,17 @@ export function* selectsPeersUniformly(run: Run) {
   const describeCount = (count: number) => {
     const receivers = peers.filter((_, index) => counts[index] === count)
     const each = count > 0 && receivers.length > 1 ? ' each' : ''
-    return `${count === 0 ? 'none' : format.number(count)} to ${format.list(receivers)}${each}`
+    const amount = count === 0 ? 'none' : format.number(count)
+    return `${amount} to ${format.list(receivers)}${each}`
   }
   const extremes = [...new Set([Math.max(...counts), Math.min(...counts)])].map(describeCount)
   const shares = new Set([Math.min(...expected), Math.max(...expected)].map(formatRounded))
-  const text = `${node} had picked a peer ${format.times(sum(counts))}, so each peer should have had about ${[...shares].join(' to ')} messages. It sent ${extremes.join(', and ')}.`
+  const howOften = format.times(sum(counts))
+  const fairShare = [...shares].join(' to ')
+  const actualShares = extremes.join(', and ')
+  const text =
+    `${node} had picked a peer ${howOften}, so each peer should have had about ${fairShare} messages. ` +
+    `It sent ${actualShares}.`
   const lastSend = run.messages({ from: node }).at(-1)
   yield fail({
     reason: 'biased-peers',
@@ -283,7 +293,11 @@ export function* selectsPairsUniformly(run: Run) {
   if (!bias || !favorite || !lastSend) return
   const unusedPairs = counts.filter((count) => count === 0).length
   const omitted = ` ${unusedPairs} of ${format.count(cells.length, 'pair')} never occurred.`
-  const text = `${format.list(favorite.pair)} had been selected together ${format.times(favorite.waves.length)}, instead of about ${formatRounded(favorite.expected)}.${unusedPairs > 0 ? omitted : ''}`
+  const pairNames = format.list(favorite.pair)
+  const howOften = format.times(favorite.waves.length)
+  const expectedCount = formatRounded(favorite.expected)
+  const unusedNote = unusedPairs > 0 ? omitted : ''
+  const text = `${pairNames} had been selected together ${howOften}, instead of about ${expectedCount}.${unusedNote}`
   yield fail({
     reason: 'biased-pairs',
     message: `Some pairs of peers are selected together too often. ${bias.description}`,
@@ -342,7 +356,10 @@ export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, erro
   const ratePerTest = errorRate / 3
   const minReach = Math.min(...reached)
   const worst = broadcasts[reached.indexOf(minReach)]
-  const text = `The worst of ${format.count(n, 'broadcast')} started at ${worst?.node} and reached ${minReach} of ${nodes} nodes with fanout ${fanout}.`
+  const broadcastCount = format.count(n, 'broadcast')
+  const text =
+    `The worst of ${broadcastCount} started at ${worst?.node} ` +
+    `and reached ${minReach} of ${nodes} nodes with fanout ${fanout}.`
   const blame = (reason: string, deviation: string, expected: Json, actual: number) => {
     const message = `${deviation} ${describeOdds(ratePerTest)}`
     return fail({ reason, message, expected, actual, steps: [worst && step.event(worst.sent.event, text)] })
@@ -352,14 +369,18 @@ export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, erro
   const expectedMean = sum(pmf.map((p, reach) => p * reach))
   // Doubled because the test is two-sided.
   if (2 * chernoffBound(mean, n, pmf) < ratePerTest) {
-    const message = `Values reached ${formatShare(mean / nodes)} of the nodes on average, but theory predicts ${formatShare(expectedMean / nodes)}.`
+    const actualShare = formatShare(mean / nodes)
+    const expectedShare = formatShare(expectedMean / nodes)
+    const message = `Values reached ${actualShare} of the nodes on average, but theory predicts ${expectedShare}.`
     yield blame('wrong-mean-coverage', message, expectedMean, mean)
   }
 
   const complete = reached.filter((reach) => reach === nodes).length
   const { min, max } = binomialBounds(n, pmf[nodes] ?? 0, ratePerTest)
   if (complete < min || complete > max) {
-    const message = `${format.count(complete, 'value')} reached every node, but theory predicts ${formatShare(pmf[nodes] ?? 0)}, or ${min} to ${max}.`
+    const valueCount = format.count(complete, 'value')
+    const expectedShare = formatShare(pmf[nodes] ?? 0)
+    const message = `${valueCount} reached every node, but theory predicts ${expectedShare}, or ${min} to ${max}.`
     yield blame('wrong-full-coverage-rate', message, { min, max }, complete)
   }
 
@@ -373,7 +394,12 @@ export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, erro
   })
   const widest = maxBy(cdf, ({ gap }) => gap)
   if (widest && widest.gap > maxGap) {
-    const message = `${formatShare(widest.actual)} of the values reached at most ${widest.reach} nodes, but theory predicts ${formatShare(widest.expected)} ± ${formatShare(maxGap)}.`
+    const actualShare = formatShare(widest.actual)
+    const expectedShare = formatShare(widest.expected)
+    const margin = formatShare(maxGap)
+    const message =
+      `${actualShare} of the values reached at most ${widest.reach} nodes, ` +
+      `but theory predicts ${expectedShare} ± ${margin}.`
     yield blame('wrong-coverage-distribution', message, widest.expected, widest.actual)
   }
 }

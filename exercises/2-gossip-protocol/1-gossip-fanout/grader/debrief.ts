@@ -12,8 +12,14 @@ export const debrief: DebriefSpec = {
     const runs = await Promise.all(fanouts.map((fanout) => run((rng) => planCoverage(rng, values, fanout))))
     const { nodes, fanout, reached } = measureCoverage(runs[0] as Run)
     const complete = reached.filter((count) => count === nodes).length
+    const meanCoverage = format.percent(sum(reached) / values / nodes)
     return {
-      summary: `With K = ${fanout}, a value reached ${format.percent(sum(reached) / values / nodes)} of your nodes on average. That's its coverage. ${complete} of ${values} values reached every node, which the table shows as P(all). Your results vary by luck, so each has a range in parentheses, which should include the theory's figure about 19 times out of 20.`,
+      summary:
+        `With K = ${fanout}, a value reached ${meanCoverage} of your nodes on average. ` +
+        "That's its coverage. " +
+        `${complete} of ${values} values reached every node, which the table shows as P(all). ` +
+        'Your results vary by luck, so each has a range in parentheses, ' +
+        "which should include the theory's figure about 19 times out of 20.",
       table: {
         columns: ['K', 'messages/value', 'your coverage', 'theory', 'your P(all)', 'theory'].map(
           (heading) => ({ heading }),
@@ -22,7 +28,8 @@ export const debrief: DebriefSpec = {
       },
       method: `${nodes} nodes, ${values} values, no faults.`,
       limitation:
-        'a node that is never picked never gets the value, even on a perfect network. Short of sending to every node, a larger K only makes that less likely.',
+        'a node that is never picked never gets the value, even on a perfect network. ' +
+        'Short of sending to every node, a larger K only makes that less likely.',
     }
   },
 }

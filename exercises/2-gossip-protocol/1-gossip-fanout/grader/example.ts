@@ -36,7 +36,9 @@ export const problem: Problem = {
     if (!last || !final || later.length < run.nodes.length) return
     yield fail({
       reason: 'keeps-sending',
-      message: `The nodes sent ${sent.length} messages to spread one value to ${run.nodes.length} nodes, and ${later.length} of those after every node had it.`,
+      message:
+        `The nodes sent ${sent.length} messages to spread one value to ${run.nodes.length} nodes, ` +
+        `and ${later.length} of those after every node had it.`,
       value: 42,
       counted: { noun: 'message', messages: sent },
       steps: [

@@ -5,7 +5,7 @@ import { countPeerSelections, getWaves, isValidWave, type Wave } from './checks.
 
 const biased = ['biased-peers', 'biased-pairs']
 
-/** In a smaller sample, such as a shrunk run, the evidence could be a coincidence. */
+/** The smallest samples that count as evidence. A smaller one, such as a shrunk run, could fit by coincidence. */
 const minSample = { shortWaves: 20, forwards: 2000 }
 
 export const mistakes: Mistake[] = [
@@ -13,7 +13,8 @@ export const mistakes: Mistake[] = [
     slug: 'fanout-exceeds-peers',
     title: 'Crash when the fanout exceeds the peer count',
     cause:
-      'The node tries to select `fanout` peers, even when fewer are available. It either picks from an empty array or loops forever looking for another distinct peer.',
+      'The node tries to select `fanout` peers, even when fewer are available. ' +
+      'It either picks from an empty array or loops forever looking for another distinct peer.',
     fix: 'Select min(fanout, number of candidates) peers. For example, shuffle the candidates and call slice(0, fanout).',
     explainsCrashes: true,
     /** The program failed on a value for which it had too few peers, after relaying another one correctly. */
@@ -25,7 +26,10 @@ export const mistakes: Mistake[] = [
       const hasRelayed = getWaves(run).some((other) => other.from && other !== wave && isValidWave(other))
       if (!wave || wave.size === wave.fanout || !hasRelayed) return
       const { node, value, receipt, fanout, size } = wave
-      const text = `The program failed after ${node} received ${format.value(value)} at ${format.time(receipt.at)} with fanout ${fanout} and ${format.count(size, 'eligible peer')}.`
+      const eligiblePeers = format.count(size, 'eligible peer')
+      const text =
+        `The program failed after ${node} received ${format.value(value)} at ${format.time(receipt.at)} ` +
+        `with fanout ${fanout} and ${eligiblePeers}.`
       yield cite([receipt], text)
     },
   },
@@ -35,8 +39,11 @@ export const mistakes: Mistake[] = [
     slug: 'samples-with-replacement',
     title: 'The same peer is picked twice',
     cause:
-      'A picked peer stays in the candidate list, or is listed twice, so it can come up again. With fanout 2, the value is then sent to only one node.',
-    fix: 'Check that you sample without replacement: shuffle a copy of the list and take the first peers, or remove each pick from the copy.',
+      'A picked peer stays in the candidate list, or is listed twice, so it can come up again. ' +
+      'With fanout 2, the value is then sent to only one node.',
+    fix:
+      'Check that you sample without replacement: ' +
+      'shuffle a copy of the list and take the first peers, or remove each pick from the copy.',
     reasons: ['duplicate-target'],
     *evidence(run) {
       for (const { node, value, sends, targets } of getWaves(run))
@@ -64,7 +71,13 @@ export const mistakes: Mistake[] = [
       const expected = sum(relayed.map(({ fanout }) => (fanout < peers ? fanout / peers : 0)))
       if (Math.abs(short.length - expected) > expected / 3) return
       for (const { node, value, from, receipt, sends, fanout } of short) {
-        const text = `${node} forwarded ${format.value(value)} from ${from} to ${format.count(sends.length, 'peer')}, despite fanout ${fanout}. Nodes picked one peer too few for ${format.number(short.length)} of ${format.count(relayed.length, 'value')} from peers, but never for a value from a client.`
+        const peerCount = format.count(sends.length, 'peer')
+        const shortCount = format.number(short.length)
+        const relayedValues = format.count(relayed.length, 'value')
+        const text =
+          `${node} forwarded ${format.value(value)} from ${from} to ${peerCount}, despite fanout ${fanout}. ` +
+          `Nodes picked one peer too few for ${shortCount} of ${relayedValues} from peers, ` +
+          'but never for a value from a client.'
         yield cite([receipt, ...sends], text)
       }
     },
@@ -84,8 +97,13 @@ export const mistakes: Mistake[] = [
     slug: 'biased-shuffle',
     title: 'Biased sampling',
     cause:
-      "The draw isn't fair: every node picks the same array positions more often than others. Common causes are sorting with a random comparator, a shuffle that swaps each element with any index (or never with itself), and rounding a random number to the nearest index, which halves the probability of the first and last index.",
-    fix: 'Check that a random index rounds down, and that a shuffle swaps each element with itself or one not yet visited. Sorting with a random comparator is biased.',
+      "The draw isn't fair: every node picks the same array positions more often than others. " +
+      'Common causes are sorting with a random comparator, ' +
+      'a shuffle that swaps each element with any index (or never with itself), ' +
+      'and rounding a random number to the nearest index, which halves the probability of the first and last index.',
+    fix:
+      'Check that a random index rounds down, and that a shuffle swaps each element with itself or one not yet visited. ' +
+      'Sorting with a random comparator is biased.',
     reasons: biased,
     /** Every peer gets selected, but a χ² test shows that some positions in the candidate list are favored. */
     *evidence(run) {
@@ -97,8 +115,18 @@ export const mistakes: Mistake[] = [
       const mean = sum(counts) / counts.length
       const expected = counts.map(() => mean)
       if (chiSquareTail(pearsonChiSquare(counts, expected), counts.length - 1) > 1e-6) return
-      const describe = (count: number) => `${format.number(count)} for position ${counts.indexOf(count) + 1}`
-      const text = `With ${format.number(sum(counts))} messages, each of the ${counts.length} positions in the peer list should be picked about ${format.number(Math.round(mean))} times. The counts ranged from ${describe(Math.min(...counts))} to ${describe(Math.max(...counts))}.`
+      const describe = (count: number) => {
+        const position = counts.indexOf(count) + 1
+        return `${format.number(count)} for position ${position}`
+      }
+      const total = format.number(sum(counts))
+      const fairShare = format.number(Math.round(mean))
+      const fewest = describe(Math.min(...counts))
+      const most = describe(Math.max(...counts))
+      const text =
+        `With ${total} messages, ` +
+        `each of the ${counts.length} positions in the peer list should be picked about ${fairShare} times. ` +
+        `The counts ranged from ${fewest} to ${most}.`
       for (const { sends } of relayed) yield cite(sends, text)
     },
   },

@@ -9,7 +9,7 @@ const errorRate = 2e-8
 /** Identical results fail only if they are less probable than this. */
 const identicalResultsRate = 1e-8
 
-/** Replies may round to six decimal places. */
+/** The tolerance for comparing numbers, because replies may round to six decimal places. */
 const tolerance = 1e-6
 
 export const isClose = (a: number, b: number) => Math.abs(a - b) <= tolerance
@@ -82,12 +82,15 @@ export function* findsMinFanout(run: Run, model: Model) {
   for (const { operation, params, expected, actual } of findCalculations(run, model)) {
     const isFanoutCorrect = actual.fanout === expected.fanout
     if (isFanoutCorrect && isClose(actual.miss, expected.miss)) continue
-    const question = `For ${format.count(params.nodes, 'node')}, ${format.count(params.rounds, 'round')} and a target of ${params.target}`
+    const nodeCount = format.count(params.nodes, 'node')
+    const roundCount = format.count(params.rounds, 'round')
+    const question = `For ${nodeCount}, ${roundCount} and a target of ${params.target}`
     const [enough, tooFew] = model.explain(params, expected.fanout)
     yield failWithNotes(operation, expected.fanout > 1 ? [enough, tooFew] : [enough], {
       reason: isFanoutCorrect ? 'wrong-miss-probability' : 'wrong-fanout',
       message: isFanoutCorrect
-        ? `${question}, the fanout is correct, but miss_prob should be ${formatProbability(expected.miss)}, not ${format.value(actual.miss)}.`
+        ? `${question}, the fanout is correct, ` +
+          `but miss_prob should be ${formatProbability(expected.miss)}, not ${format.value(actual.miss)}.`
         : `${question}, min_fanout should be ${expected.fanout}, not ${format.value(actual.fanout)}.`,
       expected,
       actual,
@@ -103,13 +106,18 @@ export function* findsFanoutForAllNodes(run: Run) {
     const params = { nodes: request.nodes, rounds: request.rounds, target: allNodesTarget } as Calculation
     const expected = epidemicModel.findFanout(params)
     if (reply.min_fanout === expected) continue
-    const describe = (fanout: number) =>
-      `Fanout ${fanout} reaches every node with probability ${formatProbability(1 - epidemicModel.computeMiss(params, fanout))}.`
+    const describe = (fanout: number) => {
+      const pAll = 1 - epidemicModel.computeMiss(params, fanout)
+      return `Fanout ${fanout} reaches every node with probability ${formatProbability(pAll)}.`
+    }
     const advice = 'For each K, run at least 1,000 trials, and count those that reach every node.'
     const fanouts = expected > 1 ? [expected - 1, expected] : [expected]
+    const roundCount = format.count(params.rounds, 'round')
     yield failWithNotes(operation, [...fanouts.map(describe), advice], {
       reason: 'wrong-fanout',
-      message: `To reach all ${params.nodes} nodes in ${format.count(params.rounds, 'round')} with probability ${allNodesTarget}, min_fanout should be ${expected}, not ${format.value(reply.min_fanout)}.`,
+      message:
+        `To reach all ${params.nodes} nodes in ${roundCount} with probability ${allNodesTarget}, ` +
+        `min_fanout should be ${expected}, not ${format.value(reply.min_fanout)}.`,
       expected,
       actual: reply.min_fanout ?? null,
     })
@@ -194,7 +202,9 @@ export function* variesResults(run: Run) {
     if (pAllEqual > identicalResultsRate) continue
     yield failPool(pool, 'Each request is a new experiment: select peers with node.random().', {
       reason: 'identical-results',
-      message: `delivery_rate was ${rate} every time. With independent trials, the odds of that are below ${formatOdds(identicalResultsRate)}.`,
+      message:
+        `delivery_rate was ${rate} every time. ` +
+        `With independent trials, the odds of that are below ${formatOdds(identicalResultsRate)}.`,
       actual: rate,
     })
   }
@@ -224,9 +234,12 @@ function testDeliveryRate({ trials, successes, theory: { pSuccess } }: Pool) {
   const { min, max } = binomialBounds(trials, pSuccess, errorRate)
   if (successes >= min && successes <= max) return undefined
   const isCertain = pSuccess === 0 || pSuccess === 1
+  const certainOutcome =
+    pSuccess === 1 ? 'every trial must succeed' : 'there are too few rounds for any trial to succeed'
   const expectation = isCertain
-    ? `With these parameters, ${pSuccess === 1 ? 'every trial must succeed' : 'there are too few rounds for any trial to succeed'}.`
-    : `The success probability is ${format.portion(pSuccess, 1, 4)}, so the odds of a count outside ${min} to ${max} are below ${formatOdds(errorRate)}.`
+    ? `With these parameters, ${certainOutcome}.`
+    : `The success probability is ${format.portion(pSuccess, 1, 4)}, ` +
+      `so the odds of a count outside ${min} to ${max} are below ${formatOdds(errorRate)}.`
   return {
     reason: isCertain ? 'impossible-rate' : 'unlikely-rate',
     message: `${format.number(successes)} of ${format.count(trials, 'trial')} reached every node. ${expectation}`,
@@ -240,10 +253,23 @@ function testMeanRounds(pool: Pool) {
   const { min, max, mean } = theory
   if (successes === 0 || isPlausibleMean(pool, errorRate)) return undefined
   if (min === max || average < min) {
-    const message = `Reaching ${format.count(params.nodes, 'node')} with fanout ${params.fanout} takes ${min === max ? 'exactly' : 'at least'} ${format.count(min, 'round')}, so the average can't be ${Number(average.toFixed(6))}.`
+    const nodeCount = format.count(params.nodes, 'node')
+    const qualifier = min === max ? 'exactly' : 'at least'
+    const minRounds = format.count(min, 'round')
+    const reported = Number(average.toFixed(6))
+    const message =
+      `Reaching ${nodeCount} with fanout ${params.fanout} takes ${qualifier} ${minRounds}, ` +
+      `so the average can't be ${reported}.`
     return { reason: 'impossible-mean', message, expected: { min, max }, actual: average }
   }
-  const message = `avg_rounds_to_all was ${average.toFixed(3)} over ${format.count(successes, 'successful trial')}, expected about ${mean.toFixed(3)} (odds below ${formatOdds(errorRate)}). It should average only the trials that reach every node.`
+  const reportedMean = average.toFixed(3)
+  const successfulTrials = format.count(successes, 'successful trial')
+  const expectedMean = mean.toFixed(3)
+  const odds = formatOdds(errorRate)
+  const message =
+    `avg_rounds_to_all was ${reportedMean} over ${successfulTrials}, ` +
+    `expected about ${expectedMean} (odds below ${odds}). ` +
+    'It should average only the trials that reach every node.'
   return { reason: 'unlikely-mean', message, expected: mean, actual: average }
 }
 

@@ -25,8 +25,12 @@ export const debrief: DebriefSpec = {
     const enough = pools.find(({ successes, trials }) => successes / trials >= target)?.params.fanout
     const goal = `the ${format.percent(target)} target`
     const answer = enough === undefined ? `never met ${goal}` : `met ${goal} with K = ${enough}`
+    const trialCount = format.count(batches * batchSize, 'trial')
     return {
-      summary: `Your simulation ${answer}, where the one-sender bound calls for K = ${bound}. The bound is the probability that the first node alone reaches a given peer. P(all) is the probability that gossip reaches every node.`,
+      summary:
+        `Your simulation ${answer}, where the one-sender bound calls for K = ${bound}. ` +
+        'The bound is the probability that the first node alone reaches a given peer. ' +
+        'P(all) is the probability that gossip reaches every node.',
       table: {
         columns: ['K', 'one-sender bound', 'your P(all)', 'theory'].map((heading) => ({ heading })),
         rows: pools.map(({ params, successes, trials, theory }) => [
@@ -37,8 +41,12 @@ export const debrief: DebriefSpec = {
           formatRate(Math.min(theory.pSuccess, 1 - Number.EPSILON)),
         ]),
       },
-      method: `${nodes} nodes, ${rounds} rounds, no faults. ${format.count(batches * batchSize, 'trial')}. A range in parentheses (a 95% confidence interval) includes the true rate about 19 times out of 20.`,
-      limitation: `this gossip stops after ${rounds} rounds, so a node that it has missed by then never gets the value. If each of N nodes sends m copies in all, about N · e^(−m) nodes get none, so m must exceed ln N.`,
+      method:
+        `${nodes} nodes, ${rounds} rounds, no faults. ${trialCount}. ` +
+        'A range in parentheses (a 95% confidence interval) includes the true rate about 19 times out of 20.',
+      limitation:
+        `this gossip stops after ${rounds} rounds, so a node that it has missed by then never gets the value. ` +
+        'If each of N nodes sends m copies in all, about N · e^(−m) nodes get none, so m must exceed ln N.',
     }
   },
 }

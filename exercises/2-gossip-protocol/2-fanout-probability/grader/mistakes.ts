@@ -15,7 +15,7 @@ import {
 /** With fewer replies, wrong formulas can't be told apart. A few may deviate because of rounding errors. */
 const formulaMatch = { minReplies: 20, minRate: 0.9 }
 
-/** Looser than the level for a verdict. */
+/** The significance level for a diagnosis. It's looser than the level for a verdict. */
 const significanceLevel = 1e-5
 
 export const mistakes: Mistake[] = [
@@ -36,7 +36,8 @@ export const mistakes: Mistake[] = [
     slug: 'cluster-wide-miss-probability',
     title: 'Cluster-wide instead of per-node miss probability',
     cause:
-      'The one-sender bound uses the probability of missing one given node. Your program uses the probability of missing at least one node, so its fanout is too large.',
+      'The one-sender bound uses the probability of missing one given node. ' +
+      'Your program uses the probability of missing at least one node, so its fanout is too large.',
     fix: 'Compare (1 - K/(N - 1))^R directly with 1 - target_prob. Reserve the cluster-wide miss probability for the epidemic model.',
     *evidence(run) {
       const miss = computeSingleSenderMiss
@@ -52,7 +53,8 @@ export const mistakes: Mistake[] = [
     slug: 'simulates-forward-once',
     title: 'Simulated nodes forward only once',
     cause:
-      'In your simulation, an informed node picks peers once instead of in every round. It then either reuses those peers or stops sending, so the gossip can die out as it does in task 2.1.',
+      'In your simulation, an informed node picks peers once instead of in every round. ' +
+      'It then either reuses those peers or stops sending, so the gossip can die out as it does in task 2.1.',
     fix: 'At the start of each round, list the informed nodes. Have each of them pick new random peers.',
     reasons: ['unlikely-rate', 'impossible-rate'],
     /** The delivery rates match the infect-and-die model instead of infect-forever. */
@@ -62,7 +64,10 @@ export const mistakes: Mistake[] = [
       if (!pools.every(matchesForwardOnce) || pools.every(({ successes }) => successes === 0)) return
       for (const { operation, successes, trials, theory } of pools) {
         if (successes >= binomialBounds(trials, theory.pSuccess, significanceLevel).min) continue
-        const text = `For ${describeRequest(operation)}, ${format.number(successes)} of ${format.count(trials, 'trial')} reached every node. Every result matched a model where each node forwards only once.`
+        const trialCount = format.count(trials, 'trial')
+        const text =
+          `For ${describeRequest(operation)}, ${format.number(successes)} of ${trialCount} reached every node. ` +
+          'Every result matched a model where each node forwards only once.'
         yield cite([operation], text)
       }
     },
@@ -92,7 +97,11 @@ export const mistakes: Mistake[] = [
         }
         if (!pools.every(isExplained)) continue
         for (const pool of pools.filter((pool) => !isPlausibleMean(pool, significanceLevel))) {
-          const text = `For ${describeRequest(pool.operation)}, ${format.number(pool.trials - pool.successes)} of ${format.count(pool.trials, 'trial')} failed. The average of ${pool.average.toFixed(3)} matches counting each of them as ${description}.`
+          const failures = format.number(pool.trials - pool.successes)
+          const trialCount = format.count(pool.trials, 'trial')
+          const text =
+            `For ${describeRequest(pool.operation)}, ${failures} of ${trialCount} failed. ` +
+            `The average of ${pool.average.toFixed(3)} matches counting each of them as ${description}.`
           yield cite([pool.operation], text)
         }
       }

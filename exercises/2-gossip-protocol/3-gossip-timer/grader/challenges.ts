@@ -15,9 +15,12 @@ export const challenges: Challenge[] = [
     requests: [broadcast, read],
     faults: { restart: 1, partition: 1 },
     evaluate: readsGoBack,
-    hint: 'A node comes back from a crash empty, and gossip needs a moment to refill it. While the clock is paused, an action takes only 1 ms.',
+    hint:
+      'A node comes back from a crash empty, and gossip needs a moment to refill it. ' +
+      'While the clock is paused, an action takes only 1 ms.',
     lesson:
-      'A restarted node serves reads before it has caught up, which breaks the guarantee of monotonic reads. Keep the state on disk, or finish a sync with a peer before serving.',
+      'A restarted node serves reads before it has caught up, which breaks the guarantee of monotonic reads. ' +
+      'Keep the state on disk, or finish a sync with a peer before serving.',
     attacks: () => [
       [
         send('n1', broadcast),
@@ -42,13 +45,17 @@ function* readsGoBack(run: Run) {
       const before = others.findLast(({ at }) => at < gap.at)
       const after = others.find(({ at }) => at > gap.at)
       if (before === undefined) continue
-      const summary = `${gap.node} returned value ${format.value(value)}, and left it out of a read ${format.time(gap.at - before.at)} later`
-      if (after === undefined) yield notMet(`${summary}, but no later read at ${gap.node} has it again.`)
-      else
+      const delay = format.time(gap.at - before.at)
+      const summary = `${gap.node} returned value ${format.value(value)}, and left it out of a read ${delay} later`
+      if (after === undefined) {
+        yield notMet(`${summary}, but no later read at ${gap.node} has it again.`)
+      } else {
+        const recoveryTime = format.time(after.at - gap.at)
         yield failRequest(gap.operation, {
           reason: 'read-went-back',
-          message: `${summary}. After another ${format.time(after.at - gap.at)}, it was back.`,
+          message: `${summary}. After another ${recoveryTime}, it was back.`,
         })
+      }
     }
   }
   yield notMet('No read request lacked a value that an earlier read at the same node had.')

@@ -46,7 +46,8 @@ export function* sendsOnlyRounds(run: Run) {
         yield blame(
           sends[0],
           'triggered-by-peer',
-          `After convergence, a message from ${from} made ${node} send a "${sync}" outside its rounds. Put anything the sender needs in the reply.`,
+          `After convergence, a message from ${from} made ${node} send a "${sync}" outside its rounds. ` +
+            'Put anything the sender needs in the reply.',
         )
       yield blame(sends[peers.indexOf(node)], 'sent-to-self', `${node} sent a "${sync}" to itself.`)
       yield blame(
@@ -55,9 +56,12 @@ export function* sendsOnlyRounds(run: Run) {
         `${node} selected ${duplicate?.event.dest} twice in one round.`,
       )
       if (peers.length === expected) continue
+      const messageCount = format.count(peers.length, 'message')
       yield fail({
         reason: 'wrong-round-size',
-        message: `After convergence, ${node} sent ${format.count(peers.length, 'message')} in a round. With fanout ${fanout}, it should send ${expected}, all at once.`,
+        message:
+          `After convergence, ${node} sent ${messageCount} in a round. ` +
+          `With fanout ${fanout}, it should send ${expected}, all at once.`,
         expected,
         actual: peers.length,
         steps: [step.event(sends[0].event, `${node} sent "${sync}" to ${format.list(peers)}.`)],
@@ -85,9 +89,12 @@ function* findMistimedRounds(run: Run) {
       const gap = (next ?? end).at - from
       if (gap <= max) continue
       const due = step.missing(from + max, `${node} should have started a round by now.`, { node })
+      const lastEvent = previous ? 'its last one' : `it ${action}`
       yield fail({
         reason: next ? 'late-round' : 'missing-round',
-        message: `${node} started no round for ${format.time(gap)} after ${previous ? 'its last one' : `it ${action}`}. With a ${intervalMs} ms interval, the limit is ${format.time(max)}.`,
+        message:
+          `${node} started no round for ${format.time(gap)} after ${lastEvent}. ` +
+          `With a ${intervalMs} ms interval, the limit is ${format.time(max)}.`,
         at: due.at,
         expected: max,
         actual: gap,
@@ -99,7 +106,9 @@ function* findMistimedRounds(run: Run) {
       if (gap >= min || !isIdle(run, previous.at, next.at) || isCatchingUp(run, previous.sends[0])) continue
       yield fail({
         reason: 'early-round',
-        message: `After convergence, ${node} started two rounds ${format.time(gap)} apart. They should be ${format.time(min)} to ${format.time(max)} apart.`,
+        message:
+          `After convergence, ${node} started two rounds ${format.time(gap)} apart. ` +
+          `They should be ${format.time(min)} to ${format.time(max)} apart.`,
         expected: min,
         actual: gap,
         steps: [began, show(previous), show(next)],

@@ -12,8 +12,13 @@ export const debrief: DebriefSpec = {
     )
     const smallest = bytes[0] ?? 0
     const largest = bytes.at(-1) ?? 0
+    const maxSetSize = format.number(idleSetSizes.at(-1) ?? 0)
+    const maxRate = format.bytes(largest)
     return {
-      summary: `Your 25 nodes converged ${format.durationRange(delays)} after the last write, in ${delays.length} runs with 30% loss. The price is that rounds continue when there's nothing new.`,
+      summary:
+        `Your 25 nodes converged ${format.durationRange(delays)} after the last write, ` +
+        `in ${delays.length} runs with 30% loss. ` +
+        "The price is that rounds continue when there's nothing new.",
       table: {
         columns: [
           { heading: 'values stored' },
@@ -24,8 +29,10 @@ export const debrief: DebriefSpec = {
       method: '3 nodes in sync, with the default K and interval.',
       limitation:
         largest > 2 * smallest
-          ? `your idle traffic grows with the set. With ${format.number(idleSetSizes.at(-1) ?? 0)} values, each node sends ${format.bytes(largest)}/s to peers that already have all of them.`
-          : `your idle traffic barely grows with the set, but it never stops. With ${format.number(idleSetSizes.at(-1) ?? 0)} values, each node sends ${format.bytes(largest)}/s to peers that need nothing.`,
+          ? 'your idle traffic grows with the set. ' +
+            `With ${maxSetSize} values, each node sends ${maxRate}/s to peers that already have all of them.`
+          : 'your idle traffic barely grows with the set, but it never stops. ' +
+            `With ${maxSetSize} values, each node sends ${maxRate}/s to peers that need nothing.`,
     }
   },
 }

@@ -32,7 +32,9 @@ export const problem: Problem = {
     if (start === undefined || last === undefined || last.event.at >= start.at) return
     yield fail({
       reason: 'value-missing',
-      message: `n5 restarted at ${format.time(start.at)} and never got 42. The other nodes had stopped gossiping at ${format.time(last.event.at)}.`,
+      message:
+        `n5 restarted at ${format.time(start.at)} and never got 42. ` +
+        `The other nodes had stopped gossiping at ${format.time(last.event.at)}.`,
       value: 42,
       steps: [
         step.event(last.event, `${last.event.src} sent the last message of the run.`, 42),

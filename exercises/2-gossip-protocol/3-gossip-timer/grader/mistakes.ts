@@ -3,7 +3,7 @@ import { fireAndForget, noTimer, sequentialRpcs } from '#mistakes'
 import { getTimerStartMs } from '#trace'
 import { getPeriods, tolerance } from './checks.ts'
 
-/** Fewer rounds could be a coincidence. */
+/** The rounds needed to recognize a schedule. Fewer could fit by coincidence. */
 const minRounds = 3
 
 const isNear = (gap: number, intervalMs: number) => Math.abs(gap - intervalMs) <= tolerance * intervalMs
@@ -42,7 +42,9 @@ export const mistakes: Mistake[] = [
       }
       if (!ignored.some(({ oldMs, intervalMs }) => oldMs < intervalMs)) return
       for (const { node, start, intervalMs, ticks, oldMs } of ignored) {
-        const text = `At ${format.time(start.at)}, ${node} was configured with an interval of ${intervalMs} ms. Its next ${format.count(ticks.length, 'round')} came ${oldMs} ms apart, as before.`
+        const text =
+          `At ${format.time(start.at)}, ${node} was configured with an interval of ${intervalMs} ms. ` +
+          `Its next ${format.count(ticks.length, 'round')} came ${oldMs} ms apart, as before.`
         if (isAbout(finding, node)) yield cite([start], text)
       }
     },
@@ -51,7 +53,8 @@ export const mistakes: Mistake[] = [
     slug: 'leaked-timers',
     title: 'Leaked timers',
     cause:
-      'On "configure", the node starts a new timer without canceling the old one. All the timers keep firing, so rounds become more and more frequent.',
+      'On "configure", the node starts a new timer without canceling the old one. ' +
+      'All the timers keep firing, so rounds become more and more frequent.',
     fix: 'Check that "configure" cancels the running timer before it starts another, and that no round starts a timer.',
     reasons: ['early-round'],
     /** After `configure`, the old series of rounds kept its schedule, and all other rounds formed a new series. */
@@ -73,7 +76,10 @@ export const mistakes: Mistake[] = [
         const renewed = first ? findSeries(first.at, intervalMs) : []
         if (leaked.length === 0 || renewed.length === 0 || others.some((tick) => !renewed.includes(tick)))
           continue
-        const text = `At ${format.time(start.at)}, ${node} started a ${intervalMs} ms timer, but ${leaked.length} of its next ${format.count(ticks.length, 'round')} stayed on the earlier ${old.intervalMs} ms schedule.`
+        const roundCount = format.count(ticks.length, 'round')
+        const text =
+          `At ${format.time(start.at)}, ${node} started a ${intervalMs} ms timer, ` +
+          `but ${leaked.length} of its next ${roundCount} stayed on the earlier ${old.intervalMs} ms schedule.`
         yield cite([start], text)
       }
     },

@@ -33,7 +33,9 @@ export const challenges: Challenge[] = [
     }),
     hint: 'Anti-entropy restores a value from any other copy. How could there still be only one copy after 3 s?',
     lesson:
-      "It still had only one copy after 3 s, so anti-entropy had nothing to repair from. The ack didn't wait for a second copy. A write quorum does, at the price of rejecting writes on a node that is cut off.",
+      'It still had only one copy after 3 s, so anti-entropy had nothing to repair from. ' +
+      "The ack didn't wait for a second copy. " +
+      'A write quorum does, at the price of rejecting writes on a node that is cut off.',
     attacks: () => [[partition('n1'), send('n1', broadcast), wait(4000), restart('n1')]],
   },
   {

@@ -91,13 +91,17 @@ export function* keepsInterval(run: Run) {
     for (const [from, to] of pairwise([startedAt, ...times, run.endsAt])) {
       // The extra millisecond allows for floating-point error.
       if (to - from <= intervalMs + 1) continue
+      const silence = format.time(to - from)
+      const action = from === startedAt ? 'started' : 'initiated an exchange'
       yield fail({
         reason: to === run.endsAt ? 'missing-exchange' : 'late-exchange',
-        message: `${node} went ${format.time(to - from)} without initiating an exchange. Its timer should start one at least every ${intervalMs} ms.`,
+        message:
+          `${node} went ${silence} without initiating an exchange. ` +
+          `Its timer should start one at least every ${intervalMs} ms.`,
         expected: intervalMs,
         actual: to - from,
         steps: [
-          step.note(from, `${node} ${from === startedAt ? 'started' : 'initiated an exchange'}.`, { node }),
+          step.note(from, `${node} ${action}.`, { node }),
           step.missing(from + intervalMs, `${node} should have initiated an exchange by now.`, { node }),
         ],
       })
@@ -123,7 +127,9 @@ export function* repairsBothSides(run: Run) {
   const other = learner === 'responder' ? start.node : (run.triggerOf(learn).from ?? 'The responder')
   yield fail({
     reason: learner === 'responder' ? 'push-only' : 'pull-only',
-    message: `In all ${exchanges} exchanges that transferred values, only the ${learner} learned any. Both sides should get the values they lack.`,
+    message:
+      `In all ${exchanges} exchanges that transferred values, only the ${learner} learned any. ` +
+      'Both sides should get the values they lack.',
     steps: [
       step.event(start, `${start.node} initiated an exchange.`),
       step.cause(
@@ -200,9 +206,12 @@ export function* limitsIdleTraffic(run: Run) {
     const sent = run.messages({ from: node }).filter(isSentBetween(from, from + forMs))
     const bytes = sum(sent.map(sizeOf))
     if (bytes <= bytesPerSecond * seconds) continue
+    const rate = format.number(bytes / seconds)
     yield fail({
       reason: 'idle-traffic-too-high',
-      message: `After convergence, ${node} sent ${format.number(bytes)} bytes in ${format.time(forMs)}, or ${format.number(bytes / seconds)} bytes/s. The limit is ${format.number(bytesPerSecond)} bytes/s.`,
+      message:
+        `After convergence, ${node} sent ${format.number(bytes)} bytes in ${format.time(forMs)}, or ${rate} bytes/s. ` +
+        `The limit is ${format.number(bytesPerSecond)} bytes/s.`,
       at: from,
       expected: bytesPerSecond * seconds,
       actual: bytes,
@@ -221,9 +230,13 @@ export function* limitsRepairCost(run: Run) {
   const repair = measureRepair(run)
   if (repair === undefined || repair.bytes <= repair.maxBytes) return
   const { from, to, sent, bytes, maxBytes, fullStateBytes, description } = repair
+  const share = format.percent(repairBudget.fraction)
+  const fullStateSize = format.number(fullStateBytes)
   yield fail({
     reason: 'repair-too-expensive',
-    message: `Repairing ${description} took ${format.number(bytes)} bytes. The limit is ${format.number(maxBytes)}: ${format.percent(repairBudget.fraction)} of one ${format.number(fullStateBytes)}-byte message with all values.`,
+    message:
+      `Repairing ${description} took ${format.number(bytes)} bytes. ` +
+      `The limit is ${format.number(maxBytes)}: ${share} of one ${fullStateSize}-byte message with all values.`,
     at: from,
     expected: maxBytes,
     actual: bytes,
@@ -246,7 +259,8 @@ export function measureRepair(run: Run) {
   const values = [...run.replicas.stored]
   const fullStateBytes = envelopeBytes('n1', 'n2', { type: 'sync', messages: values })
   const maxBytes = Math.floor(repairBudget.fraction * fullStateBytes)
-  const description = `${new Set(repairs.map(({ value }) => value)).size} of ${format.count(values.length, 'value')}`
+  const repairedCount = new Set(repairs.map(({ value }) => value)).size
+  const description = `${repairedCount} of ${format.count(values.length, 'value')}`
   return { from, to, sent, bytes: sum(sent.map(sizeOf)), maxBytes, fullStateBytes, description }
 }
 
@@ -260,7 +274,9 @@ function describeLargest(run: Run, messages: SentMessage[]) {
   const largest = maxBy(messages, sizeOf)
   if (largest === undefined) return undefined
   const { src, dest, body } = largest.event
-  const text = `${src} sent ${dest} ${format.type(body.type)} of ${format.number(sizeOf(largest))} bytes, the largest of ${format.count(messages.length, 'message')}.`
+  const size = format.number(sizeOf(largest))
+  const messageCount = format.count(messages.length, 'message')
+  const text = `${src} sent ${dest} ${format.type(body.type)} of ${size} bytes, the largest of ${messageCount}.`
   const known = [...run.replicas.valuesIn(body)].filter((value) =>
     run.replicas.has(dest, value, largest.event),
   )

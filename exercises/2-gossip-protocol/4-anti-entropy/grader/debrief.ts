@@ -19,8 +19,13 @@ export const debrief: DebriefSpec = {
       }),
     )
     const { size, label, before, after } = rows.at(-1) as (typeof rows)[number]
+    const saving = describeSaving(label, before.bytes / after.bytes)
+    const ownRate = formatRate(after.perSecond)
+    const earlierRate = formatRate(before.perSecond)
     return {
-      summary: `With ${format.number(size)} values, ${describeSaving(label, before.bytes / after.bytes)}. Each of your nodes starts ${formatRate(after.perSecond)}, and ${label} starts ${formatRate(before.perSecond)}.`,
+      summary:
+        `With ${format.number(size)} values, ${saving}. ` +
+        `Each of your nodes starts ${ownRate}, and ${label} starts ${earlierRate}.`,
       table: {
         columns: [
           { heading: 'values stored' },
@@ -38,7 +43,7 @@ export const debrief: DebriefSpec = {
 const formatRate = (perSecond: number) =>
   `about ${Number(perSecond.toPrecision(perSecond < 10 ? 1 : 2))} exchanges/s`
 
-/** The learner's 2.3 may already avoid sending its set. */
+/** Says how much the digests save. That may be nothing, if the learner's 2.3 already avoids sending its set. */
 function describeSaving(label: string, ratio: number): string {
   if (ratio >= 1.5)
     return `${label} sends ${format.number(Number(ratio.toPrecision(2)))} times as many bytes per exchange as you do`
@@ -50,6 +55,10 @@ function describeRepair(run: Run): string {
   const repair = measureRepair(run)
   if (repair === undefined) return staleness
   const { bytes, maxBytes, fullStateBytes, description } = repair
-  const cost = `In one run, repairing ${description} took ${format.bytes(bytes)}, counting all traffic from the heal until ${format.time(repairBudget.drainMs)} after the repair. Sending that run's whole set would take ${format.bytes(fullStateBytes)}.`
-  return `${bytes > maxBytes ? 'a small difference is expensive to repair.' : staleness} ${cost}`
+  const cost =
+    `In one run, repairing ${description} took ${format.bytes(bytes)}, ` +
+    `counting all traffic from the heal until ${format.time(repairBudget.drainMs)} after the repair. ` +
+    `Sending that run's whole set would take ${format.bytes(fullStateBytes)}.`
+  const limitation = bytes > maxBytes ? 'a small difference is expensive to repair.' : staleness
+  return `${limitation} ${cost}`
 }

@@ -41,9 +41,14 @@ export const problem: Problem = {
     const countValues = ({ event }: SentMessage) => run.replicas.countValuesIn(event.body)
     const final = later.findLast((sent) => countValues(sent) > 0)?.event
     if (last === undefined || final === undefined) return
+    const copies = format.number(sum(later.map(countValues)))
+    const traffic = format.bytes(sum(later.map(sizeOf)))
     yield fail({
       reason: 'redundant-state-transfer',
-      message: `After both nodes had all ${run.replicas.stored.size} values, they sent each other ${format.number(sum(later.map(countValues)))} more copies (${format.bytes(sum(later.map(sizeOf)))}) in under 5 s. None was new.`,
+      message:
+        `After both nodes had all ${run.replicas.stored.size} values, ` +
+        `they sent each other ${copies} more copies (${traffic}) in under 5 s. ` +
+        'None was new.',
       counted: { noun: 'message', messages: later, sizeOf },
       steps: [
         step.event(last, `${last.node} stored its last value. The nodes were in sync.`),

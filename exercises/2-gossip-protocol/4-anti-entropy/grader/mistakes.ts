@@ -4,7 +4,7 @@ import type { Body, SentMessage } from '#trace'
 import { containsValue, getContentKey } from '#trace'
 import { type DigestSample, findConflicts, getDigestSamples, idle } from './checks.ts'
 
-/** Fewer exchanges don't show what a node does every time. */
+/** The exchanges needed as evidence. Fewer don't show what a node does every time. */
 const minExchanges = 10
 
 export const mistakes: Mistake[] = [
@@ -13,7 +13,9 @@ export const mistakes: Mistake[] = [
     title: 'Order-dependent digest',
     cause:
       'The digest depends on insertion order. Nodes receive values in different orders, so their digests may never match.',
-    fix: 'Check that the values are sorted before hashing, and that no two can tie. A plain sort() ties 1 and "1", and localeCompare ties some strings.',
+    fix:
+      'Check that the values are sorted before hashing, and that no two can tie. ' +
+      'A plain sort() ties 1 and "1", and localeCompare ties some strings.',
     reasons: ['unstable-digest'],
     explainsUnusualData: true,
     *evidence(run) {
@@ -85,7 +87,8 @@ export const mistakes: Mistake[] = [
     slug: 'duplicates-change-digest',
     title: 'Duplicates change the digest',
     cause:
-      'The node updates its digest even for a value it already has. An XOR-based digest then loses the value, while a sum-based digest counts it twice.',
+      'The node updates its digest even for a value it already has. ' +
+      'An XOR-based digest then loses the value, while a sum-based digest counts it twice.',
     fix: "Check that the digest is updated only for a value that the node didn't already have.",
     reasons: ['unstable-digest'],
     /** Equal sets had different digests only where a node received a value twice. */
@@ -119,7 +122,11 @@ export const mistakes: Mistake[] = [
       const links = groupBy(transfers, ({ node, peers }) => `${node} ${peers}`)
       if (links.size === transfers.length) return
       for (const { node, at, sends, count } of transfers) {
-        const text = `At ${format.time(at)}, after convergence, ${node} sent ${format.number(count)} of ${format.count(total, 'value')} that no peer had requested. All ${format.count(transfers.length, 'exchange')} after convergence began with most of the values.`
+        const valueCount = format.count(total, 'value')
+        const text =
+          `At ${format.time(at)}, after convergence, ` +
+          `${node} sent ${format.number(count)} of ${valueCount} that no peer had requested. ` +
+          `All ${format.count(transfers.length, 'exchange')} after convergence began with most of the values.`
         yield cite(sends, text)
       }
     },

@@ -82,12 +82,17 @@ export function* limitsCost(run: Run, limit: number) {
   const setting = isPartitioned ? 'In a run with a partition, ' : ''
   // The latency limits don't apply during a partition.
   const latency = isPartitioned ? '' : ` ${describeLatency(run)}`
+  const requestCount = format.count(requests, 'request')
+  const messageCount = format.count(messages, 'message')
+  const drainTime = format.duration(Math.round(drainMs / 100) * 100)
   yield fail({
     reason: isPartitioned ? 'too-many-messages-in-partition' : 'too-many-messages',
     message:
       kind === 'finished'
-        ? `${setting}${format.count(requests, 'request')} cost ${format.count(messages, 'message')}, counted until ${format.duration(Math.round(drainMs / 100) * 100)} after the last one. That's ${format.number(perOp)} per request (limit ${limit}).${latency}`
-        : `The nodes used up the budget for all ${format.count(requests, 'request')} (under ${limit} messages each) by ${format.time(at)}, so the run was stopped after ${format.count(messages, 'message')}.`,
+        ? `${setting}${requestCount} cost ${messageCount}, counted until ${drainTime} after the last one. ` +
+          `That's ${format.number(perOp)} per request (limit ${limit}).${latency}`
+        : `The nodes used up the budget for all ${requestCount} (under ${limit} messages each) by ${format.time(at)}, ` +
+          `so the run was stopped after ${messageCount}.`,
     at,
     expected: limit,
     actual: perOp,
@@ -105,7 +110,7 @@ export function* limitsCost(run: Run, limit: number) {
   })
 }
 
-/** A load that was shrunk for another check doesn't give a meaningful rate. */
+/** Whether the load is large enough for a meaningful rate. One that was shrunk for another check isn't. */
 const isUnderLoad = (run: Run) => run.plan.operations.length >= 500
 
 export const fullLoad = subjects.define('the run had too few requests', isUnderLoad)
@@ -164,7 +169,10 @@ function describeLatency(run: Run): string {
   // A value that was still spreading when the run ended had at least this long.
   const tailMs = run.endsAt - Math.max(...spreads.map(({ requestedAt }) => requestedAt))
   const show = (ms: number) => (Number.isFinite(ms) ? format.time(ms) : `over ${format.time(tailMs)}`)
-  return `The time to reach every node was ${show(medianMs)} for the median value (limit ${show(limits.medianMs)}), and ${show(maxMs)} for the slowest (limit ${show(limits.maxMs)}).`
+  return (
+    `The time to reach every node was ${show(medianMs)} for the median value (limit ${show(limits.medianMs)}), ` +
+    `and ${show(maxMs)} for the slowest (limit ${show(limits.maxMs)}).`
+  )
 }
 
 /** An acknowledged value's latency is the time until the last node stored it, or infinite if a node never did. */

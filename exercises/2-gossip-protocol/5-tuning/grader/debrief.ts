@@ -11,7 +11,7 @@ const sweep: Settings[] = [slowRounds.intervalMs, 50].flatMap((intervalMs) =>
   [2, 4, 8].map((fanout) => ({ fanout, intervalMs })),
 )
 
-/** Usually enough for the last value to spread. Most of a longer tail would be idle gossip. */
+/** The time left for the last value to spread, which is usually enough. A longer tail would be mostly idle gossip. */
 const estimateTailMs = (settings: Settings | undefined) =>
   settings ? 400 + (12 * settings.intervalMs) / settings.fanout : limits.maxMs
 
@@ -42,8 +42,12 @@ export const debrief: DebriefSpec = {
       ({ settings, perOp, medianMs, maxMs }) =>
         !settings && (perOp >= limits.perOp || medianMs >= limits.medianMs || maxMs >= limits.maxMs),
     )
+    const gradedCost = format.metric(measureCost(graded).perOp)
     return {
-      summary: `In grading, with a partition, your defaults (A) cost ${format.metric(measureCost(graded).perOp)} messages per request. Rows D and E send gossip at the same rate, because a round in D goes to four times as many peers, and E runs four times as many rounds.`,
+      summary:
+        `In grading, with a partition, your defaults (A) cost ${gradedCost} messages per request. ` +
+        'Rows D and E send gossip at the same rate, ' +
+        'because a round in D goes to four times as many peers, and E runs four times as many rounds.',
       table: {
         columns: [
           { heading: '' },
@@ -86,5 +90,9 @@ function describeBusiestNode(run: Run): string {
   const listSent = (from: string) => run.messages({ from }).filter(isToOtherNode)
   const busiest = maxBy(run.nodes, (from) => listSent(from).length) as string
   const peers = groupBy(listSent(busiest), ({ event }) => event.dest).size
-  return `the budget ignores bytes, crashes and how many peers a node must track. In grading, your busiest node sent to ${peers} of the ${run.nodes.length - 1} others.`
+  const otherNodes = run.nodes.length - 1
+  return (
+    'the budget ignores bytes, crashes and how many peers a node must track. ' +
+    `In grading, your busiest node sent to ${peers} of the ${otherNodes} others.`
+  )
 }

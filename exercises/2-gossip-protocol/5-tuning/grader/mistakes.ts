@@ -2,7 +2,7 @@ import { cite, format, groupBy, type Mistake, maxBy } from '#checks'
 import { divisionByZero, evictsPeers, fireAndForget } from '#mistakes'
 import { valueKey } from '#trace'
 
-/** Shorter waits matter less than the network latency. */
+/** The shortest wait at a hop that counts as a delay. Shorter waits matter less than the network latency. */
 const minWaitMs = 100
 
 const ratio = { requestType: 'gossip_stats', ratioField: 'messages_per_op', denominatorType: 'broadcast' }
@@ -13,7 +13,8 @@ export const mistakes: Mistake[] = [
     slug: 'unbatched-flooding',
     title: 'Unbatched flooding',
     cause:
-      'Each node immediately forwards every new value to all its neighbors. In a topology with cycles, most of those messages are duplicates, and acks double the cost.',
+      'Each node immediately forwards every new value to all its neighbors. ' +
+      'In a topology with cycles, most of those messages are duplicates, and acks double the cost.',
     fix: 'Let values wait for the next gossip round, so that one message carries many, or forward them along a tree.',
     reasons: ['too-many-messages'],
     /** Values traveled one per message, over far more links than a spanning tree has. Retries on a link count once. */
@@ -31,7 +32,10 @@ export const mistakes: Mistake[] = [
       const values = run.replicas.stored.size
       const treeEdges = run.nodes.length - 1
       if (count < 0.9 * forwards.length || count < 1.5 * treeEdges * values) return
-      const text = `${format.count(values, 'value')} took ${format.count(count, 'single-value message')}. That's ${format.number(count / values)} per value, while a tree of ${run.nodes.length} nodes needs ${treeEdges}.`
+      const perValue = format.number(count / values)
+      const text =
+        `${format.count(values, 'value')} took ${format.count(count, 'single-value message')}. ` +
+        `That's ${perValue} per value, while a tree of ${run.nodes.length} nodes needs ${treeEdges}.`
       for (const { event } of singles) yield cite([event], text)
     },
   },
@@ -53,7 +57,11 @@ export const mistakes: Mistake[] = [
         if (!learn || !hop || hop.at - learn.at < minWaitMs) return []
         const earlierPeers = new Set(sends.filter(({ at }) => at < hop.at).map(({ dest }) => dest))
         const [first, wait] = [sends[0] ?? hop, hop].map(({ at }) => format.time(at - learn.at))
-        const text = `${link.from} ${earlierPeers.size > 0 ? `first forwarded ${format.value(value)} after ${first}, but picked ${link.to} only after ${wait}` : `held ${format.value(value)} for ${wait} before sending it to ${link.to}`}.`
+        const delay =
+          earlierPeers.size > 0
+            ? `first forwarded ${format.value(value)} after ${first}, but picked ${link.to} only after ${wait}`
+            : `held ${format.value(value)} for ${wait} before sending it to ${link.to}`
+        const text = `${link.from} ${delay}.`
         return earlierPeers.size < run.nodes.length / 2 ? { learn, hop, text } : []
       })
       const longest = maxBy(waits, ({ learn, hop }) => hop.at - learn.at)

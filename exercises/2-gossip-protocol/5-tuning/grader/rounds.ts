@@ -21,9 +21,14 @@ export function* followsConfiguration(run: Run) {
     for (const round of rounds) {
       const peers = [...new Set(round.map(({ event }) => event.dest))].filter((peer) => peer !== node)
       if (peers.length === size && round.length === size) continue
+      const expectedPeers = format.count(size, 'peer')
+      const actualPeers = format.count(peers.length, 'peer')
       yield fail({
         reason: 'wrong-round-size',
-        message: `${node} was configured with fanout ${fanout}, so a round should send one "${sync}" to each of ${format.count(size, 'peer')}, all at once. It sent ${round.length} to ${format.count(peers.length, 'peer')}.`,
+        message:
+          `${node} was configured with fanout ${fanout}, ` +
+          `so a round should send one "${sync}" to each of ${expectedPeers}, all at once. ` +
+          `It sent ${round.length} to ${actualPeers}.`,
         expected: size,
         actual: peers.length,
         steps: [
@@ -36,9 +41,14 @@ export function* followsConfiguration(run: Run) {
     const samplingError = maxDeviations * jitter * Math.sqrt(expected)
     if (Math.abs(rounds.length - expected) <= 1 + tolerance * expected + samplingError) continue
     const count = format.count(rounds.length, 'round')
+    const expectedRounds = format.count(Math.round(expected), 'round')
+    const duration = format.duration(end - arrival.at)
     yield fail({
       reason: 'wrong-round-rate',
-      message: `${node} was configured with a ${intervalMs} ms interval, so its timer should have run about ${format.count(Math.round(expected), 'round')} of "${sync}" in the next ${format.duration(end - arrival.at)}. It ran ${rounds.length}.`,
+      message:
+        `${node} was configured with a ${intervalMs} ms interval, ` +
+        `so its timer should have run about ${expectedRounds} of "${sync}" in the next ${duration}. ` +
+        `It ran ${rounds.length}.`,
       expected: Math.round(expected),
       actual: rounds.length,
       steps: [step.requested(operation), step.note(end, `${node} had run ${count}.`, { node })],
@@ -86,9 +96,12 @@ function findEmptyRounds(run: Run) {
     )
   const last = sends.at(-1)
   if (last === undefined || varies(sends) || varies(responses)) return undefined
+  const valueCount = format.count(run.replicas.stored.size, 'value')
   return fail({
     reason: 'empty-rounds',
-    message: `Clients wrote ${format.count(run.replicas.stored.size, 'value')}, but no node's "${sync}" ever changed. A round must carry values, or a summary of them such as a digest.`,
+    message:
+      `Clients wrote ${valueCount}, but no node's "${sync}" ever changed. ` +
+      'A round must carry values, or a summary of them such as a digest.',
     steps: [step.sent(last)],
   })
 }
