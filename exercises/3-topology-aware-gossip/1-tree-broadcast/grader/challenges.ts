@@ -16,7 +16,8 @@ export const challenges: Challenge[] = [
     evaluate: leavesGap(({ missing }) => missing.length < 6 && 'six nodes must miss it'),
     hint: 'Which nodes have only one link in the tree? Ask them with tree_info, or watch a broadcast.',
     lesson:
-      'Every link of a tree is the only way to the nodes behind it, and from a leaf, that is all of them. Task 3.2 uses acks to notice a loss.',
+      'Every link of a tree is the only way to the nodes behind it, and from a leaf, that is all of them. ' +
+      'Task 3.2 uses acks to notice a loss.',
     attacks: (nodes) => nodes.map((origin) => [send(origin, broadcast), drop()]),
   },
 ]

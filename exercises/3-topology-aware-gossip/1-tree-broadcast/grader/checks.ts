@@ -41,13 +41,16 @@ export function* sendsOneCopyPerNode(run: Run) {
         firstCopies.set(dest, sent)
         continue
       }
-      // One for each value is enough, and gossip has thousands.
+      // Report only the first duplicate of each value, because gossip sends thousands.
       if (hasDuplicate) continue
       hasDuplicate = true
       const total = ` The total should be n − 1 = ${expected}, but the nodes sent ${copies.length}.`
+      const excess = copies.length > expected ? total : ''
       yield fail({
         reason: 'duplicate-copy',
-        message: `${dest} was sent a redundant copy of ${format.value(value)}. Each node except the origin should get exactly one.${copies.length > expected ? total : ''}`,
+        message:
+          `${dest} was sent a redundant copy of ${format.value(value)}. ` +
+          `Each node except the origin should get exactly one.${excess}`,
         value,
         expected,
         actual: copies.length,
@@ -63,7 +66,9 @@ export function* sendsOneCopyPerNode(run: Run) {
     const learn = run.replicas.learned(value).get(missing[0])
     yield fail({
       reason: 'missing-copy',
-      message: `${format.list(missing)} never received a copy of ${format.value(value)}. A message counts as a copy if it isn't a reply and contains the value unencoded.`,
+      message:
+        `${format.list(missing)} never received a copy of ${format.value(value)}. ` +
+        "A message counts as a copy if it isn't a reply and contains the value unencoded.",
       at: learn?.at ?? write.invokedAt,
       value,
       steps: learn
@@ -90,9 +95,12 @@ export function* usesOnlyTreeEdges(run: Run) {
     const [reporter, other] = overlay.has(src) ? [src, dest] : [dest, src]
     const neighbors = overlay.get(reporter)
     if (neighbors === undefined || neighbors.includes(other)) continue
+    const reported = format.list(neighbors, 8)
     yield fail({
       reason: 'off-tree-edge',
-      message: `Values must follow the tree's links, but ${other} isn't among the neighbors in ${reporter}'s "tree_info" (${format.list(neighbors, 8)}).`,
+      message:
+        "Values must follow the tree's links, " +
+        `but ${other} isn't among the neighbors in ${reporter}'s "tree_info" (${reported}).`,
       value,
       steps: [step.sent(sent, value)],
     })

@@ -17,7 +17,10 @@ export const debrief: DebriefSpec = {
       hub: measureTree(starTopology(size)),
     }
     return {
-      summary: `Your tree reached ${size} nodes with ${format.metric(copies)} copies per value, as any tree would. Its shape sets the load and the latency: your busiest node has ${own.degree} neighbors, and a value needs at most ${own.diameter} hops.`,
+      summary:
+        `Your tree reached ${size} nodes with ${format.metric(copies)} copies per value, as any tree would. ` +
+        `Its shape sets the load and the latency: your busiest node has ${own.degree} neighbors, ` +
+        `and a value needs at most ${own.diameter} hops.`,
       table: {
         columns: [
           { heading: 'tree' },
@@ -28,7 +31,10 @@ export const debrief: DebriefSpec = {
         rows: Object.entries(shapes).map(([name, tree]) => [name, tree.degree, tree.diameter, tree.cutOff]),
       },
       method: `Three trees of ${size} nodes each.`,
-      limitation: `a tree has only one path between two nodes. The worst single crash splits your tree into pieces, and cuts ${own.cutOff} live nodes off from the largest one.`,
+      limitation:
+        'a tree has only one path between two nodes. ' +
+        'The worst single crash splits your tree into pieces, ' +
+        `and cuts ${own.cutOff} live nodes off from the largest one.`,
     }
   },
 }

@@ -29,10 +29,11 @@ export const problem: Problem = {
     const arrivals = findFirstArrivals(run)
     const last = arrivals.get('n12 42')
     if (last === undefined || last.hops < 11) return
+    const elapsed = format.time(last.delivery.at - writeAt)
     yield fail({
       reason: 'deep-tree',
       nodes: [last.node],
-      message: `The value took ${last.hops} hops and ${format.time(last.delivery.at - writeAt)} to get from n1 to n12. A direct message takes 10 ms.`,
+      message: `The value took ${last.hops} hops and ${elapsed} to get from n1 to n12. A direct message takes 10 ms.`,
       value: 42,
       steps: getPropagationPath(arrivals, last).map(({ node, from, hops, delivery }) => {
         const text = from ? `Hop ${hops}: ${node} got 42 from ${from}.` : `A client broadcast 42 to ${node}.`

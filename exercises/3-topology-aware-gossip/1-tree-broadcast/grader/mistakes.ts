@@ -12,7 +12,9 @@ export const mistakes: Mistake[] = [
     slug: 'tree-from-topology',
     title: 'The tree uses only topology links',
     cause:
-      'The node builds its tree from the "topology" message, which is just a suggestion in this task. A line topology makes the tree too deep, a star makes it too wide, and a disconnected topology leaves nodes out.',
+      'The node builds its tree from the "topology" message, which is just a suggestion in this task. ' +
+      'A line topology makes the tree too deep, a star makes it too wide, ' +
+      'and a disconnected topology leaves nodes out.',
     fix: 'Build the tree from node.nodeIds, which has the same order on every node. All nodes can reach each other directly.',
     reasons: ['cycle', 'disconnected', 'degree-too-high', 'diameter-too-large'],
     *evidence(run, finding) {
@@ -29,8 +31,12 @@ export const mistakes: Mistake[] = [
     slug: 'asymmetric-neighbors',
     title: 'Asymmetric neighbor lists',
     cause:
-      'The nodes disagree about the tree. They may be building it from node.peers, which is different on every node. Other causes are a neighbor list that omits the parent, and mismatched parent and child formulas.',
-    fix: 'Check that the tree comes from node.nodeIds, that a node lists its parent as well as its children, and that the two formulas agree.',
+      'The nodes disagree about the tree. ' +
+      'They may be building it from node.peers, which is different on every node. ' +
+      'Other causes are a neighbor list that omits the parent, and mismatched parent and child formulas.',
+    fix:
+      'Check that the tree comes from node.nodeIds, ' +
+      'that a node lists its parent as well as its children, and that the two formulas agree.',
     reasons: ['asymmetric-edge'],
     *evidence(run, finding) {
       const overlay = getReportedNeighbors(run)
@@ -75,7 +81,8 @@ export const mistakes: Mistake[] = [
     slug: 'one-way-forwarding',
     title: 'Values cross each link in only one direction',
     cause:
-      'Nodes forward values only to their children, or only to their parent. A value can start at any node, so it must travel both up and down the tree.',
+      'Nodes forward values only to their children, or only to their parent. ' +
+      'A value can start at any node, so it must travel both up and down the tree.',
     fix: 'Check that a value goes to the parent as well as the children, and that only its sender is skipped.',
     reasons: ['missing-copy'],
     *evidence(run, finding) {
@@ -87,7 +94,10 @@ export const mistakes: Mistake[] = [
       } of getForwards(run)) {
         const { src, dest } = sent.event
         if (dest !== write.node || run.replicas.learned(finding.value).has(src)) continue
-        const text = `${src} sent ${format.value(value)} to ${dest}, but ${dest} never sent ${format.value(finding.value)} to ${src}. No link carried values in both directions.`
+        const missingValue = format.value(finding.value)
+        const text =
+          `${src} sent ${format.value(value)} to ${dest}, but ${dest} never sent ${missingValue} to ${src}. ` +
+          'No link carried values in both directions.'
         yield cite([sent, write.sent], text)
       }
     },

@@ -29,9 +29,12 @@ export function* crossesEachEdgeOnce(run: Run) {
       const { src, dest } = sent.event
       const neighbors = overlay.get(src)
       if (neighbors === undefined || neighbors.includes(dest)) continue
+      const hint = sent.isReply ? " A reply counts too, unless it's an ack." : ''
       yield fail({
         reason: 'off-tree-edge',
-        message: `No node failed, so ${format.value(value)} should have followed the tree. ${dest} isn't among ${src}'s tree neighbors (${format.list(neighbors, 8)}).${sent.isReply ? " A reply counts too, unless it's an ack." : ''}`,
+        message:
+          `No node failed, so ${format.value(value)} should have followed the tree. ` +
+          `${dest} isn't among ${src}'s tree neighbors (${format.list(neighbors, 8)}).${hint}`,
         value,
         steps: [describeAckBefore(run, sent, value), step.sent(sent, value)],
       })
@@ -42,7 +45,9 @@ export function* crossesEachEdgeOnce(run: Run) {
       const shown = sends.filter(({ event }) => event.dest === repeat?.event.dest).slice(0, 2)
       yield fail({
         reason: 'too-many-messages',
-        message: `${format.value(value)} was sent ${format.times(sends.length)}, although no node failed. Expected n − 1 = ${expected}, once per tree link.`,
+        message:
+          `${format.value(value)} was sent ${format.times(sends.length)}, although no node failed. ` +
+          `Expected n − 1 = ${expected}, once per tree link.`,
         value,
         expected,
         actual: sends.length,
@@ -56,7 +61,9 @@ export function* crossesEachEdgeOnce(run: Run) {
     for (const learn of fromPeers.filter(({ node }) => !byReceiver.has(node)))
       yield fail({
         reason: 'encoded-value',
-        message: `${learn.node} stored ${format.value(value)}, but no message to it contained that value. Send values unencoded, as fields or array elements.`,
+        message:
+          `${learn.node} stored ${format.value(value)}, but no message to it contained that value. ` +
+          'Send values unencoded, as fields or array elements.',
         value,
         steps: [describeArrival(run, learn)],
       })
@@ -138,7 +145,10 @@ export function* reachesLiveNodes(run: Run) {
     const isNew = ({ eventId }: Step) => path.every((other) => other.eventId !== eventId)
     yield fail({
       reason: 'live-node-missed-value',
-      message: `${format.list(missing)} didn't have ${format.value(value)} at ${format.time(deadline)}. It should reach every live node within ${format.time(deliveryDeadlineMs)} of the broadcast or of a later failure.`,
+      message:
+        `${format.list(missing)} didn't have ${format.value(value)} at ${format.time(deadline)}. ` +
+        `It should reach every live node within ${format.time(deliveryDeadlineMs)} ` +
+        'of the broadcast or of a later failure.',
       at: deadline,
       value,
       nodes: missing,
@@ -148,7 +158,10 @@ export function* reachesLiveNodes(run: Run) {
   }
 }
 
-/** A timeout can't tell a paused node from a crashed one, and a node that catches up may ask for everything. */
+/**
+ * Judges only runs with a single, permanent crash. A timeout can't tell a paused node from a crashed one, and a node
+ * that catches up may ask for everything.
+ */
 export function* avoidsResends(run: Run) {
   const [outage, ...others] = findOutages(run)
   if (outage?.kind !== 'crash' || outage.to !== Infinity || others.length > 0) {
@@ -182,22 +195,27 @@ export function* catchesUp(run: Run) {
     const last = restarts.findLast((outage) => outage.node === node && outage.to > writtenAt)
     if (last === undefined) return undefined
     const deadline = last.to + deliveryDeadlineMs
-    // The nodes that it would ask may be unavailable.
+    // Another outage exempts the node, because the peers that it would ask may be unavailable.
     const isDisturbed = findOutages(run).some(
       (other) => other !== last && other.from <= deadline && other.to >= last.to,
     )
     return isDisturbed ? undefined : deadline
   }
-  for (const { value, write, deadline, missing } of findLateValues(run, getDeadline))
+  for (const { value, write, deadline, missing } of findLateValues(run, getDeadline)) {
+    const restartTime = format.time(deadline - deliveryDeadlineMs)
+    const timeLimit = format.time(deliveryDeadlineMs)
     yield fail({
       reason: 'no-catch-up',
-      message: `${format.list(missing)} restarted at ${format.time(deadline - deliveryDeadlineMs)} and should have caught up within ${format.time(deliveryDeadlineMs)}, but still didn't have ${format.value(value)}.`,
+      message:
+        `${format.list(missing)} restarted at ${restartTime} and should have caught up within ${timeLimit}, ` +
+        `but still didn't have ${format.value(value)}.`,
       at: deadline,
       value,
       nodes: missing,
       actual: { missing },
       steps: explainMissingValue(run, value, missing, write),
     })
+  }
 }
 
 /** The acknowledged values that some nodes lacked at their deadline. A node without a deadline is exempt. */

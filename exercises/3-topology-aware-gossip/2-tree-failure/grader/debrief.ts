@@ -15,8 +15,9 @@ export const debrief: DebriefSpec = {
       needless === 0
         ? 'Your fallback sent a value only to nodes that lacked it.'
         : `Your fallback resent a value to up to ${format.count(needless, 'node')} that had it.`
+    const cost = describeCost(getGradedRuns('crash'))
     return {
-      summary: `After a crash, new values reached every live node within ${format.duration(ms)}. ${waste} ${describeCost(getGradedRuns('crash'))}`,
+      summary: `After a crash, new values reached every live node within ${format.duration(ms)}. ${waste} ${cost}`,
       table: {
         columns: [
           { heading: 'crashed node' },
@@ -34,8 +35,10 @@ export const debrief: DebriefSpec = {
       method: '10 runs on 10 nodes. A different node crashes in each.',
       limitation:
         missing.length > 0
-          ? `the network can lose the fallback too. Three seconds after a short partition healed, ${missing.length} of 10 nodes still lacked a value.`
-          : 'a fallback needs a live node that is still waiting for an ack. Here the origin always stayed up, but a real cluster can lose any node.',
+          ? 'the network can lose the fallback too. ' +
+            `Three seconds after a short partition healed, ${missing.length} of 10 nodes still lacked a value.`
+          : 'a fallback needs a live node that is still waiting for an ack. ' +
+            'Here the origin always stayed up, but a real cluster can lose any node.',
     }
   },
 }

@@ -34,7 +34,9 @@ export const mistakes: Mistake[] = [
             ({ event }) => event.src === src && event.dest === dest,
           )?.event
           if (!next || next.id <= first.id || next.id > (ackOf(first)?.id ?? 0)) continue
-          const text = `${src} sent ${format.value(later)} to ${dest} before ${dest} had acked ${format.value(value)}. That ack arrived, but ${src} never acked ${format.value(value)} itself.`
+          const text =
+            `${src} sent ${format.value(later)} to ${dest} before ${dest} had acked ${format.value(value)}. ` +
+            `That ack arrived, but ${src} never acked ${format.value(value)} itself.`
           if (findAck(run, src, later) || !findSends(run, later).some(({ event }) => event.dest === src))
             yield cite([first, next], text)
         }
@@ -45,8 +47,12 @@ export const mistakes: Mistake[] = [
     slug: 'no-fallback',
     title: 'No fallback runs in time',
     cause:
-      'No node reacts to an overdue ack. Perhaps no node waits for acks, the timeout is too long or never fires, or one ack ends the wait for all the others.',
-    fix: 'Check that a short timer runs until every expected ack has arrived, and that on a timeout it sends the value to the nodes that may have missed it.',
+      'No node reacts to an overdue ack. ' +
+      'Perhaps no node waits for acks, the timeout is too long or never fires, ' +
+      'or one ack ends the wait for all the others.',
+    fix:
+      'Check that a short timer runs until every expected ack has arrived, ' +
+      'and that on a timeout it sends the value to the nodes that may have missed it.',
     *evidence(run, finding) {
       const gap = findGap(run, finding)
       if (gap === undefined || gap.ack || gap.direct.length > 0) return
@@ -59,13 +65,16 @@ export const mistakes: Mistake[] = [
     slug: 'fallback-only-to-dead-node',
     title: 'The fallback targets only the unresponsive node',
     cause:
-      'After the timeout, the node resends the value to the same neighbor. If that neighbor is dead, the live nodes behind it receive nothing.',
+      'After the timeout, the node resends the value to the same neighbor. ' +
+      'If that neighbor is dead, the live nodes behind it receive nothing.',
     fix: 'Check that the fallback also sends the value to the nodes behind that neighbor.',
     *evidence(run, finding) {
       const gap = findGap(run, finding)
       const resend = gap?.direct.find(({ event }) => event.dest === gap.crashed)
       if (gap === undefined || resend === undefined) return
-      const text = `${resend.event.src} resent ${format.value(gap.value)} to ${gap.crashed}, which had crashed. No node sent it to ${gap.skipped}, behind ${gap.crashed}.`
+      const text =
+        `${resend.event.src} resent ${format.value(gap.value)} to ${gap.crashed}, which had crashed. ` +
+        `No node sent it to ${gap.skipped}, behind ${gap.crashed}.`
       yield cite([gap.lost, resend], text)
     },
     isRefutedBy(run) {
@@ -79,12 +88,17 @@ export const mistakes: Mistake[] = [
     slug: 'fallback-skips-nodes',
     title: 'The fallback skips some of the nodes that are cut off',
     cause:
-      "The node miscalculates which nodes missed the value. It may go only one level past the crashed node, or assume that the crashed node is a child when it's the parent.",
+      'The node miscalculates which nodes missed the value. ' +
+      'It may go only one level past the crashed node, ' +
+      "or assume that the crashed node is a child when it's the parent.",
     fix: 'Check that it reaches every node behind the crashed one, however deep, even if the crashed node is the parent.',
     *evidence(run, finding) {
       const gap = findGap(run, finding)
       if (gap === undefined || gap.ack || gap.direct.every(({ event }) => event.dest === gap.crashed)) return
-      const text = `${format.value(gap.value)} was sent directly to ${format.list(listReceivers(gap.direct))}, but not to ${gap.skipped}, which is behind ${gap.crashed}.`
+      const receivers = format.list(listReceivers(gap.direct))
+      const text =
+        `${format.value(gap.value)} was sent directly to ${receivers}, ` +
+        `but not to ${gap.skipped}, which is behind ${gap.crashed}.`
       yield cite([gap.lost, ...gap.direct], text)
     },
   },
@@ -92,12 +106,17 @@ export const mistakes: Mistake[] = [
     slug: 'premature-ack',
     title: 'Premature ack',
     cause:
-      "A node acks a value before the nodes behind it have it, and then crashes. The sender considers the value delivered, so the crashed node's subtree never receives it.",
-    fix: "Have every node ack to the value's origin, so that an ack vouches only for its sender. Alternatively, delay each ack until the downstream neighbors have acked or timed out.",
+      'A node acks a value before the nodes behind it have it, and then crashes. ' +
+      "The sender considers the value delivered, so the crashed node's subtree never receives it.",
+    fix:
+      "Have every node ack to the value's origin, so that an ack vouches only for its sender. " +
+      'Alternatively, delay each ack until the downstream neighbors have acked or timed out.',
     *evidence(run, finding) {
       const gap = findGap(run, finding)
       if (!gap?.ack || !run.events('crash').some(({ cause }) => cause === gap.ack?.id)) return
-      const text = `${gap.crashed} acked ${format.value(gap.value)} at ${format.time(gap.ack.at)} and then crashed. The value never reached ${gap.skipped}, behind ${gap.crashed}.`
+      const text =
+        `${gap.crashed} acked ${format.value(gap.value)} at ${format.time(gap.ack.at)} and then crashed. ` +
+        `The value never reached ${gap.skipped}, behind ${gap.crashed}.`
       yield cite([gap.ack], text)
     },
     isRefutedBy: hasEndToEndAcks,

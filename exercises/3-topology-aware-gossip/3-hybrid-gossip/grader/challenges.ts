@@ -18,7 +18,8 @@ export const challenges: Challenge[] = [
     evaluate: leavesGap(({ holders }) => holders.length > 0 && 'a live node has it'),
     hint: 'Gossip repairs from any copy, even one that is in flight when its sender crashes. A leaf sends the fewest copies.',
     lesson:
-      "Gossip repairs any loss as long as one copy survives, but the ack didn't wait for a second copy. A write quorum does, at the price of a round trip.",
+      "Gossip repairs any loss as long as one copy survives, but the ack didn't wait for a second copy. " +
+      'A write quorum does, at the price of a round trip.',
     attacks: (nodes) =>
       nodes.flatMap((origin) => [
         [send(origin, broadcast), drop(), crash(origin)],

@@ -48,9 +48,13 @@ export function* spreadsAtTreeSpeed(run: Run) {
     const learn = learned.get(first)
     const arrival = findFirstArrivals(run).get(`${first} ${valueKey(value)}`)
     // A value can be thousands of characters long, so only the first step quotes it.
-    const text = `${first} got it${arrival?.from ? ` from ${arrival.from}, in ${format.type(arrival.type)}` : ''}.`
+    const source = arrival?.from ? ` from ${arrival.from}, in ${format.type(arrival.type)}` : ''
+    const text = `${first} got it${source}.`
+    const timeLimit = format.time(hops * hopMs)
     const failure = {
-      message: `${format.list(late)} didn't receive a value within ${format.time(hops * hopMs)}. The limit for ${run.nodes.length} nodes is ${hops} hops of ${hopMs} ms.`,
+      message:
+        `${format.list(late)} didn't receive a value within ${timeLimit}. ` +
+        `The limit for ${run.nodes.length} nodes is ${hops} hops of ${hopMs} ms.`,
       at: deadline,
       value,
       expected: hops * hopMs,
@@ -173,10 +177,15 @@ export function* relaysValues(run: Run) {
   if (widest === undefined) return
   const [value, copies] = widest
   const [write] = writes.get(value) ?? []
-  const text = `${copies[0].from} delivered it to ${format.count(copies.length, 'node')} itself: ${format.list(copies.map(({ node }) => node))}.`
+  const receivers = format.list(copies.map(({ node }) => node))
+  const text = `${copies[0].from} delivered it to ${format.count(copies.length, 'node')} itself: ${receivers}.`
+  const allArrivals = format.count(arrivals.length, 'first arrival')
   yield fail({
     reason: 'origin-sends-directly',
-    message: `${direct.length} of ${format.count(arrivals.length, 'first arrival')} came straight from the value's origin. Expected at most half, because a tree spreads that load. Send each value to a few tree neighbors, and have them forward it.`,
+    message:
+      `${direct.length} of ${allArrivals} came straight from the value's origin. ` +
+      'Expected at most half, because a tree spreads that load. ' +
+      'Send each value to a few tree neighbors, and have them forward it.',
     value,
     expected: Math.floor(arrivals.length / 2),
     actual: direct.length,
@@ -197,9 +206,13 @@ export function* treeBeatsGossip(run: Run) {
   const [write] = findWrites(run, workload).get(value) ?? []
   const send = run.messageOf(delivery).event
   const text = `${from} sent it to ${node} in ${format.type(type)}, which arrived before any tree message.`
+  const allArrivals = format.count(arrivals.length, 'first arrival')
+  const treePercent = format.number((100 * treeCount) / arrivals.length)
   yield fail({
     reason: 'low-tree-share',
-    message: `Only ${treeCount} of ${format.count(arrivals.length, 'first arrival')} (${format.number((100 * treeCount) / arrivals.length)}%) came in ${format.type(treeMessageType)}. Expected at least ${format.percent(minTreeShare)} in a fault-free run.`,
+    message:
+      `Only ${treeCount} of ${allArrivals} (${treePercent}%) came in ${format.type(treeMessageType)}. ` +
+      `Expected at least ${format.percent(minTreeShare)} in a fault-free run.`,
     at: delivery.at,
     expected: minTreeShare,
     actual: treeCount / arrivals.length,
@@ -215,9 +228,13 @@ export function* limitsTreeMessages(run: Run) {
   const limit = Math.floor(treeFactor * valueCount * (run.nodes.length - 1))
   const firstExcess = sent[limit]
   if (firstExcess === undefined) return
+  const treeMessages = format.count(sent.length, `"${treeMessageType}" message`)
   yield fail({
     reason: 'too-many-tree-messages',
-    message: `${format.count(valueCount, 'value')} took ${format.count(sent.length, `"${treeMessageType}" message`)}. Without faults, the limit for ${run.nodes.length} nodes is ${format.number(limit)}: ${treeFactor} × (n − 1) per value.`,
+    message:
+      `${format.count(valueCount, 'value')} took ${treeMessages}. ` +
+      `Without faults, the limit for ${run.nodes.length} nodes is ${format.number(limit)}: ` +
+      `${treeFactor} × (n − 1) per value.`,
     expected: limit,
     actual: sent.length,
     counted: { noun: 'message', messages: sent },
@@ -239,9 +256,16 @@ export function* limitsAllMessages(run: Run) {
   )
   const firstExcess = forwards[limit]
   if (firstExcess === undefined) return
+  const nodeTotal = format.count(size, 'node')
+  const messageTotal = format.count(forwards.length, 'message')
+  const valueTotal = format.count(valueCount, 'value')
   yield fail({
     reason: 'over-budget',
-    message: `${format.count(size, 'node')} sent ${format.count(forwards.length, 'message')} for ${format.count(valueCount, 'value')} in ${format.time(durationMs)}. The limit is ${format.number(limit)}: ${treeFactor} × (n − 1) per value, plus ${gossipPerSecond} per node per second. Replies don't count.`,
+    message:
+      `${nodeTotal} sent ${messageTotal} for ${valueTotal} in ${format.time(durationMs)}. ` +
+      `The limit is ${format.number(limit)}: ${treeFactor} × (n − 1) per value, ` +
+      `plus ${gossipPerSecond} per node per second. ` +
+      "Replies don't count.",
     at: firstExcess.event.at,
     expected: limit,
     actual: forwards.length,
@@ -281,10 +305,16 @@ export function* limitsPayload(run: Run) {
   const largest = maxBy(sizes, ({ bytes }) => bytes)
   if (largest === undefined || total <= payloadFactor * treeCost) return
   const { event, bytes } = largest
-  const text = `${event.src} sent ${event.dest} the largest message, ${format.type(event.body.type)} with ${format.count(bytes, 'byte')}.`
+  const largestSize = format.count(bytes, 'byte')
+  const text = `${event.src} sent ${event.dest} the largest message, ${format.type(event.body.type)} with ${largestSize}.`
+  const valueTotal = format.count(values.length, 'value')
+  const receivers = format.count(run.nodes.length - 1, 'node')
   yield fail({
     reason: 'payload-over-budget',
-    message: `The nodes sent each other ${format.number(total)} bytes. The limit is ${payloadFactor} × the ${format.number(treeCost)} bytes that a tree needs to send ${format.count(values.length, 'value')} to ${format.count(run.nodes.length - 1, 'node')}.`,
+    message:
+      `The nodes sent each other ${format.number(total)} bytes. ` +
+      `The limit is ${payloadFactor} × the ${format.number(treeCost)} bytes ` +
+      `that a tree needs to send ${valueTotal} to ${receivers}.`,
     at: run.trace.end.at,
     expected: payloadFactor * treeCost,
     actual: total,

@@ -74,7 +74,11 @@ function describeShares(rows: Deliveries[]): string {
   const highest = Math.max(...faulty)
   if (faultFree === 0 && highest === 0)
     return 'Every delivery came in a `tree_broadcast` message, with or without faults.'
-  return `Without faults, your tree was the first to bring a node a value ${format.percent(1 - faultFree)} of the time. With faults, gossip was first up to ${format.percent(highest)} of the time.`
+  const treeShare = format.percent(1 - faultFree)
+  return (
+    `Without faults, your tree was the first to bring a node a value ${treeShare} of the time. ` +
+    `With faults, gossip was first up to ${format.percent(highest)} of the time.`
+  )
 }
 
 function planTrial(rng: Rng, trial: number, getFaults: (victims: string[]) => Fault[]) {

@@ -45,7 +45,9 @@ export const problem: Problem = {
     yield fail({
       reason: 'fallback-lost',
       nodes: missing,
-      message: `A 2 s partition dropped every copy of 42 for ${format.list(missing)}. Fifteen seconds after it healed, 42 was still missing there.`,
+      message:
+        `A 2 s partition dropped every copy of 42 for ${format.list(missing)}. ` +
+        'Fifteen seconds after it healed, 42 was still missing there.',
       value: 42,
       steps: [
         ...sends.slice(0, 3).map((sent) => step.sent(sent, 42)),

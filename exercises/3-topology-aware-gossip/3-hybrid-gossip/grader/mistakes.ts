@@ -19,7 +19,8 @@ export const mistakes: Mistake[] = [
     slug: 'stops-gossiping-old-values',
     title: 'Old values are no longer gossiped',
     cause:
-      'The node stops gossiping a value once it is old, has been sent, or no longer fits in a batch. If a fault made a peer miss that value, the peer never receives it.',
+      'The node stops gossiping a value once it is old, has been sent, or no longer fits in a batch. ' +
+      'If a fault made a peer miss that value, the peer never receives it.',
     fix: 'Check that no age, send count or batch size keeps a value out of gossip while a peer may still lack it.',
     *evidence(run, finding) {
       const value = finding?.value
@@ -34,7 +35,9 @@ export const mistakes: Mistake[] = [
       // Later gossip over a working link rules out a dead timer or an evicted peer.
       for (const { event, deliveries } of gossip.filter(({ event }) => event.at > last.at)) {
         if (deliveries.length === 0 || !senders.has(event.src) || !missing.includes(event.dest)) continue
-        const text = `The last gossip with ${format.value(value)} was sent at ${format.time(last.at)}. ${event.src} had it, but sent only other values to ${event.dest} at ${format.time(event.at)}.`
+        const text =
+          `The last gossip with ${format.value(value)} was sent at ${format.time(last.at)}. ` +
+          `${event.src} had it, but sent only other values to ${event.dest} at ${format.time(event.at)}.`
         yield cite([last], text)
       }
     },
@@ -54,7 +57,9 @@ export const mistakes: Mistake[] = [
         // Gossip that stopped, or had only a few rounds, says nothing about how the node picks its targets.
         if (gossip.length < 20 || (gossip.at(-1)?.event.at ?? 0) < run.endsAt - 2000) continue
         const targets = [...new Set(gossip.map(({ event }) => event.dest))]
-        const text = `${node} had the value, but its gossip went only to ${format.list(targets)}. All traffic stayed on one tree, even after ${format.list(down)} crashed.`
+        const text =
+          `${node} had the value, but its gossip went only to ${format.list(targets)}. ` +
+          `All traffic stayed on one tree, even after ${format.list(down)} crashed.`
         if (targets.length < run.nodes.length - 1) yield cite([learn], text)
       }
     },
@@ -65,7 +70,9 @@ export const mistakes: Mistake[] = [
     title: 'Gossip races the tree',
     cause:
       'The node gossips new values too soon, so some peers get them by gossip before the tree delivers them.',
-    fix: 'Check that a tree message is forwarded even if gossip brought its value, and that gossip leaves a value out for its first 500 ms.',
+    fix:
+      'Check that a tree message is forwarded even if gossip brought its value, ' +
+      'and that gossip leaves a value out for its first 500 ms.',
     reasons: ['low-tree-share', 'slower-than-tree', 'not-forwarded'],
     *evidence(run, finding) {
       const arrivals = findPeerArrivals(run)
@@ -81,7 +88,9 @@ export const mistakes: Mistake[] = [
         if (age >= freshMs || overtaken === undefined) continue
         const hasForwarded = treeCopies.some(({ src }) => src === node)
         const effect = hasForwarded ? '' : ` ${node} then never forwarded it along the tree.`
-        const text = `${delivery.src} gossiped the value only ${format.time(age)} after storing it. It reached ${node} ahead of ${overtaken.src}'s tree message.${effect}`
+        const text =
+          `${delivery.src} gossiped the value only ${format.time(age)} after storing it. ` +
+          `It reached ${node} ahead of ${overtaken.src}'s tree message.${effect}`
         yield cite([sent], text)
       }
     },

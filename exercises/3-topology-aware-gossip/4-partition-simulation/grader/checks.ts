@@ -69,9 +69,12 @@ export function blocksOutbound(run: Run) {
   const { sent, command } = first
   const { src, dest, body } = sent.event
   const { from, message: request } = run.triggerOf(sent)
+  const total = format.count(others.length + 1, 'message')
   return fail({
     reason: sent.isReply ? 'replied-to-blocked-peer' : 'sent-to-blocked-peer',
-    message: `${src} sent ${format.type(body.type)} to ${dest} while blocking it. Blocked peers should get nothing, not even replies, but were sent ${format.count(others.length + 1, 'message')}.`,
+    message:
+      `${src} sent ${format.type(body.type)} to ${dest} while blocking it. ` +
+      `Blocked peers should get nothing, not even replies, but were sent ${total}.`,
     steps: [
       step.requested(command.operation),
       sent.isReply && from === dest && step.received(request),
@@ -91,7 +94,10 @@ export function* blocksInbound(run: Run) {
     const hint = sent.isReply ? ' Replies count too, and node.filter sees them before node.rpc does.' : ''
     yield fail({
       reason: learn.cause === delivery.id ? 'accepted-blocked-message' : 'buffered-blocked-message',
-      message: `${delivery.dest} learned ${format.value(learn.value)} from blocked peer ${delivery.src} instead of dropping the message. This happened ${format.times(leaks.length)} in the run.${hint}`,
+      message:
+        `${delivery.dest} learned ${format.value(learn.value)} from blocked peer ${delivery.src} ` +
+        'instead of dropping the message. ' +
+        `This happened ${format.times(leaks.length)} in the run.${hint}`,
       value: learn.value,
       steps: [step.requested(command.operation), step.cause(step.received(sent)), step.stateChanged(learn)],
     })
@@ -170,9 +176,14 @@ export function* converges(run: Run, scope: Scope) {
     const { value, group, since, deadline, missing } = lateValue
     const members = scope === 'cluster' ? 'all nodes' : format.list(group.nodes)
     const formed = step.note(group.from, `From here on, ${members} could reach each other.`)
+    const lateNodes = format.list(missing)
+    const dueTime = format.time(deadline)
     yield fail({
       reason: `${scope}-not-converged`,
-      message: `${format.list(missing)} didn't receive ${format.value(value)} by ${format.time(deadline)}, although a reachable node had it from ${format.time(since)}. ${format.count(late.length, 'value')} missed the ${format.time(convergeWithinMs)} deadline.`,
+      message:
+        `${lateNodes} didn't receive ${format.value(value)} by ${dueTime}, ` +
+        `although a reachable node had it from ${format.time(since)}. ` +
+        `${format.count(late.length, 'value')} missed the ${format.time(convergeWithinMs)} deadline.`,
       at: deadline,
       value,
       nodes: missing,

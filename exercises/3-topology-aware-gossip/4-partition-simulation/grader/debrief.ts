@@ -7,7 +7,7 @@ import { healRequest, partitionRequest, planMesh } from './scenarios.ts'
 const left = ['n1', 'n2']
 const right = ['n3', 'n4', 'n5']
 
-/** The time to merge depends on where a heal falls between two gossip rounds, so these avoid round numbers. */
+/** These avoid round numbers, because the time to merge depends on where a heal falls between two gossip rounds. */
 const healTimes = [8037, 8251, 8463, 8679, 8883]
 
 /** Each read comes more than 3 s after the last change, when every passing program has settled. */
@@ -35,16 +35,20 @@ export const debrief: DebriefSpec = {
       ? `merged ${format.durationRange(mergeTimes)} after healing`
       : "hadn't always merged by the end"
     const readsAt = (at: number) => run.requests('read').filter(({ invokedAt }) => invokedAt === at)
+    const dropped = format.count(findBlockedArrivals(run).length, 'message')
     return {
-      summary: `Both sides stayed available, but each side's read missed the other's write: that's the CAP trade-off. In ${runs.length} runs with different heal times, the sides ${outcome}.`,
+      summary:
+        "Both sides stayed available, but each side's read missed the other's write: that's the CAP trade-off. " +
+        `In ${runs.length} runs with different heal times, the sides ${outcome}.`,
       table: {
         columns: [{ heading: 'when' }, { heading: 'n1 read' }, { heading: 'n5 read' }],
         rows: Object.entries(reads).map(([label, at]) => [label, ...readsAt(at).map(formatRead)]),
       },
       ...(Math.max(...mergeTimes) > convergeWithinMs && ungradedRuns),
-      method: `One run. ${format.list(left)} blocked the other three nodes, and dropped ${format.count(findBlockedArrivals(run).length, 'message')}.`,
+      method: `One run. ${format.list(left)} blocked the other three nodes, and dropped ${dropped}.`,
       limitation:
-        'merging was easy only because values are never changed or removed. If both sides had sold the last seat on a plane, no merge could fix it.',
+        'merging was easy only because values are never changed or removed. ' +
+        'If both sides had sold the last seat on a plane, no merge could fix it.',
     }
   },
 }

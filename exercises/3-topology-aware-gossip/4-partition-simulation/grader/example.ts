@@ -48,7 +48,8 @@ export const problem: Problem = {
     yield fail({
       reason: 'partition-leaks',
       message:
-        'n3 blocked n1, but still read a value that was then written to n1. A real partition would make that read stale; this test hides it.',
+        'n3 blocked n1, but still read a value that was then written to n1. ' +
+        'A real partition would make that read stale; this test hides it.',
       at: read.invokedAt,
       steps: [
         step.requested(block),

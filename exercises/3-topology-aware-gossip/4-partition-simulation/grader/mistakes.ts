@@ -26,7 +26,9 @@ export const mistakes: Mistake[] = [
         for (const peer of blocked) {
           if (latest.blocked.includes(peer) || messagesSince(node, peer).length > 0) continue
           if (!messagesSince(peer, node).some((sent) => wasIgnored(run, sent))) continue
-          const text = `${node} was sent the blocklist ${format.value(latest.blocked)} at ${format.time(latest.arrival.at)}, but it still ignored ${peer}, which was on an earlier list.`
+          const text =
+            `${node} was sent the blocklist ${format.value(latest.blocked)} at ${format.time(latest.arrival.at)}, ` +
+            `but it still ignored ${peer}, which was on an earlier list.`
           yield cite([findOrigin(run, finding.value)], text)
         }
       }
@@ -46,7 +48,11 @@ export const mistakes: Mistake[] = [
         // A node that rejects a request with an error did check the blocklist.
         const effect = learn ?? (sent.reply?.event.body.type === 'error' ? undefined : sent.reply)
         if (sent.isReply || effect === undefined) continue
-        const text = `${delivery.dest} received ${format.type(sent.event.body.type)} from blocked peer ${delivery.src} at ${format.time(delivery.at)}, and ${learn ? `stored ${format.value(learn.value)}` : 'replied to it'}.`
+        const messageType = format.type(sent.event.body.type)
+        const reaction = learn ? `stored ${format.value(learn.value)}` : 'replied to it'
+        const text =
+          `${delivery.dest} received ${messageType} from blocked peer ${delivery.src} ` +
+          `at ${format.time(delivery.at)}, and ${reaction}.`
         yield cite([delivery, effect], text)
       }
     },
@@ -60,12 +66,18 @@ export const mistakes: Mistake[] = [
     slug: 'replies-bypass-blocklist',
     title: 'RPC replies bypass the blocklist',
     cause:
-      "The handlers check the blocklist, but the code that awaits node.rpc doesn't. If a peer is blocked while its reply is in flight, the node still accepts that reply.",
+      "The handlers check the blocklist, but the code that awaits node.rpc doesn't. " +
+      'If a peer is blocked while its reply is in flight, the node still accepts that reply.',
     fix: 'Check the blocklist when a reply arrives. You can do this in node.filter, which sees replies as well as requests.',
     reasons: ['accepted-blocked-message'],
     *evidence(run) {
       for (const { sent, delivery, learn } of findLeakedValues(run)) {
-        const text = `${delivery.dest} learned ${format.value(learn.value)} from blocked peer ${delivery.src}'s "${sent.event.body.type}" reply at ${format.time(delivery.at)}. Only replies leaked values in this run.`
+        const leaked = format.value(learn.value)
+        const replyType = sent.event.body.type
+        const text =
+          `${delivery.dest} learned ${leaked} from blocked peer ${delivery.src}'s "${replyType}" reply ` +
+          `at ${format.time(delivery.at)}. ` +
+          'Only replies leaked values in this run.'
         yield cite([delivery, learn], text)
       }
     },
@@ -75,7 +87,9 @@ export const mistakes: Mistake[] = [
     slug: 'no-merge-after-heal',
     title: "Old values aren't resent after the partition heals",
     cause:
-      "The node forwards a value only while it is new. Its anti-entropy is missing, never runs or is far too slow, so the two sides don't compare state after the partition heals.",
+      'The node forwards a value only while it is new. ' +
+      'Its anti-entropy is missing, never runs or is far too slow, ' +
+      "so the two sides don't compare state after the partition heals.",
     fix: 'Check that each node exchanges its state, or a digest of it, with every unblocked peer about every 500 ms.',
     reasons: ['cluster-not-converged', 'group-not-converged'],
     *evidence(run, finding) {
@@ -84,7 +98,11 @@ export const mistakes: Mistake[] = [
       const group = findGroups(run).find(({ from, to }) => from < finding.at && finding.at < to)
       // A value that was written while the nodes were connected was lost for some other reason.
       if (!learn || !group || learn.at >= group.from) return
-      const text = `${learn.node} stored ${format.value(learn.value)} at ${format.time(learn.at)}, before the blocklists changed at ${format.time(group.from)}. Until the run ended at ${format.time(run.endsAt)}, nodes only forwarded new values, and didn't resend an old one or request state.`
+      const text =
+        `${learn.node} stored ${format.value(learn.value)} at ${format.time(learn.at)}, ` +
+        `before the blocklists changed at ${format.time(group.from)}. ` +
+        `Until the run ended at ${format.time(run.endsAt)}, nodes only forwarded new values, ` +
+        "and didn't resend an old one or request state."
       yield cite([learn], text)
     },
     /** A request that carries an old value is a retry, and one that carries no value could be a digest. */

@@ -21,8 +21,13 @@ export const debrief: DebriefSpec = {
     const duplicated = lossy.messages().filter(({ deliveries }) => deliveries.length > 1).length
     const orders = new Set(nodes.map((node) => replicas.valuesAt(node).join())).size
     const { A, B, C } = sampleSets
+    const orderCount = orders === 1 ? 'one order' : `${orders} different orders`
     return {
-      summary: `Your ${nodes.length} nodes ended with the same ${replicas.stored.size} elements, in a run that lost ${format.count(lost, 'message')} and duplicated ${format.number(duplicated)}. They learned the elements in ${orders === 1 ? 'one order' : `${orders} different orders`}. Gossip is safe because your merge obeys three laws.`,
+      summary:
+        `Your ${nodes.length} nodes ended with the same ${replicas.stored.size} elements, ` +
+        `in a run that lost ${format.count(lost, 'message')} and duplicated ${format.number(duplicated)}. ` +
+        `They learned the elements in ${orderCount}. ` +
+        'Gossip is safe because your merge obeys three laws.',
       table: {
         columns: ['your merge is', 'on one node', 'on another', 'so gossip can be'].map((heading) => ({
           heading,

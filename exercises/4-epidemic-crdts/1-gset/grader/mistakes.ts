@@ -16,7 +16,11 @@ export const mistakes: Mistake[] = [
         if (!sameType.every(({ isOverwrite }) => isOverwrite)) continue
         for (const { from, arrival, changes, incoming } of sameType) {
           const before = run.replicas.valuesAt(arrival.dest, arrival)
-          const text = `At ${format.time(arrival.at)}, ${arrival.dest} had ${format.value(before)} and merged ${format.value([...incoming])} from ${from}. Only the incoming elements remained.`
+          const merged = format.value([...incoming])
+          const text =
+            `At ${format.time(arrival.at)}, ` +
+            `${arrival.dest} had ${format.value(before)} and merged ${merged} from ${from}. ` +
+            'Only the incoming elements remained.'
           for (const loss of changes) if (loss.kind === 'forget') yield cite([arrival, loss], text)
         }
       }
@@ -28,7 +32,8 @@ export const mistakes: Mistake[] = [
     slug: 'merge-not-gossiped',
     title: 'Merged elements are not gossiped',
     cause:
-      'The replica gossips elements from "add" requests but not from "merge" requests. A merged element may therefore never reach the other replicas.',
+      'The replica gossips elements from "add" requests but not from "merge" requests. ' +
+      'A merged element may therefore never reach the other replicas.',
     fix: 'Check that gossip includes the elements from both "add" and "merge" requests.',
     *evidence(run) {
       const example = [...run.replicas.stored].find((value) => hasSpread(run, value))
@@ -36,7 +41,11 @@ export const mistakes: Mistake[] = [
       for (const [value, [write]] of findOnlyMerged(run)) {
         const missing = run.replicas.nodesMissing(value)
         if (!write || missing.length === 0 || missing.includes(write.node)) continue
-        const text = `${write.node} merged ${format.value(value)} at ${format.time(write.sent.deliveries[0]?.at ?? write.invokedAt)}, but ${format.list(missing)} never received it. Added elements spread, such as ${format.value(example)}, but no merged one did.`
+        const mergeTime = format.time(write.sent.deliveries[0]?.at ?? write.invokedAt)
+        const text =
+          `${write.node} merged ${format.value(value)} at ${mergeTime}, ` +
+          `but ${format.list(missing)} never received it. ` +
+          `Added elements spread, such as ${format.value(example)}, but no merged one did.`
         yield cite([write], text)
       }
     },
@@ -48,7 +57,10 @@ export const mistakes: Mistake[] = [
     title: 'Acks have no sequence number',
     cause:
       "A delayed or duplicated ack looks like the ack for the next batch. If that batch was lost, it's never resent.",
-    fix: "Number each batch and echo the number in its ack. Ignore acks that don't match the pending batch. An RPC does this for you, because its reply names the request.",
+    fix:
+      'Number each batch and echo the number in its ack. ' +
+      "Ignore acks that don't match the pending batch. " +
+      'An RPC does this for you, because its reply names the request.',
     evidence: findStaleAcks,
     // Losing an element without a stale ack points to a more general retry bug.
     isRefutedBy: (run, hasFailed) => hasFailed && [...findStaleAcks(run)].length === 0,
@@ -91,7 +103,11 @@ function* findStaleAcks(run: Run) {
     for (const ack of run.messages({ from: dest, to: src })) {
       const arrival = ack.deliveries.find((delivery) => delivery.id > id)
       if (!arrival || ack.event.id > id || !isBareAck(run, ack)) continue
-      const text = `${src} sent ${format.value(value)} to ${dest} at ${format.time(at)}, and it was lost. At ${format.time(arrival.at)}, ${src} received ${format.value(ack.event.body)}, which ${dest} had sent at ${format.time(ack.event.at)} for an earlier message. ${src} hadn't retried when the run ended at ${format.time(run.endsAt)}.`
+      const text =
+        `${src} sent ${format.value(value)} to ${dest} at ${format.time(at)}, and it was lost. ` +
+        `At ${format.time(arrival.at)}, ${src} received ${format.value(ack.event.body)}, ` +
+        `which ${dest} had sent at ${format.time(ack.event.at)} for an earlier message. ` +
+        `${src} hadn't retried when the run ended at ${format.time(run.endsAt)}.`
       yield cite([lost, ack], text)
     }
   }

@@ -21,7 +21,8 @@ export const challenges: Challenge[] = [
     evaluate: losesLaterAdd,
     hint: "A tombstone beats every add, even a later one. What if a node hasn't heard of the tombstone yet?",
     lesson:
-      "A 2P-Set's tombstone cancels every add of its element, even one that the remove never saw. The OR-Set in task 5.3 tags each add, so a new one survives.",
+      "A 2P-Set's tombstone cancels every add of its element, even one that the remove never saw. " +
+      'The OR-Set in task 5.3 tags each add, so a new one survives.',
     attacks: () => [
       [
         partition('n3'),
@@ -55,7 +56,10 @@ export const challenges: Challenge[] = [
       fixes: [
         {
           advice:
-            'Keep every tombstone forever, which costs memory. No timeout is safe. In this task, neither is purging once every node has the tombstone, because a client can still add or merge the element later.',
+            'Keep every tombstone forever, which costs memory. ' +
+            'No timeout is safe. ' +
+            'In this task, neither is purging once every node has the tombstone, ' +
+            'because a client can still add or merge the element later.',
           program: 'repairs/zombie.ts',
         },
       ],

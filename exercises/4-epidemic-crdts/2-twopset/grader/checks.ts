@@ -87,8 +87,8 @@ export function* removalsConverge(run: Run) {
   })
   if (removals.length === 0) yield skip('no removal was acknowledged')
   const stale = removals.filter(({ deadline, holders }) => deadline <= run.plan.until && holders.length > 0)
-  const others =
-    stale.length === 1 ? '' : ` This also affected ${format.count(stale.length - 1, 'other element')}.`
+  const otherCount = stale.length - 1
+  const others = otherCount === 0 ? '' : ` This also affected ${format.count(otherCount, 'other element')}.`
   const heal = run.events('heal').at(-1)
   for (const element of stale) {
     const { value, removal, ackAt, deadline, holders } = element
@@ -100,9 +100,12 @@ export function* removalsConverge(run: Run) {
     )
     const detail =
       storedAt > deadline ? `stored it after that, starting at ${format.time(storedAt)}` : 'had it after that'
+    const dueTime = format.time(deadline)
     yield fail({
       reason: 'removal-not-propagated',
-      message: `${format.value(value)} should be gone from every node by ${format.time(deadline)}, but ${format.list(holders)} ${detail}.${others}`,
+      message:
+        `${format.value(value)} should be gone from every node by ${dueTime}, ` +
+        `but ${format.list(holders)} ${detail}.${others}`,
       at: Math.max(deadline, storedAt),
       value,
       nodes: holders,

@@ -21,7 +21,8 @@ export const debrief: DebriefSpec = {
     const [few, some, many] = await Promise.all([measure(1), measure(10), measure(100)])
     const cost =
       many.bytes > 2 * few.bytes
-        ? `your largest message after healing was ${format.bytes(few.bytes)} for ${few.removed} removed element and ${format.bytes(many.bytes)} for ${many.removed}`
+        ? `your largest message after healing was ${format.bytes(few.bytes)} for ${few.removed} removed element ` +
+          `and ${format.bytes(many.bytes)} for ${many.removed}`
         : 'your nodes still had to remember each removed element'
     return {
       summary: `Your set was empty, but ${cost}. A tombstone stops old gossip from bringing an element back, and it stops a new add too.`,
@@ -36,7 +37,8 @@ export const debrief: DebriefSpec = {
       ...([few, some, many].some(({ returned }) => returned > 0) && ungradedRuns),
       method: 'Two nodes. During a partition, one adds the elements and removes them all.',
       limitation:
-        "you can never add an element again (5.3 fixes that), and tombstones pile up. A 2P-Set can't drop one even when every replica has it, because a later add would bring the element back.",
+        'you can never add an element again (5.3 fixes that), and tombstones pile up. ' +
+        "A 2P-Set can't drop one even when every replica has it, because a later add would bring the element back.",
     }
   },
 }

@@ -4,7 +4,7 @@ import { findAckedWrites } from '#sets'
 import { findRemoves } from '../../../shared/sets.ts'
 import { findMergedTombstones, findResurrections, workload } from './checks.ts'
 
-/** After longer than this, the node may have kept the tombstone at first, and then expired it. */
+/** An element that returns within this time counts as prompt. Any later, its tombstone may have expired. */
 const promptMs = 3000
 
 const findPromptResurrections = (run: Run) =>
@@ -15,13 +15,17 @@ export const mistakes: Mistake[] = [
     slug: 'no-tombstones',
     title: 'Gossip restores removed elements',
     cause:
-      'The node deletes the element without keeping a tombstone, or lets any incoming copy overwrite the tombstone. Old gossip then looks like a new add.',
+      'The node deletes the element without keeping a tombstone, or lets any incoming copy overwrite the tombstone. ' +
+      'Old gossip then looks like a new add.',
     fix: 'Check that a remove leaves a tombstone, that no merge or add deletes it, and that it hides the element from then on.',
     *evidence(run) {
       for (const { node, value, removal, reappearance } of findResurrections(run)) {
         const { kind, from } = run.triggerOf(reappearance)
         if (kind !== 'node' || run.triggerOf(removal).body?.type !== 'remove') continue
-        const text = `${node} removed ${format.value(value)} at ${format.time(removal.at)}, and gossip from ${from} restored it at ${format.time(reappearance.at)}. No remove ever blocked a later add.`
+        const text =
+          `${node} removed ${format.value(value)} at ${format.time(removal.at)}, ` +
+          `and gossip from ${from} restored it at ${format.time(reappearance.at)}. ` +
+          'No remove ever blocked a later add.'
         yield cite([removal, reappearance], text)
       }
     },
@@ -40,7 +44,11 @@ export const mistakes: Mistake[] = [
         )
         // After a valid removal on any node, the element is supposed to be missing.
         if (!remove || removes.some(({ wasPresent }) => wasPresent)) continue
-        const text = `At ${format.time(remove.arrival.at)}, ${add.node} received a remove for ${format.value(value)}, which it didn't have. It acknowledged an add at ${format.time(add.sent.reply?.event.at ?? add.invokedAt)}, but the element didn't appear.`
+        const removeTime = format.time(remove.arrival.at)
+        const ackTime = format.time(add.sent.reply?.event.at ?? add.invokedAt)
+        const text =
+          `At ${removeTime}, ${add.node} received a remove for ${format.value(value)}, which it didn't have. ` +
+          `It acknowledged an add at ${ackTime}, but the element didn't appear.`
         yield cite([remove.operation, add], text)
       }
     },
@@ -56,7 +64,10 @@ export const mistakes: Mistake[] = [
     *evidence(run) {
       for (const { node, value, removal, reappearance } of findPromptResurrections(run)) {
         if (removal.kind !== 'forget' || run.triggerOf(reappearance).body?.type !== 'add') continue
-        const text = `${node} removed ${format.value(value)} at ${format.time(removal.at)}, and an "add" restored it at ${format.time(reappearance.at)}. A "merge" never restored an element.`
+        const text =
+          `${node} removed ${format.value(value)} at ${format.time(removal.at)}, ` +
+          `and an "add" restored it at ${format.time(reappearance.at)}. ` +
+          'A "merge" never restored an element.'
         yield cite([removal, reappearance], text)
       }
     },
@@ -67,13 +78,18 @@ export const mistakes: Mistake[] = [
     slug: 'drops-early-tombstones',
     title: 'Early tombstones are dropped',
     cause:
-      'The "merge" handler discards tombstones for elements that the node hasn\'t seen yet. If a removal arrives before the matching addition, the element appears anyway.',
+      'The "merge" handler discards tombstones for elements that the node hasn\'t seen yet. ' +
+      'If a removal arrives before the matching addition, the element appears anyway.',
     fix: "Check that a merge keeps every tombstone in remove_set, even if its element hasn't arrived yet.",
     *evidence(run) {
       // Ignoring all merged tombstones is a different mistake.
       if (!run.events('forget').some((event) => run.triggerOf(event).body?.type === 'merge')) return
       for (const { node, value, removal, reappearance } of findPromptResurrections(run)) {
-        const text = `${node} acknowledged a tombstone for ${format.value(value)} at ${format.time(removal.at)}, before it had the element. The element still appeared at ${format.time(reappearance.at)}. Tombstones for known elements worked.`
+        const text =
+          `${node} acknowledged a tombstone for ${format.value(value)} at ${format.time(removal.at)}, ` +
+          'before it had the element. ' +
+          `The element still appeared at ${format.time(reappearance.at)}. ` +
+          'Tombstones for known elements worked.'
         yield cite([removal, reappearance], text)
       }
     },
@@ -98,11 +114,16 @@ export const mistakes: Mistake[] = [
         const { node, value, at } = removal
         const missing = run.replicas.nodesMissing(value)
         const holders = run.nodes.filter((other) => !missing.includes(other))
-        const text = `${node} removed ${format.value(value)} at ${format.time(at)}, but ${format.list(holders)} still had it at the end. Adds spread, but gossip never removed an element.`
+        const text =
+          `${node} removed ${format.value(value)} at ${format.time(at)}, ` +
+          `but ${format.list(holders)} still had it at the end. ` +
+          'Adds spread, but gossip never removed an element.'
         if (holders.length > 0) yield cite([removal], text)
       }
       for (const { node, value, removal, reappearance } of findResurrections(run)) {
-        const text = `${node} acknowledged a tombstone for ${format.value(value)}, but the element still appeared. Gossip never removed an element.`
+        const text =
+          `${node} acknowledged a tombstone for ${format.value(value)}, but the element still appeared. ` +
+          'Gossip never removed an element.'
         yield cite([removal, reappearance], text)
       }
     },

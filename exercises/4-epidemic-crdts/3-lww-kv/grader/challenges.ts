@@ -35,7 +35,8 @@ export const challenges: Challenge[] = [
     evaluate: losesToOlderWrite,
     hint: "A node beats any timestamp that it has seen, however far ahead it is. What about one that it hasn't seen?",
     lesson:
-      'Neither write had seen the other, so only the clocks decided, and one was wrong. The version vectors in task 4.4 detect such a conflict, and keep both writes.',
+      'Neither write had seen the other, so only the clocks decided, and one was wrong. ' +
+      'The version vectors in task 4.4 detect such a conflict, and keep both writes.',
     attacks: () => [
       [skew('n1', 60_000), partition('n1'), send('n1', write), wait(4000), send('n2', write), wait(1000)],
     ],
@@ -123,7 +124,11 @@ function losesToOlderWrite(run: Run) {
   if (winner === undefined) return notMet('No write ended up on every node.')
   if (winner === last) return notMet(`The latest write, x = ${format.value(last.value)}, won on every node.`)
   const gapMs = last.received.at - winner.received.at
-  const message = `x = ${format.value(last.value)} at ${last.node} lost to x = ${format.value(winner.value)}, which ${winner.node} wrote ${format.time(gapMs)} earlier.`
+  const lostValue = format.value(last.value)
+  const winningValue = format.value(winner.value)
+  const message =
+    `x = ${lostValue} at ${last.node} lost to x = ${winningValue}, ` +
+    `which ${winner.node} wrote ${format.time(gapMs)} earlier.`
   if (gapMs < minGapMs) return notMet(`${message} It must be at least 3 s.`)
   return failRequest(last.operation, {
     reason: 'newest-write-lost',
@@ -180,7 +185,9 @@ function neverConverges(run: Run) {
   if (!first || !rival) return notMet('The nodes agree about x.')
   return fail({
     reason: 'not-converged',
-    message: `${first.startEvent.node} still has ${format.value(first.value)}, and ${rival.startEvent.node} still has ${format.value(rival.value)}.`,
+    message:
+      `${first.startEvent.node} still has ${format.value(first.value)}, ` +
+      `and ${rival.startEvent.node} still has ${format.value(rival.value)}.`,
     at: run.endsAt,
     steps: explainDisagreement(run, [first, rival]),
   })

@@ -85,20 +85,25 @@ export function* readsMatchStore(run: Run) {
         ?.findLast(
           ({ entry, received }) => entry.ts === ts && entry.ts > update.entry.ts && received.id < arrival.id,
         )
-    if (owner)
+    if (owner) {
+      const [wanted, returned] = formatDifference(owner.value, value)
       yield failRequest(read, {
         reason: 'value-changed',
-        message: `${node} returned the wrong value for ${format.value(owner.key)}. The entry with ts ${ts} has the value ${formatDifference(owner.value, value).join(', not ')}.`,
+        message:
+          `${node} returned the wrong value for ${format.value(owner.key)}. ` +
+          `The entry with ts ${ts} has the value ${wanted}, not ${returned}.`,
         value: getStoreHistory(run).observedKeys.includes(owner.key) ? owner.entryId : undefined,
         key: owner.key,
         expected: owner.value,
         actual: value,
         steps: [describeUpdate(update), describeUpdate(owner)],
       })
-    else if (update)
+    } else if (update)
       yield failRequest(read, {
         reason: 'timestamp-changed',
-        message: `${node} returned ${formatKeyValue(update)} with ts ${ts}. The entry must keep its original ts, ${update.entry.ts}, on every node.`,
+        message:
+          `${node} returned ${formatKeyValue(update)} with ts ${ts}. ` +
+          `The entry must keep its original ts, ${update.entry.ts}, on every node.`,
         // An entry ID only identifies events for an observed key.
         value: getStoreHistory(run).observedKeys.includes(update.key) ? update.entryId : undefined,
         key: update.key,
@@ -188,7 +193,10 @@ export function findWrongEntry({ operation: { request, reply }, expected }: Mode
     : actual.ts === expected.ts
       ? `the value ${returned} with that ts`
       : `${returned} (ts ${format.value(actual.ts)})`
-  const message = `Reading ${format.value(request.key)} should return ${wanted} (ts ${expected.ts}, node ${expected.node}), but returned ${difference}. The higher ts wins, and the higher node ID breaks ties.`
+  const message =
+    `Reading ${format.value(request.key)} should return ${wanted} (ts ${expected.ts}, node ${expected.node}), ` +
+    `but returned ${difference}. ` +
+    'The higher ts wins, and the higher node ID breaks ties.'
   return { reason: 'wrong-entry', message, expected, actual }
 }
 
@@ -212,7 +220,10 @@ function explainFirstDeviation(run: Run, merges: ModelResult['merges']): Step[] 
   return []
 }
 
-/** The trace doesn't show which timestamps a node has seen, so any clock and any earlier timestamp in the cluster count. */
+/**
+ * A write's timestamp must come from a clock or from an earlier timestamp. The trace doesn't show which timestamps a
+ * node has seen, so any clock and any earlier timestamp in the cluster count.
+ */
 export function* timestampsFollowClock(run: Run) {
   const readClock = createClockReader(run.trace)
   let highestTs = 0
@@ -259,9 +270,12 @@ export function* neverRegresses(run: Run) {
     const states = { had, received: has, expected: had, has }
     const trigger = run.trace.events[event.cause ?? -1]
     const deviation = describeDeviation(run, trigger, before.key, states, before.entryId)
+    const order = explainOrder(before.entry, after.entry)
     yield fail({
       reason: 'winner-overwritten',
-      message: `${event.node} replaced ${formatKeyValue(before)} with ${format.value(after.value)}. It should have kept its entry, because ${explainOrder(before.entry, after.entry)}.`,
+      message:
+        `${event.node} replaced ${formatKeyValue(before)} with ${format.value(after.value)}. ` +
+        `It should have kept its entry, because ${order}.`,
       at: event.at,
       value: before.entryId,
       expected: before.entry,
@@ -296,9 +310,12 @@ export function* writesWin(run: Run) {
     const { node, acknowledged } = write
     const [span] = getStoreHistory(run).spansOfEntry(node, winner)
     const jumps = run.events('clock').filter((jump) => jump.node === node && jump.id < acknowledged.id)
+    const order = explainOrder(winner.entry, write.entry)
     yield fail({
       reason: 'write-loses',
-      message: `The write ${formatKeyValue(write)} must beat ${format.value(winner.value)}, which ${node} had already seen, but ${explainOrder(winner.entry, write.entry)}.`,
+      message:
+        `The write ${formatKeyValue(write)} must beat ${format.value(winner.value)}, ` +
+        `which ${node} had already seen, but ${order}.`,
       at: acknowledged.at,
       key: write.key,
       value: write.entryId,
@@ -327,7 +344,9 @@ export function* findInvisibleUpdates(run: Run) {
     const deviation = explainDeviation(run, update, entry, (findWinner([before, update]) as Update).entry)
     yield fail({
       reason: 'write-not-visible',
-      message: `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. It had ${formatEntry(actual)}.`,
+      message:
+        `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. ` +
+        `It had ${formatEntry(actual)}.`,
       at: acknowledged.at,
       value: update.entryId,
       expected: entry,
@@ -358,9 +377,13 @@ function* findMissingWinners(run: Run, { key, deadline, fromId, toId }: SettledK
     if (wrongAtId === undefined) continue
     const stored = storedUpdateAt(run, node, key, wrongAtId)
     const [actual] = storedVersionsAt(run, node, key, wrongAtId)
+    const lastChange = isAfterHeal ? 'last partition healed' : "key's last update"
     yield fail({
       reason: 'not-converged',
-      message: `${format.time(convergeWithinMs)} after the ${isAfterHeal ? 'last partition healed' : "key's last update"}, every node should have the winning entry for ${format.value(key)}, ${formatEntry(winner.entry)}. ${node} had ${formatEntry(actual)}.`,
+      message:
+        `${format.time(convergeWithinMs)} after the ${lastChange}, ` +
+        `every node should have the winning entry for ${format.value(key)}, ${formatEntry(winner.entry)}. ` +
+        `${node} had ${formatEntry(actual)}.`,
       at: deadline,
       value: winner.entryId,
       expected: winner.entry,
@@ -382,7 +405,10 @@ function* findOutdatedTimestamps({ key, writes, reads, deadline }: SettledKey<Up
     if (older === undefined || ts === winner.entry.ts) continue
     yield fail({
       reason: 'outdated-timestamp',
-      message: `By ${format.time(deadline)}, every node should have the winning entry for ${format.value(key)}, ${formatEntry(winner.entry)}. ${operation.node} had the same value, but with the older ts ${older.entry.ts}.`,
+      message:
+        `By ${format.time(deadline)}, every node should have the winning entry for ${format.value(key)}, ` +
+        `${formatEntry(winner.entry)}. ` +
+        `${operation.node} had the same value, but with the older ts ${older.entry.ts}.`,
       key,
       value: winner.entryId,
       expected: winner.entry,

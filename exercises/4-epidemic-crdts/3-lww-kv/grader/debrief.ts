@@ -27,15 +27,21 @@ export const debrief: DebriefSpec = {
       })),
     )
     const kept = rows.filter(({ final }) => final === 'new').length
+    const gapSeconds = gapMs / 1000
+    const skewSeconds = skewMs / 1000
     return {
-      summary: `Your store kept the newer write under ${kept} of ${rows.length} faults. LWW keeps the highest timestamp, which isn't always the last write.`,
+      summary:
+        `Your store kept the newer write under ${kept} of ${rows.length} faults. ` +
+        "LWW keeps the highest timestamp, which isn't always the last write.",
       table: {
         columns: ['fault', 'ts of "old"', 'ts of "new"', 'final value'].map((heading) => ({ heading })),
         rows: rows.map(({ label, timestamps, final }) => [label, ...timestamps, final]),
       },
-      method: `n1 writes "old", and n2 writes "new" ${gapMs / 1000} s later. Skew puts n1 ${skewMs / 1000} s ahead.`,
+      method: `n1 writes "old", and n2 writes "new" ${gapSeconds} s later. Skew puts n1 ${skewSeconds} s ahead.`,
       limitation:
-        "a node can only beat the timestamps that it has seen. During a partition, an acknowledged write can lose to an older one from a faster clock. Even perfect clocks can't save both of two concurrent writes.",
+        'a node can only beat the timestamps that it has seen. ' +
+        'During a partition, an acknowledged write can lose to an older one from a faster clock. ' +
+        "Even perfect clocks can't save both of two concurrent writes.",
     }
   },
 }

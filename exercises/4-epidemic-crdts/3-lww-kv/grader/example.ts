@@ -61,7 +61,9 @@ export const problem: Problem = {
     if (!read || !Array.isArray(elements) || elements.length < 3) return
     yield fail({
       reason: 'keeps-old-value',
-      message: `Clients added "red", "blue" and then "pink". ${read.node} returned all three, and nothing in the set says which one is current.`,
+      message:
+        'Clients added "red", "blue" and then "pink". ' +
+        `${read.node} returned all three, and nothing in the set says which one is current.`,
       value: 'red',
       steps: [...run.requests('add').map((add) => step.requested(add)), step.replied(read)],
     })

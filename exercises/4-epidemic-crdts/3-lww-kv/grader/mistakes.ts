@@ -14,10 +14,10 @@ import {
   type Update,
 } from './model.ts'
 
-/** Clocks are read in whole milliseconds, and a timestamp may add a small increment. */
+/** How far a timestamp may be from its clock. Allows for truncated milliseconds and a small increment. */
 const clockPrecisionSeconds = 0.002
 
-/** A larger increment survives rounding at the current Unix time. */
+/** The threshold above which a timestamp increment survives rounding at the current Unix time. */
 const minIncrementSeconds = 5e-7
 
 const rulesWithoutTieBreaker: MergeRule[] = [(a, b) => a.ts > b.ts, (a, b) => a.ts >= b.ts]
@@ -27,7 +27,9 @@ export const mistakes: Mistake[] = [
     slug: 'lost-epsilon',
     title: 'Timestamp increment is missing or lost to rounding',
     cause:
-      'The node gives a new write the same timestamp as the entry that it should replace. Floating-point numbers near 1.8e9, the current Unix time, are 2.4e-7 apart, so adding 1e-9 or Number.EPSILON has no effect.',
+      'The node gives a new write the same timestamp as the entry that it should replace. ' +
+      'Floating-point numbers near 1.8e9, the current Unix time, are 2.4e-7 apart, ' +
+      'so adding 1e-9 or Number.EPSILON has no effect.',
     fix: 'To beat a stored timestamp, add at least a microsecond (1e-6) to it.',
     /** An equal timestamp that is ahead of the clock must have been derived from the stored one. */
     evidence: (run, finding) =>
@@ -61,7 +63,8 @@ export const mistakes: Mistake[] = [
     slug: 'ignores-remote-timestamps',
     title: 'Timestamps ignore remote entries',
     cause:
-      'The node tracks the last timestamp it assigned, but not the ones it received. An entry from a node with a fast clock then beats later local writes.',
+      'The node tracks the last timestamp it assigned, but not the ones it received. ' +
+      'An entry from a node with a fast clock then beats later local writes.',
     fix: 'Check that each write gets a higher timestamp than the entry it replaces, even if another node wrote that entry.',
     needsExactTiming: true,
     evidence: (run, finding) =>
@@ -95,7 +98,8 @@ export const mistakes: Mistake[] = [
     slug: 'last-arrival-wins',
     title: 'Last arrival wins',
     cause:
-      'The node stores an entry from kv_merge or from a peer without comparing it with the current one, so a stale entry overwrites a newer one.',
+      'The node stores an entry from kv_merge or from a peer without comparing it with the current one, ' +
+      'so a stale entry overwrites a newer one.',
     fix: 'Check that every path that stores an entry (write, kv_merge, gossip and replies) first compares it with the stored one.',
     reasons: ['wrong-entry', 'winner-overwritten'],
     *evidence(run) {
@@ -107,7 +111,10 @@ export const mistakes: Mistake[] = [
       const byGossip = findReplacements(run).filter(({ event }) => run.triggerOf(event).kind === 'node')
       for (const { before, after, event } of byGossip) {
         const hasReverse = byGossip.some((other) => other.before === after && other.after === before)
-        const text = `After a message from ${run.triggerOf(event).from}, ${event.node} replaced ${formatEntry(before.entry)} with the older ${formatEntry(after.entry)}.`
+        const sender = run.triggerOf(event).from
+        const text =
+          `After a message from ${sender}, ` +
+          `${event.node} replaced ${formatEntry(before.entry)} with the older ${formatEntry(after.entry)}.`
         if (after.entry.ts < before.entry.ts && hasReverse) yield cite([event], text)
       }
     },
@@ -149,7 +156,7 @@ function followsRemoteTimestamps(run: Run): boolean {
   })
 }
 
-/** Timestamps come from replies, so they prove nothing if the replies contradict each other. */
+/** Whether replies disagree about an entry's timestamp. Timestamps come from replies, so they then prove nothing. */
 const hasRestampedReads = (run: Run) => run.requests('kv_read').some((read) => findRestampedUpdate(run, read))
 
 /** Cites the run's first losing write, if it loses to the stored entry and satisfies `matches`. */
@@ -162,7 +169,12 @@ function* citeLosingWrite(
   if (!losing || !matches(losing.write, losing.winner) || hasRestampedReads(run)) return
   const { write, winner } = losing
   if (finding && finding.reason !== 'write-loses') return
-  const text = `At ${format.time(write.acknowledged.at)}, ${write.node}'s clock read ${readClock(run, write).toFixed(3)} s and it assigned ts ${write.entry.ts} to ${formatKeyValue(write)}. That doesn't beat its stored entry, ${formatEntry(winner.entry)}.`
+  const ackTime = format.time(write.acknowledged.at)
+  const clockSeconds = readClock(run, write).toFixed(3)
+  const text =
+    `At ${ackTime}, ${write.node}'s clock read ${clockSeconds} s ` +
+    `and it assigned ts ${write.entry.ts} to ${formatKeyValue(write)}. ` +
+    `That doesn't beat its stored entry, ${formatEntry(winner.entry)}.`
   if (winner === storedUpdateAt(run, write.node, write.key, write.received.id))
     yield cite([write.operation], text)
 }

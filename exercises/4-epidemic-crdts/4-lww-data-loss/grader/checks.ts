@@ -64,7 +64,10 @@ export function* assignsVectors(run: Run) {
     })
     yield fail({
       reason: reportedVc ? 'wrong-vector' : 'malformed-vector',
-      message: `The vector for ${formatKeyValue(write)} ${contrastVectors(vc, actual)}. Copy the context and set ${operation.client}'s entry to its number of writes to this key, including this one.`,
+      message:
+        `The vector for ${formatKeyValue(write)} ${contrastVectors(vc, actual)}. ` +
+        `Copy the context and set ${operation.client}'s entry to its number of writes to this key, ` +
+        'including this one.',
       at: received.at,
       key,
       value: write.entryId,
@@ -99,7 +102,10 @@ export function* readsWrittenVersions(run: Run) {
         const message = `No write of ${format.value(value)} had reached this node.`
         yield failRead(run, read, 'phantom-value', message)
       } else if (owner && !dominatesOrEquals(write.vc, vc)) {
-        const message = `The version with the vector ${formatVector(vc)} should have the value ${formatDifference(owner.value, value).join(', but the read returned ')}.`
+        const [wanted, returned] = formatDifference(owner.value, value)
+        const message =
+          `The version with the vector ${formatVector(vc)} should have the value ${wanted}, ` +
+          `but the read returned ${returned}.`
         yield failRead(run, read, 'value-changed', message, owner)
       } else if (!areVectorsEqual(write.vc, vc)) {
         const message = `In the read, the vector for ${format.value(value)} ${contrastVectors(write.vc, vc)}.`
@@ -154,12 +160,16 @@ export function* readsSiblings(run: Run) {
       const newer = findNewerVersion(version, versions)
       if (newer === undefined) continue
       const write = earlierWrites.find((write) => isSameVersion(write, version))
-      const message = `${formatVersion(version)} should be gone, because ${formatVersion(newer)} dominates it: no count is lower, and one is higher.`
+      const message =
+        `${formatVersion(version)} should be gone, ` +
+        `because ${formatVersion(newer)} dominates it: no count is lower, and one is higher.`
       yield failRead(run, read, 'dominated-sibling', message, write)
     }
     for (const write of findMaximalVersions(getAckedWrites(read))) {
       if (versions.some(({ vc }) => dominatesOrEquals(vc, write.vc))) continue
-      const message = `${write.node} lost an acknowledged write. The read should include ${formatVersion(write)} or a version that dominates it.`
+      const message =
+        `${write.node} lost an acknowledged write. ` +
+        `The read should include ${formatVersion(write)} or a version that dominates it.`
       yield failRead(run, read, 'missing-sibling', message, write)
     }
   }
@@ -175,7 +185,9 @@ export function* dropsOnlyDominatedVersions(run: Run) {
     const deviation = explainDeviation(run, write, event.node, event.at) ?? [describeStoreChange(run, event)]
     yield fail({
       reason: 'version-dropped',
-      message: `${event.node} discarded ${formatVersion(write)} and kept ${formatVersions(remaining)}. A version must stay until another one dominates it.`,
+      message:
+        `${event.node} discarded ${formatVersion(write)} and kept ${formatVersions(remaining)}. ` +
+        'A version must stay until another one dominates it.',
       at: event.at,
       value: write.entryId,
       steps: [...describeWrites(run, write.key, event, write), ...deviation],
@@ -224,7 +236,9 @@ export function* storesAckedWrites(run: Run) {
     const deviation = explainDeviation(run, write, node, received.at) ?? []
     yield fail({
       reason: 'write-not-visible',
-      message: `${node} acknowledged ${formatKeyValue(write)}, so reads should include it. The workbench read the key and got ${formatVersions(stored)}.`,
+      message:
+        `${node} acknowledged ${formatKeyValue(write)}, so reads should include it. ` +
+        `The workbench read the key and got ${formatVersions(stored)}.`,
       at: received.at,
       value: write.entryId,
       steps: [...describeWrites(run, key, received), ...deviation],
@@ -301,7 +315,8 @@ export function* converges(run: Run) {
     const winners = isLwwMode(run) ? findPossibleWinners(run, earlierWrites) : []
     const rival = missing && winners.find((write) => returnsWrite(read, write))
     const detail = rival
-      ? `${node} returned ${format.value(rival.value)}, but another read returned ${format.value(missing.value)}. Either write may win, but every node must pick the same one.`
+      ? `${node} returned ${format.value(rival.value)}, but another read returned ${format.value(missing.value)}. ` +
+        'Either write may win, but every node must pick the same one.'
       : `${node} should return ${formatVersions(expected)}. ${explainSurvivors(run, expected, read)}`
     yield fail({
       reason: missing ? 'missing-version' : 'extra-version',
@@ -349,7 +364,8 @@ function explainSurvivors(run: Run, [winner, ...siblings]: Write[], read: Read):
     return 'Every other write was overwritten, or has a lower timestamp.'
   const tied = losers.find((write) => write.clock === winner.clock)
   return tied
-    ? `It ties with ${tied.node}'s ${format.value(tied.value)} at ${format.clockReading(winner.clock)}, and ${winner.node} is the higher node ID.`
+    ? `It ties with ${tied.node}'s ${format.value(tied.value)} at ${format.clockReading(winner.clock)}, ` +
+        `and ${winner.node} is the higher node ID.`
     : `It has the latest timestamp, ${format.clockReading(winner.clock)} on ${winner.node}'s clock.`
 }
 
@@ -361,7 +377,9 @@ export function* returnsContext(run: Run) {
     const actual = reply.body.context
     if (versions.length === 0 || (isVersionVector(actual) && areVectorsEqual(actual, expected))) continue
     const reason = actual === undefined ? 'missing-context' : 'wrong-context'
-    const message = `The read's context should be ${formatVector(expected)}, the element-wise maximum of its vectors, but was ${formatVectorField(actual)}.`
+    const message =
+      `The read's context should be ${formatVector(expected)}, the element-wise maximum of its vectors, ` +
+      `but was ${formatVectorField(actual)}.`
     yield { ...failRead(run, read, reason, message), expected, actual }
   }
 }

@@ -9,8 +9,12 @@ export const debrief: DebriefSpec = {
     const lww = summarize(await run(() => planCartRace('lww')))
     const vv = summarize(await run(() => planCartRace('vv')))
     const siblings = vv.versions.map(({ value, vc }) => `${value} ${formatVector(vc)}`)
+    const lwwOutcome = describeLoss(lww)
+    const vvOutcome = describeLoss(vv)
     return {
-      summary: `Your store ${describeLoss(lww)} in lww mode, and ${describeLoss(vv)} in vv mode. Neither write had seen the other, so neither vector dominates.`,
+      summary:
+        `Your store ${lwwOutcome} in lww mode, and ${vvOutcome} in vv mode. ` +
+        'Neither write had seen the other, so neither vector dominates.',
       demo: 'lost-write',
       table: {
         columns: ['mode', 'acknowledged', 'read after healing', 'lost'].map((heading) => ({ heading })),
@@ -21,7 +25,8 @@ export const debrief: DebriefSpec = {
       },
       method: 'Two clients write to one cart, on opposite sides of a partition.',
       limitation:
-        "vectors detect a conflict, but don't resolve it. Every reader must know how to merge siblings, and a vector grows with each client that writes the key.",
+        "vectors detect a conflict, but don't resolve it. " +
+        'Every reader must know how to merge siblings, and a vector grows with each client that writes the key.',
     }
   },
 }

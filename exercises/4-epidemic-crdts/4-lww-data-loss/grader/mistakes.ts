@@ -19,7 +19,8 @@ export const mistakes: Mistake[] = [
     slug: 'vector-keyed-by-node',
     title: 'Vectors keyed by node instead of client',
     cause:
-      "On each write, the node increments the vector entry for itself instead of the one for the client. All clients of that node share the entry, so one client's blind write appears to dominate another's.",
+      'On each write, the node increments the vector entry for itself instead of the one for the client. ' +
+      "All clients of that node share the entry, so one client's blind write appears to dominate another's.",
     fix: "Increment the entry for the client, which is the message's src: node.on('vv_write', (body, { src }) => …).",
     *evidence(run, finding) {
       const write = findWrongVector(run, finding)
@@ -35,7 +36,8 @@ export const mistakes: Mistake[] = [
     slug: 'vector-includes-unread-writes',
     title: 'Write dominates versions its client never read',
     cause:
-      "The new vector is built from the node's stored siblings or counters instead of the context alone, as if the client had read every sibling.",
+      "The new vector is built from the node's stored siblings or counters instead of the context alone, " +
+      'as if the client had read every sibling.',
     fix: "Copy the context, then set the writing client's entry to its next counter value. Don't merge in the stored vectors.",
     *evidence(run, finding) {
       const write = findWrongVector(run, finding)
@@ -55,7 +57,9 @@ export const mistakes: Mistake[] = [
     slug: 'reused-vector-counter',
     title: 'Counter value reused',
     cause:
-      "The node reuses a client's counter value, because it computes the next one from the write's context or from a stale count. Two values then get the same vector, and replicas can't tell them apart.",
+      "The node reuses a client's counter value, " +
+      "because it computes the next one from the write's context or from a stale count. " +
+      "Two values then get the same vector, and replicas can't tell them apart.",
     fix: "Check that a write sets its client's entry to the number of that client's writes to the key, whatever the context says.",
     *evidence(run, finding) {
       const write = findWrongVector(run, finding)
@@ -82,7 +86,9 @@ export const mistakes: Mistake[] = [
       )
       // A single overwrite could have another cause.
       if (conflicts.length < 2 || !keptOnlyNew) return
-      const text = `${failing.node} replaced ${formatVersions(failing.before)} with ${formatVersions(failing.after)}. Every concurrent write in the run left only the new version.`
+      const text =
+        `${failing.node} replaced ${formatVersions(failing.before)} with ${formatVersions(failing.after)}. ` +
+        'Every concurrent write in the run left only the new version.'
       yield cite([failing.trigger], text)
     },
     isRefutedBy: (run) =>
@@ -92,7 +98,9 @@ export const mistakes: Mistake[] = [
     slug: 'duplicate-versions',
     title: 'Duplicate versions',
     cause:
-      'Gossip delivers versions that the node already has. The node keeps both copies because neither dominates the other, so the number of copies doubles with every exchange.',
+      'Gossip delivers versions that the node already has. ' +
+      'The node keeps both copies because neither dominates the other, ' +
+      'so the number of copies doubles with every exchange.',
     fix: 'Check that a merge recognizes two versions with equal vectors, and keeps just one of them.',
     // The array grows exponentially, so the program can hang or run out of memory.
     explainsCrashes: true,
@@ -102,7 +110,10 @@ export const mistakes: Mistake[] = [
         const write = findOnlyWrite(run, event.value)
         const { kind, from } = run.triggerOf(event)
         if (!write || kind !== 'node') continue
-        const text = `At ${format.time(event.at)}, after a message from ${from}, ${event.node} had several copies of ${formatVersion(write)} for ${format.value(write.key)}. It was written only once.`
+        const text =
+          `At ${format.time(event.at)}, after a message from ${from}, ` +
+          `${event.node} had several copies of ${formatVersion(write)} for ${format.value(write.key)}. ` +
+          'It was written only once.'
         yield cite([event], text)
       }
     },
@@ -111,7 +122,8 @@ export const mistakes: Mistake[] = [
     slug: 'local-write-loses-to-skew',
     title: 'Local write loses to a faster clock',
     cause:
-      "In lww mode, the node wrongly discards a client's write when the stored version has a later timestamp. If the node's clock is behind, the write is lost before it is even acknowledged.",
+      "In lww mode, the node wrongly discards a client's write when the stored version has a later timestamp. " +
+      "If the node's clock is behind, the write is lost before it is even acknowledged.",
     fix: "Check that in lww mode, a client's write always gets a higher timestamp than the stored version.",
     *evidence(run, finding) {
       const failing = findFailingTransition(run, finding)
@@ -119,7 +131,9 @@ export const mistakes: Mistake[] = [
       const [write] = failing.incoming
       const [kept] = failing.after
       if (!write || !kept || kept.clock <= write.clock) return
-      const text = `${write.node} acknowledged ${formatVersion(write)} at ${format.clockReading(write.clock)} on its own clock, but kept ${formatVersion(kept)}, written at ${format.clockReading(kept.clock)} on ${kept.node}'s clock.`
+      const text =
+        `${write.node} acknowledged ${formatVersion(write)} at ${format.clockReading(write.clock)} on its own clock, ` +
+        `but kept ${formatVersion(kept)}, written at ${format.clockReading(kept.clock)} on ${kept.node}'s clock.`
       yield cite([write.operation], text)
     },
     /** With a single node, a write can't lose to a peer with a faster clock. */
@@ -139,7 +153,9 @@ export const mistakes: Mistake[] = [
       const { trigger, node, before, after, expected } = failing
       const lost = expected.filter((write) => !after.includes(write))
       if (before.length === 0 || expected.length < 2 || lost.length === 0) return
-      const text = `After a message from ${trigger.src}, ${node} had ${formatVersions(after)} but not the concurrent ${formatVersions(lost)}.`
+      const text =
+        `After a message from ${trigger.src}, ` +
+        `${node} had ${formatVersions(after)} but not the concurrent ${formatVersions(lost)}.`
       yield cite([trigger], text)
     },
     /** The bug is elsewhere if whole keys go missing, client writes lose siblings too, or a merge combines both sides. */

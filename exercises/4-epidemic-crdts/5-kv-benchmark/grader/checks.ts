@@ -30,7 +30,7 @@ import {
 /** Rounding allowances for `msgs_per_write`. The larger one applies. */
 const ratioTolerance = { relative: 0.01, absolute: 0.01 }
 
-/** The sender and the receiver may each round their clock to whole milliseconds. */
+/** The allowed error in a lag. The sender and the receiver may each round their clock to whole milliseconds. */
 const lagToleranceMs = 2
 
 const maxEventsShown = 3
@@ -85,7 +85,9 @@ export function* writesAreVisible(run: Run) {
     if ([previous, ...changes].some((entry) => entry?.entryId === entryId)) continue
     yield fail({
       reason: 'write-not-visible',
-      message: `${node} acknowledged ${formatKeyValue(write)} but still had ${formatKeyValue(previous)}. A write must be visible on its node once acknowledged.`,
+      message:
+        `${node} acknowledged ${formatKeyValue(write)} but still had ${formatKeyValue(previous)}. ` +
+        'A write must be visible on its node once acknowledged.',
       value: entryId,
       expected: write.value,
       actual: previous?.value,
@@ -270,7 +272,9 @@ function* findLostWrites(run: Run, { key, writes, deadline, toId }: SettledKey) 
     if (listEntryWrites(run, stale, toId).length > 1) continue
     yield fail({
       reason: 'overwritten-value-kept',
-      message: `${stale.startEvent.node} had ${formatKeyValue(stale)} ${when}, although a client had overwritten that value with ${format.value(write.value)} on ${write.node}.`,
+      message:
+        `${stale.startEvent.node} had ${formatKeyValue(stale)} ${when}, ` +
+        `although a client had overwritten that value with ${format.value(write.value)} on ${write.node}.`,
       at: deadline,
       value: write.entryId,
       expected: write.value,
@@ -302,7 +306,7 @@ export function listCounted(run: Run, node: string, { id }: TracePoint) {
   }
 }
 
-/** If a run has any, the workbench knows only bounds on `keys_stored` and on the lags. */
+/** The keys that the observer doesn't read. With any, the workbench knows only bounds on `keys_stored` and the lags. */
 const getUnobservedKeys = memoizePerRun((run) => {
   const { observedKeys } = getStoreHistory(run)
   return new Set(getWrites(run).flatMap(({ key }) => (observedKeys.includes(key) ? [] : key)))
@@ -323,7 +327,10 @@ export function* reportsExactCounts(run: Run) {
     const blame = (field: string, expected: number, explanation: string, steps: Step[] = []) => {
       const reason = `wrong-${field.replaceAll('_', '-')}`
       const actual = reply[field]
-      const message = `${node} reported ${field}: ${format.value(actual)}${typeof actual === 'string' ? ', which is a string' : ''}. Expected ${format.number(expected)}, ${explanation}.`
+      const typeNote = typeof actual === 'string' ? ', which is a string' : ''
+      const message =
+        `${node} reported ${field}: ${format.value(actual)}${typeNote}. ` +
+        `Expected ${format.number(expected)}, ${explanation}.`
       return failRequest(operation, { reason, replyField: field, message, expected, actual, steps })
     }
     const before = listCounted(run, node, arrival)
@@ -397,7 +404,10 @@ export function* reportsLagSummary(run: Run) {
   for (const { operation, node, reply } of run.exchanges('bench_report')) {
     const summary = reply.convergence_ms
     if (Object.keys(percentiles).every((field) => readNumber(summary, field) !== undefined)) continue
-    const message = `${node}'s report should have convergence_ms, an object with the numbers p50, p95 and max, but ${summary === undefined ? 'the field was missing' : `it was ${format.value(summary)}`}.`
+    const found = summary === undefined ? 'the field was missing' : `it was ${format.value(summary)}`
+    const message =
+      `${node}'s report should have convergence_ms, an object with the numbers p50, p95 and max, ` +
+      `but ${found}.`
     yield failRequest(operation, {
       reason: 'missing-lag-summary',
       replyField: 'convergence_ms',
@@ -430,7 +440,11 @@ export function* reportsLag(run: Run) {
       const lags = measureLags(run, node, arrival)
       const expected = findPercentile(lags, percent)
       const stored = `It had stored ${format.count(lags.length, 'write')} from other nodes`
-      const message = `${node} reported convergence_ms.${field}: ${format.value(actual)}. Expected ${format.number(expected)} ± ${lagToleranceMs}. ${stored}${lags.length === 0 ? '' : `, which took ${formatLags(lags)} ms from the client's write`}.`
+      const lagDetail = lags.length === 0 ? '' : `, which took ${formatLags(lags)} ms from the client's write`
+      const message =
+        `${node} reported convergence_ms.${field}: ${format.value(actual)}. ` +
+        `Expected ${format.number(expected)} ± ${lagToleranceMs}. ` +
+        `${stored}${lagDetail}.`
       yield failRequest(operation, {
         reason: `wrong-lag-${field}`,
         replyField: 'convergence_ms',
@@ -442,7 +456,7 @@ export function* reportsLag(run: Run) {
   }
 }
 
-/** A sample of the keys says nothing certain about a percentile, but it's a lower bound on the maximum. */
+/** The reported maximum must cover every observed lag. A sample of the keys says nothing certain about a percentile. */
 function* coversObservedLags(run: Run) {
   for (const { operation, node, reply, arrival } of run.exchanges('bench_report')) {
     const actual = readNumber(reply.convergence_ms, 'max')
@@ -451,7 +465,10 @@ function* coversObservedLags(run: Run) {
     yield failRequest(operation, {
       reason: 'wrong-lag-max',
       replyField: 'convergence_ms',
-      message: `${node} reported convergence_ms.max: ${format.value(actual)}, but it had stored a write ${format.number(expected)} ms after the client wrote it. The maximum covers every write since the node started.`,
+      message:
+        `${node} reported convergence_ms.max: ${format.value(actual)}, ` +
+        `but it had stored a write ${format.number(expected)} ms after the client wrote it. ` +
+        'The maximum covers every write since the node started.',
       expected,
       actual,
     })

@@ -30,8 +30,13 @@ export const debrief: DebriefSpec = {
     ])
     const [baseline, , , , partitioned] = rows
     const { writes, readDelayMs } = fixedLoad
+    const loadDuration = format.duration(load.to - load.from)
+    const staleWithoutFaults = format.percent(baseline.staleFraction)
+    const staleWithPartition = format.percent(partitioned.staleFraction)
     return {
-      summary: `On ${baseline.size} nodes without faults, your median write ${describeConvergence(baseline.medianMs)}. A write has converged when every replica has it or a newer value.`,
+      summary:
+        `On ${baseline.size} nodes without faults, your median write ${describeConvergence(baseline.medianMs)}. ` +
+        'A write has converged when every replica has it or a newer value.',
       table: {
         columns: [
           { heading: 'nodes' },
@@ -55,8 +60,14 @@ export const debrief: DebriefSpec = {
         ]),
       },
       ...(rows.some(({ maxMs }) => maxMs === null || maxMs > convergeWithinMs) && ungradedRuns),
-      method: `${writes} writes in ${format.duration(load.to - load.from)}, on ${seeds} seeds. Costs include replies and ${format.duration(convergeWithinMs)} of idle gossip.`,
-      limitation: `on ${baseline.size} nodes, ${format.percent(baseline.staleFraction)} of reads ${readDelayMs} ms after a write were stale without faults, and ${format.percent(partitioned.staleFraction)} with a ${format.duration(partitionMs)} partition. To rule out stale reads, a store must wait for its peers, and reject some requests during a partition.`,
+      method:
+        `${writes} writes in ${loadDuration}, on ${seeds} seeds. ` +
+        `Costs include replies and ${format.duration(convergeWithinMs)} of idle gossip.`,
+      limitation:
+        `on ${baseline.size} nodes, ` +
+        `${staleWithoutFaults} of reads ${readDelayMs} ms after a write were stale without faults, ` +
+        `and ${staleWithPartition} with a ${format.duration(partitionMs)} partition. ` +
+        'To rule out stale reads, a store must wait for its peers, and reject some requests during a partition.',
     }
   },
 }

@@ -65,9 +65,14 @@ export const problem: Problem = {
     const [read] = run.requests('kv_read')
     const last = run.events('learn').at(-1)
     if (!write || !last || read?.reply?.body.type !== 'error') return
+    const spreadTime = format.duration(last.at - write.received.at)
+    const messageCount = run.messages({ since: 0 }).length
     yield fail({
       reason: 'stale-read',
-      message: `n3 missed a write that n1 had acknowledged. The write spread for ${format.duration(last.at - write.received.at)}, and the nodes sent ${run.messages({ since: 0 }).length} messages in ${format.duration(run.plan.until)}.`,
+      message:
+        'n3 missed a write that n1 had acknowledged. ' +
+        `The write spread for ${spreadTime}, ` +
+        `and the nodes sent ${messageCount} messages in ${format.duration(run.plan.until)}.`,
       value: write.entryId,
       steps: [
         describeWrite(write, ', which acknowledged it'),

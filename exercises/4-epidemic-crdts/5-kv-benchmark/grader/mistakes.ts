@@ -71,7 +71,8 @@ export const mistakes: Mistake[] = [
     slug: 'counts-replicated-writes',
     title: 'Replicated writes counted as client writes',
     cause:
-      'The node wrongly increments its write counter when a write arrives by gossip. The cluster then counts each write at least once per replica, which understates the cost per write.',
+      'The node wrongly increments its write counter when a write arrives by gossip. ' +
+      'The cluster then counts each write at least once per replica, which understates the cost per write.',
     fix: 'Increment total_writes only when a client sends bench_write. Replicate writes with a different message type.',
     reasons: ['wrong-total-writes'],
     evidence: (run) => citeMiscount(run, withReplicatedWrites),
@@ -101,7 +102,8 @@ export const mistakes: Mistake[] = [
     slug: 'uncounted-message-type',
     title: 'One message type is not counted',
     cause:
-      'The node leaves one message type out of total_gossip_msgs. The total should include standalone acks and update requests, as well as messages that carry data.',
+      'The node leaves one message type out of total_gossip_msgs. ' +
+      'The total should include standalone acks and update requests, as well as messages that carry data.',
     fix: "Route every node.send and node.rpc call through one function that increments the counter. Don't count replies.",
     reasons: ['wrong-total-gossip-msgs'],
     evidence: (run) => citeMiscount(run, listWithoutEachType(run)),
@@ -112,7 +114,8 @@ export const mistakes: Mistake[] = [
     slug: 'measures-from-timestamp',
     title: "Convergence time measured from an entry's timestamp",
     cause:
-      "When writes to a key share a millisecond, each gets a higher timestamp than the last. The timestamps run ahead of the writer's clock, so samples that start from them are too short.",
+      'When writes to a key share a millisecond, each gets a higher timestamp than the last. ' +
+      "The timestamps run ahead of the writer's clock, so samples that start from them are too short.",
     fix: "Send the writer's node.now() in a field of its own, and measure from that.",
     reasons: ['wrong-lag-p50', 'wrong-lag-p95', 'wrong-lag-max'],
     evidence: citeLagsFromTimestamps,
@@ -140,7 +143,9 @@ function* citeMiscount(run: Run, miscounts: Miscount[]) {
     const countAt = (point: TracePoint) => listCounted(run, node, point)[field].length
     const reported = Number(reply[field])
     if (reported >= countAt(arrival) && reported <= countAt(replyEvent)) continue
-    const text = `At ${format.time(at)}, ${node} reported ${field}: ${reported} instead of ${countAt(arrival)}. The reported value is the number of ${description}.`
+    const text =
+      `At ${format.time(at)}, ${node} reported ${field}: ${reported} instead of ${countAt(arrival)}. ` +
+      `The reported value is the number of ${description}.`
     yield cite([operation], text)
   }
 }

@@ -6,7 +6,9 @@ export const debrief: DebriefSpec = {
   measure({ getGradedRuns }) {
     const exchanges = getGradedRuns('two-nodes')[0].exchanges('hello')
     return {
-      summary: `Your nodes identified themselves in ${format.count(exchanges.length, 'reply', 'replies')}. One program can act differently on each node, because each has its own ID.`,
+      summary:
+        `Your nodes identified themselves in ${format.count(exchanges.length, 'reply', 'replies')}. ` +
+        'One program can act differently on each node, because each has its own ID.',
       table: {
         columns: [{ heading: 'node' }, { heading: 'your reply' }],
         rows: exchanges.map(({ node, reply }) => [node, format.value(reply.node)]),
