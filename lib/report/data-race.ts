@@ -42,7 +42,10 @@ function getAdvice(accesses: RacingAccess[]): string {
       ({ kind, callee, libraryFunction = callee }) => kind === 'write' && libraryFunction === 'Node.Init',
     )
   )
-    return 'Maelstrom\'s library sets the node\'s ID and peers when "init" arrives. Start your goroutine from an "init" handler, not from main.'
+    return (
+      'Maelstrom\'s library sets the node\'s ID and peers when "init" arrives. ' +
+      'Start your goroutine from an "init" handler, not from main.'
+    )
   if (accesses.some(({ libraryFunction }) => libraryFunction))
     return "Your mutex can't guard the library's line, so don't use that value while the library may."
   return accesses.length === 1

@@ -53,7 +53,11 @@ export function describeLoopLog({ events, end }: Trace): string[] {
 export function describeMessageLoop(loop: RepeatedMessage[]): string {
   const { src, dest, body, count } = loop[0] as RepeatedMessage
   const path = [src, ...loop.map((message) => message.dest)].join(' to ')
-  return `${src} sent ${formatValue(withoutIds(body))} to ${dest} ${formatOccurrences(count)}. The messages form a loop from ${path}, in which every copy causes another. Look for missing deduplication, or for replies to replies.`
+  return (
+    `${src} sent ${formatValue(withoutIds(body))} to ${dest} ${formatOccurrences(count)}. ` +
+    `The messages form a loop from ${path}, in which every copy causes another. ` +
+    'Look for missing deduplication, or for replies to replies.'
+  )
 }
 
 export function describeStackTrace({ node, lines }: LoggedStackTrace): string {

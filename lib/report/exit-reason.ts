@@ -44,35 +44,46 @@ export function getExitReason(
     }
   const activity = describeActivity(end, isRealTime)
   switch (end.kind) {
-    case 'threw':
-      return {
-        verdict: 'threw',
-        fatalError:
-          `${location}: ${sanitizeLog(end.error).replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}`.trimEnd() +
-          getErrorHint(end.error),
-      }
-    case 'stuck':
+    case 'threw': {
+      const error = sanitizeLog(end.error).replace(/\.$/, '')
+      const description = `${location}: ${error}. ${describeThrow(end, isRealTime)}`.trimEnd()
+      return { verdict: 'threw', fatalError: description + getErrorHint(end.error) }
+    }
+    case 'stuck': {
+      const advice = hasLargeMessages ? slowHandlerAdvice : 'Look for an infinite loop.'
+      const goHint = name.endsWith('.go') ? busyGoroutineHint : ''
       return {
         verdict: 'stuck',
-        fatalError: `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. ${hasLargeMessages ? slowHandlerAdvice : 'Look for an infinite loop.'}${name.endsWith('.go') ? busyGoroutineHint : ''}`,
+        fatalError:
+          `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. ` +
+          `${advice}${goHint}`,
       }
-    case 'out-of-memory':
+    }
+    case 'out-of-memory': {
+      const activityClause = end.node === '' ? '' : `, ${activity}`
       return {
         verdict: 'out-of-memory',
-        fatalError: `${location}: the program exceeded the ${end.limitMb} MB memory limit${end.node === '' ? '' : `, ${activity}`}. Look for a collection that grows without bound.`,
+        fatalError:
+          `${location}: the program exceeded the ${end.limitMb} MB memory limit${activityClause}. ` +
+          'Look for a collection that grows without bound.',
       }
-    case 'capped':
+    }
+    case 'capped': {
       if (isRealTime && end.cap === 'repeats')
         return {
           verdict: 'budget-exceeded',
           fatalError: `${location}: the nodes caused a message storm.`,
           isStorm: true,
         }
+      const stormPrefix = isStorm ? 'a message storm: ' : ''
+      const isActivityUnknown = end.node === '' || end.while === ''
+      const when = isActivityUnknown ? formatTimeClause(end.at, `at ${end.at} ms`) : activity
       return {
         verdict: 'budget-exceeded',
-        fatalError: `${location}: ${isStorm ? 'a message storm: ' : ''}${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? formatTimeClause(end.at, `at ${end.at} ms`) : activity}.`,
+        fatalError: `${location}: ${stormPrefix}${describeCap(end.cap, end.limit)}, ${when}.`,
         ...(isStorm && { isStorm }),
       }
+    }
   }
 }
 
@@ -87,20 +98,23 @@ function getErrorHint(error: string): string {
 
 /** Maelstrom's Go library replies even to a message from `Send`, and exits when such a reply arrives. */
 const unexpectedReplyHint =
-  ' A peer replied to a message that has no `msg_id`. Use `RPC` instead of `Send`, or reply only to messages that have a `msg_id`.'
+  ' A peer replied to a message that has no `msg_id`. ' +
+  'Use `RPC` instead of `Send`, or reply only to messages that have a `msg_id`.'
 
 const slowHandlerAdvice =
   'The nodes were sending large messages, so check how the work of this code grows with their size.'
 
 const busyGoroutineHint =
-  ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, or build the program and pass the binary to `grade --bin` or `test --bin`.'
+  ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, ' +
+  'or build the program and pass the binary to `grade --bin` or `test --bin`.'
 
 function describeThrow(end: AbnormalExit, isRealTime: boolean): string {
   // A real process that fails to start has no meaningful timestamp.
   if (isProtocolViolation(end.while))
     return isRealTime && end.at === 0 ? '' : `That was ${describeTime(end.at, isRealTime)}.`
+  const onNode = end.node === '' ? '' : `on ${end.node} `
   if (end.while === unhandledRejectionLabel)
-    return `It was thrown ${end.node === '' ? '' : `on ${end.node} `}in ${end.while}, and noticed when the run ended. Await it, or catch its errors.`
+    return `It was thrown ${onNode}in ${end.while}, and noticed when the run ended. Await it, or catch its errors.`
   return `It was thrown ${describeActivity(end, isRealTime)} and nothing caught it.`
 }
 

@@ -17,7 +17,11 @@ import type { RunEnd } from '../simulator/trace/event.ts'
 /** For a run that is the reason for having no verdict. */
 export function explainInconclusiveRun(run: Run): string {
   const { end } = run.trace
-  return `No failure had been found when the ${describeRun(run)} reached the simulator's limit of ${formatLimit(end)}, ${describeStopTime(run)}. ${describeTraffic(run)} ${getAdvice(end)}`
+  return (
+    `No failure had been found when the ${describeRun(run)} ` +
+    `reached the simulator's limit of ${formatLimit(end)}, ${describeStopTime(run)}. ` +
+    `${describeTraffic(run)} ${getAdvice(end)}`
+  )
 }
 
 function getAdvice(end: RunEnd): string {

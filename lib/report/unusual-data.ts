@@ -7,7 +7,7 @@ import type { unusualDataSchema } from './explanation.ts'
 /** What reruns showed about one key or value. Every view states it first. */
 export type UnusualData = z.infer<typeof unusualDataSchema>
 
-/** Leaves room for two values and the fix on a small screen. */
+/** The width to which a value is abbreviated. It leaves room for two values and the fix on a small screen. */
 const maxValueWidth = 32
 
 export function describeUnusualData(data: UnusualData): string {
@@ -16,5 +16,7 @@ export function describeUnusualData(data: UnusualData): string {
   const culprit = quote(value) + (lookalike === undefined ? '' : ` beside ${quote(lookalike)}`)
   return othersMadePlain === 0
     ? `This run passes with the ${role} ${quote(passesWith)}. It fails with ${culprit}.`
-    : `This run has several unusual keys or values. With the others made plain, it fails with the ${role} ${culprit}, and passes with ${quote(passesWith)} instead.`
+    : 'This run has several unusual keys or values. ' +
+        `With the others made plain, it fails with the ${role} ${culprit}, ` +
+        `and passes with ${quote(passesWith)} instead.`
 }

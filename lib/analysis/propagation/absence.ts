@@ -31,15 +31,19 @@ export function describeAbsence(
       ? `no node has sent it to ${node}.`
       : `no copy in the ${pluralize(others.length, 'message')} sent to ${node} since the write.`
   }
+  const dropExplanation = dropExplanations[last.drops[0]?.reason ?? 'loss']
   if (
     transmissions.length > 1 &&
     transmissions.every((transmission) => deliveryStatusAt(transmission, at) === 'dropped')
   )
-    return `${transmissions.length} of ${transmissions.length} copies were dropped. ${last.event.src} sent the last at ${formatExactTime(last.event.at)}. ${dropExplanations[last.drops[0]?.reason ?? 'loss']}`
+    return (
+      `${transmissions.length} of ${transmissions.length} copies were dropped. ` +
+      `${last.event.src} sent the last at ${formatExactTime(last.event.at)}. ${dropExplanation}`
+    )
   const outcomes = {
     'in flight': "It's in flight.",
     delivered: `It arrived, but ${node} hasn't stored it.`,
-    dropped: dropExplanations[last.drops[0]?.reason ?? 'loss'],
+    dropped: dropExplanation,
   }
   const count = transmissions.filter(({ event }) => event.src === last.event.src).length
   const ordinal = count > 1 ? ` (attempt ${count})` : ''

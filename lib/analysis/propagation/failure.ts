@@ -18,22 +18,35 @@ export function findFailedValue({ value, steps = [] }: CheckResult): Step['value
   return value ?? findCauseStep(steps)?.value ?? steps.findLast((step) => step.value !== undefined)?.value
 }
 
-/** If the check names no value, the table still needs one to follow, so it's one that the steps wrote or carried. */
+/** Finds the time, node and value to show for a failed check. */
 export function locateFailure(check: CheckResult, network: NetworkView): LocatedFailure {
   const { steps = [], at = network.trace.end.at } = check
-  const { values } = network.propagation
-  const cause = findCauseStep(steps)
-  const findNamed = (source: Pick<Step, 'value'> | undefined) =>
-    values.find(({ value }) => value === source?.value)
-  const findWritten = ({ eventId = -1 }: Step) => values.find(({ written }) => written?.eventId === eventId)
-  const value =
-    findNamed({ value: findFailedValue(check) }) ??
-    steps.map((step) => findNamed(step) ?? findWritten(step)).findLast(Boolean) ??
-    (cause && findCarriedValue(cause, network))
-  return { check, at: getFailureTime(at, steps), node: cause?.node, value }
+  const node = findCauseStep(steps)?.node
+  return { check, at: getFailureTime(at, steps), node, value: chooseValueToFollow(check, network) }
 }
 
-/** The simulated time in ms to show for a check that failed at `at`. An action isn't missing before it's due. */
+/**
+ * The value whose propagation the table shows. The table needs one even if the check names none, so this falls back to
+ * the last value that a step names or writes, and then to one in the message that caused the failure.
+ */
+function chooseValueToFollow(check: CheckResult, network: NetworkView): PropagatedValue | undefined {
+  const { steps = [] } = check
+  const { values } = network.propagation
+  const findTracked = (wanted: Step['value']) => values.find(({ value }) => value === wanted)
+  const findWritten = ({ eventId = -1 }: Step) => values.find(({ written }) => written?.eventId === eventId)
+
+  const failedValue = findTracked(findFailedValue(check))
+  if (failedValue) return failedValue
+  const lastStepValue = steps.map((step) => findTracked(step.value) ?? findWritten(step)).findLast(Boolean)
+  if (lastStepValue) return lastStepValue
+  const cause = findCauseStep(steps)
+  return cause && findCarriedValue(cause, network)
+}
+
+/**
+ * The simulated time in ms to show for a check that failed at `at`. If the cause is a missing action, the time is no
+ * earlier than when that action was due.
+ */
 export function getFailureTime(at: number, steps: Step[] = []): number {
   const cause = findCauseStep(steps)
   return cause?.kind === 'missing' ? Math.max(at, cause.at) : at
@@ -45,6 +58,7 @@ function findCarriedValue({ eventId = -1 }: Step, { trace, index, propagation }:
   if (event === undefined || !('message' in event)) return undefined
   const body = index.sent[event.message]?.event.body
   const carried = propagation.values.filter((value) => containsValue(body, toPayloadValue(value)))
-  // A wrong read isn't about whichever value it lists first.
-  return isClient(event.dest) && carried.length > 1 ? undefined : carried[0]
+  // A reply that lists several values to a client singles out none: the first needn't be the wrong one.
+  const isAmbiguousRead = isClient(event.dest) && carried.length > 1
+  return isAmbiguousRead ? undefined : carried[0]
 }

@@ -67,7 +67,7 @@ function judgeRun(check: Check, run: Run): Finding {
   return absence === undefined ? finding : skip(absence)
 }
 
-/** A program can produce a trace that a check's author didn't foresee. That must not abort grading. */
+/** Runs one check, and turns an exception into a failure. A trace that it didn't foresee must not abort grading. */
 export function evaluateCheck(check: Check, run: Run): Finding {
   try {
     const finding = check.evaluate(run)
@@ -75,7 +75,10 @@ export function evaluateCheck(check: Check, run: Run): Finding {
     const violation = addErrorSteps(run, finding)
     return run.plan.shrunkFrom ? addContextSteps(run, violation) : violation
   } catch (error) {
-    const message = `The check couldn't interpret this run (${error}). Make sure that your messages have the documented fields. If they do, please report this as a bug in the workbench.`
+    const message =
+      `The check couldn't interpret this run (${error}). ` +
+      'Make sure that your messages have the documented fields. ' +
+      'If they do, please report this as a bug in the workbench.'
     return { ...failWholeRun(run, 'uninterpretable-run', message), skipsLaterChecks: afterMalformedReply }
   }
 }
@@ -97,11 +100,14 @@ export function findMissedGoal(grader: Grader, run: Run): FailedCheck | undefine
     (other) => !other.isStar && !explainNotApplicable(grader, other) && canEvaluate(other, run),
   )
   if (goal === undefined || check === undefined) return undefined
-  const message = `This run can't count as a pass, because it never reached the situation that it tests: ${goal.name}. Make sure that your nodes communicate as the task describes.`
+  const message =
+    "This run can't count as a pass, " +
+    `because it never reached the situation that it tests: ${goal.name}. ` +
+    'Make sure that your nodes communicate as the task describes.'
   return { check, failingRun: { run, finding: failWholeRun(run, 'coverage-goal-missed', message) } }
 }
 
-/** Every node runs the same program, so the step points at the first one. */
+/** A failure that has no event to blame. Its step points at the first node, as all of them run the same program. */
 function failWholeRun({ trace: { plan, end } }: Run, reason: string, message: string): Violation {
   const steps = [step.missing(end.at, 'The run ended without a result.', { node: plan.nodes[0] as string })]
   return fail({ reason, message, steps })
@@ -181,7 +187,10 @@ export function buildFailedResult(
   }
 }
 
-/** A late value, or a storm that broke a traffic rule, is retold only here, because the shrinker and the mistake detectors need the check's own steps. */
+/**
+ * The details to report for a violation. A late value, or a storm that broke a traffic rule, is retold only here,
+ * because the shrinker and the mistake detectors need the check's own steps.
+ */
 function describeViolation(check: Check, run: Run, finding: Violation) {
   const { deadlineMs, picture } = check
   const isAboutVolume = isTrafficRule(check) && finding.counted && finding.value === undefined

@@ -13,11 +13,13 @@ import { decideVerdict } from './verdict.ts'
 
 export type FuzzLimit = { runs: number } | { seconds: number }
 
-/** `coverage` counts only the runs that passed, and `unfairRuns` those that our solution fails too. `failure` is the shrunk failing run or the build error, if any. */
 export type FuzzResult = {
+  /** Counts only the runs that passed. */
   coverage: FuzzCoverage
+  /** The number of runs that our solution fails too. */
   unfairRuns: number
   durationMs: number
+  /** The shrunk failing run or the build error, if any. */
   failure?: GradeResult
 }
 

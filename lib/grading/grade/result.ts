@@ -103,34 +103,39 @@ function listNotes(
     const scenarios = others.flatMap(({ plan, end }) =>
       (end === 'abandoned') === isAbandoned ? plan.scenario : [],
     )
-    return (
-      scenarios.length > 0 && `${pluralize(scenarios.length, noun)} (${formatList([...new Set(scenarios)])})`
-    )
+    if (scenarios.length === 0) return false
+    const names = formatList([...new Set(scenarios)])
+    return `${pluralize(scenarios.length, noun)} (${names})`
   }
   const stopped = describe(false, 'other run')
   const abandoned = describe(true, 'heavy run')
+  const skipReason =
+    standing === 'inconclusive' ? "an earlier run hadn't finished" : 'the program had already failed'
   const sentences = [
     stopped && `${stopped} also hit a limit.`,
-    abandoned &&
-      `Grading skipped ${abandoned}, because ${standing === 'inconclusive' ? "an earlier run hadn't finished" : 'the program had already failed'}.`,
+    abandoned && `Grading skipped ${abandoned}, because ${skipReason}.`,
   ]
   if (others.length > 0) notes.push({ id: 'skipped-runs', message: sentences.filter(Boolean).join(' ') })
   const unfair = tally.unfairPlans.map((plan) => runIdForPlan(task.number, plan))
   if (unfair.length > 0)
     notes.push({
       id: 'unfair-runs',
-      message: `Grading ignored ${pluralize(unfair.length, 'generated run')} that our solution fails too (${formatList(unfair)}).`,
+      message:
+        `Grading ignored ${pluralize(unfair.length, 'generated run')} ` +
+        `that our solution fails too (${formatList(unfair)}).`,
     })
   const generated = runs.filter(({ scenario }) => scenario.faultModel !== undefined).length
+  const usualCount = generated + omittedRuns
   if (omittedRuns > 0 && standing === 'holds')
     notes.push({
       id: 'fewer-runs',
-      message: `Go is slower to simulate, so this grading had ${generated} of the usual ${generated + omittedRuns} generated runs. \`npx workbench fuzz ${task.number}\` runs more.`,
+      message:
+        `Go is slower to simulate, so this grading had ${generated} of the usual ${usualCount} generated runs. ` +
+        `\`npx workbench fuzz ${task.number}\` runs more.`,
     })
-  if (unreachedLimits.length > 0 && standing === 'holds')
-    notes.push({
-      id: 'unreached-limits',
-      message: `This kind of program isn't tested with ${[...new Set(unreachedLimits.map(describeAmount))].join(', or ')}.`,
-    })
+  if (unreachedLimits.length > 0 && standing === 'holds') {
+    const amounts = [...new Set(unreachedLimits.map(describeAmount))].join(', or ')
+    notes.push({ id: 'unreached-limits', message: `This kind of program isn't tested with ${amounts}.` })
+  }
   return notes
 }

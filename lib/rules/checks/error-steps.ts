@@ -3,15 +3,24 @@ import type { Run } from './run.ts'
 import { sortSteps } from './step-order.ts'
 import { type Step, step } from './steps.ts'
 
-/** A node's reaction to a peer's error makes sense only beside that error, and the request that it answers. */
+/**
+ * Adds context to the steps in which a node reacts to an error reply: the error, and the request that it answers.
+ * The reaction makes no sense without them.
+ */
 export function addErrorSteps(run: Run, violation: Violation): Violation {
-  const events = violation.steps.flatMap(({ eventId = -1 }) => run.trace.events[eventId] ?? [])
-  const cited = events.map((event) => ('message' in event ? run.index.sent[event.message] : undefined))
-  const triggers = new Set(events.flatMap((event) => run.triggerOf(event).message ?? []))
-  const added = [...triggers]
-    .filter(({ event, isReply }) => isReply && event.body.type === 'error')
-    .flatMap((error) => [...run.messages().filter(({ reply }) => reply === error), error])
-    .filter((message) => !cited.includes(message))
+  const citedEvents = violation.steps.flatMap(({ eventId = -1 }) => run.trace.events[eventId] ?? [])
+  const citedMessages = citedEvents.map((event) =>
+    'message' in event ? run.index.sent[event.message] : undefined,
+  )
+  const triggers = new Set(citedEvents.flatMap((event) => run.triggerOf(event).message ?? []))
+  const errors = [...triggers].filter(({ event, isReply }) => isReply && event.body.type === 'error')
+  const requestsAndErrors = errors.flatMap((error) => {
+    const requests = run.messages().filter(({ reply }) => reply === error)
+    return [...requests, error]
+  })
+  const contextSteps = requestsAndErrors
+    .filter((message) => !citedMessages.includes(message))
     .map((message): Step => ({ ...step.sent(message), isContext: true }))
-  return added.length === 0 ? violation : { ...violation, steps: sortSteps([...added, ...violation.steps]) }
+  if (contextSteps.length === 0) return violation
+  return { ...violation, steps: sortSteps([...contextSteps, ...violation.steps]) }
 }

@@ -16,7 +16,10 @@ export type CitedEvents = {
   until: number
 }
 
-/** Shrinking keeps or removes a probability as a whole, so most of a longer list would be incidental. */
+/**
+ * The most faults to list one by one. Shrinking keeps or removes a probability as a whole, so most of a longer list
+ * would be incidental.
+ */
 const maxListed = 2
 
 /** Steps for the lost, repeated and reordered messages that a check left out. */
@@ -70,11 +73,15 @@ function listRepeats(run: Run, drops: EventOf<'drop'>[], { ids, messages, until 
     const message = run.messageOf(repeat)
     const isDuplicate = duplicates.includes(repeat)
     const [first = repeat] = isDuplicate ? message.deliveries : (findCopies(run, message)?.arrivals ?? [])
-    const text = `${repeat.dest} received a ${isDuplicate ? 'duplicated' : 'resent'} "${message.event.body.type}", which first arrived at ${formatExactTime(first.at)}.`
+    const adjective = isDuplicate ? 'duplicated' : 'resent'
+    const text =
+      `${repeat.dest} received a ${adjective} "${message.event.body.type}", ` +
+      `which first arrived at ${formatExactTime(first.at)}.`
     return toFault(step.event(repeat, text))
   })
   const folded = repeats.filter((repeat) => !listed.includes(repeat) && duplicates.includes(repeat))
-  const text = `The network duplicated ${pluralize(folded.length, listed.length > 0 ? 'other message' : 'message')}`
+  const noun = listed.length > 0 ? 'other message' : 'message'
+  const text = `The network duplicated ${pluralize(folded.length, noun)}`
   return folded.length === 0 ? steps : [...steps, step.summary('fault', folded, text)]
 }
 
@@ -105,7 +112,8 @@ function listReordering(run: Run, { ids, messages, value, until }: CitedEvents):
       const isRepeat = isNewer !== run.messageOf(arrival).event.id > message.event.id
       const received = `${arrival.src}'s "${message.event.body.type}"`
       const repeat = isRepeat ? 'a repeat of ' : ''
-      const text = `${arrival.dest} received ${isNewer ? `${received} before ${repeat}an older` : `${repeat}${received} after a newer`} one.`
+      const ordering = isNewer ? `${received} before ${repeat}an older` : `${repeat}${received} after a newer`
+      const text = `${arrival.dest} received ${ordering} one.`
       return [toFault(step.event(arrival, text))]
     }
   }

@@ -1,6 +1,6 @@
 import type { Mistake } from './mistake.ts'
 
-/** It has no detector. Reruns find the key or value, on any task, and its kind selects one of these. */
+/** A mistake that one unusual key or value triggers. It has no detector, because reruns find it on any task. */
 export type DataMistake = Required<Pick<Mistake, 'slug' | 'title' | 'cause' | 'fix' | 'exampleTask'>>
 
 export type UnusualKind = keyof typeof dataMistakes
@@ -10,7 +10,8 @@ export const dataMistakes = {
     slug: 'object-as-map',
     title: 'Plain object used as a map',
     cause:
-      'Every plain object inherits "constructor" and "toString", and assigning to "__proto__" changes its prototype instead of adding a key.',
+      'Every plain object inherits "constructor" and "toString", ' +
+      'and assigning to "__proto__" changes its prototype instead of adding a key.',
     fix: 'Use a Map or a Set, because {} already has this property. Send a Map as [...map], and read it with new Map(pairs).',
     exampleTask: '4.3',
   },

@@ -26,7 +26,9 @@ export const echoesToSender: Mistake = {
     for (const { value, arrival, outgoing } of echoes)
       yield cite(
         [arrival, outgoing],
-        `${outgoing.src} received ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrival.at)} and sent it back at ${formatTime(outgoing.at)}. Echoes made up ${echoes.length} of ${pluralize(forwards.length, 'forward')}.`,
+        `${outgoing.src} received ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrival.at)} ` +
+          `and sent it back at ${formatTime(outgoing.at)}. ` +
+          `Echoes made up ${echoes.length} of ${pluralize(forwards.length, 'forward')}.`,
       )
   },
 }

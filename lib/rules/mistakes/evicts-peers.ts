@@ -11,8 +11,11 @@ export const evictsPeers: Mistake = {
   slug: 'evicts-peers',
   title: "Gossip doesn't resume after a partition",
   cause:
-    "The nodes stop contacting the peers that they couldn't reach, so the two sides never reconnect. Look for a peer that is evicted, or a wait for its reply that never ends.",
-  fix: "Check that the node keeps contacting a peer that didn't reply, and that a timeout doesn't remove the peer or leave it marked as busy.",
+    "The nodes stop contacting the peers that they couldn't reach, so the two sides never reconnect. " +
+    'Look for a peer that is evicted, or a wait for its reply that never ends.',
+  fix:
+    "Check that the node keeps contacting a peer that didn't reply, " +
+    "and that a timeout doesn't remove the peer or leave it marked as busy.",
   exampleTask: '2.5',
   reasons: ['value-missing'],
   /** Detects peers that were evicted during a partition: after the heal, gossip continues only within each side. */
@@ -35,11 +38,16 @@ export const evictsPeers: Mistake = {
     if (crossing.some(({ event }) => event.at >= healedAt)) return
     const last = lost.at(-1)
     if (last === undefined) return
+    const lostCount = pluralize(lost.length, 'gossip message')
+    const sameSideCount = pluralize(sameSide.length, 'message')
+    const graceEnd = formatTime(healedAt + gracePeriodMs)
     // Cite each value's origin, because gossip may carry only digests.
     for (const { learned } of run.index.replicaState.values())
       yield cite(
         [learned.values().next().value],
-        `The partition dropped ${pluralize(lost.length, 'gossip message')}, the last at ${formatTime(last.event.at)}. No gossip crossed after it healed at ${formatTime(healedAt)}, although nodes sent ${pluralize(sameSide.length, 'message')} within their own side after ${formatTime(healedAt + gracePeriodMs)}.`,
+        `The partition dropped ${lostCount}, the last at ${formatTime(last.event.at)}. ` +
+          `No gossip crossed after it healed at ${formatTime(healedAt)}, ` +
+          `although nodes sent ${sameSideCount} within their own side after ${graceEnd}.`,
       )
   },
 }

@@ -15,7 +15,9 @@ export const fireAndForget: Mistake = {
   slug: 'fire-and-forget',
   title: "Lost values aren't resent in time",
   cause:
-    "A dropped value isn't resent before the run ends. Look for missing acks, ignored RPC errors, a timeout or interval that is too long, or retry code that never runs.",
+    "A dropped value isn't resent before the run ends. " +
+    'Look for missing acks, ignored RPC errors, a timeout or interval that is too long, ' +
+    'or retry code that never runs.',
   fix: 'Check that a retry or a round of gossip resends each lost value, and that it runs at least once a second.',
   exampleTask: '1.5',
   *evidence(run) {
@@ -36,7 +38,8 @@ export const fireAndForget: Mistake = {
       const outcome = drop.reason === 'loss' ? 'the network lost it' : `the partition "${drop.by}" dropped it`
       yield cite(
         [learned.get(src), sent],
-        `${src} sent ${formatObserved({ value, record })} to ${dest} at ${formatTime(at)}, and ${outcome}. No node resent a value between then and the end of the run, at ${formatTime(run.endsAt)}.`,
+        `${src} sent ${formatObserved({ value, record })} to ${dest} at ${formatTime(at)}, and ${outcome}. ` +
+          `No node resent a value between then and the end of the run, at ${formatTime(run.endsAt)}.`,
       )
     }
   },

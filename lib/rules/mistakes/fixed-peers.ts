@@ -12,7 +12,9 @@ export const fixedPeers: Mistake = {
   slug: 'fixed-peers',
   title: 'Some peers are never selected',
   cause:
-    'The node takes the first few peers in its list, samples them only once, or samples from just part of the list. Look for a shuffle whose result is unused, or a random index that never reaches the last peer. A node that no peer selects never receives gossip.',
+    'The node takes the first few peers in its list, samples them only once, or samples from just part of the list. ' +
+    'Look for a shuffle whose result is unused, or a random index that never reaches the last peer. ' +
+    'A node that no peer selects never receives gossip.',
   fix: 'Check that the peers you send to are the result of a new random sample, and that the sample can include every peer.',
   exampleTask: '1.3',
   *evidence(run) {
@@ -21,7 +23,9 @@ export const fixedPeers: Mistake = {
       const selectedShare = 1 - skipped.length / neighbors.length
       const probability = run.nodes.length * 2 ** neighbors.length * selectedShare ** sum(sizes)
       if (skipped.length === 0 || probability > significanceLevel) continue
-      const text = `${node} picked a peer ${format.times(sum(sizes))}, and never picked ${format.list(skipped)}.${describeVariation(rounds)}`
+      const pickCount = format.times(sum(sizes))
+      const variation = describeVariation(rounds)
+      const text = `${node} picked a peer ${pickCount}, and never picked ${format.list(skipped)}.${variation}`
       for (const { sends } of rounds) yield cite(sends, text)
     }
   },

@@ -7,7 +7,9 @@ export const noDedup: Mistake = {
   slug: 'no-dedup',
   title: 'Known values are forwarded again',
   cause:
-    'The node forwards a value that it already has, so each repeat spreads again, and can loop forever around a cycle. Its deduplication is missing, comes too late, or forgets values.',
+    'The node forwards a value that it already has, so each repeat spreads again, ' +
+    'and can loop forever around a cycle. ' +
+    'Its deduplication is missing, comes too late, or forgets values.',
   fix: "Forward a value only if it isn't in a set of seen values. Add it before sending it, and never remove it.",
   exampleTask: '1.1',
   /**
@@ -38,9 +40,12 @@ export const noDedup: Mistake = {
       if (busiest === undefined || busiest[1].length < 3) continue
       const [description, sends] = busiest
       const times = sends.map(({ event }) => event.at)
+      const firstAt = formatTime(times[0] ?? 0)
+      const lastAt = formatTime(times.at(-1) ?? 0)
       yield cite(
         [sends[0], sends[1], sends[2]],
-        `${description} ${formatOccurrences(times.length)} between ${formatTime(times[0] ?? 0)} and ${formatTime(times.at(-1) ?? 0)}, each time in response to receiving it.`,
+        `${description} ${formatOccurrences(times.length)} between ${firstAt} and ${lastAt}, ` +
+          'each time in response to receiving it.',
       )
     }
   },

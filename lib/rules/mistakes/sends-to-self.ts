@@ -13,7 +13,8 @@ export const sendsToSelf: Mistake = {
     for (const { event } of selfSends)
       yield cite(
         [event],
-        `${event.src} sent ${formatType(event.body.type)} to itself at ${formatTime(event.at)}. The run had ${pluralize(selfSends.length, 'such message')}.`,
+        `${event.src} sent ${formatType(event.body.type)} to itself at ${formatTime(event.at)}. ` +
+          `The run had ${pluralize(selfSends.length, 'such message')}.`,
       )
   },
 }

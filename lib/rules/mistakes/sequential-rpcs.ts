@@ -3,15 +3,18 @@ import { isForward } from '../../simulator/trace/trace-index.ts'
 import { cite } from '../checks/evidence.ts'
 import type { Mistake } from './mistake.ts'
 
-/** Fewer occurrences could be a coincidence. */
+/** How many of a node's requests must each follow another peer's reply. Fewer could be a coincidence. */
 const minOccurrences = 5
 
 export const sequentialRpcs: Mistake = {
   slug: 'sequential-rpcs',
   title: 'Sequential RPCs',
   cause:
-    "The round waits for each peer's reply before it contacts the next. One lost message blocks the rest of the round until the request times out.",
-  fix: "Send to all of a round's peers without waiting for replies. Handle each reply or timeout in the background, or send one-way messages if you don't need a reply.",
+    "The round waits for each peer's reply before it contacts the next. " +
+    'One lost message blocks the rest of the round until the request times out.',
+  fix:
+    "Send to all of a round's peers without waiting for replies. " +
+    "Handle each reply or timeout in the background, or send one-way messages if you don't need a reply.",
   exampleTask: '1.3',
   /** Detects a node that waits for one peer's reply before it sends to the next. */
   *evidence({ trace, index }) {
@@ -28,7 +31,10 @@ export const sequentialRpcs: Mistake = {
       for (const { event, previousPeer } of chained)
         yield cite(
           [event],
-          `${node} never sent to two nodes at once. It sent ${event.dest} ${formatType(event.body.type)} only when ${previousPeer}'s reply arrived at ${formatTime(event.at)}. This happened ${formatOccurrences(chained.length)}.`,
+          `${node} never sent to two nodes at once. ` +
+            `It sent ${event.dest} ${formatType(event.body.type)} ` +
+            `only when ${previousPeer}'s reply arrived at ${formatTime(event.at)}. ` +
+            `This happened ${formatOccurrences(chained.length)}.`,
         )
     }
   },

@@ -11,7 +11,7 @@ import type { Mistake } from './mistake.ts'
 /** A background loop that is still running sends its pending values within this time. */
 const maxIdleMs = 2500
 
-/** One or two values could each have been skipped for a reason of their own. */
+/** How many unsent values prove a stall. One or two could each have been skipped for a reason of their own. */
 const minIgnoredValues = 3
 
 /** A node's last send of some kind, and a later value that should have caused another. */
@@ -25,7 +25,9 @@ export const stalledSender: Mistake = {
   slug: 'stalled-sender',
   title: 'A node stopped making progress',
   cause:
-    'The loop that sends or resends values is blocked or has ended. Look for a send on a full channel or queue, a wait for a reply without a timeout, or a timer that is canceled or not rescheduled.',
+    'The loop that sends or resends values is blocked or has ended. ' +
+    'Look for a send on a full channel or queue, a wait for a reply without a timeout, ' +
+    'or a timer that is canceled or not rescheduled.',
   fix: 'Check that its send loop never blocks on a full queue or a lost reply, and that it always schedules its next round.',
   exampleTask: '1.5',
   needsExactTiming: true,
@@ -65,7 +67,10 @@ function findUnforwardedWrite(run: Run, node: string): Stall | undefined {
   })
   const [ignored] = unsent
   if (!ignored || new Set(unsent.map(({ at }) => at)).size < minIgnoredValues) return undefined
-  const text = `${node} sent nothing on its own after ${formatTime(last.event.at)}, although it kept answering requests. From ${formatTime(ignored.at)} on, it stored ${unsent.length} values from clients and forwarded none of them.`
+  const text =
+    `${node} sent nothing on its own after ${formatTime(last.event.at)}, although it kept answering requests. ` +
+    `From ${formatTime(ignored.at)} on, it stored ${unsent.length} values from clients ` +
+    'and forwarded none of them.'
   return { last, ignored, text }
 }
 
@@ -89,7 +94,10 @@ function findUnretriedSend(run: Run, node: string): Stall | undefined {
     const { at, dest } = sent.event
     // The node could have mistaken any message for an ack.
     if (hearsFromPeer(run, node, at)) continue
-    const text = `${node}'s timers sent nothing after ${formatTime(last.event.at)}, although it kept handling messages. It sent ${formatValue(ignored.value)} to ${dest} at ${formatTime(at)}, and that message was dropped. It hadn't retried when the run ended at ${formatTime(run.endsAt)}.`
+    const text =
+      `${node}'s timers sent nothing after ${formatTime(last.event.at)}, although it kept handling messages. ` +
+      `It sent ${formatValue(ignored.value)} to ${dest} at ${formatTime(at)}, and that message was dropped. ` +
+      `It hadn't retried when the run ended at ${formatTime(run.endsAt)}.`
     return { last, ignored, text }
   }
   return undefined

@@ -4,8 +4,8 @@ import type { Latency } from '../../simulator/trace/plan.ts'
 export type Range = { min: number; max: number }
 
 /**
- * The faults that a task's description says a program must tolerate. Omit a field to rule that fault out. Durations are in simulated ms, and are
- * drawn on a log scale, so `min` must be positive.
+ * The faults that a task's description says a program must tolerate. Omit a field to rule that fault out.
+ * Durations are in simulated ms, and are drawn on a log scale, so `min` must be positive.
  */
 export type FaultModel = {
   nodes: Range

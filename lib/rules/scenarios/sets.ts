@@ -23,7 +23,7 @@ type SetScenarioSpec = {
 
 type ElementUpdate = { at: number; node: string; type: 'add' | 'remove'; element: Value; client?: string }
 
-/** A correct set may gossip its whole history, with a long unique tag for each add. */
+/** Raises the byte cap, because a correct set may gossip its whole history, with a long unique tag for each add. */
 const caps = { ...replicaCaps, bytes: 64_000_000 }
 
 /**
@@ -60,20 +60,23 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
   ]
 }
 
-/** Each slot becomes a short history of conflicting updates to its element. */
+/**
+ * Plans one run's requests. In most runs, each slot becomes a short history of conflicting updates to its element.
+ * `heldBack` is the type of update that the fault delays in a run with every kind of value.
+ */
 function planUpdates(rng: Rng, swarm: Swarm, spec: SetScenarioSpec, heldBack: ElementUpdate['type']) {
   const { contract, canRemove, buildMerge, valueDeadlineMs } = spec
   const { nodes, endsAt, faultFreeAt, purpose, data } = swarm
-  const keepsPace = purpose === 'stream' || (purpose === 'recovery' && valueDeadlineMs !== undefined)
+  const isSteadyLoad = purpose === 'stream' || (purpose === 'recovery' && valueDeadlineMs !== undefined)
   function drawUpdates(): ElementUpdate[] {
     if (data === 'complete') return holdBack(heldBack, swarm)
-    if (keepsPace) return toSteadyUpdates(swarm.slots, canRemove)
+    if (isSteadyLoad) return toSteadyUpdates(swarm.slots, canRemove)
     const histories = drawHistories(rng, swarm, canRemove)
     return [...histories, ...(canRemove ? drawEnding(rng, histories, swarm) : [])]
   }
   const updates = drawUpdates()
-  // A merge in place of an add would also be a gap in a steady load.
-  const requests = toRequests(rng, updates, keepsPace ? undefined : buildMerge)
+  // A steady load has no merges, because a merge in place of an add would leave a gap in it.
+  const requests = toRequests(rng, updates, isSteadyLoad ? undefined : buildMerge)
   if (nodes.includes('n11')) requests.push(...drawIdCollisions(rng, canRemove))
   requests.sort((a, b) => a.at - b.at)
   const readAt = Math.max(endsAt, requests.at(-1)?.at ?? 0) + replicaDefaults.settleMs
@@ -81,8 +84,8 @@ function planUpdates(rng: Rng, swarm: Swarm, spec: SetScenarioSpec, heldBack: El
 }
 
 /**
- * The first updates of n1 and n11 get the same ID in a program that joins a node and a counter without a separator: "n1" + 11
- * equals "n11" + 1. Twelve and two adds are enough for either order of the numbers, and for counting from 0 or 1.
+ * Requests that expose a program whose IDs join a node and a counter without a separator: "n1" + 11 equals "n11" + 1.
+ * Twelve adds on n1 and two on n11 are enough for either order of the numbers, and for counting from 0 or 1.
  */
 function drawIdCollisions(rng: Rng, canRemove: boolean): ClientRequest[] {
   const elements = randomDistinctValues(rng, 14)
@@ -91,29 +94,34 @@ function drawIdCollisions(rng: Rng, canRemove: boolean): ClientRequest[] {
   return [
     ...send(10, 'n1', 'add', elements.slice(0, 12)),
     ...send(10, 'n11', 'add', elements.slice(12)),
-    // If each element has its own tags, only a tombstone reveals that two of them are equal.
+    // n11 removes its elements. If each element has its own tags, only a tombstone reveals that two tags are equal.
     ...(canRemove ? send(15, 'n11', 'remove', elements.slice(12)) : []),
   ]
 }
 
-/** Above the IDs of the clients that send one request each. */
+/** The first ID for a client that sends a whole history. It's above those of the clients that send one request. */
 const firstNamedClient = 9001
 
-/** A history has rounds of concurrent updates. A backlog already has many slots, so its histories are short. */
+/**
+ * Draws a history for each slot: rounds of concurrent updates to its element. A run that already has many slots, such
+ * as a backlog, gets short histories.
+ */
 function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdate[] {
   const { nodes, purpose } = swarm
-  // Elements cost little in a small cluster, and each one is another chance of a rare race.
+  // Some runs repeat each slot with more elements. They cost little in a small cluster, and each may hit a rare race.
   const copyCount = purpose === 'races' ? pickRandom(rng, [0, 5]) : 0
   const slots = swarm.slots.flatMap((slot) => [
     slot,
     ...randomDistinctValues(rng, copyCount).map((item) => ({ ...slot, item })),
   ])
   const hasManySlots = purpose === 'backlog' || purpose === 'hot-items'
-  const drawFollowUpCount = drawOperationMix(rng, hasManySlots || !canRemove ? [0, 0, 1] : [0, 1, 1, 1, 2, 3])
+  const followUpCounts = hasManySlots || !canRemove ? [0, 0, 1] : [0, 1, 1, 1, 2, 3]
+  const drawFollowUpCount = drawOperationMix(rng, followUpCounts)
   const earlyRemoveShare = pickRandom(rng, [0.05, 0.05, 0.5])
   const drawWriters = (first: string) => {
     const others = toShuffled(rng, nodes).filter((node) => node !== first)
-    return [first, ...others.slice(0, hasManySlots ? 0 : pickRandom(rng, [0, 1, 1, 2]))]
+    const otherCount = hasManySlots ? 0 : pickRandom(rng, [0, 1, 1, 2])
+    return [first, ...others.slice(0, otherCount)]
   }
   return slots.flatMap((slot, index) => {
     const element = slot.item
@@ -121,37 +129,40 @@ function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdat
     // Some histories start with a remove, which is rejected or leaves an early tombstone.
     let type: ElementUpdate['type'] = canRemove && rng() < earlyRemoveShare ? 'remove' : 'add'
     const roundTimes = drawRoundTimes(rng, slot.at, drawFollowUpCount(), swarm)
-    // Within one millisecond, requests have a definite order only if one client sends them.
+    // One client sends all the rounds that share a millisecond, because only then do they have a definite order.
     const isSequential = roundTimes[0] === roundTimes[1]
     return roundTimes.flatMap((at) => {
       const round = isSequential
         ? [{ at, node: slot.node, type, element, client: `c${firstNamedClient + index}` }]
         : writers.map((node) => ({ at, node, type, element }))
-      // A node has certainly observed its own updates, so reusing writers keeps the outcome decidable.
-      writers =
-        rng() < 0.2
-          ? drawWriters(pickRandom(rng, nodes))
-          : pickRandom(rng, [writers, writers, writers.slice(0, 1)])
+      // Most rounds reuse writers. A node has certainly observed its own updates, so the outcome stays decidable.
+      const changesWriters = rng() < 0.2
+      writers = changesWriters
+        ? drawWriters(pickRandom(rng, nodes))
+        : pickRandom(rng, [writers, writers, writers.slice(0, 1)])
       if (canRemove && rng() < 0.85) type = type === 'add' ? 'remove' : 'add'
       return round
     })
   })
 }
 
-/** The fault holds back this update of every kind of value. Random histories would remove many values before they spread. */
+/**
+ * Sends one update of this type in each slot, for the fault to hold back. An element to remove is added at the start.
+ * This tests every kind of value, whereas random histories would remove many values before they spread.
+ */
 function holdBack(type: ElementUpdate['type'], { slots, requestsFrom }: Swarm): ElementUpdate[] {
   return slots.flatMap(({ at, node, item }): ElementUpdate[] => {
     const add: ElementUpdate = { at, node, type: 'add', element: item }
-    return type === 'add' || at === requestsFrom
-      ? [add]
-      : [
-          { ...add, at: requestsFrom },
-          { ...add, type },
-        ]
+    if (type === 'add' || at === requestsFrom) return [add]
+    const earlyAdd = { ...add, at: requestsFrom }
+    return [earlyAdd, { ...add, type }]
   })
 }
 
-/** Histories would move requests, and leave gaps in the load. Each node removes a few of its own elements. */
+/**
+ * Adds an element in each slot, and removes every fifth one on the same node. A steady load can't use histories,
+ * because they move requests and so leave gaps.
+ */
 function toSteadyUpdates(slots: RequestSlot[], canRemove: boolean): ElementUpdate[] {
   return slots.flatMap(({ at, node, item }, index): ElementUpdate[] => {
     const add: ElementUpdate = { at, node, type: 'add', element: item }
@@ -159,11 +170,12 @@ function toSteadyUpdates(slots: RequestSlot[], canRemove: boolean): ElementUpdat
   })
 }
 
-/** From less than a network delay to a few rounds of gossip. */
+/** The delay before a history's next round: from less than a network delay to a few rounds of gossip. */
 const followUpMs = { min: 2, max: 600 }
 
 const toNextSecond = (at: number) => Math.ceil(at / 1000) * 1000
 
+/** The times of a history's first round and its follow-ups. */
 function drawRoundTimes(
   rng: Rng,
   slotAt: number,
@@ -187,8 +199,9 @@ function drawRoundTimes(
     const followUps = times(followUpCount, (round) => second + 1000 * round + randInt(rng, 1, 4))
     return [second - randInt(rng, 1, 40), ...followUps]
   }
-  // An early update has usually reached every node when the first fault starts.
-  const earlyAt = randInt(rng, 20, Math.min(slotAt, Math.floor((phases[0]?.from ?? 0) / 2)))
+  // An early update comes at most halfway to the first fault, so it has usually reached every node by that fault.
+  const halfwayToFault = Math.floor((phases[0]?.from ?? 0) / 2)
+  const earlyAt = randInt(rng, 20, Math.min(slotAt, halfwayToFault))
   const rounds = timing === 'starts early' ? [earlyAt, slotAt] : [slotAt]
   while (rounds.length <= followUpCount) {
     const previous = rounds.at(-1) as number
@@ -200,11 +213,14 @@ function drawRoundTimes(
 
 /** After the other updates, some runs remove every element, and some add removed elements again on any node. */
 function drawEnding(rng: Rng, updates: ElementUpdate[], { nodes, endsAt, purpose }: Swarm): ElementUpdate[] {
-  // An ending can hide the outcome of the histories that it touches. A grading has too few large runs to spare one.
+  // Only runs that look for races or conflicts get an ending, because it can hide the outcome of earlier updates.
+  // A grading has only a few large runs, and needs the outcomes of all of them.
   if (purpose !== 'races' && purpose !== 'conflicts') return []
   const undone = pickRandom(rng, ['add', 'remove', 'nothing'])
-  // Only an add after the deadline shows whether a tombstone has reached a node that never had the element.
-  const quietMs = undone === 'remove' && rng() < 0.75 ? replicaDefaults.settleMs : randInt(rng, 100, 1500)
+  // Most re-adds wait for the convergence deadline. Only then do they show whether a tombstone has reached a node
+  // that never had the element.
+  const waitsForDeadline = undone === 'remove' && rng() < 0.75
+  const quietMs = waitsForDeadline ? replicaDefaults.settleMs : randInt(rng, 100, 1500)
   const at = Math.max(endsAt, ...updates.map(({ at }) => at)) + quietMs
   const selected = updates.filter(({ type }) => type === undone && (type === 'add' || rng() < 0.5))
   const distinct = new Map(selected.map((update) => [JSON.stringify([update.node, update.element]), update]))
@@ -226,9 +242,13 @@ function toRequests(
   const requests: ClientRequest[] = []
   for (const update of updates) {
     const { at, node, type, element, client } = update
-    if (!buildMerge || !drawIsMerged())
+    if (buildMerge && drawIsMerged()) {
+      const batchKey = `${at} ${node}`
+      const batch = batches.get(batchKey) ?? []
+      batches.set(batchKey, [...batch, update])
+    } else {
       requests.push({ at, node, ...(client && { client }), body: { type, element } })
-    else batches.set(`${at} ${node}`, [...(batches.get(`${at} ${node}`) ?? []), update])
+    }
   }
   for (const batch of batches.values()) {
     const { at, node } = batch[0] as ElementUpdate

@@ -35,7 +35,7 @@ export const membership = { kind: 'membership', dropWithinMs, rejoinWithinMs } a
 /** Messages per node per second. A ping and its ack count as two. */
 export const maxLoad = 5
 
-/** Enough for the sender, the receiver, a ping target and four piggybacked updates. */
+/** The most nodes that a message may name: enough for the sender, the receiver, a ping target and four updates. */
 const maxNodesPerMessage = 8
 
 export function* hasValidLists(run: Run) {
@@ -120,10 +120,15 @@ function describeStateBefore(
   suspicion?: MembershipEntry,
 ) {
   const held = `${member} as ${event.record?.state} with incarnation ${incarnation}`
-  if (suspicion === undefined || event.record?.state !== 'suspect')
-    return `Until then, it ${suspicion && suspicion.incarnation < incarnation ? 'had the refutation, and ' : ''}listed ${held}.`
+  if (suspicion === undefined || event.record?.state !== 'suspect') {
+    const hadRefutation = suspicion && suspicion.incarnation < incarnation
+    const refutationClause = hadRefutation ? 'had the refutation, and ' : ''
+    return `Until then, it ${refutationClause}listed ${held}.`
+  }
   const isEarly = at - suspicion.at < suspicionMs
-  return `It had listed ${held} for ${format.time(at - suspicion.at)}${isEarly ? ', but a suspect has 10 s to refute the suspicion' : ''}.`
+  const suspectedMs = at - suspicion.at
+  const reminder = isEarly ? ', but a suspect has 10 s to refute the suspicion' : ''
+  return `It had listed ${held} for ${format.time(suspectedMs)}${reminder}.`
 }
 
 export function trustsReachableNodes(run: Run) {
@@ -131,10 +136,11 @@ export function trustsReachableNodes(run: Run) {
   if (suspicion === undefined) return undefined
   const { member, observer, state } = suspicion
   const ping = findBlockedPing(run, suspicion)
+  const verb = state === 'suspect' ? 'suspected' : state
   return fail({
     reason: 'reachable-member-suspected',
     nodes: [observer],
-    message: `${observer} ${state === 'suspect' ? 'suspected' : state} ${member}, although ${member} was running and other nodes could reach it.`,
+    message: `${observer} ${verb} ${member}, although ${member} was running and other nodes could reach it.`,
     value: member,
     steps: [ping && step.sent(ping), describeChange(run, suspicion)],
   })
@@ -159,7 +165,9 @@ export function* dropsCrashedNodes(run: Run) {
       yield fail({
         reason: 'crashed-member-reappeared',
         nodes: [observer],
-        message: `${observer} dropped the crashed ${member}, and then listed it again without a higher incarnation. ${member} hadn't restarted.`,
+        message:
+          `${observer} dropped the crashed ${member}, and then listed it again without a higher incarnation. ` +
+          `${member} hadn't restarted.`,
         value: member,
         steps: [
           step.fault(crash),
@@ -203,7 +211,8 @@ function* detectsByPinging(run: Run) {
     if (state === 'dropped')
       yield blame(
         'dropped-without-suspicion',
-        `${observer} dropped ${member}, but no node had listed it as "suspect" since it crashed. A list must show a suspect for 10 s before the drop.`,
+        `${observer} dropped ${member}, but no node had listed it as "suspect" since it crashed. ` +
+          'A list must show a suspect for 10 s before the drop.',
       )
     const hasPinged = run
       .messages({ from: observer, to: member })
@@ -211,7 +220,8 @@ function* detectsByPinging(run: Run) {
     if (!hasPinged && !isPolled)
       yield blame(
         'suspected-without-ping',
-        `${observer} was the first node to suspect ${member}, but it had sent ${member} nothing since the crash. A suspicion must start with a ping that gets no ack.`,
+        `${observer} was the first node to suspect ${member}, but it had sent ${member} nothing since the crash. ` +
+          'A suspicion must start with a ping that gets no ack.',
       )
   }
 }
@@ -330,9 +340,15 @@ export function* limitsLoad(run: Run) {
   const busiest = maxBy(run.nodes, (from) => run.messages({ from, since: 0 }).length) as string
   const sent = run.messages({ from: busiest, since: 0 }).map(({ event }) => event)
   const text = `${busiest} had sent ${format.count(sent.length, 'message')}, the most of any node.`
+  const cluster = format.count(run.nodes.length, 'node')
+  const traffic = format.count(run.messages({ since: 0 }).length, 'message')
+  const duration = format.time(run.trace.end.at)
+  const rate = format.number(Math.floor(load * 10) / 10)
   yield fail({
     reason: 'load-too-high',
-    message: `${format.count(run.nodes.length, 'node')} sent ${format.count(run.messages({ since: 0 }).length, 'message')} in ${format.time(run.trace.end.at)} without any faults: at least ${format.number(Math.floor(load * 10) / 10)} per node per second. The limit is ${maxLoad}.`,
+    message:
+      `${cluster} sent ${traffic} in ${duration} without any faults: at least ${rate} per node per second. ` +
+      `The limit is ${maxLoad}.`,
     expected: maxLoad,
     actual: load,
     counted: { noun: 'message', messages: run.messages({ since: 0 }) },

@@ -5,7 +5,7 @@ import { plan } from './scenarios.ts'
 
 /** The load is measured in this interval, which ends with the first crash. */
 const faultFree = { from: 500, to: 5500 }
-/** One crash is too noisy a sample, so the nodes take turns. */
+/** The nodes take turns crashing, because one crash is too noisy a sample. */
 const crashCount = 9
 const downMs = 5000
 
@@ -14,8 +14,13 @@ export const debrief: DebriefSpec = {
   async measure({ getGradedRuns, run }) {
     const measure = async (size: number) => summarize(await run(() => planCrashes(size)))
     const rows = await Promise.all([measure(5), measure(15), measure(30)])
+    const loadTrend = describeTrend(rows.map(({ load }) => format.metric(load)))
+    const detectionTimes = describeRange(rows.flatMap(({ delays }) => delays))
+    const stallSummary = describeStall(getGradedRuns('stall')[0])
     return {
-      summary: `As the cluster grew, your traffic ${describeTrend(rows.map(({ load }) => format.metric(load)))} messages/s per node. Noticing a crash took ${describeRange(rows.flatMap(({ delays }) => delays))}. ${describeStall(getGradedRuns('stall')[0])}`,
+      summary:
+        `As the cluster grew, your traffic ${loadTrend} messages/s per node. ` +
+        `Noticing a crash took ${detectionTimes}. ${stallSummary}`,
       table: {
         columns: [
           { heading: 'nodes' },

@@ -29,7 +29,9 @@ export const mistakes: Mistake[] = [
         .flatMap(({ event }) => (run.triggerOf(event).kind === 'timer' ? event : []))
         .filter((send) => ping.at <= send.at && send.at < at + 1000)
       const isPeriodic = pairwise(sends).every(([a, b]) => b.body.type === a.body.type && b.at - a.at > 900)
-      const text = `The broken link dropped ${observer}'s "${ping.body.type}" to ${member} at ${format.time(ping.at)}. At ${format.time(at)}, ${observer} stopped listing it as alive without asking any other node.`
+      const text =
+        `The broken link dropped ${observer}'s "${ping.body.type}" to ${member} at ${format.time(ping.at)}. ` +
+        `At ${format.time(at)}, ${observer} stopped listing it as alive without asking any other node.`
       if (sends[0] === ping && isPeriodic) yield cite([ping, suspicion.event], text)
     },
   },
@@ -53,7 +55,8 @@ export const mistakes: Mistake[] = [
     slug: 'incarnation-not-raised',
     title: "A suspect doesn't raise its incarnation",
     cause:
-      'The node ignores the suspicion, or refutes it without increasing its incarnation number. "Suspect" overrides "alive" at the same incarnation.',
+      'The node ignores the suspicion, or refutes it without increasing its incarnation number. ' +
+      '"Suspect" overrides "alive" at the same incarnation.',
     fix: 'Check that a node that is suspected or dropped at incarnation i gossips "alive" with incarnation i + 1.',
     reasons: ['live-member-dropped'],
     isRefutedBy: (run) => getAllChanges(run).some(({ incarnation }) => incarnation > 0),
@@ -62,7 +65,10 @@ export const mistakes: Mistake[] = [
       // If no node accepts a gossiped suspicion, the bug is in the merge.
       if (!findSuspicions(run).some((entry) => entry.state === 'suspect' && isGossiped(run, entry))) return
       for (const delivery of findUpdates(run, member, member, 'suspect')) {
-        const text = `${delivery.src} told ${member} at ${format.time(delivery.at)} that it was suspected, but ${member} stayed at incarnation 0. ${observer} dropped it at ${format.time(at)}.`
+        const text =
+          `${delivery.src} told ${member} at ${format.time(delivery.at)} that it was suspected, ` +
+          `but ${member} stayed at incarnation 0. ` +
+          `${observer} dropped it at ${format.time(at)}.`
         if (delivery.at < at) yield cite([delivery, event], text)
       }
     },
@@ -82,7 +88,10 @@ export const mistakes: Mistake[] = [
       const refutation = findRefutation(run, drop)
       if (refutation?.state !== 'alive') return
       for (const delivery of findUpdates(run, observer, member, refutation.incarnation)) {
-        const text = `${observer} dropped ${member} at incarnation ${drop.incarnation}. It received incarnation ${refutation.incarnation} from ${member} at ${format.time(delivery.at)}, but never listed it again.`
+        const text =
+          `${observer} dropped ${member} at incarnation ${drop.incarnation}. ` +
+          `It received incarnation ${refutation.incarnation} from ${member} at ${format.time(delivery.at)}, ` +
+          'but never listed it again.'
         if (delivery.src === member && delivery.at > Math.max(refutation.at, drop.at))
           yield cite([drop.event, delivery], text)
       }
@@ -92,7 +101,9 @@ export const mistakes: Mistake[] = [
     slug: 'drop-not-refuted',
     title: "A restarted node doesn't refute being dropped",
     cause:
-      'The node restarts at incarnation 0, so its "dropped" status still takes precedence. The node never learns that it was dropped, ignores the update, or fails to raise its incarnation above the one in the update.',
+      'The node restarts at incarnation 0, so its "dropped" status still takes precedence. ' +
+      'The node never learns that it was dropped, ignores the update, ' +
+      'or fails to raise its incarnation above the one in the update.',
     fix: 'Check that replies to its pings say that it was dropped, and that it then picks an incarnation above the one in that update.',
     reasons: ['restarted-member-missing'],
     isRefutedBy: dropsLiveNode,
@@ -102,7 +113,9 @@ export const mistakes: Mistake[] = [
       const own = entryAt(run, member, member, finding.at)
       // A drop after the restart may have undone a successful refutation.
       if (!restart || event.id > restart.id || own?.incarnation !== 0) return
-      const text = `${observer} dropped ${member} at incarnation ${incarnation}. At ${format.time(finding.at)}, the restarted ${member} was still at incarnation 0.`
+      const text =
+        `${observer} dropped ${member} at incarnation ${incarnation}. ` +
+        `At ${format.time(finding.at)}, the restarted ${member} was still at incarnation 0.`
       yield cite([event, own.event], text)
     },
   },

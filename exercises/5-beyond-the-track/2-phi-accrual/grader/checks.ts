@@ -136,16 +136,20 @@ export function isAccurate({ actual, expected }: PhiReading, { relative, absolut
 /** The finding's `value` selects the peer to show in the chart. */
 function failReading({ node, peer, at, peerState, reply, expected, actual }: PhiReading) {
   const gaps = peerState?.gaps ?? []
+  const listedGaps = gaps.map(Math.round).join(', ')
   const summary =
     gaps.length < minGaps
       ? `fewer than ${minGaps}`
-      : `with a mean of ${format.time(mean(gaps))} (in ms: ${gaps.map(Math.round).join(', ')})`
-  const silence = peerState ? ` after ${format.time(at - peerState.at)} of silence` : ''
+      : `with a mean of ${format.time(mean(gaps))} (in ms: ${listedGaps})`
+  const silenceMs = peerState ? at - peerState.at : 0
+  const silence = peerState ? ` after ${format.time(silenceMs)} of silence` : ''
   const prefix = typeof actual === 'string' ? 'the string ' : ''
   const reported = typeof actual === 'number' ? format.number(actual) : prefix + format.value(actual)
+  const wanted = expected === undefined ? 'omitted' : format.number(expected)
+  const gapCount = format.count(gaps.length, 'gap')
   return fail({
     reason: 'wrong-phi',
-    message: `At ${format.time(at)}, ${node}'s φ for ${peer} should be ${expected === undefined ? 'omitted' : format.number(expected)}, but it reported ${reported}.`,
+    message: `At ${format.time(at)}, ${node}'s φ for ${peer} should be ${wanted}, but it reported ${reported}.`,
     value: peer,
     expected,
     actual,
@@ -153,7 +157,8 @@ function failReading({ node, peer, at, peerState, reply, expected, actual }: Phi
       peerState &&
         step.event(
           peerState.delivery,
-          `${node} received ${format.value(peerState.entry)} for ${peer} from ${peerState.delivery.src}. Its window should then have had ${format.count(gaps.length, 'gap')} from this generation, ${summary}.`,
+          `${node} received ${format.value(peerState.entry)} for ${peer} from ${peerState.delivery.src}. ` +
+            `Its window should then have had ${gapCount} from this generation, ${summary}.`,
         ),
       step.cause(step.event(reply, `${node} reported ${reported} for ${peer}${silence}.`)),
     ],
@@ -177,7 +182,9 @@ export function* suspectsByThreshold(run: Run) {
     yield failRequest(operation, {
       reason: 'wrong-suspects',
       replyField: 'suspects',
-      message: `Given its own φ values and threshold ${format.value(request.threshold)}, ${node} should suspect ${format.value(expected)}, but it reported ${format.value(reply.suspects)}.`,
+      message:
+        `Given its own φ values and threshold ${format.value(request.threshold)}, ` +
+        `${node} should suspect ${format.value(expected)}, but it reported ${format.value(reply.suspects)}.`,
       at: operation.reply?.at,
       value: omitted ?? run.nodes.find((peer) => excess(peer) < 0 && listed?.includes(peer)),
       expected,

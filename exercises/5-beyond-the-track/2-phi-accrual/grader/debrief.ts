@@ -8,7 +8,7 @@ const runCount = 5
 const crashedNode = 'n4'
 /** False alarms are counted in this interval. Before it, φ may be 0 for lack of gaps. After it, a node crashes. */
 const healthy = { from: 30_000, to: 120_000 }
-/** Leaves time for the crashed node's last heartbeat to spread on the lossy network. */
+/** When the run ends. This leaves time for the crashed node's last heartbeat to spread on the lossy network. */
 const untilMs = 170_000
 
 /** A longer wait always lowers false alarms, so each threshold is compared with a timeout that is equally fast. */
@@ -19,8 +19,9 @@ export const debrief: DebriefSpec = {
       return thresholds.map((threshold) => ({ loss, threshold, ...compareWithTimeout(runs, threshold) }))
     }
     const [reliable, lossy] = await Promise.all([measure(0), measure(0.5)])
+    const retuning = describeRetuning(reliable[0], lossy[0])
     return {
-      summary: `${describeRetuning(reliable[0], lossy[0])} Each row compares your φ with the fixed timeout that detects a crash equally fast.`,
+      summary: `${retuning} Each row compares your φ with the fixed timeout that detects a crash equally fast.`,
       table: {
         columns: [
           { heading: 'loss', unit: 'fraction' },
@@ -42,7 +43,8 @@ export const debrief: DebriefSpec = {
       ...([...reliable, ...lossy].some(({ detectionMs }) => detectionMs === null) && ungradedRuns),
       method: `${nodeCount} nodes, mean of ${runCount} runs. A false alarm is a poll that suspects a healthy peer.`,
       limitation:
-        'no threshold can tell a partitioned node from a crashed one. And a node that crashes before its sixth heartbeat is never suspected.',
+        'no threshold can tell a partitioned node from a crashed one. ' +
+        'And a node that crashes before its sixth heartbeat is never suspected.',
     }
   },
 }

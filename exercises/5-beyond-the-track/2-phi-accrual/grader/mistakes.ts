@@ -6,7 +6,9 @@ export const mistakes: Mistake[] = [
     slug: 'natural-logarithm',
     title: 'φ is 2.3 times too large',
     cause:
-      'The elapsed time divided by the mean gap (t / m) gives −ln P, where P is the probability of a gap at least that long. But φ is defined as −log₁₀ P.',
+      'The elapsed time divided by the mean gap (t / m) gives −ln P, ' +
+      'where P is the probability of a gap at least that long. ' +
+      'But φ is defined as −log₁₀ P.',
     fix: 'Divide the result by Math.LN10.',
     ...matchRuleChange('t / m is not divided by ln 10', { divisor: 1 }),
   },
@@ -14,7 +16,8 @@ export const mistakes: Mistake[] = [
     slug: 'counts-stale-heartbeats',
     title: 'Stale entries count as heartbeats',
     cause:
-      "The node counts repeated copies of an entry as new heartbeats. Peers keep relaying a crashed node's last entry, so that node's φ never rises.",
+      'The node counts repeated copies of an entry as new heartbeats. ' +
+      "Peers keep relaying a crashed node's last entry, so that node's φ never rises.",
     fix: 'Check that a heartbeat is recorded only if the incoming entry is strictly newer than the stored one.',
     ...matchRuleChange(
       'a repeated entry counts as a heartbeat',
@@ -27,7 +30,8 @@ export const mistakes: Mistake[] = [
     slug: 'ignores-generation',
     title: 'Generations are ignored',
     cause:
-      "The node compares versions but ignores generations. A peer's version resets when it restarts, so its new heartbeats look stale and it appears to be dead.",
+      'The node compares versions but ignores generations. ' +
+      "A peer's version resets when it restarts, so its new heartbeats look stale and it appears to be dead.",
     fix: 'Check that the entry with the higher generation counts as newer, regardless of version.',
     ...matchRuleChange(
       'only versions are compared',
@@ -39,7 +43,8 @@ export const mistakes: Mistake[] = [
     slug: 'outage-counted-as-gap',
     title: 'The outage counts as a gap',
     cause:
-      "The node records a peer's outage as one huge gap between heartbeats. That gap inflates the mean, so φ rises too slowly the next time the peer crashes.",
+      "The node records a peer's outage as one huge gap between heartbeats. " +
+      'That gap inflates the mean, so φ rises too slowly the next time the peer crashes.',
     fix: "Check that a higher generation clears the peer's gap history, and that its arrival doesn't add a gap.",
     ...matchRuleChange('gaps are kept across a restart', { resetsGaps: false }),
   },

@@ -57,7 +57,7 @@ const faultModel: FaultModel = {
   clockStepMs: { min: 1000, max: 120_000 },
 }
 
-/** Enough for a restarted node's peers to record five gaps. */
+/** The settling time at the end of a run: enough for a restarted node's peers to record five gaps. */
 const settleMs = 20_000
 
 const drawThresholds = (rng: Rng) =>
@@ -167,7 +167,9 @@ export const problem: Problem = {
       const ping = run.messages({ from: observer, to: member }).find(({ event }) => event.at < at)
       yield fail({
         reason: 'healthy-member-suspected',
-        message: `No node crashed and no message was lost, but with ${format.time(slowLatencyMs)} of latency, ${suspected.size} of ${run.nodes.length} nodes were suspected.`,
+        message:
+          `No node crashed and no message was lost, but with ${format.time(slowLatencyMs)} of latency, ` +
+          `${suspected.size} of ${run.nodes.length} nodes were suspected.`,
         value: member,
         steps: [
           ping && step.sent(ping),

@@ -40,7 +40,10 @@ export function* limitsMessageGrowth(run: Run) {
   if (isBounded) return
   yield fail({
     reason: 'messages-grow',
-    message: `The largest message grew from ${format.number(early.bytes)} bytes before ${format.time(earlyUntil)} to ${format.number(late.bytes)} after ${format.time(lateFrom)}, for the same five elements. The limit is ${maxGrowth} times the original size.`,
+    message:
+      `The largest message grew from ${format.number(early.bytes)} bytes before ${format.time(earlyUntil)} ` +
+      `to ${format.number(late.bytes)} after ${format.time(lateFrom)}, for the same five elements. ` +
+      `The limit is ${maxGrowth} times the original size.`,
     expected: maxGrowth * early.bytes,
     actual: late.bytes,
     steps: [early.sent && step.sent(early.sent), late.sent && step.sent(late.sent)],

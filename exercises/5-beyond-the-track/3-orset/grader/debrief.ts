@@ -33,8 +33,14 @@ export const debrief: DebriefSpec = {
     const trend = isBounded
       ? 'repeated removals add little or nothing to your gossip'
       : 'your gossip grows with the history of the set'
+    const removalCount = churn.requests('remove').length
+    const earlySize = format.bytes(early.bytes)
+    const lateSize = format.bytes(late.bytes)
     return {
-      summary: `Your remove cancels the adds that it observed, not the element. In a run with ${churn.requests('remove').length} removals, your largest message was ${format.bytes(early.bytes)} in the first ${format.time(earlyUntil)}, and ${format.bytes(late.bytes)} after ${format.time(lateFrom)}, so ${trend}.`,
+      summary:
+        'Your remove cancels the adds that it observed, not the element. ' +
+        `In a run with ${removalCount} removals, your largest message was ` +
+        `${earlySize} in the first ${format.time(earlyUntil)}, and ${lateSize} after ${format.time(lateFrom)}, so ${trend}.`,
       table: {
         columns: ['while partitioned', earlier.label, 'your 5.3'].map((heading) => ({
           heading,
@@ -47,7 +53,9 @@ export const debrief: DebriefSpec = {
       },
       method: 'A separate run, in which two nodes start with {1,2,3}.',
       limitation:
-        'adds win even when they shouldn\'t. If one node revokes a permission while another grants it again, the permission stays. And no merge can enforce a limit, such as "at most 50 seats".',
+        "adds win even when they shouldn't. " +
+        'If one node revokes a permission while another grants it again, the permission stays. ' +
+        'And no merge can enforce a limit, such as "at most 50 seats".',
     }
   },
 }

@@ -15,7 +15,11 @@ export const mistakes: Mistake[] = [
       if (!element?.outcome || !winner || (winner.kind === 'add') === (element.outcome === 'present')) return
       const loser = element.updates.findLast(({ kind }) => kind !== winner.kind)
       if (!loser) return
-      const text = `For ${format.value(element.value)}, ${loser.node}'s "${loser.kind}" at ${format.time(loser.arrival.at)} lost to ${winner.node}'s "${winner.kind}" at ${format.time(winner.arrival.at)}. For every element, the update with the latest local clock time won.`
+      const losingUpdate = `${loser.node}'s "${loser.kind}" at ${format.time(loser.arrival.at)}`
+      const winningUpdate = `${winner.node}'s "${winner.kind}" at ${format.time(winner.arrival.at)}`
+      const text =
+        `For ${format.value(element.value)}, ${losingUpdate} lost to ${winningUpdate}. ` +
+        'For every element, the update with the latest local clock time won.'
       yield cite([loser.operation, winner.operation], text)
     },
     isRefutedBy: (run) =>
@@ -29,12 +33,16 @@ export const mistakes: Mistake[] = [
     slug: 'merges-vectors-first',
     title: 'Merge treats new adds as removed',
     cause:
-      'The merge mistakes each new tag for one that it has already seen and removed. This happens if it merges the version vectors before it compares elements.',
+      'The merge mistakes each new tag for one that it has already seen and removed. ' +
+      'This happens if it merges the version vectors before it compares elements.',
     fix: 'Check that the merge decides which elements to keep before it merges the version vectors.',
     *evidence(run, finding) {
       const drop = findWrongDrop(run, finding)
       if (!drop) return
-      const text = `${drop.node} dropped ${format.value(drop.element.value)} at ${format.time(drop.event.at)} after gossip from ${drop.sender}. No node ever stored an element from gossip.`
+      const label = format.value(drop.element.value)
+      const text =
+        `${drop.node} dropped ${label} at ${format.time(drop.event.at)} after gossip from ${drop.sender}. ` +
+        'No node ever stored an element from gossip.'
       yield cite([drop.event], text)
     },
     isRefutedBy: (run) => run.events('learn').some((event) => run.triggerOf(event).kind === 'node'),
@@ -48,7 +56,9 @@ export const mistakes: Mistake[] = [
     *evidence(run, finding) {
       const { add, loss, isRepeat } = findFailedReAdd(run, finding) ?? {}
       if (!add || !loss || !isRepeat) return
-      const text = `${add.node} re-added ${format.value(loss.value)} at ${format.time(add.arrival.at)} with no effect. Re-adds failed only on nodes that had added the element before.`
+      const text =
+        `${add.node} re-added ${format.value(loss.value)} at ${format.time(add.arrival.at)} with no effect. ` +
+        'Re-adds failed only on nodes that had added the element before.'
       yield cite([loss, add.operation], text)
     },
     isRefutedBy: (run) => findReAdds(run).some(({ isVisible, isRepeat }) => isVisible === isRepeat),
@@ -57,12 +67,16 @@ export const mistakes: Mistake[] = [
     slug: 'tombstones-without-tags',
     title: "Removed elements can't be re-added",
     cause:
-      'A tombstone hides the whole element, as in task 4.2, or every add gets the same tag. A removed element therefore stays hidden when a client re-adds it.',
+      'A tombstone hides the whole element, as in task 4.2, or every add gets the same tag. ' +
+      'A removed element therefore stays hidden when a client re-adds it.',
     fix: 'Check that each add gets a unique tag, and that a remove hides only the tags that it saw, not the element itself.',
     *evidence(run, finding) {
       const { add, loss } = findFailedReAdd(run, finding) ?? {}
       if (!add || !loss) return
-      const text = `${add.node} removed ${format.value(loss.value)} at ${format.time(loss.at)}. It acknowledged a new add at ${format.time(add.arrival.at)}, but the element didn't appear. No re-add ever took effect.`
+      const text =
+        `${add.node} removed ${format.value(loss.value)} at ${format.time(loss.at)}. ` +
+        `It acknowledged a new add at ${format.time(add.arrival.at)}, but the element didn't appear. ` +
+        'No re-add ever took effect.'
       yield cite([loss, add.operation], text)
     },
     isRefutedBy: (run) => findReAdds(run).some(({ isVisible }) => isVisible),
@@ -71,7 +85,8 @@ export const mistakes: Mistake[] = [
     slug: 'removes-concurrent-adds',
     title: 'Remove deletes concurrent adds',
     cause:
-      'A removal applies to the whole element instead of to specific tags. Receivers then delete even the tags that the removing node never saw.',
+      'A removal applies to the whole element instead of to specific tags. ' +
+      'Receivers then delete even the tags that the removing node never saw.',
     fix: 'Check that a remove affects only the tags that its node had seen, and that an element with any other tag stays in the set.',
     *evidence(run, finding) {
       const drop = findWrongDrop(run, finding)
@@ -79,7 +94,10 @@ export const mistakes: Mistake[] = [
       const { element, node, event, sender } = drop
       for (const { add, remove } of findConflicts(run, element)) {
         if (![add, remove].every(({ arrival }) => getHappensBefore(run)(arrival, node, event.id))) continue
-        const text = `${add.node} added ${format.value(element.value)} at ${format.time(add.arrival.at)}, and ${node} dropped it at ${format.time(event.at)}, after gossip from ${sender}. ${remove.node}'s remove couldn't have observed that add.`
+        const text =
+          `${add.node} added ${format.value(element.value)} at ${format.time(add.arrival.at)}, ` +
+          `and ${node} dropped it at ${format.time(event.at)}, after gossip from ${sender}. ` +
+          `${remove.node}'s remove couldn't have observed that add.`
         yield cite([add.operation, remove.operation, event], text)
       }
     },

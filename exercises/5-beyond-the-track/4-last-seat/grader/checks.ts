@@ -97,7 +97,9 @@ export function* sellsOut(run: Run) {
   const areSeatsLost = sum(run.nodes.map(getBalances(run))) === 0
   yield fail({
     reason: areSeatsLost ? 'seats-lost' : 'seats-unsold',
-    message: `The nodes sold only ${sales.length} of ${format.count(seats, 'seat')}, then turned away ${format.count(laterBuys.length, 'buyer')}.`,
+    message:
+      `The nodes sold only ${sales.length} of ${format.count(seats, 'seat')}, ` +
+      `then turned away ${format.count(laterBuys.length, 'buyer')}.`,
     at,
     expected: seats,
     actual: sales.length,
@@ -132,9 +134,13 @@ function* checkPartitionSales(run: Run, getQuota: (share: number, buyers: number
       if (sold >= expected) continue
       const rejected = buys.find(({ outcome }) => outcome === 'rejected')
       const example = rejected ?? buys.find(({ repliedAt }) => repliedAt >= to)
+      const interval = `from ${format.time(from)} to ${format.time(to)}`
+      const buyers = format.count(buys.length, 'buyer')
       yield fail({
         reason: 'share-unsold-in-partition',
-        message: `While partitioned from ${format.time(from)} to ${format.time(to)}, ${format.list(side)} had ${format.count(buys.length, 'buyer')} but sold ${sold} of the expected ${format.count(expected, 'seat')}.`,
+        message:
+          `While partitioned ${interval}, ${format.list(side)} had ${buyers} ` +
+          `but sold ${sold} of the expected ${format.count(expected, 'seat')}.`,
         at: rejected?.repliedAt ?? from,
         expected,
         actual: sold,

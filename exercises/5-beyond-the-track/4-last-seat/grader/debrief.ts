@@ -21,8 +21,14 @@ export const debrief: DebriefSpec = {
       sell('all at n1', ['n1']),
       sell('all at n1, partitioned', ['n1'], [isolation]),
     ])
+    const spreadShare = format.percent(spread.immediate / seats)
+    const busyShare = format.percent(busy.immediate / seats)
+    const turnedAway = format.count(seats - isolated.sold, 'buyer')
     return {
-      summary: `You served ${format.percent(spread.immediate / seats)} of the buyers at once when they were spread evenly, and ${format.percent(busy.immediate / seats)} when they all came to one node. Escrow lets a node sell its own balance without waiting for a peer.`,
+      summary:
+        `You served ${spreadShare} of the buyers at once when they were spread evenly, ` +
+        `and ${busyShare} when they all came to one node. ` +
+        'Escrow lets a node sell its own balance without waiting for a peer.',
       table: {
         columns: [
           { heading: 'buyers' },
@@ -39,7 +45,10 @@ export const debrief: DebriefSpec = {
       },
       ...(Math.min(spread.sold, busy.sold) < seats && ungradedRuns),
       method: `${replicaIds.length} nodes, ${seats} seats and ${seats} buyers, ${everyMs} ms apart. One run per row.`,
-      limitation: `never overselling costs availability. Cut off from its peers, n1 turned away ${format.count(seats - isolated.sold, 'buyer')} while as many seats went unsold. If a node dies, its balance is stranded for good.`,
+      limitation:
+        'never overselling costs availability. ' +
+        `Cut off from its peers, n1 turned away ${turnedAway} while as many seats went unsold. ` +
+        'If a node dies, its balance is stranded for good.',
     }
   },
 }

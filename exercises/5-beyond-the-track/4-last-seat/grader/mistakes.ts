@@ -47,7 +47,10 @@ export const mistakes: Mistake[] = [
           between.some((other) => other.node === node && other.amount < 0)
         )
           continue
-        const text = `${grant.node} gave up ${format.count(amount, 'seat')}. Its "${trigger.body?.type}" added them to ${node} at ${format.time(first.at)}, and a duplicate added them again at ${format.time(repeat.at)}.`
+        const text =
+          `${grant.node} gave up ${format.count(amount, 'seat')}. ` +
+          `Its "${trigger.body?.type}" added them to ${node} at ${format.time(first.at)}, ` +
+          `and a duplicate added them again at ${format.time(repeat.at)}.`
         yield cite([first.cause, repeat.cause], text)
       }
     },
@@ -56,7 +59,9 @@ export const mistakes: Mistake[] = [
     slug: 'premature-rejection',
     title: 'Buyers are rejected before peers reply',
     cause:
-      'When the node runs out of seats, it asks its peers for more but rejects the buyer without waiting for their replies. The extra seats arrive too late for that buyer.',
+      'When the node runs out of seats, it asks its peers for more ' +
+      'but rejects the buyer without waiting for their replies. ' +
+      'The extra seats arrive too late for that buyer.',
     fix: 'Request seats with node.rpc, and await the replies before responding to the buyer. Buyers time out after 1 s.',
     reasons: ['rejected-with-seats-left'],
     /** A node that answers a buyer when a peer's message arrives does wait for its peers. */
@@ -69,7 +74,9 @@ export const mistakes: Mistake[] = [
       for (const { node, amount, at, cause } of findTransfers(run)) {
         let origin: TraceEvent | undefined = cause
         while (origin && origin.id > arrival.id) origin = run.trace.events[origin.cause ?? -1]
-        const text = `${node} rejected ${buy.client} immediately, while asking its peers for seats. It received ${format.count(amount, 'seat')} at ${format.time(at)}.`
+        const text =
+          `${node} rejected ${buy.client} immediately, while asking its peers for seats. ` +
+          `It received ${format.count(amount, 'seat')} at ${format.time(at)}.`
         if (node === buy.node && amount > 0 && at > arrival.at && origin === arrival)
           yield cite([buy, cause], text)
       }
@@ -86,7 +93,9 @@ export const mistakes: Mistake[] = [
       const buy = findRejection(run, finding)
       const balanceOf = getBalances(run, buy?.sent.event)
       if (!buy || balanceOf(buy.node) !== 0 || run.messages().length > 0) return
-      const text = `${buy.node} rejected ${buy.client} while its peers had seats: ${formatCounts(run, balanceOf)}. The nodes exchanged no messages in this run.`
+      const text =
+        `${buy.node} rejected ${buy.client} while its peers had seats: ${formatCounts(run, balanceOf)}. ` +
+        'The nodes exchanged no messages in this run.'
       yield cite([buy], text)
     },
   },

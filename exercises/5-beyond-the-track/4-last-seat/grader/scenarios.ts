@@ -248,12 +248,18 @@ export const problem: Problem = {
     if (sales.length <= seats) return
     yield fail({
       reason: 'oversold',
-      message: `During a partition, the nodes sold ${sales.length} tickets for ${seats} seats. Merging their counts afterward can't undo a sale.`,
+      message:
+        `During a partition, the nodes sold ${sales.length} tickets for ${seats} seats. ` +
+        "Merging their counts afterward can't undo a sale.",
       steps: [
         ...run.events('partition').map(step.fault),
-        ...sales.map(({ node, sent }, i) =>
-          step.event((sent.reply ?? sent).event, `${node} sold a ticket, which made ${i + 1} in total.`),
-        ),
+        ...sales.map(({ node, sent }, i) => {
+          const soldSoFar = i + 1
+          return step.event(
+            (sent.reply ?? sent).event,
+            `${node} sold a ticket, which made ${soldSoFar} in total.`,
+          )
+        }),
       ],
     })
   },

@@ -21,7 +21,9 @@ export const challenges: Challenge[] = [
     requests: [addTen, addThree, read],
     faults: { restart: 1, partition: 2 },
     evaluate: losesAdd,
-    hint: 'A restarted node counts from zero under its old name, until gossip reminds it. While the clock is paused, an action takes only 1 ms.',
+    hint:
+      'A restarted node counts from zero under its old name, until gossip reminds it. ' +
+      'While the clock is paused, an action takes only 1 ms.',
     lesson:
       'The node reused its ID with a fresh count, so merges kept only one of its two counts. Riak lost writes this way.',
     source: { title: "Riak's issue 679", url: 'https://github.com/basho/riak_kv/issues/679' },
@@ -78,7 +80,10 @@ export const challenges: Challenge[] = [
         },
         {
           advice:
-            "Or keep new adds out of the node's entry, but in its reads, until every peer has sent its state in reply to this incarnation. Other gossip may predate the restart. One absent peer then keeps those adds from spreading.",
+            "Or keep new adds out of the node's entry, but in its reads, " +
+            'until every peer has sent its state in reply to this incarnation. ' +
+            'Other gossip may predate the restart. ' +
+            'One absent peer then keeps those adds from spreading.',
           program: 'repairs/reused-identity.hold-back.ts',
         },
       ],

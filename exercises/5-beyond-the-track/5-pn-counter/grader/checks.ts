@@ -18,7 +18,7 @@ export const replyWithinMs = 1000
 /** Measured from the last fault or the last add, whichever is later. */
 export const convergeWithinMs = 5000
 
-/** One entry per node takes about 100 bytes. A list of the missed deltas takes over 7,000. */
+/** The catch-up budget. One entry per node takes about 100 bytes, and a list of the missed deltas over 7,000. */
 const maxCatchUpBytes = 3000
 
 export const findAddsUntil = (run: Run, at: number) =>
@@ -79,10 +79,11 @@ function* keepsTotal(run: Run, deadline: number, endsAt: number) {
     const at = Math.max(deadline, change.at)
     const sent = run.messages({ to: node }).filter(({ event }) => event.at > change.at && event.at < at)
     const lastMessage = sent.findLast(hasPayload)
+    const addsClause = adds.length === 1 ? 'the only add was' : `the adds (${listDeltas(adds)}) sum to`
     yield fail({
       reason: 'wrong-total',
       nodes: [node],
-      message: `${node}'s value was ${after} at ${format.time(at)}, but ${adds.length === 1 ? 'the only add was' : `the adds (${listDeltas(adds)}) sum to`} ${total}.`,
+      message: `${node}'s value was ${after} at ${format.time(at)}, but ${addsClause} ${total}.`,
       expected: total,
       actual: after,
       steps: [
@@ -117,9 +118,14 @@ export function* catchesUpCheaply(run: Run) {
     const distinct = [...groupBy(received, (sent) => getContentKey(sent.event.body)).values()]
     const bytes = sum(distinct.map(([first]) => getBodyBytes(first.event.body)))
     if (bytes < maxCatchUpBytes) continue
+    const missedAdds = format.count(adds.length, 'add')
+    const messageCount = format.count(distinct.length, 'distinct message')
     yield fail({
       reason: 'state-grows-with-adds',
-      message: `${node} missed ${format.count(adds.length, 'add')}, and received ${format.bytes(bytes)} in ${format.count(distinct.length, 'distinct message')} to catch up. It should need under ${format.bytes(maxCatchUpBytes)}, however many adds it missed. Send totals instead of individual adds.`,
+      message:
+        `${node} missed ${missedAdds}, and received ${format.bytes(bytes)} in ${messageCount} to catch up. ` +
+        `It should need under ${format.bytes(maxCatchUpBytes)}, however many adds it missed. ` +
+        'Send totals instead of individual adds.',
       at,
       expected: maxCatchUpBytes,
       actual: bytes,

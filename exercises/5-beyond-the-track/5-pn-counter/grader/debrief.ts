@@ -14,8 +14,12 @@ export const debrief: DebriefSpec = {
     const right = readBefore('n5', healedAt)
     const earlier = findAddsUntil(run, run.partitions[0]?.from ?? 0)
     const during = adds.filter((add) => !earlier.includes(add))
+    const total = sumDeltas(adds)
+    const mergeSummary = describeMerges(left, right, total)
     return {
-      summary: `Your nodes converged on ${sumDeltas(adds)}. When the partition healed, n1 read ${left} and n5 read ${right}. ${describeMerges(left, right, sumDeltas(adds))}`,
+      summary:
+        `Your nodes converged on ${total}. ` +
+        `When the partition healed, n1 read ${left} and n5 read ${right}. ${mergeSummary}`,
       table: {
         columns: ['node', 'added before', 'added during', 'value at the heal', 'final value'].map(
           (heading) => ({

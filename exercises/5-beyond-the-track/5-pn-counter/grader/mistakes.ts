@@ -22,13 +22,17 @@ export const mistakes: Mistake[] = [
     slug: 'double-counting',
     title: 'Adds are counted more than once',
     cause: "The program adds a peer's total or delta to its own, even if it has already counted it.",
-    fix: "Check that receiving the same message twice doesn't change the value, and that a node's own entry never includes its peers' adds.",
+    fix:
+      "Check that receiving the same message twice doesn't change the value, " +
+      "and that a node's own entry never includes its peers' adds.",
     reasons: ['impossible-value', 'wrong-total'],
     *evidence(run) {
       for (const { node, at, after, from, message, event } of findMerges(run)) {
         // Comparing magnitudes rules out a wrong sign as the explanation.
         const limit = sum(findAddsUntil(run, at).map((add) => Math.abs(getDelta(add))))
-        const text = `At ${format.time(at)}, a message from ${from} changed ${node}'s value to ${after}. Even without their signs, the deltas so far sum to only ${limit}.`
+        const text =
+          `At ${format.time(at)}, a message from ${from} changed ${node}'s value to ${after}. ` +
+          `Even without their signs, the deltas so far sum to only ${limit}.`
         if (Math.abs(after) > limit) yield cite([message, event], text)
       }
     },
@@ -38,12 +42,18 @@ export const mistakes: Mistake[] = [
     title: "A merge replaces one node's adds with another's",
     cause:
       "A node's value became the sender's, so the merge may keep only one count, or let an old count overwrite a newer one.",
-    fix: 'Check that each node adds only to its own entry, that a merge keeps the larger count for each entry, and that a read returns the sum.',
+    fix:
+      'Check that each node adds only to its own entry, that a merge keeps the larger count for each entry, ' +
+      'and that a read returns the sum.',
     reasons: ['wrong-total'],
     *evidence(run) {
       for (const { node, at, before, after, from, message, event } of findMerges(run)) {
         const sumAt = (id: string) => sumDeltas(findAddsUntil(run, at).filter((add) => add.node === id))
-        const text = `Clients added ${before} at ${node} and ${after} at ${from}. At ${format.time(at)}, a message from ${from} changed ${node}'s value to ${after} instead of ${before + after}.`
+        const combined = before + after
+        const text =
+          `Clients added ${before} at ${node} and ${after} at ${from}. ` +
+          `At ${format.time(at)}, a message from ${from} changed ${node}'s value to ${after} ` +
+          `instead of ${combined}.`
         if (before > 0 && after > 0 && before === sumAt(node) && after === sumAt(from))
           yield cite([message, event], text)
       }
@@ -59,7 +69,9 @@ export const mistakes: Mistake[] = [
     *evidence(run) {
       if (findMerges(run).length === 0) return
       for (const { node, at, before, after, event } of getChanges(run)) {
-        const text = `At ${format.time(at)}, ${node}'s value fell from ${before} to ${after}. Messages between nodes raised values in this run, but never lowered one.`
+        const text =
+          `At ${format.time(at)}, ${node}'s value fell from ${before} to ${after}. ` +
+          'Messages between nodes raised values in this run, but never lowered one.'
         if (after < before) yield cite([event], text)
       }
     },

@@ -24,7 +24,8 @@ export const challenges: Challenge[] = [
     evaluate: missesWrite,
     hint: "What does buildDelta do after an entry that doesn't fit, and what does the receiver's digest say afterward?",
     lesson:
-      "A smaller, later entry took the place of one that didn't fit. The receiver's version then covered both, so it never asked for the skipped one.",
+      "A smaller, later entry took the place of one that didn't fit. " +
+      "The receiver's version then covered both, so it never asked for the skipped one.",
     source: {
       title: 'Efficient reconciliation and flow control for anti-entropy protocols',
       url: 'https://www.cs.cornell.edu/home/rvr/papers/flowgossip.pdf',

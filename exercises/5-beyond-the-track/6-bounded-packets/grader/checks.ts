@@ -11,14 +11,17 @@ import {
   type QuietInterval,
 } from './model.ts'
 
-/** Leaves room for a hybrid clock, which runs ahead during a burst. */
+/** How far a write's `ts` may be from its node's clock. A hybrid clock runs ahead during a burst. */
 const clockToleranceSeconds = 1
 
+/** How long idle traffic is measured, starting at a convergence deadline. */
 export const idleWindowMs = 20_000
+/** The largest allowed ratio of a large store's idle traffic to a small store's. */
 const maxIdleGrowth = 2
-/** Below this, one message more or less would decide the ratio. */
+/** Idle traffic up to this rate always passes, because one message more or less would decide the ratio. */
 const freeIdleBytesPerSecond = 100
 
+/** How soon a new write must reach a node that is still catching up on a backlog. */
 export const fairWithinMs = 3000
 
 export function* timestampsFollowClock(run: Run) {
@@ -26,10 +29,13 @@ export function* timestampsFollowClock(run: Run) {
   for (const { operation, node, reply, arrival } of run.exchanges('write')) {
     const clock = readClock(node, arrival) / 1000
     if (typeof reply.ts === 'number' && Math.abs(reply.ts - clock) <= clockToleranceSeconds) continue
+    const roundedClock = Number(clock.toFixed(3))
     yield failRequest(operation, {
       reason: 'wrong-timestamp',
       replyField: 'ts',
-      message: `A write's ts should be within 1 s of its node's clock, which read ${Number(clock.toFixed(3))}. ${node} replied with ${format.value(reply.ts)}.`,
+      message:
+        `A write's ts should be within 1 s of its node's clock, which read ${roundedClock}. ` +
+        `${node} replied with ${format.value(reply.ts)}.`,
     })
   }
 }
@@ -38,12 +44,12 @@ export const storesOnlyReceivedValues = (run: Run) => checkCausalPaths(run, getW
 
 export function* converges(run: Run, withinMs = convergeWithinMs) {
   const intervals = listQuietIntervals(run.plan, withinMs).filter(({ deadline }) => deadline <= run.endsAt)
-  // Shrinking can produce such a plan, but the task promises that it doesn't happen.
+  // A crash is early if it follows a write without a quiet interval in which that write could spread.
+  // The task promises that this doesn't happen, but shrinking can produce such a plan.
+  const followsWrite = (at: number) => getWrites(run).some(({ received }) => received.at <= at)
+  const endsQuietInterval = (at: number) => intervals.some(({ until }) => until === at)
   const hasEarlyCrash = run.plan.faults.some(
-    (fault) =>
-      fault.kind === 'crash' &&
-      getWrites(run).some(({ received }) => received.at <= fault.at) &&
-      !intervals.some(({ until }) => until === fault.at),
+    (fault) => fault.kind === 'crash' && followsWrite(fault.at) && !endsQuietInterval(fault.at),
   )
   if (hasEarlyCrash) yield skip('a node crashed before the writes had to have spread')
   else if (intervals.length === 0) yield skip('the run ends before the convergence deadline')
@@ -57,24 +63,32 @@ const causeClauses: Partial<Record<QuietInterval['cause'], string>> = {
   crash: 'the restart',
 }
 
-/** The oldest missing write is where replication went wrong. After a restart, the node's own writes say more. */
+/**
+ * Fails for each winning write that some node lacks during the interval. The oldest comes first, because that is where
+ * replication went wrong. Writes that a node accepted after a restart go ahead of the rest, because they reveal more.
+ */
 function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number) {
   const { deadline, cause } = interval
   const listStates = createStateReader(run, interval)
   const rank = (write: StoreWrite) => (findRestartBefore(run, write) ? 0 : 1)
   const winners = listWinners(run, deadline)
-  for (const write of run.events('crash').length > 0 ? winners.sort((a, b) => rank(a) - rank(b)) : winners) {
+  if (run.events('crash').length > 0) winners.sort((a, b) => rank(a) - rank(b))
+  for (const write of winners) {
     const { key, entryId } = write
-    const wrong = listStates(key).filter(
+    const wrongStates = listStates(key).filter(
       ({ value }) => value === undefined || formatStoreEntry(key, value) !== entryId,
     )
-    const first = wrong.find(({ node }) => node === write.node) ?? wrong[0]
-    if (first === undefined) continue
-    const { node, value: actual, at } = first
+    const example = wrongStates.find(({ node }) => node === write.node) ?? wrongStates[0]
+    if (example === undefined) continue
+    const { node, value: actual, at } = example
     const restart = findRestartBefore(run, write)
+    const causeClause = causeClauses[cause] ?? 'the last fault'
+    const held = actual === undefined ? 'no value' : format.value(actual)
     yield fail({
       reason: restart && node !== write.node ? 'write-after-restart-missing' : 'not-converged',
-      message: `${format.time(withinMs)} after ${causeClauses[cause] ?? 'the last fault'}, every node should have ${formatKeyValue(write)}. ${node} had ${actual === undefined ? 'no value' : format.value(actual)} at ${format.time(at)}.`,
+      message:
+        `${format.time(withinMs)} after ${causeClause}, every node should have ${formatKeyValue(write)}. ` +
+        `${node} had ${held} at ${format.time(at)}.`,
       at: deadline,
       key,
       // An entry ID only identifies events for an observed key.
@@ -87,7 +101,7 @@ function* findMissingWinners(run: Run, interval: QuietInterval, withinMs: number
   }
 }
 
-/** If the writer had restarted, what it wrote before may be why its peers ignore it now. */
+/** Steps for the writer's restart, if any, and its first write before it. That may be why peers ignore it now. */
 function describeRestart(run: Run, write: StoreWrite): Step[] {
   const restart = findRestartBefore(run, write)
   if (restart === undefined) return []
@@ -100,30 +114,29 @@ type KeyState = { node: string; at: number; value: Json | undefined }
 /** Returns what the nodes had for a key during the interval, as far as the observer or a client saw. */
 function createStateReader(run: Run, { deadline, until }: QuietInterval): (key: string) => KeyState[] {
   const history = getStoreHistory(run)
-  const reads = groupBy(
-    run
-      .requests('kv_read')
-      .filter(({ invokedAt, reply }) => invokedAt >= deadline && reply && reply.at < until),
-    ({ request }) => request.key,
-  )
+  const settledReads = run
+    .requests('kv_read')
+    .filter(({ invokedAt, reply }) => invokedAt >= deadline && reply && reply.at < until)
+  const reads = groupBy(settledReads, ({ request }) => request.key)
   const observe = (node: string, key: string): KeyState[] => {
     const spans = history.spans(node, key)
-    const changes = spans.flatMap(({ endEvent }) => (endEvent?.kind === 'forget' ? endEvent.at : []))
-    return [deadline, ...changes.filter((at) => deadline < at && at < until)].map((at) => ({
-      node,
-      at,
-      value: spans.find(({ startEvent, endEvent }) => startEvent.at <= at && at < (endEvent?.at ?? Infinity))
-        ?.value,
-    }))
+    const findSpanAt = (at: number) =>
+      spans.find(({ startEvent, endEvent }) => startEvent.at <= at && at < (endEvent?.at ?? Infinity))
+    const changeTimes = spans
+      .flatMap(({ endEvent }) => (endEvent?.kind === 'forget' ? endEvent.at : []))
+      .filter((at) => deadline < at && at < until)
+    return [deadline, ...changeTimes].map((at) => ({ node, at, value: findSpanAt(at)?.value }))
   }
-  return (key) => [
-    ...(history.observedKeys.includes(key) ? run.nodes.flatMap((node) => observe(node, key)) : []),
-    ...(reads.get(key) ?? []).map(({ node, invokedAt, reply }) => ({
+  return (key) => {
+    const isObserved = history.observedKeys.includes(key)
+    const seenByObserver = isObserved ? run.nodes.flatMap((node) => observe(node, key)) : []
+    const seenByClients = (reads.get(key) ?? []).map(({ node, invokedAt, reply }) => ({
       node,
       at: invokedAt,
       value: reply?.body.value,
-    })),
-  ]
+    }))
+    return [...seenByObserver, ...seenByClients]
+  }
 }
 
 /** The messages sent in an interval, and their bytes per second and node. */
@@ -132,6 +145,7 @@ export function measureTraffic(run: Run, from: number, durationMs: number) {
   return { messages, rate: sum(messages.map(getSize)) / run.nodes.length / (durationMs / 1000) }
 }
 
+/** Compares the idle traffic of two quiet intervals: the first with a small store, and the second with a large one. */
 export function* idlesCheaply(run: Run) {
   const [small, large] = listQuietIntervals(run.plan).map(({ deadline }) => ({
     keys: listWinners(run, deadline).length,
@@ -148,9 +162,15 @@ export function* idlesCheaply(run: Run) {
   }
   const { src, dest, body } = largest.event
   const formatRate = (rate: number) => `${format.count(Math.round(rate), 'byte')}/s`
+  const totalSize = format.count(sum(large.messages.map(getSize)), 'byte')
+  const largestSize = format.count(getSize(largest), 'byte')
   yield fail({
     reason: 'idle-traffic-grows',
-    message: `An idle node sent ${formatRate(small.rate)} with ${format.count(small.keys, 'key')}, and ${formatRate(large.rate)} with ${format.number(large.keys)}. The limit is ${formatRate(limit)}. In ${format.time(idleWindowMs)}, the ${run.nodes.length} nodes sent ${format.count(sum(large.messages.map(getSize)), 'byte')}.`,
+    message:
+      `An idle node sent ${formatRate(small.rate)} with ${format.count(small.keys, 'key')}, ` +
+      `and ${formatRate(large.rate)} with ${format.number(large.keys)}. ` +
+      `The limit is ${formatRate(limit)}. ` +
+      `In ${format.time(idleWindowMs)}, the ${run.nodes.length} nodes sent ${totalSize}.`,
     at: run.endsAt,
     expected: Math.round(limit),
     actual: Math.round(large.rate),
@@ -158,13 +178,13 @@ export function* idlesCheaply(run: Run) {
     steps: [
       step.event(
         largest.event,
-        `${src} sent ${dest} the largest idle message, ${format.type(body.type)} with ${format.count(getSize(largest), 'byte')}.`,
+        `${src} sent ${dest} the largest idle message, ${format.type(body.type)} with ${largestSize}.`,
       ),
     ],
   })
 }
 
-/** The last node has the backlog. Only the writes that compete with it are observed. */
+/** Requires new writes to reach the last node in time, although it has a backlog. Only their keys are observed. */
 export function* spreadsPastBacklog(run: Run) {
   const node = run.nodes.at(-1) as string
   const history = getStoreHistory(run)
@@ -174,7 +194,9 @@ export function* spreadsPastBacklog(run: Run) {
     if (hasWrite || deadline > run.endsAt) continue
     yield fail({
       reason: 'write-starved',
-      message: `${format.time(fairWithinMs)} after ${write.node} accepted ${formatKeyValue(write)}, ${node} didn't have it.`,
+      message:
+        `${format.time(fairWithinMs)} after ${write.node} accepted ${formatKeyValue(write)}, ` +
+        `${node} didn't have it.`,
       at: deadline,
       value: write.entryId,
       nodes: [node],

@@ -7,7 +7,7 @@ import { drawWrites, earlierDeadlineMs, planWrites } from './scenarios.ts'
 const nodes = nodeIds(2)
 const storeSizes = [10, 100, 1000]
 const windowMs = 5000
-/** Even 1,000 writes have arrived by then. */
+/** The time allowed for filling the store. Even 1,000 writes have arrived by then. */
 const fillMs = 1000
 
 /** The store grows in stages. Each has time to converge, an idle window, and a window with one write per second. */
@@ -48,8 +48,12 @@ export const debrief: DebriefSpec = {
     const ours = measureStages(own, convergeWithinMs)
     const theirs = measureStages(earlier.run, earlierDeadlineMs)
     const { label } = earlier
+    const ownIdleRate = format.bytes(ours.at(-1)?.idle ?? 0)
+    const earlierIdleRate = format.bytes(theirs.at(-1)?.idle ?? 0)
     return {
-      summary: `With 1,000 keys, each of your idle nodes sent ${format.bytes(ours.at(-1)?.idle ?? 0)}/s. Each node of ${label}, which had no packet limit, sent ${format.bytes(theirs.at(-1)?.idle ?? 0)}/s.`,
+      summary:
+        `With 1,000 keys, each of your idle nodes sent ${ownIdleRate}/s. ` +
+        `Each node of ${label}, which had no packet limit, sent ${earlierIdleRate}/s.`,
       table: {
         columns: [
           { heading: 'keys' },
@@ -68,7 +72,9 @@ export const debrief: DebriefSpec = {
       ...((ours.at(-1)?.idle ?? 0) > 2 * (ours[0]?.idle ?? 0) && ungradedRuns),
       method: `Bytes/s per node, on 2 nodes for ${format.time(windowMs)}. "Writing" is one write per second.`,
       limitation:
-        'here, a node crashes only after its writes have spread. An earlier crash can lose an acknowledged write. In some designs, replicas then disagree for good.',
+        'here, a node crashes only after its writes have spread. ' +
+        'An earlier crash can lose an acknowledged write. ' +
+        'In some designs, replicas then disagree for good.',
     }
   },
 }

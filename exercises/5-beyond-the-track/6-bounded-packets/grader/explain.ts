@@ -9,7 +9,7 @@ export type MissingWrite = { write: StoreWrite; node: string; deadline: number }
 
 export const getSize = ({ event }: SentMessage) => envelopeBytes(event.src, event.dest, event.body)
 
-/** This close to the deadline, a repair should be long over. */
+/** The last part of the time before the deadline. By then, a repair should be long over. */
 const lateMs = 5000
 
 /** The messages that carried the write to the node. Undefined if its value could be mistaken for another field. */
@@ -67,7 +67,10 @@ export function findLateProgress(run: Run, { node, deadline }: MissingWrite) {
   }
   const last = late.at(-1)
   if (last === undefined || late.length < 2) return undefined
-  const text = `${node} was still catching up. In the last ${format.time(lateMs)}, ${late.length} messages brought it ${format.count(writeCount, 'more write')}.`
+  const moreWrites = format.count(writeCount, 'more write')
+  const text =
+    `${node} was still catching up. ` +
+    `In the last ${format.time(lateMs)}, ${late.length} messages brought it ${moreWrites}.`
   return { last, text }
 }
 
@@ -139,6 +142,8 @@ function describeHolder(run: Run, missing: MissingWrite, crash: EventOf<'crash'>
     return [step.cause(carrier.deliveries.length > 0 ? step.received(carrier) : step.sent(carrier))]
   const count = run.messages({ from: holder, to: node }).filter(isRecent).length
   const outcome = count > 0 && listCarriers(run, missing) ? ', but none showed its value' : ''
-  const text = `${holder} still had ${format.value(write.key)}. After the crash, it sent ${node} ${format.count(count, 'message')}${outcome}.`
+  const text =
+    `${holder} still had ${format.value(write.key)}. ` +
+    `After the crash, it sent ${node} ${format.count(count, 'message')}${outcome}.`
   return [step.cause(step.missing(crash.at, text, { node: holder, link: { from: holder, to: node } }))]
 }

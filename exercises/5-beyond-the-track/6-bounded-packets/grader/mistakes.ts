@@ -3,7 +3,7 @@ import { missingReply } from '#mistakes'
 import { findGap, findLateProgress, findOversizedMessage, getSize, type MissingWrite } from './explain.ts'
 import { findRestartBefore, listWinners, maxPacketBytes } from './model.ts'
 
-/** More than any header, and less than a packet. */
+/** The most by which a message counts as slightly too large: more than any header, and less than a packet. */
 const slightlyOverBytes = 200
 
 const reasons = ['not-converged', 'write-after-restart-missing']
@@ -14,7 +14,7 @@ function toMissingWrite(run: Run, finding: Violation | undefined): MissingWrite[
   return finding && write && node ? [{ write, node, deadline: finding.at }] : []
 }
 
-/** While other writes are still arriving, this one may only be waiting for its turn. */
+/** The missing write, unless other writes are still arriving. It may then only be waiting for its turn. */
 const toStuckWrite = (run: Run, finding: Violation | undefined) =>
   toMissingWrite(run, finding).filter((missing) => findLateProgress(run, missing) === undefined)
 
@@ -26,7 +26,9 @@ function* citeOversizedMessage(run: Run, finding: Violation | undefined) {
     const sent = findOversizedMessage(run, missing)
     if (sent === undefined) continue
     const { src, dest, body } = sent.event
-    const text = `${src} sent ${dest} ${format.type(body.type)} with ${format.count(getSize(sent), 'byte')}, which is ${format.number(getSize(sent) - maxPacketBytes)} over the limit.`
+    const size = format.count(getSize(sent), 'byte')
+    const excess = format.number(getSize(sent) - maxPacketBytes)
+    const text = `${src} sent ${dest} ${format.type(body.type)} with ${size}, which is ${excess} over the limit.`
     yield cite([sent], text)
   }
 }
@@ -55,7 +57,9 @@ export const mistakes: Mistake[] = [
     slug: 'slow-repair',
     title: 'Catching up is too slow',
     cause: 'The missing entries are on their way, but too few arrive in each second.',
-    fix: 'Check that each packet is full of entries that the peer lacks. If it is, gossip more often, or ask again as soon as a full packet arrives.',
+    fix:
+      'Check that each packet is full of entries that the peer lacks. ' +
+      'If it is, gossip more often, or ask again as soon as a full packet arrives.',
     reasons,
     *evidence(run, finding) {
       for (const missing of toMissingWrite(run, finding)) {
@@ -68,15 +72,20 @@ export const mistakes: Mistake[] = [
     slug: 'versions-restart',
     title: "A restarted node's writes don't spread",
     cause:
-      'The node numbers its writes from 1 again, but its peers keep the version that they saw before the restart, and skip the writes up to it.',
-    fix: "Check that peers don't keep using the version that they saw before the restart. For each new generation of a node, they must start again from 0.",
+      'The node numbers its writes from 1 again, ' +
+      'but its peers keep the version that they saw before the restart, and skip the writes up to it.',
+    fix:
+      "Check that peers don't keep using the version that they saw before the restart. " +
+      'For each new generation of a node, they must start again from 0.',
     reasons: ['write-after-restart-missing'],
     *evidence(run, finding) {
       for (const { write, node, deadline } of toStuckWrite(run, finding)) {
         const restart = findRestartBefore(run, write)
         const earlier = run.exchanges('write').find((other) => other.node === write.node)
         if (!restart || !earlier || earlier.arrival.id > restart.id) continue
-        const text = `${write.node} accepted writes before and after its restart at ${format.time(restart.at)}. ${node} still lacked a later one, to ${format.value(write.key)}, at ${format.time(deadline)}.`
+        const text =
+          `${write.node} accepted writes before and after its restart at ${format.time(restart.at)}. ` +
+          `${node} still lacked a later one, to ${format.value(write.key)}, at ${format.time(deadline)}.`
         yield cite([earlier.operation, restart, write.operation], text)
       }
     },
@@ -96,7 +105,10 @@ export const mistakes: Mistake[] = [
         const gap = findGap(run, missing)
         const measure = ({ key, value }: typeof write) => JSON.stringify([key, value]).length
         if (!gap?.earlier.length || gap.later.some((other) => measure(other) >= measure(write))) continue
-        const text = `A message to ${node} had earlier and later writes of ${write.node}, but not the longer one to ${format.value(write.key)} between them. No other message had it either.`
+        const text =
+          `A message to ${node} had earlier and later writes of ${write.node}, ` +
+          `but not the longer one to ${format.value(write.key)} between them. ` +
+          'No other message had it either.'
         yield cite([write.operation, gap.message], text)
       }
     },
@@ -112,7 +124,11 @@ export const mistakes: Mistake[] = [
         const { write, node } = missing
         const gap = findGap(run, missing)
         if (!gap?.hasNewest || gap.earlier.length > 0 || getSize(gap.message) < maxPacketBytes / 2) continue
-        const text = `A message to ${node} had ${format.count(gap.later.length, 'later write')} of ${write.node}, including its newest, but not the older one to ${format.value(write.key)}. No other message had it either.`
+        const laterWrites = format.count(gap.later.length, 'later write')
+        const text =
+          `A message to ${node} had ${laterWrites} of ${write.node}, including its newest, ` +
+          `but not the older one to ${format.value(write.key)}. ` +
+          'No other message had it either.'
         yield cite([write.operation, gap.message], text)
       }
     },

@@ -27,7 +27,9 @@ export function checkNoEchoes(run: Run, workload: SetWorkload): Finding {
   const [write] = findWrites(run, workload).get(value) ?? []
   return fail({
     reason: 'echo',
-    message: `${src} echoed ${label} to ${dest} (${pluralize(echoes.length, 'echo', 'echoes')} in this run). Never forward a value to its sender, which already has it.`,
+    message:
+      `${src} echoed ${label} to ${dest} (${pluralize(echoes.length, 'echo', 'echoes')} in this run). ` +
+      'Never forward a value to its sender, which already has it.',
     value,
     expected: 0,
     actual: echoes.length,
@@ -87,7 +89,9 @@ function suggestReply(run: Run, { incoming, outgoing }: Echo): Step | undefined 
   if (type === incoming.body.type || spreadsValues(run, type)) return undefined
   return step.note(
     outgoing.at,
-    `If "${type}" is an ack, make it a reply, which doesn't count as a forward: send the value as an RPC, and reply to it with "${type}". A reply's "in_reply_to" is the request's "msg_id".`,
+    `If "${type}" is an ack, make it a reply, which doesn't count as a forward: ` +
+      `send the value as an RPC, and reply to it with "${type}". ` +
+      `A reply's "in_reply_to" is the request's "msg_id".`,
   )
 }
 

@@ -11,9 +11,13 @@ export function checkNeighborsOnly({ trace, index }: Run): Finding {
     const { src, dest, body } = sent.event
     if (areNeighbors(topology, src, dest)) continue
     const neighbors = topology[src] ?? []
+    const receiver = dest || '""'
+    const allowed = neighbors.length === 0 ? 'no neighbors' : `only ${formatList(neighbors)}`
     return fail({
       reason: 'not-a-neighbor',
-      message: `${src} sent ${formatType(body.type)} to ${dest || '""'}, which isn't its neighbor. The topology gives ${src} ${neighbors.length === 0 ? 'no neighbors' : `only ${formatList(neighbors)}`}.`,
+      message:
+        `${src} sent ${formatType(body.type)} to ${receiver}, which isn't its neighbor. ` +
+        `The topology gives ${src} ${allowed}.`,
       expected: neighbors,
       actual: dest,
       steps: [step.sent(sent)],

@@ -44,7 +44,10 @@ export function describeEndlessRetries(run: Run): string | undefined {
   const advice = isAcked
     ? `${dest} acked it. Stop at the first ack`
     : `${dest} never acked it. Ack duplicates too`
-  return `Your retries never end: ${src} sent ${formatValue(value)} to ${dest} ${formatOccurrences(count)} after ${dest} had it, until the run (${run.plan.scenario}) ended. ${advice}.`
+  return (
+    `Your retries never end: ${src} sent ${formatValue(value)} to ${dest} ${formatOccurrences(count)} ` +
+    `after ${dest} had it, until the run (${run.plan.scenario}) ended. ${advice}.`
+  )
 }
 
 const toLink = ({ event }: SentMessage) => `${event.src} ${event.dest}`

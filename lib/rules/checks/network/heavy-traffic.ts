@@ -69,7 +69,7 @@ function isCapFromTraffic(
   }
 }
 
-/** Quadratic work on a message of this size can take as long as a handler may run. */
+/** The size at which a message counts as large. Quadratic work on it can take as long as a handler may run. */
 const largeMessageBytes = 20_000
 const recentMessages = 100
 
@@ -96,8 +96,12 @@ export function describeTraffic(run: Run): string {
   // The messages include those of startup, so each node's time counts from its own start.
   const seconds =
     sum(run.nodes.map((node) => run.endsAt - getStartMs(run.plan, node))) / run.nodes.length / 1000
-  const rate =
-    seconds >= 1 ? `, or ${formatMetric(messages.length / run.nodes.length / seconds)}/s per node` : ''
+  const messagesPerSecond = messages.length / run.nodes.length / seconds
+  const rate = seconds >= 1 ? `, or ${formatMetric(messagesPerSecond)}/s per node` : ''
   const largest = formatBytes(maxBy(heaviest.sent, (sent) => sent.bytes)?.bytes ?? 0)
-  return `By then, the nodes had sent ${pluralize(messages.length, 'message')} (${formatBytes(bytes)})${rate}. ${formatValue(heaviest.type)} messages of up to ${largest} made up ${formatPercent(heaviest.bytes / bytes)} of the bytes.`
+  const share = formatPercent(heaviest.bytes / bytes)
+  return (
+    `By then, the nodes had sent ${pluralize(messages.length, 'message')} (${formatBytes(bytes)})${rate}. ` +
+    `${formatValue(heaviest.type)} messages of up to ${largest} made up ${share} of the bytes.`
+  )
 }

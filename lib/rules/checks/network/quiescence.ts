@@ -14,9 +14,13 @@ export function checkQuiescence(run: Run, quietAfterMs: number): Finding {
   if (end.kind === 'capped') {
     if (!isStorm(run)) return skip('the run was stopped early')
     const requests = operations.filter(({ client }) => client !== harnessClientId).length
+    const requestCount = pluralize(requests, 'client request')
+    const messageCount = pluralize(serverMessages.length, 'message')
     return fail({
       reason: 'message-storm',
-      message: `Message storm: ${pluralize(requests, 'client request')} caused ${pluralize(serverMessages.length, 'message')}, so the run was stopped. Traffic should die down by itself.`,
+      message:
+        `Message storm: ${requestCount} caused ${messageCount}, so the run was stopped. ` +
+        'Traffic should die down by itself.',
       at: end.at,
       actual: serverMessages.length,
       counted: { noun: 'message', messages: serverMessages },
@@ -29,7 +33,9 @@ export function checkQuiescence(run: Run, quietAfterMs: number): Finding {
   if (first === undefined) return holds
   return fail({
     reason: 'traffic-after-deadline',
-    message: `Traffic should stop ${formatTime(quietAfterMs)} after the last request, but the nodes sent ${pluralize(late.length, 'more message')}.`,
+    message:
+      `Traffic should stop ${formatTime(quietAfterMs)} after the last request, ` +
+      `but the nodes sent ${pluralize(late.length, 'more message')}.`,
     at: first.event.at,
     expected: 0,
     actual: late.length,

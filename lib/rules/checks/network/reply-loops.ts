@@ -3,7 +3,7 @@ import { capitalize, formatNumber, formatTime, formatTimeClause, formatType } fr
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 
-/** Far more than any handshake, or a descent through a Merkle tree. */
+/** The shortest chain of replies that counts as a loop: far more than a handshake or a Merkle tree descent needs. */
 const minLoopLength = 50
 
 /** Describes two nodes that kept replying to each other's replies. */
@@ -26,5 +26,11 @@ export function describeReplyLoop(run: Run): string | undefined {
   const { src, dest, body, at } = last.event
   const request = run.triggerOf(last).body?.type
   const interval = formatTimeClause(at, `from ${formatTime(from)} to ${formatTime(at)}`)
-  return `Your nodes reply to replies, in a loop: ${src} answered ${formatType(request)} reply from ${dest} with ${formatType(body.type)}. ${capitalize(interval)} of the ${run.plan.scenario} run, these two nodes exchanged ${formatNumber(length)} replies in a row. Don't reply to a message that has \`in_reply_to\`.`
+  return (
+    'Your nodes reply to replies, in a loop: ' +
+    `${src} answered ${formatType(request)} reply from ${dest} with ${formatType(body.type)}. ` +
+    `${capitalize(interval)} of the ${run.plan.scenario} run, ` +
+    `these two nodes exchanged ${formatNumber(length)} replies in a row. ` +
+    "Don't reply to a message that has `in_reply_to`."
+  )
 }

@@ -56,7 +56,9 @@ export function checkAcyclic(run: Run): Finding {
       return fail({
         reason: 'cycle',
         nodes: path,
-        message: `The link ${node}–${other} closes a cycle with ${path.join('–')}. A tree has only one path between any two nodes, so no value arrives twice.`,
+        message:
+          `The link ${node}–${other} closes a cycle with ${path.join('–')}. ` +
+          'A tree has only one path between any two nodes, so no value arrives twice.',
         actual: path,
         steps: [describeReport(run, node, other), ...path.slice(1, 5).map((id) => describeReport(run, id))],
       })
@@ -90,7 +92,9 @@ export function checkMaxDegree(run: Run, limit: number): Finding {
     return fail({
       reason: 'degree-too-high',
       nodes: [node],
-      message: `${node} has ${pluralize(neighbors.length, 'tree neighbor')}. The limit is ${limit}, because a node must send every value to all of them.`,
+      message:
+        `${node} has ${pluralize(neighbors.length, 'tree neighbor')}. ` +
+        `The limit is ${limit}, because a node must send every value to all of them.`,
       expected: limit,
       actual: neighbors.length,
       steps: [describeReport(run, node)],
@@ -115,7 +119,10 @@ export function checkDiameter(run: Run): Finding {
     return fail({
       reason: 'diameter-too-large',
       nodes: [from, to],
-      message: `The path from ${from} to ${to} takes ${pluralize(hops, 'hop')}. The limit for ${nodes} nodes is 2 · ⌈log₂ ${nodes}⌉ = ${limit}, which a balanced tree with two or more children per node meets.`,
+      message:
+        `The path from ${from} to ${to} takes ${pluralize(hops, 'hop')}. ` +
+        `The limit for ${nodes} nodes is 2 · ⌈log₂ ${nodes}⌉ = ${limit}, ` +
+        'which a balanced tree with two or more children per node meets.',
       expected: limit,
       actual: hops,
       steps: [describeReport(run, from), describeReport(run, to)],

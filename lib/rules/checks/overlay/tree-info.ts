@@ -67,7 +67,9 @@ export function checkNeighborLists(run: Run): Finding {
     ) {
       return fail({
         reason: 'tree-changed',
-        message: `${node}'s tree neighbors changed from ${formatValue(first.neighbors)} to ${formatValue(neighbors)}. The tree should stay fixed.`,
+        message:
+          `${node}'s tree neighbors changed from ${formatValue(first.neighbors)} to ${formatValue(neighbors)}. ` +
+          'The tree should stay fixed.',
         at,
         expected: first.neighbors,
         actual: neighbors,

@@ -193,7 +193,9 @@ function explainNoReply(run: Run, operation: Operation, schema: ReplySchema): (S
   const fields = Object.keys(schema.fields)
     .filter(isRequired)
     .map((field) => `, ${field}: …`)
-  const advice = `${node} still hadn't replied to "${request.type}". It should promptly reply with { type: '${schema.type}'${fields.join('')} }.`
+  const advice =
+    `${node} still hadn't replied to "${request.type}". ` +
+    `It should promptly reply with { type: '${schema.type}'${fields.join('')} }.`
   return [
     originalReply &&
       step.event(originalReply, `${node} replied to an identical request. It must reply to repeats too.`),

@@ -32,9 +32,10 @@ export function checkScript({ index, trace }: Run, requests: ScriptedRequest[], 
     if (operation?.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
     if (operation === undefined || reply === undefined) {
       const isRepeat = script.slice(0, i).some((earlier) => isDeepStrictEqual(earlier.request, request))
+      const repeatNote = isRepeat ? ' when the client repeated it. Repeated requests need a reply too' : ''
       return fail({
         reason: isRepeat ? 'no-reply-to-repeat' : 'no-reply',
-        message: `${node} didn't reply to "${request.type}"${isRepeat ? ' when the client repeated it. Repeated requests need a reply too' : ''}.`,
+        message: `${node} didn't reply to "${request.type}"${repeatNote}.`,
         steps: [
           ...context,
           step.missing(at, `${node} sent no reply to ${formatExcerpt(request)}.`, { node }),

@@ -41,14 +41,16 @@ function findRotation(run: Run, transitions: [GossipRound, GossipRound][]) {
     ([, { length }]) => length,
   ) ?? [0, []]
   if (matches.length <= transitions.length / 2) return undefined
+  const places = Math.min(distance, size - distance)
   const pattern =
     distance === 0
       ? 'picked the same peers as in its previous round'
-      : `moved ${format.count(Math.min(distance, size - distance), 'place')} along its list of peers`
+      : `moved ${format.count(places, 'place')} along its list of peers`
   const example = matches.slice(0, 2).flatMap(({ rounds }) => rounds)
+  const matchingRounds = `${format.number(matches.length)} of ${format.count(transitions.length, 'round')}`
   return fail({
     reason: distance === 0 ? 'same-peers' : 'round-robin',
-    message: `The choice of peers isn't random: in ${format.number(matches.length)} of ${format.count(transitions.length, 'round')}, the node ${pattern}. ${advice}`,
+    message: `The choice of peers isn't random: in ${matchingRounds}, the node ${pattern}. ${advice}`,
     steps: [...new Set(example)].map(describeRound).map(step.decisive),
   })
 }
@@ -72,7 +74,9 @@ function findLockstep(run: Run, roundsByNode: GossipRound[][]) {
     const alike = maxBy(choices.flat(), ({ length }) => length) ?? []
     return fail({
       reason: 'lockstep',
-      message: `The choice of peers isn't random: the nodes pick alike. In one round, ${alike.length} of ${run.nodes.length} nodes picked ${text}. ${advice}`,
+      message:
+        "The choice of peers isn't random: the nodes pick alike. " +
+        `In one round, ${alike.length} of ${run.nodes.length} nodes picked ${text}. ${advice}`,
       steps: alike.slice(0, 3).map(describeRound),
     })
   }

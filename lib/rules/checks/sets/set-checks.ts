@@ -165,12 +165,16 @@ function describeOutcome({ element: { value, outcome }, holders, others }: Diver
     case 'present':
       return {
         reason: 'add-lost',
-        detail: `${label} was missing from ${formatList(others)}. It should be present, because at least one of its adds was never observed by a remove.`,
+        detail:
+          `${label} was missing from ${formatList(others)}. ` +
+          'It should be present, because at least one of its adds was never observed by a remove.',
       }
     case 'absent':
       return {
         reason: 'remove-lost',
-        detail: `${label} was still on ${formatList(holders)}. It should be gone, because each of its adds was observed by a remove.`,
+        detail:
+          `${label} was still on ${formatList(holders)}. ` +
+          'It should be gone, because each of its adds was observed by a remove.',
       }
     case undefined:
       return {

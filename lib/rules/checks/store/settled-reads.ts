@@ -21,9 +21,12 @@ export function checkSettledReads(
   const actual = wrong.reply?.body.value
   const alternative = winners.length > 1 ? ', or agree on a concurrent write' : ''
   const [wanted, returned] = formatDifference(winner.value, actual)
+  const result = actual === undefined ? 'no value' : returned
   return failRequest(wrong, {
     reason: 'not-converged',
-    message: `From ${formatTime(deadline)}, every node should have ${formatValue(key)} = ${wanted}${alternative}. ${wrong.node} returned ${actual === undefined ? 'no value' : returned}.`,
+    message:
+      `From ${formatTime(deadline)}, every node should have ${formatValue(key)} = ${wanted}${alternative}. ` +
+      `${wrong.node} returned ${result}.`,
     key,
     expected: winner.value,
     actual,

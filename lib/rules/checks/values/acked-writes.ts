@@ -39,7 +39,9 @@ export function checkAckedWritesVisible(run: Run, workload: SetWorkload): Findin
   const { node, invokedAt, reply } = operation
   return fail({
     reason: 'acked-write-not-visible',
-    message: `${node} acknowledged ${formatValue(value)}, but its "${workload.readType}" didn't include it. A value must be readable once it's acknowledged.`,
+    message:
+      `${node} acknowledged ${formatValue(value)}, but its "${workload.readType}" didn't include it. ` +
+      "A value must be readable once it's acknowledged.",
     at: invokedAt,
     value,
     actual: visibleValues,

@@ -87,10 +87,13 @@ export function checkCausalPaths(run: Run, writes: Map<Value, Operation[]>): Fin
       .slice(request.sent.event.id, event.id)
       .findLast((other): other is EventOf<'crash'> => other.kind === 'crash' && other.node === node)
     const label = formatObserved(event)
-    const gap = `No chain of messages had carried the write to ${node}${crash ? ' since its restart' : ''}.`
+    const sinceRestart = crash ? ' since its restart' : ''
+    const gap = `No chain of messages had carried the write to ${node}${sinceRestart}.`
     return fail({
       reason: 'no-causal-path',
-      message: `${node} stored ${label} before any message could have told it about the write. Nodes may share information only by sending messages.`,
+      message:
+        `${node} stored ${label} before any message could have told it about the write. ` +
+        'Nodes may share information only by sending messages.',
       at: event.at,
       value,
       steps: [

@@ -97,9 +97,12 @@ function checkPart(run: Run, workload: SetWorkload, withinMs: number, part: RunP
   const nodeStart = wasUpInitially(run, node) ? 'restart' : 'join'
   const start = deadline === lastAckAt + withinMs ? 'write' : nodeStart
   const since = start === 'write' ? 'the last acknowledged write' : `${node} ${start}ed`
+  const otherValues = describeOtherValues(overdue.length)
   return fail({
     reason: `not-converged-after-${start}`,
-    message: `${formatList(nodes)} didn't have value ${formatValue(value)} at the deadline of ${formatTime(deadline)}, which is ${formatTime(withinMs)} after ${since}.${describeOtherValues(overdue.length)}`,
+    message:
+      `${formatList(nodes)} didn't have value ${formatValue(value)} at the deadline of ${formatTime(deadline)}, ` +
+      `which is ${formatTime(withinMs)} after ${since}.${otherValues}`,
     at: deadline,
     value,
     nodes,

@@ -44,9 +44,11 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
   const { first, second } = violation
   const law = findViolatedLaw(violation)
   const isSameReplica = first.node === second.node
+  const firstState = formatValue(first.visibleValues)
+  const secondState = formatValue(second.visibleValues)
   const detail = isSameReplica
-    ? `${first.node} went from ${formatValue(first.visibleValues)} to ${formatValue(second.visibleValues)} without receiving anything new.`
-    : `After the same updates in isolation, ${first.node} has ${formatValue(first.visibleValues)} but ${second.node} has ${formatValue(second.visibleValues)}.`
+    ? `${first.node} went from ${firstState} to ${secondState} without receiving anything new.`
+    : `After the same updates in isolation, ${first.node} has ${firstState} but ${second.node} has ${secondState}.`
   return fail({
     reason: `not-${law}`,
     message: `${detail} Merging must be ${law}: ${lawDescriptions[law]}.`,

@@ -14,9 +14,13 @@ export function checkReadYourWrites(run: Run, workload: SetWorkload): Finding {
       // `checkNoLostValues` reports values that are never stored.
       if (learned === undefined || reply?.body.type !== `${workload.writeType}_ok`) continue
       if (learned.at <= reply.at) continue
+      const delay = formatTime(learned.at - reply.at)
       return fail({
         reason: 'ack-before-store',
-        message: `${node} acknowledged ${formatValue(value)}, but its "${workload.readType}" didn't include it for another ${formatTime(learned.at - reply.at)}. A value must be readable once it's acknowledged.`,
+        message:
+          `${node} acknowledged ${formatValue(value)}, ` +
+          `but its "${workload.readType}" didn't include it for another ${delay}. ` +
+          "A value must be readable once it's acknowledged.",
         at: reply.at,
         value,
         steps: [

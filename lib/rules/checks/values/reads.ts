@@ -61,9 +61,13 @@ export function checkReadsMatchState({ trace, index }: Run, { readType, valuesFi
       if (value === undefined) continue
       // The reply may contain any JSON.
       const reported = typeof value === 'string' || typeof value === 'number' ? value : undefined
+      const verb = extra.length > 0 ? 'included' : 'omitted'
       return fail({
         reason: extra.length > 0 ? 'read-has-extra-value' : 'read-omits-value',
-        message: `${event.dest}'s "${readType}" reply to ${operation.client} ${extra.length > 0 ? 'included' : 'omitted'} ${formatValue(value)}, unlike its reply to the workbench at the same moment. Both should match.`,
+        message:
+          `${event.dest}'s "${readType}" reply to ${operation.client} ${verb} ${formatValue(value)}, ` +
+          'unlike its reply to the workbench at the same moment. ' +
+          'Both should match.',
         value: reported,
         steps: [step.requested(operation), step.replied(operation, reported)],
       })

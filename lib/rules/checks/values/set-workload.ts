@@ -70,15 +70,21 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
   }
   const [first] = lost
   if (!isCheckable) {
-    const skipReason = `Not checked: no ${formatWriteTypes(workload)} was acknowledged, and no "${workload.readType}" returned a value.`
+    const skipReason =
+      `Not checked: no ${formatWriteTypes(workload)} was acknowledged, ` +
+      `and no "${workload.readType}" returned a value.`
     return { kind: 'skipped', skipReason }
   }
   if (first === undefined) return holds
   const { value, missing, write } = first
   const isAcked = isAcknowledged(write)
+  const status = isAcked ? 'acknowledged' : 'stored'
+  const otherValues = describeOtherValues(lost.length)
   return fail({
     reason: isAcked ? 'value-missing' : 'unacked-value-missing',
-    message: `${formatList(missing)} ended the run without value ${formatValue(value)}. Once a value is ${isAcked ? 'acknowledged' : 'stored'}, every node's "${workload.readType}" should eventually include it.${describeOtherValues(lost.length)}`,
+    message:
+      `${formatList(missing)} ended the run without value ${formatValue(value)}. ` +
+      `Once a value is ${status}, every node's "${workload.readType}" should eventually include it.${otherValues}`,
     at: run.endsAt,
     value,
     nodes: missing,
@@ -119,7 +125,9 @@ export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
         : ''
       return fail({
         reason: write ? 'coerced-value' : 'phantom-value',
-        message: `${node}'s "${workload.readType}" returned ${formatValue(value)}, which no client sent with ${formatWriteTypes(workload)}.${hint}`,
+        message:
+          `${node}'s "${workload.readType}" returned ${formatValue(value)}, ` +
+          `which no client sent with ${formatWriteTypes(workload)}.${hint}`,
         at: event.at,
         value,
         steps: [write && step.requested(write, coerced), step.cause(step.stateChanged(event))],

@@ -103,7 +103,7 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   ]
 }
 
-/** A node that misses a deadline may only be slow. */
+/** Mentions a send after the deadline, because a node that misses it may only be slow. */
 function describeLaterSend(run: Run, { from, to, value, until }: StalledLink): string {
   const later = run.messages({ from, to, carrying: value }).find(({ event }) => event.at > until)
   return later ? ` It did at ${formatTime(later.event.at)}.` : ''
@@ -180,14 +180,16 @@ function describeLastTransmission(transmissions: SentMessage[], value: Value): S
   const [first] = transmissions
   if (first === undefined || transmissions.length === 1 || !transmissions.every(isLost)) return last
   const earlier = pluralize(transmissions.length - 1, 'earlier copy', 'earlier copies')
+  const qualifier = transmissions.length > 2 ? 'the first ' : ''
+  const firstSentAt = formatTime(first.event.at)
   return {
     ...last,
     restatesMessage: undefined,
-    text: `${last.text} ${earlier}, ${transmissions.length > 2 ? 'the first ' : ''}sent at ${formatTime(first.event.at)}, didn't get through either.`,
+    text: `${last.text} ${earlier}, ${qualifier}sent at ${firstSentAt}, didn't get through either.`,
   }
 }
 
-/** Quoted messages are truncated, which would hide a size limit. */
+/** Describes the sizes of the batches on the link. Quoted messages are truncated, which would hide a size limit. */
 function describeBatches(run: Run, { from, to, until }: StalledLink, afterId: number): string {
   const sizes = findMessages(run, from, to, until)
     .filter(({ event }) => event.id > afterId)
