@@ -4,10 +4,16 @@
 const invisible = /[\p{C}\p{Z}\p{DI}\p{Script=Inherited}\p{Emoji_Modifier}\p{RI}\u2800\ufffd]/u
 
 /** Prose needs these, but they join their neighbors or, in right-to-left scripts, reorder a table's row. */
-const contextual =
-  /[\p{M}\u0590-\u08ff\u0d4e\u0e33\u0eb3\u1100-\u11ff\ua960-\ua97f\ud7b0-\ud7ff\ufb1d-\ufdff\ufe70-\ufefe\uff9e\uff9f\u{10800}-\u{11fff}\u{1e800}-\u{1efff}]/u
+const contextual = new RegExp(
+  String.raw`[\p{M}\u0590-\u08ff\u0d4e\u0e33\u0eb3\u1100-\u11ff\ua960-\ua97f\ud7b0-\ud7ff` +
+    String.raw`\ufb1d-\ufdff\ufe70-\ufefe\uff9e\uff9f\u{10800}-\u{11fff}\u{1e800}-\u{1efff}]`,
+  'u',
+)
 
-/** Line wrapping normalizes text, which would turn the ångström sign into the letter Å. */
+/**
+ * Whether a character is invisible, or changes when normalized.
+ * Line wrapping normalizes text, which would turn the ångström sign into the letter Å.
+ */
 const isInvisible = (character: string) => invisible.test(character) || character.normalize() !== character
 
 const toEscape = (character: string) =>

@@ -41,7 +41,9 @@ export function buildTopology(shape: (count: number) => Topology, count: number)
   if (count > maxMeshNodes && isFullMesh(shape))
     throw new UserError(
       'cluster-too-large',
-      `Can't build a full mesh of ${pluralize(count, 'node')}. A mesh can have at most ${formatNumber(maxMeshNodes)}. Pass \`topology: false\` if your nodes use \`node.peers\`, or a sparse topology such as \`topology: 'ring'\`.`,
+      `Can't build a full mesh of ${pluralize(count, 'node')}. ` +
+        `A mesh can have at most ${formatNumber(maxMeshNodes)}. ` +
+        "Pass `topology: false` if your nodes use `node.peers`, or a sparse topology such as `topology: 'ring'`.",
     )
   return shape(count)
 }
@@ -51,14 +53,18 @@ function isFullMesh(shape: (count: number) => Topology): boolean {
   return Object.values(shape(sampleSize)).every((neighbors) => neighbors.length === sampleSize - 1)
 }
 
-/** A stdin/stdout node parses its own copy of every node ID and of the topology, which takes quadratic memory. */
+/**
+ * Throws a UserError if the plan has more stdin/stdout nodes than the sandbox supports.
+ * A stdin/stdout node parses its own copy of every node ID and of the topology, which takes quadratic memory.
+ */
 export function requireProgramFits({ code }: Bundle, { nodes }: Plan): void {
   if (!isStdioProgram(code)) return
   const [kind, limit] = isGoProgram(code) ? ['Go', maxGoNodes] : ['stdin/stdout', maxSmallClusterNodes]
   if (nodes.length > limit)
     throw new UserError(
       'cluster-too-large',
-      `Can't start ${formatNumber(nodes.length)} ${kind} nodes. The sandbox supports at most ${limit}. Use fewer nodes, or a TypeScript or JavaScript program that exports a function of \`node\`.`,
+      `Can't start ${formatNumber(nodes.length)} ${kind} nodes. The sandbox supports at most ${limit}. ` +
+        'Use fewer nodes, or a TypeScript or JavaScript program that exports a function of `node`.',
     )
 }
 
@@ -76,23 +82,34 @@ const describeElapsed = (at: number) => formatTimeClause(at, `after ${formatTime
 /** Returns undefined unless the run stopped at a limit that may be no fault of the program. */
 export function findLimitError({ plan, events, end }: Trace): UserError | undefined {
   const cluster = `The cluster of ${pluralize(plan.nodes.length, 'node')}`
-  if (end.kind === 'out-of-memory' && isLargeCluster(plan))
+  if (end.kind === 'out-of-memory' && isLargeCluster(plan)) {
+    const elapsed = describeElapsed(events.at(-1)?.at ?? 0)
     return new UserError(
       'out-of-memory',
-      `${cluster} exceeded the sandbox's ${end.limitMb} MB of memory, which all nodes share, ${describeElapsed(events.at(-1)?.at ?? 0)}. Use fewer nodes, or keep less on each, such as copies of \`node.peers\` or of the topology.`,
+      `${cluster} exceeded the sandbox's ${end.limitMb} MB of memory, which all nodes share, ${elapsed}. ` +
+        'Use fewer nodes, or keep less on each, such as copies of `node.peers` or of the topology.',
     )
+  }
   if (end.kind !== 'capped') return undefined
   if (end.cap === 'realms')
     return new UserError(
       'cluster-too-large',
-      `${cluster} is too large for this program. The program or one of its packages modifies \`globalThis\` or a built-in, so each node needs its own globals, and the sandbox supports at most ${end.limit} such nodes. Use fewer nodes, or keep that state in module variables.`,
+      `${cluster} is too large for this program. ` +
+        'The program or one of its packages modifies `globalThis` or a built-in, ' +
+        `so each node needs its own globals, and the sandbox supports at most ${end.limit} such nodes. ` +
+        'Use fewer nodes, or keep that state in module variables.',
     )
   const unit = clusterCapUnits[end.cap]
   if (unit === undefined) return undefined
-  const site = end.location && ` The last step ran ${end.location.file}:${end.location.line} on ${end.node}.`
+  const site = end.location
+    ? ` The last step ran ${end.location.file}:${end.location.line} on ${end.node}.`
+    : ''
   return new UserError(
     'budget-exceeded',
-    `${cluster} exceeded the workbench's limit of ${formatNumber(end.limit)} ${unit} ${describeElapsed(end.at)}.${site ?? ''} Use fewer nodes or simulate less time. If you expected far less activity, look for a message storm or a loop.`,
+    `${cluster} exceeded the workbench's limit of ` +
+      `${formatNumber(end.limit)} ${unit} ${describeElapsed(end.at)}.${site} ` +
+      'Use fewer nodes or simulate less time. ' +
+      'If you expected far less activity, look for a message storm or a loop.',
   )
 }
 
@@ -103,11 +120,17 @@ export function describeDroppedLogs({ plan, events }: Trace, { code }: Bundle): 
   const { logLines } = { ...defaultCaps, ...plan.caps }
   const last = logs[logLines - 1]
   if (last !== undefined)
-    return `cluster.trace keeps only the first ${formatNumber(logLines)} log lines, so it omits any that were logged after ${formatTime(last.at)}. ${advice}`
+    return (
+      `cluster.trace keeps only the first ${formatNumber(logLines)} log lines, ` +
+      `so it omits any that were logged after ${formatTime(last.at)}. ${advice}`
+    )
   if (!isStdioProgram(code)) return undefined
   const share = Math.ceil(maxStdioLogLines / plan.nodes.length)
   for (const [node, lines] of groupBy(logs, (log) => log.node))
     if (lines.length >= share)
-      return `cluster.trace keeps about ${pluralize(share, 'log line')} from each stdin/stdout node of this cluster, so it may omit later lines from ${node}. ${advice}`
+      return (
+        `cluster.trace keeps about ${pluralize(share, 'log line')} from each stdin/stdout node of this cluster, ` +
+        `so it may omit later lines from ${node}. ${advice}`
+      )
   return undefined
 }

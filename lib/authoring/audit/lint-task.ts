@@ -60,6 +60,7 @@ export function lintTask(
   )
   const unverified = findUnverifiedNumbers(root, task)
   const sections = readTaskSections(task)
+  const solutionsPath = toRelative(solutionsFolder(task))
   return [
     sections.opening === '' && 'Start README.md with a sentence that says what the learner will build.',
     [sections.problem, sections.idea, sections.goal].includes('') &&
@@ -76,11 +77,13 @@ export function lintTask(
     unchanged.length > 0 && `Replace or delete the unchanged template files: ${unchanged.join(', ')}.`,
     ...lintHints(readTaskHints(task), checks),
     variants.length < minVariants &&
-      `${toRelative(solutionsFolder(task))}/variants needs at least ${minVariants} programs but has ${variants.length}. Add one that passes with a different approach.`,
+      `${solutionsPath}/variants needs at least ${minVariants} programs but has ${variants.length}. ` +
+        'Add one that passes with a different approach.',
     !variants.some((file) => file.endsWith('.js')) &&
       "Add a JavaScript variant for learners who don't use TypeScript.",
     unsummarized.length > 0 &&
-      `Start each variant with a // comment of at most ${maxSummaryLength} characters that sums up its design: ${unsummarized.join(', ')}.`,
+      `Start each variant with a // comment of at most ${maxSummaryLength} characters that sums up its design: ` +
+        `${unsummarized.join(', ')}.`,
     wideLines.length > 0 && `Shorten these lines to ${maxColumns} columns: ${wideLines.join(', ')}.`,
     listPrograms(task, 'mistakes').length === 0 && 'Add a mistake: a plausible program that fails.',
     !coversTask(loadInterviewQuestions(root, track)) &&
@@ -88,9 +91,11 @@ export function lintTask(
     !coversTask(loadConcepts(root, track)) &&
       `Add ${task.number} to the "tasks" of each concept it uses in exercises/study/concepts.md.`,
     !coversTask(loadPrerequisites(root, track)) &&
-      `The task has no prerequisites. Add one to "builds" in grader/task.json, or add ${task.number} to a "from" in exercises/study/prerequisites.md.`,
+      'The task has no prerequisites. ' +
+        `Add one to "builds" in grader/task.json, or add ${task.number} to a "from" in exercises/study/prerequisites.md.`,
     unverified.length > 0 &&
-      `README.md has numbers that aren't in its grader: ${unverified.join(', ')}. Verify them in test/course/track/task-numbers.test.ts.`,
+      `README.md has numbers that aren't in its grader: ${unverified.join(', ')}. ` +
+        'Verify them in test/course/track/task-numbers.test.ts.',
     ...findHeadingMismatches(sections, checks),
   ].filter((warning) => warning !== false)
 }

@@ -31,7 +31,8 @@ function resolveNewTaskFolder(root: string, track: Track, number: string, slug: 
     const parts = track.subtracks.map((subtrack) => subtrack.number).join(', ')
     throw new UserError(
       'no-part',
-      `Task "${number}" must start with the number of an existing part (${parts}). To add a part, create its folder in exercises/, with a README.md file.`,
+      `Task "${number}" must start with the number of an existing part (${parts}). ` +
+        'To add a part, create its folder in exercises/, with a README.md file.',
     )
   }
   const tasks = allTasks(track)

@@ -4,7 +4,11 @@ import type { Amount } from './limits.ts'
 export const unusualDataTag = 'unusual-data'
 export const unusualDataTopic = 'Unusual keys and values'
 
-const text = `If a run fails only with one unusual key or value, look at the code that stores, compares and encodes it, rather than at your protocol. These are common causes:
+const introduction =
+  'If a run fails only with one unusual key or value, look at the code that stores, compares and encodes it, ' +
+  'rather than at your protocol. These are common causes:'
+
+const text = `${introduction}
 
 - **A plain object as a map:** its keys become strings, and it inherits \`constructor\` and \`__proto__\`. Use a \`Map\` or a \`Set\`.
 - **A truthiness test:** \`0\` and \`""\` are valid, but falsy.

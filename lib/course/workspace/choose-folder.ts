@@ -36,6 +36,7 @@ export function chooseNewFolder(cwd: string): string {
   if (isEmpty || recognizeWorkspace(folder)) return folder
   throw new UserError(
     'folder-in-use',
-    `Can't create a workspace in ${folder}: that folder already has other files. Rename it, or run \`npx workbench start\` in another folder.`,
+    `Can't create a workspace in ${folder}: that folder already has other files. ` +
+      'Rename it, or run `npx workbench start` in another folder.',
   )
 }

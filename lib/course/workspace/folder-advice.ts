@@ -12,7 +12,10 @@ export function describeFolder(folder: string): string {
       'release',
       findCargoBinaryName(folder, readFileSync(manifest, 'utf8')),
     )
-    return `${folder} is a Cargo project. Run \`cargo build --release\` there, then run \`grade\` or \`test\` with \`--bin ${quoteForShell(binary)}\`.`
+    return (
+      `${folder} is a Cargo project. ` +
+      `Run \`cargo build --release\` there, then run \`grade\` or \`test\` with \`--bin ${quoteForShell(binary)}\`.`
+    )
   }
   const [program] = [folder, ...listPaths(folder), ...listPaths(join(folder, 'cmd'))].flatMap(findGoMainFiles)
   if (program === undefined) return `${folder} is a folder. Specify the program's file.`

@@ -18,7 +18,8 @@ export function checkProgramFile(file: string, adviceIfMissing = 'Check the path
     if (format.kind === 'binary' && format.isGo)
       throw new UserError(
         'go-binary',
-        `${file} is a compiled Go program. Pass its source instead, such as main.go, or use \`grade --bin\` to run it in real time, without the sandbox.`,
+        `${file} is a compiled Go program. ` +
+          'Pass its source instead, such as main.go, or use `grade --bin` to run it in real time, without the sandbox.',
       )
     if (!extensions.includes(extname(file).toLowerCase()))
       throw new UserError(

@@ -196,14 +196,20 @@ function describeRefusal(result: Exclude<WorkerResult, { kind: 'graded' }>, path
       return result.resource === 'cpu'
         ? `Grading ${path} exceeded its CPU limit of ${result.limit} s.`
         : `Grading ${path} exceeded its ${result.resource} limit of ${result.limit} MB.`
-    case 'missing-modules':
-      return `${path} needs Go modules that aren't on this machine. Run \`go mod download ${result.modules.map((name) => quoteForShell(name)).join(' ')}\` and grade again.`
-    case 'missing-file':
-      return `${path} needs a file that may not have been uploaded${path.endsWith('.go') ? ', such as go.mod or go.sum' : ''}: ${result.detail}`
+    case 'missing-modules': {
+      const modules = result.modules.map((name) => quoteForShell(name)).join(' ')
+      return `${path} needs Go modules that aren't on this machine. Run \`go mod download ${modules}\` and grade again.`
+    }
+    case 'missing-file': {
+      const examples = path.endsWith('.go') ? ', such as go.mod or go.sum' : ''
+      return `${path} needs a file that may not have been uploaded${examples}: ${result.detail}`
+    }
     case 'needs-go':
       return `${path} needs Go, which doesn't work on this machine: ${result.detail}`
-    case 'failed':
-      return `The process that graded ${path} failed twice, though it can grade the reference solution: ${result.detail.replace(/\.?$/, '.')}`
+    case 'failed': {
+      const detail = result.detail.replace(/\.?$/, '.')
+      return `The process that graded ${path} failed twice, though it can grade the reference solution: ${detail}`
+    }
   }
 }
 

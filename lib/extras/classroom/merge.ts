@@ -99,7 +99,8 @@ function checkSameRun(a: FinishedShard, b: FinishedShard): void {
     if (read(a) !== read(b))
       reject(
         'mixed-runs',
-        `${a.folder.path} and ${b.folder.path} were graded with different ${setting} (${read(a)} and ${read(b)}). Grade every shard from the same class with the same options.`,
+        `${a.folder.path} and ${b.folder.path} were graded with different ${setting} (${read(a)} and ${read(b)}). ` +
+          'Grade every shard from the same class with the same options.',
       )
 }
 

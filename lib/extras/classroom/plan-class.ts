@@ -191,14 +191,19 @@ function checkShardOptions({ tasks, folder, report }: ClassOptions): void {
     )
 }
 
-/** A file for last week's task may be late work or a leftover, and only the teacher knows whether it counts. */
+/**
+ * Rejects an inferred task whose grades in the report came from another folder.
+ * A file for last week's task may be late work or a leftover, and only the teacher knows whether it counts.
+ */
 function checkInferredTasks(tasks: Task[], previous: ClassManifest | undefined, folder: string): void {
   for (const { number } of tasks) {
     const graded = previous?.entries.filter((entry) => entry.tasks.includes(number)) ?? []
     if (graded[0] && graded.every(({ source }) => source !== basename(folder)))
       throw new UserError(
         'task-already-graded',
-        `${basename(folder)} has a file for task ${number}, but the report's grades for that task came from ${graded[0].source}. Specify the tasks with --task. If you include ${number}, its files count as new attempts.`,
+        `${basename(folder)} has a file for task ${number}, ` +
+          `but the report's grades for that task came from ${graded[0].source}. ` +
+          `Specify the tasks with --task. If you include ${number}, its files count as new attempts.`,
       )
   }
 }

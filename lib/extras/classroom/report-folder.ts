@@ -53,7 +53,8 @@ export class ReportFolder {
     if (owned.size === 0 && existsSync(join(this.path, manifestFile)))
       throw new UserError(
         'unreadable-report',
-        `Can't add to ${this.path}: its ${manifestFile} is damaged, or from another version of the workbench. Its grades are unchanged. Choose another folder with --report, and grade each export into it.`,
+        `Can't add to ${this.path}: its ${manifestFile} is damaged, or from another version of the workbench. ` +
+          'Its grades are unchanged. Choose another folder with --report, and grade each export into it.',
       )
     const needed = listOutputs(manifest)
     this.#change(this.path, () => {
@@ -62,7 +63,8 @@ export class ReportFolder {
         if (owned.has(name) || lstatSync(file, { throwIfNoEntry: false }) === undefined) continue
         throw new UserError(
           'foreign-file',
-          `Can't write the report: ${file} exists, and isn't part of a class report that this version can read. Move it, or choose another folder with --report.`,
+          `Can't write the report: ${file} exists, and isn't part of a class report that this version can read. ` +
+            'Move it, or choose another folder with --report.',
         )
       }
       ensureFolder(this.path)
@@ -187,7 +189,9 @@ export class ReportFolder {
       if (existsSync(this.#staging)) throw error
       throw new UserError(
         'lock-lost',
-        `Can't write to ${this.path}: this run lost its lock, which happens if another run starts while it's suspended. Run the command again to resume.`,
+        `Can't write to ${this.path}: this run lost its lock, ` +
+          "which happens if another run starts while it's suspended. " +
+          'Run the command again to resume.',
         3,
       )
     }

@@ -36,7 +36,10 @@ type LauncherOptions = {
   cpuSeconds: number | undefined
 }
 
-/** Grades each submission in a new worker process (lib/extras/classroom/commands/class/worker.ts), which the submission is assumed to own. */
+/**
+ * Grades each submission in a new worker process (lib/extras/classroom/commands/class/worker.ts),
+ * which the submission is assumed to own.
+ */
 export class WorkerLauncher {
   readonly #options: LauncherOptions
   readonly #closing = new AbortController()

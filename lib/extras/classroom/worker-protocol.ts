@@ -116,7 +116,8 @@ export function isInertMarkup(html: string): boolean {
 }
 
 const inertElements =
-  'b|button|caption|circle|code|dd|details|div|dl|dt|em|g|h[2-4]|input|label|li|line|ol|p|path|polyline|pre|progress|rect|section|small|span|strong|summary|svg|table|tbody|td|text|tfoot|th|thead|title|tr|ul'
+  'b|button|caption|circle|code|dd|details|div|dl|dt|em|g|h[2-4]|input|label|li|line|ol|p|path|polyline|' +
+  'pre|progress|rect|section|small|span|strong|summary|svg|table|tbody|td|text|tfoot|th|thead|title|tr|ul'
 const inertTag = new RegExp(
   `</?(${inertElements})( (?!on|href|src)[a-zA-Z][\\w-]*="[^"<>]*")*/?>|<!-- -->|<script type="application/json">[^<]*</script>`,
   'g',

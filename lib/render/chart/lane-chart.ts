@@ -20,10 +20,10 @@ export function renderLaneChart(chart: LaneChart, at: number, selected: string, 
   const visible = [...lanes.slice(0, 1), ...lanes.slice(skipped + 1, skipped + capacity)]
   const labelWidth = Math.max(...lanes.map(({ node }) => node.length))
   const columns = Math.floor((width + 1) / blocks) - labelWidth - 2
-  const rows = visible.map(
-    (lane) =>
-      `${paint(lane.node === selected ? 'selected' : 'strong', lane.node.padStart(labelWidth))} ${renderLane(chart, lane, at, columns, canvas)}`,
-  )
+  const rows = visible.map((lane) => {
+    const label = paint(lane.node === selected ? 'selected' : 'strong', lane.node.padStart(labelWidth))
+    return `${label} ${renderLane(chart, lane, at, columns, canvas)}`
+  })
   const blockHeight = Math.ceil(rows.length / blocks)
   const axis =
     ' '.repeat(labelWidth + 1) +

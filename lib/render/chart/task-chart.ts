@@ -45,7 +45,8 @@ function renderArea(
           )
         : empty,
     )
-    return `${(threshold === undefined ? '' : formatMetric(threshold)).padStart(labelWidth)} ${symbols.axis.vertical}${cells.join('')}`.trimEnd()
+    const axisLabel = (threshold === undefined ? '' : formatMetric(threshold)).padStart(labelWidth)
+    return `${axisLabel} ${symbols.axis.vertical}${cells.join('')}`.trimEnd()
   })
   const end = formatDuration(until)
   const caption = fault ? `${label}; ${symbols.network[fault.kind]} ${fault.label}` : label

@@ -153,7 +153,8 @@ function formatReach(reach: SampledReach, { query, fanout, rounds }: FanoutResul
 }
 
 const oneSenderBound =
-  'The one-sender bound, 1 - (1 - K/(N-1))^R, is the probability that the first node alone reaches a given peer. It ignores forwarding, message loss and crashes.'
+  'The one-sender bound, 1 - (1 - K/(N-1))^R, is the probability that the first node alone reaches a given peer. ' +
+  'It ignores forwarding, message loss and crashes.'
 
 /** The fanout you would get by mistaking the one-sender bound for P(all). */
 function describeOneSenderFanout({ query: { target, nodes, showsFormulas }, rounds }: FanoutResults): string {

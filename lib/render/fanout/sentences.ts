@@ -55,7 +55,8 @@ function describeAdvice({ advice, query }: FanoutResults): string {
     query.solve === 'rounds'
       ? `after ${pluralize(Number(rounds), query.intervalMs === undefined ? 'round' : 'interval')}`
       : `for about ${pluralize(Math.round(messages), 'message')}`
-  return `${setting}: P(all) is ${formatPAll(reach, query.target)}, ${cost}.${isTooClose ? ' Sampling error could change that choice.' : ''}`
+  const caveat = isTooClose ? ' Sampling error could change that choice.' : ''
+  return `${setting}: P(all) is ${formatPAll(reach, query.target)}, ${cost}.${caveat}`
 }
 
 /** A preset's advice uses the names of its library's settings. */
@@ -88,13 +89,18 @@ function describeObstacle({ shortfall, query, isTooClose, tradeOff }: FanoutResu
   switch (shortfall) {
     case undefined:
       return ''
-    case 'rounds':
+    case 'rounds': {
       if (isTooClose || tradeOff || query.solve === 'rounds') return ''
       // A shorter interval may not make up for slow hops.
       if (query.latencyMs) return 'A later deadline would meet the target.'
-      if (dependsOnTimers(query))
-        return `${Number(query.rounds) < 1 ? 'The first node may wait a whole interval before it sends. ' : ''}A later deadline or a shorter interval would meet the target.`
-      return `More rounds would meet the target.${query.solve === 'fanout' ? ' Anti-entropy (task 2.4) also closes the gap.' : ''}`
+      if (dependsOnTimers(query)) {
+        const firstWait =
+          Number(query.rounds) < 1 ? 'The first node may wait a whole interval before it sends. ' : ''
+        return `${firstWait}A later deadline or a shorter interval would meet the target.`
+      }
+      const alternative = query.solve === 'fanout' ? ' Anti-entropy (task 2.4) also closes the gap.' : ''
+      return `More rounds would meet the target.${alternative}`
+    }
     case 'fanout':
       return `No ${time} can meet the target without a larger fanout. ${repair}`
     case 'sends':
@@ -141,14 +147,20 @@ export function describeTime({ time, query, fanout, rounds }: FanoutResults): st
       return 'No time estimate: this setting sends too many messages to simulate.'
     case 'too-rare':
       return `No time estimate: this setting rarely or never reaches ${nameEveryNode(query)}.`
-    case 'too-few':
-      return `No time estimate: ${formatMetric(time.delivered)} of ${pluralize(time.trials, 'simulated run')} reached ${nameEveryNode(query)}, and a p99 needs at least ${time.needed}.`
+    case 'too-few': {
+      const runs = pluralize(time.trials, 'simulated run')
+      return (
+        `No time estimate: ${formatMetric(time.delivered)} of ${runs} reached ${nameEveryNode(query)}, ` +
+        `and a p99 needs at least ${time.needed}.`
+      )
+    }
     case 'measured': {
       const { median, p99, pNever, trials } = time
       if (median === null) return `No median or p99 time: with K = ${fanout}, ${describeUnfinished(pNever)}.`
       const runs = pluralize(trials, 'simulated run')
+      const deadline = rounds === 'inf' ? '' : ', with no deadline'
       return [
-        `Time to reach ${nameEveryNode(query)}${rounds === 'inf' ? '' : ', with no deadline'}:`,
+        `Time to reach ${nameEveryNode(query)}${deadline}:`,
         `median ${formatQuantile(median)}`,
         p99 === null ? `no p99: ${describeUnfinished(pNever)}` : `p99 ${formatQuantile(p99)}`,
         `The ranges are 99% confidence intervals from ${runs} with K = ${fanout}.`,
@@ -171,7 +183,9 @@ export function describeTrials({ trials, method, reach: { pAll }, query }: Fanou
     pAll >= low && pAll <= high
       ? 'It contains the computed probability.'
       : 'The computed probability is outside this interval, which happens by chance 1 time in 100.'
-  const measured = `${formatMetric(delivered)} of ${pluralize(total, 'simulated run')} reached ${nameEveryNode(query)}: ${formatProbability(share, query.target)}`
+  const runs = pluralize(total, 'simulated run')
+  const probability = formatProbability(share, query.target)
+  const measured = `${formatMetric(delivered)} of ${runs} reached ${nameEveryNode(query)}: ${probability}`
   return `${measured}. The 99% confidence interval (Wilson) is ${formatInterval(trials, query.target)}. ${verdict}`
 }
 
@@ -180,7 +194,9 @@ export function describeAccuracy({ method, errorBounds, reach, rows, query }: Fa
     const counts = [reach.interval.trials, ...rows.map((row) => row.delivery.reach.interval?.trials ?? 0)]
     const min = Math.min(...counts)
     const max = Math.max(...counts)
-    return `Estimated from ${min < max ? `${formatMetric(min)} to ` : ''}${pluralize(max, 'simulated run')}${rows.length > 1 ? ' per fanout' : ''}.`
+    const rangeStart = min < max ? `${formatMetric(min)} to ` : ''
+    const scope = rows.length > 1 ? ' per fanout' : ''
+    return `Estimated from ${rangeStart}${pluralize(max, 'simulated run')}${scope}.`
   }
   const hybrid = 'Computed exactly while few nodes are informed, then approximated by mean and variance.'
   if (errorBounds === undefined) {
@@ -207,7 +223,10 @@ export function describePreset({ query, fanout }: FanoutResults): string {
     ...(query.maxSends === defaults.maxSends ? [] : ['send limit']),
   ]
   const overrides = changed.length === 0 ? '' : ` This result uses a different ${formatFullList(changed)}.`
-  return `hashicorp/memberlist's DefaultLANConfig sets GossipNodes = 3, GossipInterval = 200 ms and RetransmitMult = 4, so a node sends 4 * ceil(log10(N+1)) = ${defaults.maxSends} times.${overrides}`
+  return (
+    "hashicorp/memberlist's DefaultLANConfig sets GossipNodes = 3, GossipInterval = 200 ms and RetransmitMult = 4, " +
+    `so a node sends 4 * ceil(log10(N+1)) = ${defaults.maxSends} times.${overrides}`
+  )
 }
 
 /** Only for a query that describes a real cluster. */

@@ -32,7 +32,10 @@ export function renderLwwDemo(demo: LwwDemo, style: RenderOptions): string[] {
 export function renderLossHeading({ stores }: LwwDemo, style: RenderOptions): string[] {
   const { replicas, writesPerClient, writesFrom, writesTo } = lossWorkload
   const gossip = stores.lww.isSubmission ? '' : ` that gossip every ${formatDuration(referenceGossipMs)}`
-  const caption = `Acknowledged items lost with no partition and exact clocks, when each client adds ${writesPerClient} items in ${formatDuration(writesTo - writesFrom)} at one of ${replicas} replicas${gossip}:`
+  const duration = formatDuration(writesTo - writesFrom)
+  const caption =
+    'Acknowledged items lost with no partition and exact clocks, ' +
+    `when each client adds ${writesPerClient} items in ${duration} at one of ${replicas} replicas${gossip}:`
   const heading =
     style.width < chartWidth
       ? []
@@ -98,7 +101,10 @@ function describeConfig({ config }: LwwDemo): string {
     skewMs === 0
       ? 'The clocks are exact'
       : `${fastClockNode(config)}'s clock is ${formatDuration(skewMs)} ahead`
-  return `A shopping cart has ${replicas} replicas and ${pluralize(clients, 'client')}. A client reads the cart, adds an item and writes it back. ${skew}. Seed ${seed}.`
+  return (
+    `A shopping cart has ${replicas} replicas and ${pluralize(clients, 'client')}. ` +
+    `A client reads the cart, adds an item and writes it back. ${skew}. Seed ${seed}.`
+  )
 }
 
 function describeStores({ stores: { lww, vv } }: LwwDemo): string {

@@ -57,15 +57,19 @@ function describeWrite({ write: { lww, vv }, before }: WriteScene, { config, out
   const skew = isAhead ? `, ${formatDuration(config.skewMs)} ahead of the true time` : ''
   const read = formatFullList(lww.cart.slice(0, -1)) || 'an empty cart'
   return {
-    lww: `${lww.client} reads ${read}, adds ${lww.name} and writes the cart back. ${lww.node} acks, and stamps it ${formatTimestamp(lww.localTime)}${skew}.`,
+    lww:
+      `${lww.client} reads ${read}, adds ${lww.name} and writes the cart back. ` +
+      `${lww.node} acks, and stamps it ${formatTimestamp(lww.localTime)}${skew}.`,
     vv: describeVector(vv, before.vv[vv.node] ?? [], outcomes.vv),
   }
 }
 
 function describeVector({ client, vc = {} }: RaceWrite, read: Cart[], outcome: RaceOutcome) {
+  const pronoun = read.length === 1 ? 'it' : 'them'
   return read.length === 0
     ? `No clock is used. The cart gets the vector ${formatVector(vc)}: it includes only this write by ${client}.`
-    : `${client} had read ${formatVectors(read, outcome)}, so the new cart gets ${formatVector(vc)}, which dominates and replaces ${read.length === 1 ? 'it' : 'them'}.`
+    : `${client} had read ${formatVectors(read, outcome)}, ` +
+        `so the new cart gets ${formatVector(vc)}, which dominates and replaces ${pronoun}.`
 }
 
 function formatVectors(carts: Cart[], outcome: RaceOutcome): string {
@@ -127,11 +131,15 @@ function describeResolution({ write, before }: ResolveScene, { outcomes }: LwwDe
 
 const describeFirstCart = (node: string) => `${node} was empty, and stores the cart.`
 const describeNoChange = (node: string) => `Nothing changes at ${node}.`
-const describeLwwRule = (config: RaceConfig) =>
-  `A replica stamps each write with its clock${config.skewMs === 0 ? '' : `; ${fastClockNode(config)}'s is ${formatDuration(config.skewMs)} ahead`}. The later timestamp wins.`
+const describeLwwRule = (config: RaceConfig) => {
+  const skew =
+    config.skewMs === 0 ? '' : `; ${fastClockNode(config)}'s is ${formatDuration(config.skewMs)} ahead`
+  return `A replica stamps each write with its clock${skew}. The later timestamp wins.`
+}
 const describeStart = ({ outcomes: { lww } }: LwwDemo) =>
   `${formatFullList([...new Set(lww.writes.map(({ client }) => client))].sort())} will fill a cart`
 const vectorRule =
-  'Each write carries a vector that counts the writes it includes, per client. A version is dropped only if another vector dominates it: no count is lower, and one is higher.'
+  'Each write carries a vector that counts the writes it includes, per client. ' +
+  'A version is dropped only if another vector dominates it: no count is lower, and one is higher.'
 const describePartition = ({ after }: RaceScene) =>
   `${formatFullList(Object.keys(after.lww))} are replicas of one store. They are now partitioned, and each keeps serving its clients.`

@@ -48,12 +48,17 @@ function explainLoss(outcome: RaceOutcome): string | undefined {
       : `It keeps only the cart with the latest timestamp: ${winner.node}'s, at ${formatTimestamp(winner.localTime)}`
   const lateByMs = lastLoser.receivedAt - winner.receivedAt
   return lateByMs > 0
-    ? `${rule}. ${lastLoser.node}'s cart was really ${formatDuration(lateByMs)} newer, but exact clocks would only change which cart is lost.`
+    ? `${rule}. ${lastLoser.node}'s cart was really ${formatDuration(lateByMs)} newer, ` +
+        'but exact clocks would only change which cart is lost.'
     : `${rule}. That cart really was the newest, so better clocks wouldn't help.`
 }
 
 function explainSiblings(outcome: RaceOutcome): string | undefined {
   const vectors = findConcurrentVectors(outcome)
   if (vectors === undefined) return undefined
-  return `The vectors ${formatFullList(vectors.map(formatVector))} are concurrent, so the carts are kept as siblings. The cost: every client must know how to merge them.`
+  const vectorList = formatFullList(vectors.map(formatVector))
+  return (
+    `The vectors ${vectorList} are concurrent, so the carts are kept as siblings. ` +
+    'The cost: every client must know how to merge them.'
+  )
 }

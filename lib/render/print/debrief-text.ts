@@ -34,16 +34,17 @@ export function renderNotes(report: Report, { width, paint }: RenderOptions): st
   )
 }
 
+function renderRematch(rematch: NonNullable<Debrief['rematch']>, { width, paint }: RenderOptions): string[] {
+  const result = rematch.isBroken ? 'still works' : 'now fails'
+  const headline = paint('strong', `Your attack on ${rematch.task} ${result}.`)
+  return wrap(`${headline} ${sanitize(rematch.outcome)}`, width)
+}
+
 /** The summary, the table with its method, and the limitation, as separate paragraphs. */
 export function renderFindings({ findings, rematch }: Debrief, style: RenderOptions): string[][] {
   const { width, paint } = style
   const format = (text: string) => paintCodeSpans(localizeCommands(sanitize(text)), paint)
-  const attack = rematch
-    ? wrap(
-        `${paint('strong', `Your attack on ${rematch.task} ${rematch.isBroken ? 'still works' : 'now fails'}.`)} ${sanitize(rematch.outcome)}`,
-        width,
-      )
-    : []
+  const attack = rematch ? renderRematch(rematch, style) : []
   if (findings.kind === 'unmeasured') return [wrap(format(findings.reason), width), attack]
   const method = findings.method === undefined ? [] : wrap(paint('quiet', sanitize(findings.method)), width)
   const pass = findings.whyPassStands ? wrap(format(formatPassStands(findings.whyPassStands)), width) : []

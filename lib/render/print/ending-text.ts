@@ -33,7 +33,9 @@ export function renderTrackProgress(entries: Ending['entries'], style: RenderOpt
   const open = required.filter(({ status }) => status !== 'passed').map(({ task }) => task)
   const finishedParts = new Map(required.map(({ task }) => [task.subtrack.number, task.subtrack.title]))
   for (const { subtrack } of open) finishedParts.delete(subtrack.number)
-  const stars = `${sum(required.map(({ stars, maxStars }) => Math.min(stars, maxStars)))} of ${sum(required.map(({ maxStars }) => maxStars))} stars`
+  const earnedStars = sum(required.map(({ stars, maxStars }) => Math.min(stars, maxStars)))
+  const availableStars = sum(required.map(({ maxStars }) => maxStars))
+  const stars = `${earnedStars} of ${availableStars} stars`
   const missed = required
     .filter(({ status, stars, maxStars }) => status === 'passed' && stars < maxStars)
     .map(({ task }) => task.number)

@@ -57,7 +57,10 @@ export function renderExploration(
 }
 
 export function formatSearchProgress({ finished, size, runs, histories }: ExplorationProgress): string {
-  return `${pluralize(finished.length, 'size')} done; ${formatSearchSize(size)}: ${pluralize(runs, 'schedule')}, ${pluralize(histories, 'history', 'histories')}`
+  const sizeCount = pluralize(finished.length, 'size')
+  const scheduleCount = pluralize(runs, 'schedule')
+  const historyCount = pluralize(histories, 'history', 'histories')
+  return `${sizeCount} done; ${formatSearchSize(size)}: ${scheduleCount}, ${historyCount}`
 }
 
 /** One line per completed size, skipping sizes that a larger one subsumes. */
@@ -77,7 +80,8 @@ function isWithin(size: SearchSize, other: SearchSize): boolean {
 /** "All 14,878 schedules of 2 nodes and 2 values with at most 1 fault: no counterexample." */
 function describeVerifiedSize({ schedules, nodes, values, faults }: CompletedSearch): string {
   const faultText = faults === 0 ? 'without a fault' : `with at most ${pluralize(faults, 'fault')}`
-  return `All ${pluralize(schedules, 'schedule')} of ${pluralize(nodes, 'node')} and ${pluralize(values, 'value')} ${faultText}: no counterexample.`
+  const size = `${pluralize(nodes, 'node')} and ${pluralize(values, 'value')}`
+  return `All ${pluralize(schedules, 'schedule')} of ${size} ${faultText}: no counterexample.`
 }
 
 const describeTimeout = (size: SearchSize) => `Time ran out during ${formatSearchSize(size)}.`
@@ -85,6 +89,7 @@ const describeTimeout = (size: SearchSize) => `Time ran out during ${formatSearc
 /** States the assumptions behind "all schedules". */
 function describeModel({ network, maxMessagesPerLink }: Exploration['model']): string {
   const { latencyMs, canDrop, canDuplicate, maxExtraDelayMs, partition } = network
+  const directions = partition?.oneWay ? ', one way or both' : ''
   const faults = [
     ...(canDrop ? ['lost messages'] : []),
     ...(canDuplicate ? ['duplicated messages'] : []),
@@ -93,12 +98,15 @@ function describeModel({ network, maxMessagesPerLink }: Exploration['model']): s
       : [`messages that are up to ${formatDuration(maxExtraDelayMs)} late`]),
     ...(partition === undefined
       ? []
-      : [
-          `nodes isolated for ${formatDuration(partition.durationMs)}${partition.oneWay ? ', one way or both' : ''}`,
-        ]),
+      : [`nodes isolated for ${formatDuration(partition.durationMs)}${directions}`]),
   ]
   const faultText = faults.length === 0 ? 'This task has no faults.' : `Faults are ${formatFullList(faults)}.`
-  return `Schedules differ in the order in which events reach a node. Each value is one client request. A message takes ${formatDuration(latencyMs)}, timers are on time, and random numbers come from one seed. ${faultText} The search covers the first ${pluralize(maxMessagesPerLink, 'message')} on a link; later ones are fault-free.`
+  return (
+    'Schedules differ in the order in which events reach a node. Each value is one client request. ' +
+    `A message takes ${formatDuration(latencyMs)}, timers are on time, and random numbers come from one seed. ` +
+    `${faultText} The search covers the first ${pluralize(maxMessagesPerLink, 'message')} on a link; ` +
+    'later ones are fault-free.'
+  )
 }
 
 function renderSchedule(events: string[], width: number): string[] {

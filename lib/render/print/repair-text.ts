@@ -107,13 +107,15 @@ function describeSearch(search: ChallengeSearch | undefined): StageLine {
     case 'inconclusive':
       return { status: 'unknown', title: 'Our search has no verdict', detail: limitAdvice }
     case 'not-found': {
+      const faultList = formatFullList(search.faults.map((move) => faultNames[move]))
       const faults =
         search.faults.length === 0
           ? 'It used no faults.'
-          : `It used ${formatFullList(search.faults.map((move) => faultNames[move]))}, with at most ${pluralize(search.maxMoves, 'fault')} per attack.`
+          : `It used ${faultList}, with at most ${pluralize(search.maxMoves, 'fault')} per attack.`
       const pauses =
         search.longestPauseMs > 0
-          ? ` Some attacks also paused every node for up to ${formatWait(search.longestPauseMs)}, which tests deadlines, but not counts of retries or rounds.`
+          ? ` Some attacks also paused every node for up to ${formatWait(search.longestPauseMs)}, ` +
+            'which tests deadlines, but not counts of retries or rounds.'
           : ''
       const unfinished =
         search.unfinished > 0
@@ -122,7 +124,11 @@ function describeSearch(search: ChallengeSearch | undefined): StageLine {
       return {
         status: 'passed',
         title: 'Our search found no new attack',
-        detail: `It tried ${pluralize(search.attackCount, 'attack')}. ${faults}${unfinished} The nodes ran for at most ${formatDuration(search.longestMs)}, so the search can miss a limit that takes longer to reach.${pauses} Finding no attack isn't a proof.`,
+        detail:
+          `It tried ${pluralize(search.attackCount, 'attack')}. ` +
+          `${faults}${unfinished} The nodes ran for at most ${formatDuration(search.longestMs)}, ` +
+          `so the search can miss a limit that takes longer to reach.${pauses} ` +
+          "Finding no attack isn't a proof.",
       }
     }
   }

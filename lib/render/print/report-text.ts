@@ -42,7 +42,9 @@ export function renderHeader(report: Report, style: RenderOptions & { base: stri
 
 export function renderRealTimeNote({ realTime }: Report, style: RenderOptions): string[] {
   if (realTime === undefined) return []
-  const note = `Ran ${realTime.scenarios} of ${pluralize(realTime.of, 'scenario')} in real time, with one process per node. Results can vary between runs.`
+  const note =
+    `Ran ${realTime.scenarios} of ${pluralize(realTime.of, 'scenario')} in real time, with one process per node. ` +
+    'Results can vary between runs.'
   return [
     ...wrap(style.paint('quiet', note), style.width),
     ...renderUninjectedFaults(realTime.uninjectedFaults, style),

@@ -34,7 +34,10 @@ export function renderResultLine(
 
 export function renderResultTotals(reports: Report[], style: RenderOptions): string[] {
   const failed = reports.filter(({ verdict }) => verdict !== 'passed')
-  const totals = `${reports.length - failed.length} of ${reports.length} tasks passed, with ${sum(reports.map(({ stars }) => stars))} of ${sum(reports.map(countStars))} stars.`
+  const passedCount = reports.length - failed.length
+  const earnedStars = sum(reports.map(({ stars }) => stars))
+  const availableStars = sum(reports.map(countStars))
+  const totals = `${passedCount} of ${reports.length} tasks passed, with ${earnedStars} of ${availableStars} stars.`
   const unfinished = failed.filter(({ passedWith }) => !passedWith)
   const earlier = failed.length - unfinished.length
   const note =

@@ -55,8 +55,10 @@ export function describeChallengeVerdict(verdict: ChallengeVerdict): string {
 
 export function describeFailedSearch(result: FailedSearch): string {
   switch (result.kind) {
-    case 'not-found':
-      return `Your program survived ${result.attackCount === 1 ? 'the attack' : `all ${result.attackCount} attacks`} that we tried, so this challenge may be impossible on it.`
+    case 'not-found': {
+      const attacks = result.attackCount === 1 ? 'the attack' : `all ${result.attackCount} attacks`
+      return `Your program survived ${attacks} that we tried, so this challenge may be impossible on it.`
+    }
     case 'stopped':
     case 'inconclusive':
       return "Your program stopped with an error or hit a limit under this challenge's faults, so the search couldn't finish."

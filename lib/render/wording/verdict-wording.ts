@@ -103,7 +103,8 @@ export function describeVerdict({
       const skippedCount = required.length - passedCount - unjudgedCount
       const unjudged = `${unjudgedCount} had nothing to judge`
       if (skippedCount > 0) {
-        const summary = `${pluralize(passedCount, 'check')} passed, ${unjudgedCount > 0 ? `${unjudged}, ` : ''}and ${skippedCount} can only be checked`
+        const unjudgedClause = unjudgedCount > 0 ? `${unjudged}, ` : ''
+        const summary = `${pluralize(passedCount, 'check')} passed, ${unjudgedClause}and ${skippedCount} can only be checked`
         return realTime === undefined
           ? `No failures in this run: ${summary} in other runs.${duration}`
           : `No failures: ${summary} in simulated time.${duration}`

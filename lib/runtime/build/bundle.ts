@@ -133,7 +133,10 @@ const typesOnly: Plugin = {
   },
 }
 
-/** esbuild would otherwise treat URL imports as external. */
+/**
+ * Makes an import of a URL a build error.
+ * esbuild would otherwise treat URL imports as external.
+ */
 const rejectUrlImports: Plugin = {
   name: 'reject-url-imports',
   setup(build) {
@@ -233,9 +236,15 @@ function describeUnresolvedImport(name: string, importerName: string, importer: 
   const packageName = findPackageName(`node_modules/${name}`) ?? name
   const folders = createRequire(importer).resolve.paths(name) ?? []
   if (folders.some((folder) => existsSync(path.join(folder, packageName))))
-    return `the package "${packageName}" is installed, but the sandbox found no module "${name}" in it. Check the name, or run a stdin/stdout node as a real process`
+    return (
+      `the package "${packageName}" is installed, but the sandbox found no module "${name}" in it. ` +
+      'Check the name, or run a stdin/stdout node as a real process'
+    )
   const neededBy = user === undefined ? '' : `, which "${user}" needs,`
-  return `the package "${packageName}"${neededBy} isn't installed. Run \`npm install\`, or \`npm install ${packageName}\` if package.json doesn't list it`
+  return (
+    `the package "${packageName}"${neededBy} isn't installed. ` +
+    `Run \`npm install\`, or \`npm install ${packageName}\` if package.json doesn't list it`
+  )
 }
 
 /** A heuristic: looks for `stdin`, readline, a read of file descriptor 0, or Bun's loop over `console`. */

@@ -8,7 +8,9 @@ export async function findEncodingError(file: string): Promise<BuildError | unde
   const bytes = await readFile(file).catch(() => undefined)
   if (bytes === undefined || detectEncoding(bytes) === 'utf-8') return undefined
   return {
-    message: `${path.basename(file)} must be encoded as UTF-8, but it's UTF-16. Save it as UTF-8. In VS Code, run "Change File Encoding" and choose "Save with Encoding".`,
+    message:
+      `${path.basename(file)} must be encoded as UTF-8, but it's UTF-16. Save it as UTF-8. ` +
+      'In VS Code, run "Change File Encoding" and choose "Save with Encoding".',
     location: { file, line: 1, column: 1 },
   }
 }

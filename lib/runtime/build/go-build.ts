@@ -85,7 +85,9 @@ export async function compileWasm(
   if (minorVersion < minGoMinorVersion)
     throw new UserError(
       'old-go',
-      `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. Install a newer version from https://go.dev/dl, or build the program and pass the executable to \`grade --bin\` or \`test --bin\`.`,
+      `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. ` +
+        'Install a newer version from https://go.dev/dl, ' +
+        'or build the program and pass the executable to `grade --bin` or `test --bin`.',
       3,
     )
   const script = findWasmScript(settings)
@@ -94,7 +96,8 @@ export async function compileWasm(
       minorVersion < 24 ? 'Set GOTOOLCHAIN=go1.24.0 to download a Go that has it, or install' : 'Install'
     throw new UserError(
       'no-wasm-exec',
-      `The simulator needs Go's wasm_exec.js, which this copy of ${settings.GOVERSION} lacks:\n  ${settings.GOROOT}\n${download} Go from https://go.dev/dl.`,
+      `The simulator needs Go's wasm_exec.js, which this copy of ${settings.GOVERSION} lacks:\n` +
+        `  ${settings.GOROOT}\n${download} Go from https://go.dev/dl.`,
       3,
     )
   }
@@ -167,17 +170,25 @@ async function toBuildError(error: unknown, file: string): Promise<BuildError> {
   if (failure === undefined) return parseGoErrors(stderr, file)
   throw new UserError(
     'go-download',
-    `Go couldn't download a module, so ${path.basename(file)} wasn't run.\n  ${failure.trim()}\nCheck your network connection and GOPROXY, and try again.`,
+    `Go couldn't download a module, so ${path.basename(file)} wasn't run.\n  ${failure.trim()}\n` +
+      'Check your network connection and GOPROXY, and try again.',
     3,
   )
 }
+
+const downloadMessages = [
+  /: (Get|read) "https?:\S+": /,
+  /reading https?:\S+ (?!404|410)[45]\d\d\b/,
+  /lookup disabled by GOPROXY=off/,
+  /fatal: unable to access /,
+  /ssh: (connect to|Could not resolve) host/,
+].map(({ source }) => source)
 
 /**
  * A line about a server that Go or Git couldn't reach, or that wouldn't answer. An import that go.mod doesn't provide
  * needs no download, and a proxy answers 404 or 410 for a module that doesn't exist, so those remain build errors.
  */
-const downloadFailure =
-  /^.*(: (Get|read) "https?:\S+": |reading https?:\S+ (?!404|410)[45]\d\d\b|lookup disabled by GOPROXY=off|fatal: unable to access |ssh: (connect to|Could not resolve) host).*/m
+const downloadFailure = new RegExp(`^.*(${downloadMessages.join('|')}).*`, 'm')
 
 export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
 

@@ -113,7 +113,8 @@ export class ModelChecker {
     const partitionKey = network.partition?.countsRetries
       ? last.partitionDrops
       : last.slowReplyMask !== 0 && last.partitionDrops > 0
-    const outcomeKey = `${assignment} ${last.repliedMask} ${last.slowReplyMask} ${observationIds} ${partitionKey} ${countsMessages && last.sentPerLink}`
+    const trafficKey = countsMessages && last.sentPerLink
+    const outcomeKey = `${assignment} ${last.repliedMask} ${last.slowReplyMask} ${observationIds} ${partitionKey} ${trafficKey}`
     if (this.#seenOutcomes.has(outcomeKey)) return
     this.#seenOutcomes.add(outcomeKey)
     const nodes = assignment.map((node) => plan.nodes[node] as string)

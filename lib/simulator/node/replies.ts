@@ -48,7 +48,8 @@ export function getOwnId(body: Body, field: 'msg_id' | 'in_reply_to'): number | 
 }
 
 function describeInvalidMsgId(msgId: unknown): string {
-  return `cannot reply: the request's msg_id must be a finite number, but the program changed it to ${typeof msgId === 'number' ? msgId : `a ${typeof msgId}`}`
+  const actual = typeof msgId === 'number' ? msgId : `a ${typeof msgId}`
+  return `cannot reply: the request's msg_id must be a finite number, but the program changed it to ${actual}`
 }
 
 class ReturnOverride {

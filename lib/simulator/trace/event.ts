@@ -105,7 +105,10 @@ export type RacingAccess = {
 /** `node` is empty if no single node is responsible. `while` says what it was running; see the labels below. */
 export type AbnormalExit = { at: number; node: string; while: string } & ExitSite
 
-/** `location` is the innermost frame in the learner's code, and its `file` is a base name. `packageName` is set if an npm package has that file. */
+/**
+ * `location` is the innermost frame in the learner's code, and its `file` is a base name.
+ * `packageName` is set if an npm package has that file.
+ */
 export type ExitSite = {
   stack: string
   location?: { file: string; line: number; column: number }
@@ -121,7 +124,10 @@ export const startupLabel = 'starting'
 export const timerLabel = 'a timer'
 export const getHandlerLabel = (messageType: string) => `the handler of "${messageType}"`
 
-/** Unhandled rejections are detected only after the run ends, so they can't be attributed to a handler. */
+/**
+ * Stands in for a handler's name in an unhandled rejection.
+ * Unhandled rejections are detected only after the run ends, so they can't be attributed to a handler.
+ */
 export const unhandledRejectionLabel = 'an unawaited promise'
 
 /** The program used something that the sandbox lacks. The run's `error` is that feature's name. */

@@ -13,7 +13,10 @@ export const compareCommand = {
     'compare --all': 'run every comparison',
   },
   description:
-    "Runs alternative designs through the same requests and faults, and prints their cost and fault tolerance. Each comparison runs on your machine. Choose from spreading, push-pull, anti-entropy, forwarding, registry, crdt-sets, lww-vv and seats, which take a few seconds each, or demers, which repeats a paper's experiment on 1,000 nodes and takes longer.",
+    'Runs alternative designs through the same requests and faults, and prints their cost and fault tolerance. ' +
+    'Each comparison runs on your machine. ' +
+    'Choose from spreading, push-pull, anti-entropy, forwarding, registry, crdt-sets, lww-vv and seats, ' +
+    "which take a few seconds each, or demers, which repeats a paper's experiment on 1,000 nodes and takes longer.",
   options: {
     mine: { flags: '--mine', help: "compare the broadcast programs and CRDTs that you've passed" },
     all,

@@ -9,7 +9,9 @@ export const devCheckCommand = {
     'dev check --task 1.1 --seeds 200': 'one task, thoroughly',
   },
   description:
-    'Lists what each task is missing. Verifies that problem runs and stubs fail as expected, solutions and variants pass, and known mistakes fail with the right diagnosis.',
+    'Lists what each task is missing. ' +
+    'Verifies that problem runs and stubs fail as expected, ' +
+    'solutions and variants pass, and known mistakes fail with the right diagnosis.',
   options: {
     task,
     seeds,

@@ -10,7 +10,8 @@ export const devPowerCommand = {
     'dev power --task 1.1 wrong.ts': 'your own buggy program',
   },
   description:
-    'Grades each known mistake, or the given files, with many seeds. Reports how often each one passes, with an upper confidence bound on that rate.',
+    'Grades each known mistake, or the given files, with many seeds. ' +
+    'Reports how often each one passes, with an upper confidence bound on that rate.',
   options: { task, seeds, json },
 } as const satisfies CliCommand
 

@@ -107,12 +107,16 @@ export function checkLink(cwd: string): HealthStatus | undefined {
       case 'own-copy':
         return {
           kind: 'error',
-          text: "The workspace depends on another copy of the workbench, so npx and your unit tests don't use this one. To switch, run `npm uninstall gossip-workbench` there, then `npx workbench start`.",
+          text:
+            "The workspace depends on another copy of the workbench, so npx and your unit tests don't use this one. " +
+            'To switch, run `npm uninstall gossip-workbench` there, then `npx workbench start`.',
         }
       case 'broken':
         return {
           kind: 'error',
-          text: "The workspace isn't linked to this installation, so npx and your unit tests may not find it. Run `npx workbench start` to link it.",
+          text:
+            "The workspace isn't linked to this installation, so npx and your unit tests may not find it. " +
+            'Run `npx workbench start` to link it.',
         }
     }
   } catch (error) {
@@ -126,7 +130,9 @@ function checkMissingWorkspace(cwd: string): HealthStatus {
   if (workspace === undefined) return { kind: 'note', text: noWorkspaceMessage }
   return {
     kind: 'error',
-    text: `${statePath(workspace)}, which records your progress, is missing. Restore it from a backup, or run \`npx workbench start\` and grade your programs again.`,
+    text:
+      `${statePath(workspace)}, which records your progress, is missing. ` +
+      'Restore it from a backup, or run `npx workbench start` and grade your programs again.',
   }
 }
 
@@ -135,12 +141,19 @@ const maxListedLines = 5
 function describeDamage(damage: JournalDamage, file: string): string {
   switch (damage.kind) {
     case 'erased':
-      return `The progress journal ${file} is empty or filled with zeros. Restore it from a backup, or delete it and grade your programs again.`
+      return (
+        `The progress journal ${file} is empty or filled with zeros. ` +
+        'Restore it from a backup, or delete it and grade your programs again.'
+      )
     case 'invalid-lines': {
       const { lines } = damage
       const noun = lines.length === 1 ? 'line' : 'lines'
       const more = lines.length > maxListedLines ? ` and ${lines.length - maxListedLines} more` : ''
-      return `The progress journal ${file} is damaged at ${noun} ${lines.slice(0, maxListedLines).join(', ')}${more}, so some progress may be missing. Restore it from a backup, or delete the ${noun} and grade your programs again.`
+      const listed = lines.slice(0, maxListedLines).join(', ')
+      return (
+        `The progress journal ${file} is damaged at ${noun} ${listed}${more}, so some progress may be missing. ` +
+        `Restore it from a backup, or delete the ${noun} and grade your programs again.`
+      )
     }
   }
 }
@@ -150,7 +163,10 @@ export function checkCompiler(): HealthStatus {
     ? { kind: 'ok', text: 'TypeScript is installed.' }
     : {
         kind: 'note',
-        text: `TypeScript's compiler for ${process.platform}-${process.arch} is missing, so failures won't point out misspelled names. If you installed without optional packages, reinstall with them.`,
+        text:
+          `TypeScript's compiler for ${process.platform}-${process.arch} is missing, ` +
+          "so failures won't point out misspelled names. " +
+          'If you installed without optional packages, reinstall with them.',
       }
 }
 

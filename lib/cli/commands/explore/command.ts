@@ -12,7 +12,11 @@ export const exploreCommand = {
     'explore 4.1 --file a.js': 'another file',
   },
   description:
-    'Grading samples a few schedules. This command tries all of them, smallest clusters first: every ordering of messages, drops, delays, duplicates, partitions and client requests. If it finds a failure, it prints the shortest failing schedule and exits with code 1. Open that schedule with `replay`. Otherwise, it prints the sizes it verified and exits with code 0.',
+    'Grading samples a few schedules. ' +
+    'This command tries all of them, smallest clusters first: ' +
+    'every ordering of messages, drops, delays, duplicates, partitions and client requests. ' +
+    'If it finds a failure, it prints the shortest failing schedule and exits with code 1. ' +
+    'Open that schedule with `replay`. Otherwise, it prints the sizes it verified and exits with code 0.',
   options: {
     nodes: { ...nodes, help: 'number of nodes' },
     values: { flags: '--values <n>', help: 'number of client requests', integer: { min: 1, max: 9 } },

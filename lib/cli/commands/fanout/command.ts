@@ -14,7 +14,15 @@ export const fanoutCommand = {
     'fanout 99 --preset memberlist': 'real defaults',
   },
   description:
-    'Calculates the smallest fanout that reaches every live node with the target probability. With --fanout, it evaluates that setting instead. Rounds are synchronous, and the result is exact unless an error bound is shown. With --interval, nodes run on independent timers instead, and --rounds counts intervals. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout. A time is in milliseconds, unless it ends in s. A number may be a formula, such as 2^10 or "ceil(log(N))+2", where N is the number of nodes and log is the natural logarithm.',
+    'Calculates the smallest fanout that reaches every live node with the target probability. ' +
+    'With --fanout, it evaluates that setting instead. ' +
+    'Rounds are synchronous, and the result is exact unless an error bound is shown. ' +
+    'With --interval, nodes run on independent timers instead, and --rounds counts intervals. ' +
+    'With --model forever, informed nodes send in every round. With --model once, they send for one round. ' +
+    '--solve rounds finds the number of rounds for a given --fanout. ' +
+    'A time is in milliseconds, unless it ends in s. ' +
+    'A number may be a formula, ' +
+    'such as 2^10 or "ceil(log(N))+2", where N is the number of nodes and log is the natural logarithm.',
   options: {
     nodes: { flags: nodes.flags, help: nodes.help },
     target: {

@@ -12,7 +12,10 @@ export const fuzzCommand = {
     'fuzz 1.5 --file a.js': 'another file',
   },
   description:
-    "Grading includes a few runs whose cluster size, faults and requests are drawn at random from the task's fault model. This command keeps drawing such runs. If one fails, it prints the shrunk failure and exits with code 1. Otherwise, it prints what the runs covered and exits with code 0.",
+    'Grading includes a few runs whose cluster size, faults and requests ' +
+    "are drawn at random from the task's fault model. " +
+    'This command keeps drawing such runs. If one fails, it prints the shrunk failure and exits with code 1. ' +
+    'Otherwise, it prints what the runs covered and exits with code 0.',
   options: {
     runs: {
       flags: '--runs <n>',

@@ -18,7 +18,10 @@ export const gradeCommand = {
     'grade 1.1 --reporter github': 'in CI',
   },
   description:
-    "Runs your program on simulated clusters in all of the task's scenarios, and explains the first failure. A pass gets a debrief. For a part, or with --all, it prints one line per task. With --watch, it regrades on every save, starting with the run that failed. Exits with code 0 if the program passes and 1 if it fails.",
+    "Runs your program on simulated clusters in all of the task's scenarios, and explains the first failure. " +
+    'A pass gets a debrief. For a part, or with --all, it prints one line per task. ' +
+    'With --watch, it regrades on every save, starting with the run that failed. ' +
+    'Exits with code 0 if the program passes and 1 if it fails.',
   options: {
     all: { ...all, conflicts: ['file'] },
     file,

@@ -20,7 +20,12 @@ function explainUnrecorded(program: GradedProgram, cwd: string): string | undefi
       return 'the program comes with the workbench.\nTo record a pass, grade your own program in your workspace.'
     case 'no-workspace':
       return 'there is no workspace here.\nTo record it, grade again in a workspace. `npx workbench start` creates one.'
-    case 'other-script':
-      return `the program isn't in the task's file.\nTo record it, copy the program to ${relative(cwd, taskFilePath(credit.workspace, program.task))} and grade without --file.`
+    case 'other-script': {
+      const taskFile = relative(cwd, taskFilePath(credit.workspace, program.task))
+      return (
+        "the program isn't in the task's file.\n" +
+        `To record it, copy the program to ${taskFile} and grade without --file.`
+      )
+    }
   }
 }

@@ -12,7 +12,8 @@ export const hintCommand = {
     'hint 1.1 --level 2': 'a specific hint',
   },
   description:
-    "Shows a hint you haven't seen. If your last attempt failed, hints about the failed checks come first. You get a nudge, then the approach, and any code last.",
+    "Shows a hint you haven't seen. If your last attempt failed, hints about the failed checks come first. " +
+    'You get a nudge, then the approach, and any code last.',
   options: {
     level: {
       flags: '--level <n>',

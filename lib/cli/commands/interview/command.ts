@@ -13,7 +13,11 @@ export const interviewCommand = {
     'interview 12 --answer': 'question 12 with its answer',
   },
   description:
-    'Asks an interview question. Press Enter to see a model answer, and then the follow-ups. With --practice, you tick the key points that you made, five questions at a time, and missed questions return first. With --all, or without a terminal, it prints only the questions unless you add --answer. JSON always includes the answers.',
+    'Asks an interview question. Press Enter to see a model answer, and then the follow-ups. ' +
+    'With --practice, you tick the key points that you made, five questions at a time, ' +
+    'and missed questions return first. ' +
+    'With --all, or without a terminal, it prints only the questions unless you add --answer. ' +
+    'JSON always includes the answers.',
   options: {
     task,
     all: { ...all, conflicts: ['task'] },

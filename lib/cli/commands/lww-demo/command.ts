@@ -11,7 +11,11 @@ export const lwwDemoCommand = {
     'lww-demo --mine': 'use your own 4.3 and 4.4',
   },
   description:
-    'Clients add items to one shopping cart on partitioned replicas, once with last-writer-wins and once with version vectors. An item is lost if it was acknowledged but is missing from the final cart. A chart then shows loss against contention, on a fixed workload without a partition. You can also step through the race in `npx workbench start`.',
+    'Clients add items to one shopping cart on partitioned replicas, ' +
+    'once with last-writer-wins and once with version vectors. ' +
+    'An item is lost if it was acknowledged but is missing from the final cart. ' +
+    'A chart then shows loss against contention, on a fixed workload without a partition. ' +
+    'You can also step through the race in `npx workbench start`.',
   options: {
     clients: { flags: '--clients <n>', help: 'clients in the race', integer: { min: 1, max: 8 } },
     writes: { flags: '--writes <n>', help: 'items per client in the race', integer: { min: 1, max: 9 } },

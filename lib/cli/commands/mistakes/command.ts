@@ -13,7 +13,10 @@ export const mistakesCommand = {
     'mistakes no-dedup --run': 'see it fail',
   },
   description:
-    'Shows the mistakes that matter most, or with --all, every one that the graders can diagnose. Specify a mistake, its number in the top five, or a task to see causes and fixes. Add --run to grade an example program that makes the mistake. If several tasks share the mistake, choose one with --task.',
+    'Shows the mistakes that matter most, or with --all, every one that the graders can diagnose. ' +
+    'Specify a mistake, its number in the top five, or a task to see causes and fixes. ' +
+    'Add --run to grade an example program that makes the mistake. ' +
+    'If several tasks share the mistake, choose one with --task.',
   options: {
     task,
     all: { ...all, help: 'list every mistake' },

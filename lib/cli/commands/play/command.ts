@@ -15,7 +15,11 @@ export const playCommand = {
     'play play-1.5-1.plan.json': 'a saved plan',
   },
   description:
-    'Runs a cluster in the terminal. Send requests, partition the network, crash nodes, skew clocks and drop messages, then rewind and try something else. Saving your file replays the same actions with the new code. Takes a task or a saved plan file. Without a workspace or --file, it runs the reference solution.',
+    'Runs a cluster in the terminal. ' +
+    'Send requests, partition the network, crash nodes, skew clocks and drop messages, ' +
+    'then rewind and try something else. ' +
+    'Saving your file replays the same actions with the new code. Takes a task or a saved plan file. ' +
+    'Without a workspace or --file, it runs the reference solution.',
   options: {
     file,
     nodes: { ...nodes, help: 'number of nodes', integer: { min: 1, max: maxPlaygroundNodes } },

@@ -14,7 +14,10 @@ import { describeTerminalObstacles } from '../../process/terminal-obstacles.ts'
 import { loadPlayground } from '../../tui-services/playground.ts'
 import type { PlayInvocation } from './command.ts'
 
-/** Its reference solution runs anti-entropy, which recovers from any fault and is slow enough to follow. */
+/**
+ * The task that the playground demonstrates.
+ * Its reference solution runs anti-entropy, which recovers from any fault and is slow enough to follow.
+ */
 const demoTask = '2.4'
 
 export async function run(invocation: PlayInvocation): Promise<number> {
@@ -23,7 +26,8 @@ export async function run(invocation: PlayInvocation): Promise<number> {
   if (!context.interactive)
     throw new UserError(
       'no-terminal',
-      `The playground needs an interactive terminal: ${describeTerminalObstacles(context.terminalObstacles)} To run a saved plan in a script, use \`npx workbench replay\`.`,
+      `The playground needs an interactive terminal: ${describeTerminalObstacles(context.terminalObstacles)} ` +
+        'To run a saved plan in a script, use `npx workbench replay`.',
     )
   const [{ runTerminalUi }, { createServices }] = await Promise.all([
     import('../../tui-services/run.ts'),

@@ -11,7 +11,8 @@ export const prerequisitesCommand = {
     'prerequisites 4.3': 'for one task',
   },
   description:
-    'Lists the background topics for the course, with advice on whether and how to study each one. Also shows how the tasks build on each other.',
+    'Lists the background topics for the course, with advice on whether and how to study each one. ' +
+    'Also shows how the tasks build on each other.',
   options: { task, json },
 } as const satisfies CliCommand
 

@@ -10,7 +10,10 @@ export const repairCommand = {
     'repair zombie --attack': 'try to break your copy',
   },
   description:
-    "Copies the program of an outage or a top mistake into the workspace's repairs/ folder, once you've won its challenge. Then replays your attacks on the copy, grades it on its task, and searches for a new attack. Exits with 0 only if the copy survives all three. `list --challenges` names the challenges.",
+    "Copies the program of an outage or a top mistake into the workspace's repairs/ folder, " +
+    "once you've won its challenge. " +
+    'Then replays your attacks on the copy, grades it on its task, and searches for a new attack. ' +
+    'Exits with 0 only if the copy survives all three. `list --challenges` names the challenges.',
   options: {
     watch: { flags: '--watch', help: 'check again whenever the copy changes' },
     hint: { flags: '--hint', help: 'show how to fix the program', conflicts: ['watch', 'attack'] },

@@ -16,7 +16,11 @@ export const replayCommand = {
     'replay <run> --inspect --node n3': 'debug n3 in VS Code',
   },
   description:
-    "Replays a saved run with your current program, checks the result, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID. A plan file isn't graded: the command exits with code 1 if your program fails with an error, or if replicas still differ 5 s after the last request or fault.",
+    'Replays a saved run with your current program, checks the result, and shows how the values propagated. ' +
+    'An unchanged program produces exactly the same events. ' +
+    "If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID. " +
+    "A plan file isn't graded: the command exits with code 1 if your program fails with an error, " +
+    'or if replicas still differ 5 s after the last request or fault.',
   options: {
     file,
     logs,

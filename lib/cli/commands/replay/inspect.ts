@@ -51,11 +51,15 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
         'port-unavailable',
         `Can't listen on port ${port}: it's in use or reserved. Stop the other debugging session, or choose a port with --port.`,
       )
-    case 'no-such-call':
+    case 'no-such-call': {
+      const subject = node === undefined ? 'No node runs any' : `${node} runs no`
+      const lastEventTime = formatTime(trace.events.at(-1)?.at ?? 0)
       throw new UserError(
         'no-such-step',
-        `${node === undefined ? 'No node runs any' : `${node} runs no`} code from ${at} on. The run's last event is at ${formatTime(trace.events.at(-1)?.at ?? 0)}. Choose an earlier --at or another --node.`,
+        `${subject} code from ${at} on. The run's last event is at ${lastEventTime}. ` +
+          'Choose an earlier --at or another --node.',
       )
+    }
   }
 }
 

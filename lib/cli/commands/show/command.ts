@@ -11,7 +11,9 @@ export const showCommand = {
     'show 1.1 --all': 'with details and background',
   },
   description:
-    "Prints a task's problem, idea, goal and checks. The problem is a real run of an earlier design, on your own code if you've passed that task. With --all, it also explains each check and lists real-world uses of the technique.",
+    "Prints a task's problem, idea, goal and checks. " +
+    "The problem is a real run of an earlier design, on your own code if you've passed that task. " +
+    'With --all, it also explains each check and lists real-world uses of the technique.',
   options: { all },
   runsPrograms: true,
 } as const satisfies CliCommand

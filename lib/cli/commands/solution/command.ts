@@ -11,7 +11,8 @@ export const solutionCommand = {
     'solution 1.1 --spoil': 'see it before you pass',
   },
   description:
-    'Prints the reference solution, or the design that you name, and lists the other designs. You must pass the task first, or use --spoil.',
+    'Prints the reference solution, or the design that you name, and lists the other designs. ' +
+    'You must pass the task first, or use --spoil.',
   options: {
     spoil: { flags: '--spoil', help: "show the solution even if you haven't passed" },
     variants: { flags: '--variants', help: 'also print all the other designs' },

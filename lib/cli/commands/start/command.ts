@@ -11,7 +11,10 @@ export const startCommand = {
     'start --inline': 'draw below the prompt',
   },
   description:
-    'Opens the current workspace in the interactive UI. If there is no workspace, it creates ./gossip-workspace. When not run in a terminal, it prints the task list instead. If you use a screen reader, set INK_SCREEN_READER=true.',
+    'Opens the current workspace in the interactive UI. ' +
+    'If there is no workspace, it creates ./gossip-workspace. ' +
+    'When not run in a terminal, it prints the task list instead. ' +
+    'If you use a screen reader, set INK_SCREEN_READER=true.',
   options: {
     inline: { flags: '--inline', help: 'draw below the prompt and keep the output in the scrollback' },
   },

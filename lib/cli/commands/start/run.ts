@@ -62,7 +62,8 @@ function openWorkspace(root: string, track: Track, { cwd, notify }: CliContext):
     notify(
       stateless === undefined
         ? `Created a workspace in ${created.folder}`
-        : `Recreated the missing .workbench folder in ${created.folder}. Your programs are unchanged. Grade them again to recover your progress.`,
+        : `Recreated the missing .workbench folder in ${created.folder}. Your programs are unchanged. ` +
+            'Grade them again to recover your progress.',
     )
     return created
   }
@@ -73,13 +74,17 @@ function openWorkspace(root: string, track: Track, { cwd, notify }: CliContext):
   return workspace
 }
 
-/** The course works without the link, so a failure is only a notice. */
+/**
+ * Upgrades the workspace, and links it to this installation.
+ * The course works without the link, so a failure is only a notice.
+ */
 async function setUpProject(workspace: Workspace, root: string, { cwd, notify }: CliContext): Promise<void> {
   try {
     upgradeWorkspace(workspace, root)
     if (inspectLink(workspace, root) === 'broken' && (await declareLink(workspace)))
       notify(
-        `Added the workbench to the dependencies in ${formatPath(manifestPath(workspace), cwd)}. If you have a lockfile, run \`npm install\` there to update it.`,
+        `Added the workbench to the dependencies in ${formatPath(manifestPath(workspace), cwd)}. ` +
+          'If you have a lockfile, run `npm install` there to update it.',
       )
   } catch (error) {
     if (!(error instanceof UserError)) throw error

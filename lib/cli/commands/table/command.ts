@@ -16,7 +16,12 @@ export const tableCommand = {
     'table --nodes 100 --loss 10%': 'plain gossip',
   },
   description:
-    "Runs your program on the task's example, and shows what each node has after each event. In a terminal, the rows appear one at a time, and each save replays them. If your file is still the stub, or there's no workspace, it runs our solution. The run isn't graded or recorded. With --nodes, --fanout or --loss in place of a task, it runs plain push gossip, and shows each round beside the fanout calculator's prediction.",
+    "Runs your program on the task's example, and shows what each node has after each event. " +
+    'In a terminal, the rows appear one at a time, and each save replays them. ' +
+    "If your file is still the stub, or there's no workspace, it runs our solution. " +
+    "The run isn't graded or recorded. " +
+    'With --nodes, --fanout or --loss in place of a task, it runs plain push gossip, ' +
+    "and shows each round beside the fanout calculator's prediction.",
   options: {
     file,
     reference: { ...reference, conflicts: ['file'] },

@@ -35,7 +35,9 @@ export function findSourceDoubt(
       const others = targets.filter((target) => target !== source.file)
       const [first, second] = new Set(others.flatMap((target) => byLocation.get(target) ?? []))
       if (!first || !second) continue
-      const why = `${path} has an import that matches both ${shortenPath(first.path)} and ${shortenPath(second.path)}. Delete the outdated file, and grade again.`
+      const why =
+        `${path} has an import that matches both ${shortenPath(first.path)} and ${shortenPath(second.path)}. ` +
+        'Delete the outdated file, and grade again.'
       // An import of "./a.js" loads the compiled file, so even a pass says nothing about a.ts.
       if (first.file === targets[0]) return { affects: 'any-result', why }
       doubt ??= { affects: 'failure', why }
@@ -63,7 +65,10 @@ export function describeUnreadUpload(
   const advice = `Add the program as ${task.number}.ts and grade again. In a class, the teacher can also grade it by hand.`
   const folder = skipped.find(({ reason }) => reason === 'empty-folder')
   if (folder && !named)
-    return `Found no program, and ${shortenPath(folder.path)} has no visible files. A Git repository inside another one is submitted without its files. ${advice}`
+    return (
+      `Found no program, and ${shortenPath(folder.path)} has no visible files. ` +
+      `A Git repository inside another one is submitted without its files. ${advice}`
+    )
   const upload = named ?? documents[0] ?? uploads[0]
   return upload && `Found ${shortenPath(upload.path)}, but no readable program for this task. ${advice}`
 }

@@ -52,9 +52,14 @@ export function detectScheme(
   }
   if (fitting.size > 0 && names.every(isInReport)) return 'mixed'
   if (fitting.size <= names.length / 2 && ![...fitting].some(isInReport)) return 'plain'
+  const example = [...fitting][0]
+  const platform = inCanvas.length > inMoodle.length ? 'Canvas' : 'Moodle'
   throw new UserError(
     'mixed-export',
-    `Can't tell who submitted what, so nothing was graded. ${[...fitting][0]} is named like a ${inCanvas.length > inMoodle.length ? 'Canvas' : 'Moodle'} download, but ${misfit} isn't. Move the entries that don't fit to another folder, and grade both folders into the same report. If each entry is a different learner, pass --naming plain.`,
+    "Can't tell who submitted what, so nothing was graded. " +
+      `${example} is named like a ${platform} download, but ${misfit} isn't. ` +
+      "Move the entries that don't fit to another folder, and grade both folders into the same report. " +
+      'If each entry is a different learner, pass --naming plain.',
   )
 }
 
@@ -87,7 +92,9 @@ function checkCanvas(names: string[], source: string, known: ClassEntry[]): void
     if (seen.has(id))
       throw new UserError(
         'ambiguous-naming',
-        `Can't tell who submitted what, so nothing was graded. If ${names[index]} is one of several Canvas uploads by "${uploads[index]?.learner}", pass --naming canvas. If each entry is a different learner, pass --naming plain.`,
+        "Can't tell who submitted what, so nothing was graded. " +
+          `If ${names[index]} is one of several Canvas uploads by "${uploads[index]?.learner}", pass --naming canvas. ` +
+          'If each entry is a different learner, pass --naming plain.',
       )
     seen.add(id)
   }

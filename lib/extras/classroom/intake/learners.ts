@@ -12,7 +12,10 @@ export function listLearners(manifest: ClassManifest): ClassLearner[] {
   return assignUniqueNames(groupEntries(manifest)).sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-/** Names can't show that a new row is a returning learner, so the teacher must see each row that a later run adds. */
+/**
+ * Lists the learners that this run adds to an existing report.
+ * Names can't show that a new row is a returning learner, so the teacher must see each row that a later run adds.
+ */
 export function listNewcomers(manifest: ClassManifest, known: ClassEntry[]): string[] {
   if (known.length === 0) return []
   const knownIds = new Set(known.map(({ id }) => id))
@@ -105,7 +108,10 @@ export function checkIdentities(manifest: ClassManifest): void {
         )
 }
 
-/** If hw1-ada and hw2-ada stayed two learners, each would get a zero for the other's tasks. */
+/**
+ * Rejects names that may be one learner's submissions for different assignments.
+ * If hw1-ada and hw2-ada stayed two learners, each would get a zero for the other's tasks.
+ */
 function checkAssignments(learners: ClassLearner[]): void {
   const prefixes = new Map<string, string>()
   const getExport = ({ source, tasks }: ClassEntry) => `${source}/${tasks}`
@@ -122,7 +128,8 @@ function checkAssignments(learners: ClassLearner[]): void {
         throw describeAmbiguity(
           a[0],
           b[0],
-          'If they are, list the assignments that their names start with, as in --assignment hw1 hw2. Otherwise, give the new submission another name.',
+          'If they are, list the assignments that their names start with, as in --assignment hw1 hw2. ' +
+            'Otherwise, give the new submission another name.',
         )
 }
 

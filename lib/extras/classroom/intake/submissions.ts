@@ -92,9 +92,7 @@ export function selectSubmissions(
     const unread = learner.skipped.find((file) =>
       mayHideProgram(file, { hasProgram: selection !== undefined }),
     )
-    const doubt = unread
-      ? `${shortenPath(unread.path)} was skipped (${unread.reason}), and may hold the program for this task. ${unread.reason === 'not-found' ? 'Correct its path in the --map file' : "Replace it with the program's source files"}, and grade again.`
-      : rival && describeUnplaced(rival, task, learner)
+    const doubt = unread ? describeUnread(unread) : rival && describeUnplaced(rival, task, learner)
     if (selection) return { learner, task, ...selection, intake: { doubt: sourceDoubt?.why ?? doubt } }
     if (doubt)
       return {
@@ -216,17 +214,32 @@ function hasExpectedPath({ name, file, root }: SubmittedFile, task: Task): boole
 
 function refuseToChoose(candidates: SubmittedFile[]): Selection {
   const paths = candidates.slice(0, 3).map(({ path }) => shortenPath(path))
+  const examples = paths.join(', ')
   return {
     kind: 'refused',
-    why: `${candidates.length} files may be the program for this task, including ${paths.join(', ')}. Submit only one. In a class, the teacher can also choose one with --map.`,
+    why:
+      `${candidates.length} files may be the program for this task, including ${examples}. Submit only one. ` +
+      'In a class, the teacher can also choose one with --map.',
   }
+}
+
+function describeUnread({ path, reason }: SkippedFile): string {
+  const advice =
+    reason === 'not-found'
+      ? 'Correct its path in the --map file'
+      : "Replace it with the program's source files"
+  return (
+    `${shortenPath(path)} was skipped (${reason}), and may hold the program for this task. ` +
+    `${advice}, and grade again.`
+  )
 }
 
 function describeUnplaced({ path, name }: NamedFile, { number }: Task, { files }: LearnerFiles): string {
   const isMappable = isProgram(name) && files.some((file) => file.path === path)
+  const mapAdvice = isMappable ? ' In a class, the teacher can also choose one with --map.' : ''
   const problem =
     describeUnsupported(name) ??
-    `wasn't graded, and may be the program for this task. Submit one program, named like ${number}.ts.${isMappable ? ' In a class, the teacher can also choose one with --map.' : ''}`
+    `wasn't graded, and may be the program for this task. Submit one program, named like ${number}.ts.${mapAdvice}`
   return `${shortenPath(path)} ${problem}`
 }
 

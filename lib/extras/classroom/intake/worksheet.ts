@@ -18,7 +18,8 @@ export function readWorksheets(files: string[]): ClassManifest['emails'] {
       }
       throw new UserError(
         'no-worksheet',
-        `${file} should have an "Identifier" and a unique "Email address" in each row, as in "Participant 101,ada@example.edu", but has "${row.join()}".`,
+        `${file} should have an "Identifier" and a unique "Email address" in each row, ` +
+          `as in "Participant 101,ada@example.edu", but has "${row.join()}".`,
       )
     })
   })

@@ -35,9 +35,16 @@ const virtualRoot = '/submission'
 /** A killed compiler or an unreadable toolchain must not become a grade. */
 const machineFailure = /: (permission denied|read-only file system|signal: killed)$/m
 
+const missingFileMessages = [
+  /no required module provides/,
+  /missing go\.sum entry/,
+  /package \S+ is not in (std|GOROOT)/,
+  /replacement directory \S+ does not exist/,
+  /no matching files found/,
+].map(({ source }) => source)
+
 /** What Go says if go.mod, go.sum, a local package or an embedded file is absent. */
-const missingFile =
-  /: (no required module provides|missing go\.sum entry|package \S+ is not in (std|GOROOT)|replacement directory \S+ does not exist|no matching files found)/
+const missingFile = new RegExp(`: (${missingFileMessages.join('|')})`)
 
 class SubmissionError extends Error {}
 

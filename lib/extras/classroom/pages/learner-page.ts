@@ -12,7 +12,12 @@ function renderRecord(record: ClassRecord): string {
   if (outcome.kind === 'graded' && record.sectionFormat === sectionFormat) return outcome.section
   const note =
     outcome.kind === 'graded'
-      ? `Result: ${formatVerdictLabel(outcome.report.verdict)}. Another version of the workbench graded this task. Grade it again to see the details.`
+      ? `Result: ${formatVerdictLabel(outcome.report.verdict)}. ` +
+        'Another version of the workbench graded this task. Grade it again to see the details.'
       : outcome.why
-  return `<section id="${escapeMarkup(task)}" class="stack report"><h2 class="task">${escapeMarkup(`${task} ${title}`)}</h2><p class="card muted">${escapeMarkup(note)}</p></section>`
+  const heading = escapeMarkup(`${task} ${title}`)
+  return (
+    `<section id="${escapeMarkup(task)}" class="stack report">` +
+    `<h2 class="task">${heading}</h2><p class="card muted">${escapeMarkup(note)}</p></section>`
+  )
 }

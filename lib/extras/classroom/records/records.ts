@@ -94,7 +94,10 @@ const shardSchema = z.object({
   tasks: z.array(taskSchema),
 })
 
-/** Describes a report folder. `tasks`, `entries`, `emails` and `attempts` include earlier runs, and the other fields describe the latest. */
+/**
+ * Describes a report folder.
+ * `tasks`, `entries`, `emails` and `attempts` include earlier runs, and the other fields describe the latest.
+ */
 export const manifestSchema = z.object({
   format: z.literal('gossip-workbench-class/3'),
   version: z.string(),

@@ -43,7 +43,10 @@ export const isDocument = (name: string) =>
 export function describeUnsupported(name: string): string | undefined {
   const extension = posix.extname(name).slice(1).toLowerCase()
   if (archiveExtensions.includes(extension))
-    return "wasn't unpacked. Only zip archives are, and not if they're inside another archive. Replace it with its contents, and grade again."
+    return (
+      "wasn't unpacked. Only zip archives are, and not if they're inside another archive. " +
+      'Replace it with its contents, and grade again.'
+    )
   if (/\.([cm]?[jt]s|go)\.txt$/i.test(name))
     return 'has an extra .txt at the end of its name. Rename it, and grade again.'
   if (/(_\d+_(text|link)|onlinetext)\.html$/i.test(name))

@@ -70,7 +70,9 @@ export function renderClassOverview(
 
 function renderSeedWarning(learners: string[], width: number): string[] {
   if (learners.length === 0) return []
-  const warning = `Grades for ${formatLearners(learners)} came from the seed that learners practice with (see attempts.csv). Choose your own with --seed.`
+  const warning =
+    `Grades for ${formatLearners(learners)} came from the seed that learners practice with (see attempts.csv). ` +
+    'Choose your own with --seed.'
   return ['', ...wrapIndented('', warning, width)]
 }
 

@@ -35,7 +35,8 @@ export const isolationText: Record<ClassOverview['isolation'], string> = {
   bubblewrap:
     'Isolation: bubblewrap. Submissions had no network and no access to your files or to each other.',
   processes:
-    'Isolation: separate processes only. A hostile submission could have used the network, read your files, or interfered with other grades.',
+    'Isolation: separate processes only. ' +
+    'A hostile submission could have used the network, read your files, or interfered with other grades.',
 }
 
 export const schemeText: Record<NamingScheme, string> = {
@@ -68,7 +69,8 @@ export const skipReasonText: Record<SkipReason, string> = {
 export const matchesTitle = 'Close matches to shipped programs'
 export const matchesNote = "A match doesn't change a grade, and doesn't prove copying. Read both programs."
 export const copyDetectionNote =
-  "Copy detection can miss a copy with reordered statements, dead code or rewritten logic. It skips Go, and doesn't compare learners with each other."
+  'Copy detection can miss a copy with reordered statements, dead code or rewritten logic. ' +
+  "It skips Go, and doesn't compare learners with each other."
 
 export function describeMatch({ file, isShort }: Pick<ShippedMatch, 'file' | 'isShort'>): string {
   return isShort ? `${file} (short enough to match by chance)` : file

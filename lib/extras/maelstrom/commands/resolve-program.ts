@@ -73,8 +73,11 @@ export function resolveExecutable([word = '', ...args]: string[], shell: Shell):
 /** `sourceFlag` is the option that takes a source file. */
 export function describeProgramWarning(warning: ProgramWarning, sourceFlag: '--bin' | '--file'): string {
   return warning === 'go-binary'
-    ? `This is a compiled Go program, so it runs in real time. For a fast, repeatable run in the simulator, pass its source instead, as in ${sourceFlag} main.go. The simulator hides data races, so add --race to check for them.`
-    : "The script's shebang line ends in CRLF. The workbench runs it anyway, but Maelstrom can't. Convert the file to LF line endings."
+    ? 'This is a compiled Go program, so it runs in real time. ' +
+        `For a fast, repeatable run in the simulator, pass its source instead, as in ${sourceFlag} main.go. ` +
+        'The simulator hides data races, so add --race to check for them.'
+    : "The script's shebang line ends in CRLF. The workbench runs it anyway, but Maelstrom can't. " +
+        'Convert the file to LF line endings.'
 }
 
 function resolveScript(
@@ -123,11 +126,14 @@ function resolveMissingFile(name: string, args: string[], shell: Shell): Resolve
   } catch (error) {
     if (!(error instanceof UserError)) throw error
     const [first = '', ...rest] = splitCommandLine(name)
-    if (rest.length > 0 && (findOnPath(first, shell) || isFile(resolve(shell.cwd, first))))
+    if (rest.length > 0 && (findOnPath(first, shell) || isFile(resolve(shell.cwd, first)))) {
+      const option = formatBinOption([first, ...rest, ...args])
       throw new UserError(
         error.code,
-        `--bin takes a program and its arguments as separate words, so drop the quotes. End the command with:\n  ${formatBinOption([first, ...rest, ...args])}`,
+        '--bin takes a program and its arguments as separate words, so drop the quotes. ' +
+          `End the command with:\n  ${option}`,
       )
+    }
     if (/[\\/]go[\\/]bin[\\/]/.test(name))
       throw new UserError(
         'no-file',

@@ -180,7 +180,14 @@ export function skipUnconfirmedStar(
 const slowStartupError = `No verdict: a node didn't reply to "init" in time, but this machine was busy. Grade again when it's idle.`
 
 const formatSlowReadsError = (scenario: string, lastFailure: string, delayMs: number) =>
-  `No verdict: scenario ${scenario} failed ${maxRuns} times, but the grader's own reads delayed your nodes by up to ${delayMs} ms. Make reads faster, or grade again on an idle machine. Last failure: ${lastFailure}`
+  `No verdict: scenario ${scenario} failed ${maxRuns} times, ` +
+  `but the grader's own reads delayed your nodes by up to ${delayMs} ms. ` +
+  `Make reads faster, or grade again on an idle machine. Last failure: ${lastFailure}`
 
 const formatBusyError = (scenario: string, lastFailure: string, lateMs: number) =>
-  `No verdict: scenario ${scenario} failed ${maxRuns} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it's idle. If nothing else was running, your nodes need more CPU time than it has: send fewer messages, or use an optimized build. Last failure: ${lastFailure}`
+  `No verdict: scenario ${scenario} failed ${maxRuns} times, ` +
+  `but this machine was busy and ran up to ${lateMs} ms late. ` +
+  "Grade again when it's idle. " +
+  'If nothing else was running, your nodes need more CPU time than it has: ' +
+  'send fewer messages, or use an optimized build. ' +
+  `Last failure: ${lastFailure}`

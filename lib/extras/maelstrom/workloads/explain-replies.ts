@@ -11,9 +11,12 @@ import type { SetRequests } from './set-checker.ts'
 import type { WorkloadResult } from './workload-result.ts'
 
 export function explainMalformedReply({ operation, violation }: MalformedReply): Violation {
+  const problem = describeSchemaViolation(violation)
   return fail({
     reason: 'malformed-reply',
-    message: `${operation.node}'s reply to "${operation.request.type}" is malformed: ${describeSchemaViolation(violation)}. Maelstrom rejects such replies too.`,
+    message:
+      `${operation.node}'s reply to "${operation.request.type}" is malformed: ${problem}. ` +
+      'Maelstrom rejects such replies too.',
     steps: [step.requested(operation), step.replied(operation)],
   })
 }
@@ -49,13 +52,28 @@ export function explainImpossibleRead(
   return fail({
     reason: isPhantom ? 'phantom-value' : 'duplicate-value',
     message: isPhantom
-      ? `${read.node} returned ${formatValue(value)}, but no client wrote that value. Check how the collection is initialized, and which messages add to it.`
+      ? `${read.node} returned ${formatValue(value)}, but no client wrote that value. ` +
+        'Check how the collection is initialized, and which messages add to it.'
       : `${read.node} returned ${formatValue(value)} more than once in one read. Store the values in a set.`,
     steps: [step.requested(read), step.replied(read, value)],
   })
 }
 
-/** An integer that no float can hold isn't parsed as a number, so a large number here was probably rounded. */
+function describeDuplicateId(id: Json, firstNode: string, secondNode: string): string {
+  if (firstNode === secondNode) {
+    const advice =
+      describeRounding(id) ??
+      'Each ID needs a part that the node never repeats, even within one clock tick or after a restart.'
+    return `${firstNode} returned the ID ${formatValue(id)} twice. ${advice}`
+  }
+  const advice = describeRounding(id) ?? "Include the node's ID in each ID."
+  return `${firstNode} and ${secondNode} both returned the ID ${formatValue(id)}. ${advice}`
+}
+
+/**
+ * Explains a duplicate ID that rounding may have caused.
+ * An integer that no float can hold isn't parsed as a number, so a large number here was probably rounded.
+ */
 function describeRounding(id: Json): string | undefined {
   if (typeof id !== 'number' || Math.abs(id) <= Number.MAX_SAFE_INTEGER) return undefined
   return "A number above 2^53 loses its low bits as a float, as it does in Maelstrom's Go library. Send the ID as a string."
@@ -71,10 +89,7 @@ export function explainDuplicateId(operations: Operation[]): Violation | undefin
     if (first !== undefined)
       return fail({
         reason: 'duplicate-id',
-        message:
-          first.node === operation.node
-            ? `${first.node} returned the ID ${formatValue(id)} twice. ${describeRounding(id) ?? 'Each ID needs a part that the node never repeats, even within one clock tick or after a restart.'}`
-            : `${first.node} and ${operation.node} both returned the ID ${formatValue(id)}. ${describeRounding(id) ?? "Include the node's ID in each ID."}`,
+        message: describeDuplicateId(id, first.node, operation.node),
         steps: [step.replied(first), step.replied(operation)],
       })
     firstUses.set(valueKey(id), operation)

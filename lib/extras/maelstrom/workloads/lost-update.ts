@@ -53,7 +53,9 @@ function describeLostUpdate({ read, update, write }: LostUpdate, erased: number)
   ]
   return fail({
     reason: 'lost-update',
-    message: `Lost updates erased adds that total ${erased}, which accounts for the error in ${dest}. A read followed by a write isn't atomic. Use cas and retry if it fails, or give each node its own key.`,
+    message:
+      `Lost updates erased adds that total ${erased}, which accounts for the error in ${dest}. ` +
+      "A read followed by a write isn't atomic. Use cas and retry if it fails, or give each node its own key.",
     // A stale read can come after the update that it missed.
     steps: steps
       .sort(([a], [b]) => a.reply.id - b.reply.id)

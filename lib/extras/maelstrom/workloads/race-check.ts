@@ -91,7 +91,8 @@ export function combineWithRaceCheck(valid: Validity, check: TestRaceCheck | und
 export function createRaceNeedsGoError(): UserError {
   return new UserError(
     'race-needs-go',
-    '--race needs Go source: `test --bin main.go` or `grade --file main.go`. For an executable from `go build -race`, leave it out: any race that it reports is shown.',
+    '--race needs Go source: `test --bin main.go` or `grade --file main.go`. ' +
+      'For an executable from `go build -race`, leave it out: any race that it reports is shown.',
   )
 }
 

@@ -12,8 +12,11 @@ export const uncheckedRacesNote = "Data races weren't checked. To check for them
 
 export function describeRaceCheck(check: Exclude<RaceCheck, { kind: 'race' }>): string {
   switch (check.kind) {
-    case 'no-race':
-      return `Go's race detector found no race in ${pluralize(check.requests, 'request')} to ${pluralize(check.nodes, 'real node')}, in ${formatDuration(check.durationMs)}.`
+    case 'no-race': {
+      const requests = pluralize(check.requests, 'request')
+      const nodes = pluralize(check.nodes, 'real node')
+      return `Go's race detector found no race in ${requests} to ${nodes}, in ${formatDuration(check.durationMs)}.`
+    }
     case 'unfinished':
       return `Data races weren't checked, because the run with the race detector failed. ${check.error}`
   }

@@ -87,7 +87,8 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
     if (file.endsWith('.go') && plan.nodes.length > maxSimulatedGoNodes)
       throw new UserError(
         'test-too-large',
-        `${plan.nodes.length} simulated Go nodes wouldn't fit in the 1 GB of memory that a test may use. Run the same command with --node-count ${maxSimulatedGoNodes}, or with --real.`,
+        `${plan.nodes.length} simulated Go nodes wouldn't fit in the 1 GB of memory that a test may use. ` +
+          `Run the same command with --node-count ${maxSimulatedGoNodes}, or with --real.`,
       )
     const traces: Trace[] = []
     await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace), {
@@ -126,7 +127,10 @@ async function prepareProcesses(program: TestProgram, context: TestContext): Pro
   }
 }
 
-/** A storm can leave a history valid, if the reads that would have missed a value time out. */
+/**
+ * Whether the run may have had a message storm.
+ * A storm can leave a history valid, if the reads that would have missed a value time out.
+ */
 function mayHaveStorm(trace: Trace): boolean {
   if (trace.end.kind !== 'finished') return true
   const { valid, ops, warnings } = computeTestResults(trace)

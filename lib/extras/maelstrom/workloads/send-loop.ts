@@ -35,7 +35,10 @@ export function explainSendLoop({ events }: Trace): Violation {
   const { src, at } = sends[0] as Send
   return fail({
     reason: 'send-loop',
-    message: `${src} sent at least ${formatNumber(sends.length)} messages without waiting for a reply or a timer. Look for a retry loop that doesn't sleep, or that reuses an expired timeout or context. The loop's messages include:`,
+    message:
+      `${src} sent at least ${formatNumber(sends.length)} messages without waiting for a reply or a timer. ` +
+      "Look for a retry loop that doesn't sleep, or that reuses an expired timeout or context. " +
+      "The loop's messages include:",
     at,
     steps: sends
       .slice(0, 3)

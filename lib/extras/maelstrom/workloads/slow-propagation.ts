@@ -20,10 +20,11 @@ export function explainSlowPropagation(
     for (const value of findPayloadValues(body, values)) {
       const holders = index.replicaState.get(valueKey(value))?.holders
       if (!holders?.has(src) || holders.has(dest) || arrived.has(`${dest} ${value}`)) continue
-      if (delivery.at >= finalReadsAt)
+      if (delivery.at >= finalReadsAt) {
+        const missed = pluralize(lost.length, 'value')
         return fail({
           reason: 'slow-propagation',
-          message: `Values were still spreading at the last reads, at ${formatTime(finalReadsAt)}, which missed ${pluralize(lost.length, 'value')}.`,
+          message: `Values were still spreading at the last reads, at ${formatTime(finalReadsAt)}, which missed ${missed}.`,
           at: finalReadsAt,
           value,
           steps: [
@@ -34,6 +35,7 @@ export function explainSlowPropagation(
             ),
           ],
         })
+      }
       arrived.add(`${dest} ${value}`)
     }
   }

@@ -55,7 +55,11 @@ function describeIfComplete(causes: (StoreAccess | undefined)[]): Violation | un
   const action = body.type === 'read' ? `read ${key} from` : `confirmed ${key} with a no-op ${body.type} on`
   return fail({
     reason: 'stale-read',
-    message: `${src} got a stale read. seq-kv is sequentially consistent: a request that changes nothing, such as a read or a cas from a value to itself, may see a state as old as the node's own last operation. Write a new value first to catch up.`,
+    message:
+      `${src} got a stale read. ` +
+      'seq-kv is sequentially consistent: a request that changes nothing, ' +
+      "such as a read or a cas from a value to itself, may see a state as old as the node's own last operation. " +
+      'Write a new value first to catch up.',
     steps: [
       step.event(
         request,

@@ -50,7 +50,8 @@ function renderTrials(result: ComparisonResult, style: RenderOptions): string[] 
   const names = contenders.map(({ name }) => name)
   const metrics = trials.flatMap((trial) => trial.metrics)
   const method = [
-    `Each figure is the mean of ${countRuns(result)} runs, measured just now. Every design got the same requests and faults (seed ${seed}).`,
+    `Each figure is the mean of ${countRuns(result)} runs, measured just now. ` +
+      `Every design got the same requests and faults (seed ${seed}).`,
     'Designs within 5% tie. No winner is named if a lower-ranked design won a run, or if the lead could be chance.',
     ...(metrics.some(({ unit }) => unit === 'bytes')
       ? ['Bytes depend on the encoding, so a lead in bytes counts only if the others send 50% more.']
@@ -120,8 +121,11 @@ function describeWinners({ metrics, rows, samples }: ComparisonTrialResult, name
   return [...sentences, ...(needsNote ? [describeDisqualified(disqualified)] : [])].join(' ')
 }
 
-const describeDisqualified = (disqualified: string[]) =>
-  `${capitalize(formatFullList(disqualified))} didn't deliver every value, and so ${disqualified.length === 1 ? 'is' : 'are'} excluded from the other rankings.`
+const describeDisqualified = (disqualified: string[]) => {
+  const names = capitalize(formatFullList(disqualified))
+  const verb = disqualified.length === 1 ? 'is' : 'are'
+  return `${names} didn't deliver every value, and so ${verb} excluded from the other rankings.`
+}
 
 export function renderComparisonList(
   comparisons: readonly Comparison[],

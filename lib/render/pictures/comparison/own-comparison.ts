@@ -35,6 +35,7 @@ export function formatOwnProgress(progress: ComparisonProgress | undefined): str
 /** A table of the learner's broadcast programs, and a plot of their cost against their latency. */
 export function renderBroadcastCosts({ broadcasts }: OwnComparison, style: RenderOptions): string[] {
   const { everyMs, latencyMs, costMs, idleMs } = broadcastLoad
+  const valuesPerSecond = 1000 / everyMs
   const table = renderSection(
     {
       title: 'What your broadcasts cost without faults',
@@ -46,9 +47,13 @@ export function renderBroadcastCosts({ broadcasts }: OwnComparison, style: Rende
         { text: `${formatMetric(idleMessages)}/s`, value: idleMessages },
       ],
       notes: [
-        `Means of ${ownSeedCount} runs on ${nodeCount} nodes, with ${latencyMs} ms per hop. Programs that use a topology get a grid. Each node gets one value, ${everyMs} ms apart. Latency is the time until every node has a value.`,
-        `Costs include replies, and cover ${formatDuration(costMs)} or until the last delivery, whichever is later. Idle traffic is measured for ${formatDuration(idleMs)} after the first ${formatDuration(costMs)}.`,
-        `At ${1000 / everyMs} values/s, few values share a batch or a round. So batching saves little, and its acks can cost more than it saves.`,
+        `Means of ${ownSeedCount} runs on ${nodeCount} nodes, with ${latencyMs} ms per hop. ` +
+          `Programs that use a topology get a grid. Each node gets one value, ${everyMs} ms apart. ` +
+          'Latency is the time until every node has a value.',
+        `Costs include replies, and cover ${formatDuration(costMs)} or until the last delivery, whichever is later. ` +
+          `Idle traffic is measured for ${formatDuration(idleMs)} after the first ${formatDuration(costMs)}.`,
+        `At ${valuesPerSecond} values/s, few values share a batch or a round. ` +
+          'So batching saves little, and its acks can cost more than it saves.',
       ],
     },
     style,
@@ -94,9 +99,12 @@ export function renderBroadcastFaults({ broadcasts }: OwnComparison, style: Rend
           return { text, value: fraction, max: 1 }
         }),
       notes: [
-        `Worst crash: one node is down throughout, and this is the worst of ${crashes} runs, one for each of the nodes that relayed the most deliveries. The other columns are means of ${ownSeedCount} runs.`,
+        'Worst crash: one node is down throughout, ' +
+          `and this is the worst of ${crashes} runs, one for each of the nodes that relayed the most deliveries. ` +
+          `The other columns are means of ${ownSeedCount} runs.`,
         'Restart: one node restarts empty after the last value, and only that node counts.',
-        `Partition: the cluster is split in half for ${formatDuration(partitionMs)}. Programs have ${formatDuration(repairMs)} to repair a fault.`,
+        `Partition: the cluster is split in half for ${formatDuration(partitionMs)}. ` +
+          `Programs have ${formatDuration(repairMs)} to repair a fault.`,
       ],
     },
     style,
@@ -133,8 +141,12 @@ export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: Rende
         reAdded === undefined ? { text: '-' } : toShareCell(reAdded, reAdds),
       ],
       notes: [
-        `Means of ${ownSeedCount} runs on ${nodes} replicas. Each program gets ${updates} updates, ${everyMs} ms apart: new elements, writes or increments. Costs cover ${formatDuration(costMs)} without faults or removes.`,
-        'Concurrent updates are made on opposite sides of a partition, where a store gets two writes to each key. The time to agree starts at the heal. A re-add follows a remove of the same element, in one separate run.',
+        `Means of ${ownSeedCount} runs on ${nodes} replicas. ` +
+          `Each program gets ${updates} updates, ${everyMs} ms apart: new elements, writes or increments. ` +
+          `Costs cover ${formatDuration(costMs)} without faults or removes.`,
+        'Concurrent updates are made on opposite sides of a partition, where a store gets two writes to each key. ' +
+          'The time to agree starts at the heal. ' +
+          'A re-add follows a remove of the same element, in one separate run.',
       ],
     },
     style,

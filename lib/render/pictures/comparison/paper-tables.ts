@@ -11,7 +11,9 @@ export function renderPaperTables(
   style: RenderOptions,
 ): string[] {
   const { width, paint } = style
-  const method = `Measured just now (seed ${result.seed}). Each of our values is the mean of ${runs} runs, with an approximate 95% confidence interval.`
+  const method =
+    `Measured just now (seed ${result.seed}). ` +
+    `Each of our values is the mean of ${runs} runs, with an approximate 95% confidence interval.`
   return [
     ...result.contenders.flatMap((_, index) => ['', ...renderContenderTable(result, index, style)]),
     '',

@@ -87,7 +87,10 @@ export function Feedback({ play, isScreenReader }: { play: PlayState; isScreenRe
 function describeFeedback(feedback: PlayFeedback, nodes: string[]): string {
   switch (feedback.kind) {
     case 'branched':
-      return `Branched at ${formatExactTime(feedback.at)} and discarded the next ${formatDuration(feedback.discardedMs)}. Type :undo to restore it.`
+      return (
+        `Branched at ${formatExactTime(feedback.at)} and discarded the next ${formatDuration(feedback.discardedMs)}. ` +
+        'Type :undo to restore it.'
+      )
     case 'acted':
       return `Done: ${describeAction(feedback.action, nodes)}.`
     case 'undone':

@@ -55,16 +55,18 @@ function Summary({ run, baseFolder }: WhyPaneProps) {
     return <Failure title={title} message={outcome.message} />
   }
   const report = getReport(run)
-  if (report?.isStub)
+  if (report?.isStub) {
+    const file = paint('accent', sanitize(formatPath(report.file, baseFolder)))
     return (
       <Box flexDirection="column" rowGap={1}>
         <Text>{paint('strong', describeVerdict(report))}</Text>
-        <Text>{`Write your program in this file. Each save grades it.\n${paint('accent', sanitize(formatPath(report.file, baseFolder)))}`}</Text>
+        <Text>{`Write your program in this file. Each save grades it.\n${file}`}</Text>
         <Text>
           Press {paint('title', 'h')} for a hint, or {paint('title', 'esc')} to read the task.
         </Text>
       </Box>
     )
+  }
   if (report?.fatalError) {
     const { slip, mistakes, endedIn } = addSlipToReport(report, getNameSlip(run))
     const message = [report.fatalError, ...(endedIn?.circumstances ?? [])].join(' ')

@@ -12,7 +12,9 @@ export const autogradeCommand = {
     'autograde . --for classroom50 --task 1.1': 'write result.json',
   },
   description:
-    "Grades one learner's folder with the same file matching, isolation and limits as `class`, and writes the result file that a hosted autograder reads. A missing or failing program still gets a result, and exit code 0.",
+    "Grades one learner's folder with the same file matching, isolation and limits as `class`, " +
+    'and writes the result file that a hosted autograder reads. ' +
+    'A missing or failing program still gets a result, and exit code 0.',
   options: {
     platform: {
       flags: '--for <platform>',

@@ -13,7 +13,11 @@ export const classCommand = {
     'class merge out/* --report all': 'merge the shards',
   },
   description:
-    "Grades a folder with one subfolder or file per learner, as exported by Classroom 50, Moodle or Canvas. Writes a page for each learner, plus an overview page, a gradebook and a JUnit file. Run it again to resume after an interruption, or to add late work or another task. Each learner's best attempt counts. Each submission runs in its own processes, which bubblewrap isolates on Linux.",
+    'Grades a folder with one subfolder or file per learner, as exported by Classroom 50, Moodle or Canvas. ' +
+    'Writes a page for each learner, plus an overview page, a gradebook and a JUnit file. ' +
+    'Run it again to resume after an interruption, or to add late work or another task. ' +
+    "Each learner's best attempt counts. " +
+    'Each submission runs in its own processes, which bubblewrap isolates on Linux.',
   options: {
     tasks: {
       flags: '--task <task...>',

@@ -62,10 +62,15 @@ export async function gradeIntoReport(
       `Found ${pluralize(roster.learners.length, 'learner')}. Naming scheme: ${schemeText[roster.scheme]}.`,
       '',
     )
-  if (newcomers.length > 0)
+  if (newcomers.length > 0) {
+    const names = sanitize(formatList(newcomers, 20))
     context.notify(
-      `New to this report: ${sanitize(formatList(newcomers, 20))}. If one of them already has a row under another name or ID, match the rows with --worksheet (Moodle) or --assignment (Classroom), or rename the submission and start a new report.`,
+      `New to this report: ${names}. ` +
+        'If one of them already has a row under another name or ID, ' +
+        'match the rows with --worksheet (Moodle) or --assignment (Classroom), ' +
+        'or rename the submission and start a new report.',
     )
+  }
   const workers = new WorkerLauncher({ isolation, tempFolder, seed: manifest.seed, cpuSeconds: cpuLimit })
   context.onExit(() => workers.close())
   const onProgress = showProgress(sum(learners.map(({ taskCount }) => taskCount)), context)

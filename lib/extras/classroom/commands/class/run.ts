@@ -74,16 +74,22 @@ async function publish(report: ReportFolder, manifest: ClassManifest, context: C
   const goCount = kinds.filter((kind) => kind === 'needs-go').length
   if (goCount > 0)
     context.notify(
-      `Warning: the gradebook is blank for ${pluralize(goCount, 'Go submission')}, because the grading machine lacks a working Go (https://go.dev/dl) or a module. The report says which. Install it and grade again.`,
+      `Warning: the gradebook is blank for ${pluralize(goCount, 'Go submission')}, ` +
+        'because the grading machine lacks a working Go (https://go.dev/dl) or a module. ' +
+        'The report says which. Install it and grade again.',
     )
   for (const name of listPhantoms(manifest.entries))
     context.notify(
-      `Warning: "${name}" may not be a learner, because the report also has a row for each of that name's files. To remove the wrong rows, grade each export into a new report folder.`,
+      `Warning: "${name}" may not be a learner, because the report also has a row for each of that name's files. ` +
+        'To remove the wrong rows, grade each export into a new report folder.',
     )
   const lookalikes = listLookalikes(manifest).map(([a, b]) => `"${a}" / "${b}"`)
-  if (lookalikes.length > 0)
+  if (lookalikes.length > 0) {
+    const pairs = sanitize(formatList(lookalikes, 20))
     context.notify(
-      `Warning: two rows may be one person: ${sanitize(formatList(lookalikes, 20))}. They were graded separately. If they are one person, combine the rows in your copy of the gradebook.`,
+      `Warning: two rows may be one person: ${pairs}. They were graded separately. ` +
+        'If they are one person, combine the rows in your copy of the gradebook.',
     )
+  }
   return kinds.includes('broke') ? 3 : 0
 }

@@ -10,7 +10,9 @@ export const nodeCommand = {
     'node 1.1 --file mine.js': 'another file',
   },
   description:
-    "Runs your program in real time for any harness that uses Maelstrom's protocol: one JSON message per line on stdin and stdout, with logs on stderr. The program is not sandboxed: it can access your files, environment and network.",
+    "Runs your program in real time for any harness that uses Maelstrom's protocol: " +
+    'one JSON message per line on stdin and stdout, with logs on stderr. ' +
+    'The program is not sandboxed: it can access your files, environment and network.',
   options: { file },
 } as const satisfies CliCommand
 

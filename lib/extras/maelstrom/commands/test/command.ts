@@ -21,7 +21,11 @@ export const testCommand = {
     'test -w echo --bin node.js --json': 'as JSON',
   },
   description:
-    "Sends client requests to a cluster, injects faults and checks the replies, using Maelstrom's flags and names. Go, JavaScript and TypeScript programs run in simulated time, where the same seed gives the same run. Other programs run as one process per node. Those processes are not sandboxed, and neither are programs run with --real or --race. Exits with code 0 if the result is valid. Given a task, or no program, it runs `grade` instead.",
+    "Sends client requests to a cluster, injects faults and checks the replies, using Maelstrom's flags and names. " +
+    'Go, JavaScript and TypeScript programs run in simulated time, where the same seed gives the same run. ' +
+    'Other programs run as one process per node. ' +
+    'Those processes are not sandboxed, and neither are programs run with --real or --race. ' +
+    'Exits with code 0 if the result is valid. Given a task, or no program, it runs `grade` instead.',
   options: {
     workload: {
       flags: '-w, --workload <name>',

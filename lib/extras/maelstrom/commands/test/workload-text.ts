@@ -60,7 +60,10 @@ export function renderTestResults(
   const timing = lateMs
     ? `in real time, ${formatDuration(Math.round(elapsedMs))}; 99% of steps at most ${formatDuration(Math.ceil(lateMs.p99))} late`
     : `simulated in ${formatDuration(Math.round(elapsedMs))}`
-  const configuration = `${pluralize(nodes, 'node')}, ${pluralize(rate, 'request')} a second for ${formatDuration(timeLimitMs)}, seed ${seed}; ${timing}`
+  const requests = pluralize(rate, 'request')
+  const configuration =
+    `${pluralize(nodes, 'node')}, ${requests} a second for ${formatDuration(timeLimitMs)}, ` +
+    `seed ${seed}; ${timing}`
   const { valid: _, ...statistics } = workload
   const entries = Object.entries(statistics).map(
     ([name, value]) => [toKebabCase(name), formatStatistic(value)] as const,
@@ -153,7 +156,8 @@ const overloadVerdict = 'No verdict: this machine was overloaded.'
 const stormVerdict = 'No verdict: the traffic never stopped.'
 const truncatedVerdict = 'No verdict: the run was stopped early.'
 const slowDownHint =
-  'If your nodes are meant to send this much, slow them down with a higher --latency or with --real, or lower --time-limit, --rate or --node-count.'
+  'If your nodes are meant to send this much, slow them down with a higher --latency or with --real, ' +
+  'or lower --time-limit, --rate or --node-count.'
 
 const verdicts = {
   true: 'Everything looks good.',
@@ -202,19 +206,41 @@ const stricterChecks: Record<StricterCheck, string> = {
 }
 
 function describeOverload({ stallMs, starvation }: NonNullable<TestResults['overload']>): string {
+  const stall = formatDuration(Math.round(stallMs))
   const starved = `a node spent up to ${formatPercent(starvation)} of its time waiting for a CPU`
-  return `The longest stall was ${formatDuration(Math.round(stallMs))}, and ${starved}. That can make a correct program time out or miss values. Run the test again on an idle machine, or lower --node-count or --rate. If nothing else was running, your nodes do more work than this machine can handle.`
+  return (
+    `The longest stall was ${stall}, and ${starved}. That can make a correct program time out or miss values. ` +
+    'Run the test again on an idle machine, or lower --node-count or --rate. ' +
+    'If nothing else was running, your nodes do more work than this machine can handle.'
+  )
 }
 
 function describeWarning(warning: TestWarning): string {
   switch (warning.kind) {
     case 'stack-trace':
       return describeStackTrace(warning)
-    case 'duplicate-reply':
-      return `${warning.node} sent "${warning.type}" for a request that it had already replied to (${pluralize(warning.count, 'extra reply', 'extra replies')} in total). Clients use only the first reply.`
-    case 'malformed-reply':
-      return `${warning.node}'s reply to "${warning.request}" is malformed: ${describeSchemaViolation(warning.violation)} (${pluralize(warning.count, 'malformed reply', 'malformed replies')} in total). As in Maelstrom, those requests count as indeterminate ("info").`
+    case 'duplicate-reply': {
+      const extraReplies = pluralize(warning.count, 'extra reply', 'extra replies')
+      return (
+        `${warning.node} sent "${warning.type}" for a request that it had already replied to (${extraReplies} in total). ` +
+        'Clients use only the first reply.'
+      )
+    }
+    case 'malformed-reply': {
+      const violation = describeSchemaViolation(warning.violation)
+      const malformedReplies = pluralize(warning.count, 'malformed reply', 'malformed replies')
+      return (
+        `${warning.node}'s reply to "${warning.request}" is malformed: ${violation} (${malformedReplies} in total). ` +
+        'As in Maelstrom, those requests count as indeterminate ("info").'
+      )
+    }
     case 'endless-traffic':
-      return `Traffic never died down. ${formatDuration(warning.idleMs)} after the clients stopped, ${warning.src} was still sending ${warning.dest} ${formatMetric(warning.perSecond)} "${warning.type}" messages per second. Look for retries that continue after an ack, replies to replies, or values that are forwarded more than once.`
+      return (
+        'Traffic never died down. ' +
+        `${formatDuration(warning.idleMs)} after the clients stopped, ` +
+        `${warning.src} was still sending ${warning.dest} ` +
+        `${formatMetric(warning.perSecond)} "${warning.type}" messages per second. ` +
+        'Look for retries that continue after an ack, replies to replies, or values that are forwarded more than once.'
+      )
   }
 }

@@ -12,7 +12,9 @@ export const reportCommand = {
     'report 1.1-ring-of-6-s1001-min': 'a specific run',
   },
   description:
-    'Writes a self-contained HTML file with the verdict, the explanation, an animation of the run, and your source code. Takes a run ID or a task, and defaults to the task you graded last.',
+    'Writes a self-contained HTML file with the verdict, the explanation, an animation of the run, ' +
+    'and your source code. ' +
+    'Takes a run ID or a task, and defaults to the task you graded last.',
   options: { out: { flags: '--out <file>', help: 'output file' }, file },
 } as const satisfies CliCommand
 
