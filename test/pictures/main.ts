@@ -27,9 +27,7 @@ const terminal = startInTerminal(
 try {
   mkdirSync(outDir, { recursive: true })
   await terminal.waitForText('Gossip Workbench')
-  const recorder = createRecorder(terminal)
-  await recordLargeCluster(recorder)
-  await recordDemo(recorder)
+  await recordDemo(createRecorder(terminal))
   await captureTable()
   await captureOtherScreens()
 } finally {
@@ -40,26 +38,7 @@ try {
 
 type Recorder = ReturnType<typeof createRecorder>
 
-async function recordLargeCluster({ setCaption, play }: Recorder): Promise<void> {
-  saveProgram('solution.ts', '2-gossip-protocol/5-tuning')
-  terminal.press('/2.5')
-  await terminal.waitForText('1 task found')
-  terminal.press(keys.esc)
-  await terminal.waitForText(/2\.4 .*▸\W+2\.5 /s)
-  terminal.press(keys.enter)
-  await terminal.waitForText('[Goal]')
-  terminal.press('g')
-  // The large runs come last, so grading may end before the live table gets to them.
-  await terminal.waitForText('Still breaks')
-  terminal.press(keys.tab, ':start\r', ' ')
-  await terminal.waitForText(/(n21|21 22).*space pause/s)
-  setCaption('Your program is graded on a simulated cluster. Here, values spread across 25 nodes')
-  await play(5000, 'space play')
-  terminal.press(keys.esc)
-  await terminal.waitForText('enter result')
-  await returnToTrack()
-}
-
+/** One lesson, from its problem to the pass. */
 async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise<void> {
   setCaption('Pick a task')
   terminal.press('/1.5')
@@ -69,39 +48,34 @@ async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise
   await hold(1500, /1\.4 .*▸\W+1\.5 /s)
   terminal.press(keys.enter)
   setCaption('See an earlier design fall short')
-  await hold(3000, 'our solution to')
+  await hold(4500, 'our solution to')
   terminal.press(keys.tab)
   setCaption('Learn the idea that fixes it')
-  await hold(3000, '[Idea]')
+  await hold(4500, '[Idea]')
+  terminal.press('w')
+  await terminal.waitForText('space pause')
+  setCaption('Watch it work')
+  await play(5000, 'space play')
+  await hold(3000, 'space play')
+  terminal.press(keys.esc)
+  await terminal.waitForText('[Idea]')
   terminal.press(keys.tab)
   setCaption('Write your program, and save it')
   await hold(2000, '[Goal]')
   saveProgram('mistakes/fire-and-forget.ts')
   await play(1750, 'Likely cause')
-  setCaption('Here, the report shows a likely cause')
+  setCaption('If it fails, see why. This program never retries')
   await hold(4500, 'Likely cause')
   await saveScreenshot('failure', 'Likely cause')
 
-  // Leaving the shrunk run and coming back selects the original, which has a larger table.
-  terminal.press(':next run\r:previous run\r', keys.tab, ':start\r', ' ')
-  await terminal.waitForText(/\[Table\].*space pause/s)
-  setCaption('Watch the values spread. The partition drops some, and this program never retries')
-  await play(4500, 'space play')
-  await hold(750, 'space play')
-
-  setCaption('Add anti-entropy, and save again')
-  await hold(1500, 'space play')
+  setCaption('Fix it, and save again')
+  await hold(1500, 'Likely cause')
   saveProgram('solution.ts')
   await play(2000, 'Still breaks')
   setCaption('A pass shows what your program did, in its own numbers')
   await hold(4500, 'Still breaks')
-  terminal.press(keys.tab, ' ')
-  await terminal.waitForText('space pause')
-  setCaption('Now every value arrives after the partition heals')
-  await play(5000, 'space play')
-  await hold(2500, 'space play')
 
-  const title = 'Gossip Workbench grades a buggy program, explains the failure, and passes the fix'
+  const title = 'A lesson in Gossip Workbench: the problem, the idea, a failed attempt and a pass'
   writeFileSync(
     path.join(outDir, 'demo.svg'),
     renderAnimation(title, { ...size, rows: size.rows + 1 }, frames),
@@ -110,7 +84,7 @@ async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise
 
 /** Pauses the passing run during the partition. */
 async function captureTable(): Promise<void> {
-  terminal.press(':start\r', keys.right.repeat(20))
+  terminal.press(keys.tab, ':start\r', keys.right.repeat(20))
   await saveScreenshot('table', 'partitioned')
   terminal.press(keys.esc)
   await terminal.waitForText('enter result')
@@ -138,10 +112,10 @@ async function captureOtherScreens(): Promise<void> {
   await saveScreenshot('practice', 'save 2 of 3')
 }
 
-function saveProgram(program: string, task = demoTask): void {
+function saveProgram(program: string): void {
   copyFileSync(
-    path.join(root, 'solutions', task, program),
-    path.join(folder, 'gossip-workspace', `${task}.ts`),
+    path.join(root, 'solutions', demoTask, program),
+    path.join(folder, 'gossip-workspace', `${demoTask}.ts`),
   )
 }
 

@@ -25,8 +25,8 @@ const cards = `
 .command { color: var(--text); user-select: all; }
 .frame { margin: .5rem 0; padding: .75rem; border-radius: .5rem; background: var(--background); white-space: pre-wrap; }
 .checks { flex-grow: 4; }
-.checks ul > li { display: grid; grid-template-columns: 5.5rem minmax(0, 1fr); gap: .5rem; \
-align-items: baseline; padding: .5rem 0; border-top: 1px solid var(--line); }
+.checks ul > li { display: grid; grid-template-columns: 5.5rem minmax(0, 1fr); gap: .5rem;
+  align-items: baseline; padding: .5rem 0; border-top: 1px solid var(--line); }
 .checks .badge { justify-self: start; } .checks p { margin: 0; }
 .columns > .metrics { flex-basis: 16rem; align-self: start; }
 .metrics dl, .metrics dd { margin: 0; } .metrics dd { font-weight: 600; font-variant-numeric: tabular-nums; }
@@ -44,32 +44,32 @@ const explanation = `
 .event:has(:checked) { --fill: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
 .event:has(:focus-visible) { outline: 2px solid var(--accent); z-index: 1; }
 .lanes { position: relative; display: flex; flex-direction: column; align-items: start; gap: .25rem; padding: .375rem 0; }
-.lanes > * { position: relative; } \
+.lanes > * { position: relative; }
 .lanes > .lifeline { position: absolute; inset-block: 0; border-left: 2px solid var(--strong-line); opacity: .5; }
 .sentence, .change { left: .5rem; padding: 0 .25rem; border-radius: .25rem; background: var(--fill); }
 .sentence.missing { color: var(--bad); font-weight: 600; } .sentence.fault { background: var(--warn-soft); color: var(--warn); }
 .change { border: 1px solid; color: var(--accent); font: .8125rem/1.5 var(--mono); }
 .arrow { margin-bottom: .375rem; padding: 0 .875rem .125rem; border-bottom: 2px solid; font: .8125rem/1.5 var(--mono); text-align: center; }
-.arrow::after { content: ''; position: absolute; bottom: -7px; width: 12px; height: 12px; \
-background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); }
+.arrow::after { content: ''; position: absolute; bottom: -7px; width: 12px; height: 12px;
+  background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); }
 .arrow.right::after { right: -1px; } .arrow.left::after { left: 0; scale: -1 1; }
 .arrow:not(.delivered) { border-bottom-style: dashed; } .arrow.dropped { color: var(--bad); }
-.arrow.dropped::before { content: '×'; position: absolute; bottom: -9px; width: 18px; height: 18px; \
-background: var(--fill); font: 700 26px/17px system-ui; }
+.arrow.dropped::before { content: '×'; position: absolute; bottom: -9px; width: 18px; height: 18px;
+  background: var(--fill); font: 700 26px/17px system-ui; }
 .arrow.dropped.right::before { right: 0; } .arrow.dropped.right::after { right: 18px; }
 .arrow.dropped.left::before { left: 2px; } .arrow.dropped.left::after { left: 20px; }
 .cells { grid-column: 2; display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); place-items: start; }
 .cells > * { margin-left: -.5rem; } .cells .badge { margin-top: .375rem; white-space: normal; }
-.excerpt { display: none; order: 1; align-self: start; min-width: 0; margin-top: .75rem; padding: .75rem; \
-border-radius: .5rem; background: var(--background); }
+.excerpt { display: none; order: 1; align-self: start; min-width: 0; margin-top: .75rem; padding: .75rem;
+  border-radius: .5rem; background: var(--background); }
 .event:has(:checked) + .excerpt { display: block; }
 .excerpt h4:not(:first-child) { margin-top: 1rem; }
 .excerpt p { margin: .25rem 0; font-size: .75rem; }
-.line { position: relative; display: flex; flex-wrap: wrap; column-gap: 1rem; padding-left: 3rem; \
-color: var(--muted); font-size: .8125rem; }
-.line::before { content: attr(data-line); position: absolute; inset-block: 0; width: 2.5rem; left: 0; \
-padding-right: .375rem; box-sizing: border-box; border-right: 3px solid transparent; \
-color: var(--muted); text-align: right; }
+.line { position: relative; display: flex; flex-wrap: wrap; column-gap: 1rem; padding-left: 3rem;
+  color: var(--muted); font-size: .8125rem; }
+.line::before { content: attr(data-line); position: absolute; inset-block: 0; width: 2.5rem; left: 0;
+  padding-right: .375rem; box-sizing: border-box; border-right: 3px solid transparent;
+  color: var(--muted); text-align: right; }
 .line.ran { color: var(--text); } .line.ran::before { border-color: var(--accent); }
 .line .keyword { font-weight: 600; } .line .literal { color: var(--warn); } .line .comment { color: var(--muted); }
 .line code { min-height: 1.5em; font-size: 1em; white-space: pre-wrap; } .line em { margin-left: auto; color: var(--accent); }
@@ -80,9 +80,9 @@ color: var(--muted); text-align: right; }
 .figure { margin: 1rem 0; font-size: .875rem; }
 .figure ul:has(.bars) { display: grid; grid-template-columns: fit-content(30%) minmax(4rem, 1fr) fit-content(35%); column-gap: .75rem; }
 .bars { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; }
-.scale { position: relative; background: linear-gradient(var(--line) 0 0) center / 100% 1px no-repeat; } \
+.scale { position: relative; background: linear-gradient(var(--line) 0 0) center / 100% 1px no-repeat; }
 .scale > * { position: absolute; inset-block: 0; }
-.scale .bar { top: calc(50% - 5px); min-width: 4px; height: 10px; border-radius: 5px; background: var(--accent); } \
+.scale .bar { top: calc(50% - 5px); min-width: 4px; height: 10px; border-radius: 5px; background: var(--accent); }
 .bad .bar { background: var(--bad); }
 .shade { background: var(--warn-soft); } .limit { border-left: 2px dashed var(--warn); }
 .branch { font-family: var(--mono); }
@@ -101,8 +101,8 @@ const clock = `
 .clock { position: sticky; top: 0; z-index: 2; padding-block: .625rem .375rem; box-shadow: 0 2px 10px #0002; }
 html { scroll-padding-top: 7rem; }
 .controls { display: flex; align-items: center; gap: .375rem; white-space: nowrap; }
-.controls button { flex: none; min-width: 2.25rem; height: 2.25rem; border: 1px solid var(--strong-line); \
-border-radius: .5rem; background: none; }
+.controls button { flex: none; min-width: 2.25rem; height: 2.25rem; border: 1px solid var(--strong-line);
+  border-radius: .5rem; background: none; }
 .controls .play { width: 4.25rem; border: 0; background: var(--accent); color: var(--surface); font-weight: 600; }
 .now { min-width: 4.25rem; margin-left: .375rem; font-variant-numeric: tabular-nums; }
 .status { flex: 1; overflow: hidden; text-overflow: ellipsis; }
@@ -110,8 +110,8 @@ border-radius: .5rem; background: none; }
 /* The slider and the plots share these margins, which lines their cursors up. */
 .track { position: relative; margin: .25rem .75rem 0 3.25rem; }
 .track svg { display: block; overflow: visible; }
-.clock input { position: absolute; top: 0; left: -9px; width: calc(100% + 18px); height: 24px; margin: 0; \
-appearance: none; border-radius: 12px; outline-offset: 0; background: none; cursor: pointer; }
+.clock input { position: absolute; top: 0; left: -9px; width: calc(100% + 18px); height: 24px; margin: 0;
+  appearance: none; border-radius: 12px; outline-offset: 0; background: none; cursor: pointer; }
 ${sliderThumbs}
 .clock .outage { opacity: .45; }
 .rail { fill: var(--line); } .stop { fill: currentColor; }
@@ -127,27 +127,27 @@ const toneFills = ['good', 'bad', 'warn', 'accent']
 const lists = `
 @media screen { .events .scroll, .source .scroll { max-height: 26rem; } }
 .comparison { display: block; overflow-x: auto; margin: .25rem 0 .5rem 2rem; font-size: .875rem; }
-.comparison :is(th, td) { padding: .125rem .625rem; border: 0; white-space: nowrap; } \
+.comparison :is(th, td) { padding: .125rem .625rem; border: 0; white-space: nowrap; }
 .comparison td:last-child { color: var(--accent); white-space: normal; }
-.events li { display: grid; grid-template-columns: 4.25rem minmax(0, 1fr); gap: .75rem; \
-font: .8125rem/1.6 var(--mono); white-space: pre-wrap; }
+.events li { display: grid; grid-template-columns: 4.25rem minmax(0, 1fr); gap: .75rem;
+  font: .8125rem/1.6 var(--mono); white-space: pre-wrap; }
 .events [aria-current] ~ li, .events ol:not(:has([aria-current])) li { color: var(--muted); }
 .source pre { margin: 0; min-width: max-content; font-size: .8125rem; line-height: 1.6; }
 .source pre span { display: block; }
-.source pre span::before { content: attr(data-line); display: inline-block; width: 4ch; margin-right: 2ch; \
-color: var(--muted); text-align: right; }
+.source pre span::before { content: attr(data-line); display: inline-block; width: 4ch; margin-right: 2ch;
+  color: var(--muted); text-align: right; }
 .events [aria-current], .source [aria-current] { background: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
 .columns > .propagation { flex-basis: 22rem; } .columns > .wide { flex-basis: 100%; } .columns > .source { flex-basis: 36rem; }
 .propagation table { min-width: min(19rem, 100%); font-size: .875rem; white-space: nowrap; border-collapse: separate; border-spacing: 2px; }
 .propagation .caption { margin: .25rem 0 0; color: var(--muted); font-size: .8125rem; }
 .propagation th, .propagation td { padding: .1875rem .625rem; border: 0; border-radius: .25rem; }
-.propagation td { min-width: 3rem; } \
+.propagation td { min-width: 3rem; }
 .propagation .compact :is(td, thead th) { min-width: 2.25rem; padding-inline: .25rem; text-align: center; }
 .propagation tr > th:first-child { position: sticky; left: 0; width: 4rem; background: var(--surface); }
 .propagation .followed { color: var(--accent); text-decoration: underline; text-underline-offset: .25em; }
 .propagation td.muted { background: var(--background); }
 ${toneFills}
-.propagation :is(td, th)[data-divider] { border-left: 3px dashed transparent; } \
+.propagation :is(td, th)[data-divider] { border-left: 3px dashed transparent; }
 .propagation tr[data-divider] > * { border-top: 3px dashed transparent; }
 .propagation :is(td, th)[data-divider=cut], .propagation tr[data-divider=cut] > * { border-color: var(--warn); }
 `
@@ -157,15 +157,15 @@ const drawings = `
 .network svg { width: 100%; max-width: 32rem; margin: auto; text-anchor: middle; overflow: visible; }
 .link { stroke: var(--strong-line); stroke-width: 1.25; opacity: .6; } .link.cut { opacity: 1; stroke: var(--bad); stroke-dasharray: 4 4; }
 .network { --good: var(--accent); --good-soft: var(--accent-soft); } .route { min-height: 1.5em; font-size: .8125rem; }
-.delivery { color: var(--accent); fill: currentColor; stroke: currentColor; stroke-width: 1.5; } \
+.delivery { color: var(--accent); fill: currentColor; stroke: currentColor; stroke-width: 1.5; }
 .selected-path { color: var(--text); stroke-width: 3; }
 .focus { stroke: var(--accent); stroke-width: 10; stroke-linecap: round; opacity: .2; }
 .node circle { fill: var(--fill, var(--background)); stroke: currentColor; stroke-width: 2; }
 .node.down circle { stroke-dasharray: 4 3; } .node.down .name { text-decoration: line-through; }
 .node circle.halo { fill: none; stroke-dasharray: none; stroke: var(--accent); stroke-width: 5; opacity: .3; }
 .node .name { fill: var(--text); font-weight: 600; }
-.glyph, .side, .cut-mark { fill: currentColor; stroke: var(--surface); stroke-width: 5; stroke-linejoin: round; \
-paint-order: stroke; font-size: 14px; font-weight: 700; }
+.glyph, .side, .cut-mark { fill: currentColor; stroke: var(--surface); stroke-width: 5; stroke-linejoin: round;
+  paint-order: stroke; font-size: 14px; font-weight: 700; }
 .side { fill: var(--warn); font-size: 11px; } .cut-mark { fill: var(--bad); }
 .packet circle { fill: currentColor; stroke: var(--surface); } .trail { stroke: currentColor; stroke-width: 2; opacity: .5; }
 .plot { color: var(--muted); font-size: 12px; } .plot text { fill: currentColor; }

@@ -33,13 +33,13 @@ table { border-collapse: collapse; font-variant-numeric: tabular-nums; }
 th, td { text-align: left; padding: .375rem .625rem; border-bottom: 1px solid var(--line); }
 thead th { color: var(--muted); font-size: .8125rem; font-weight: 600; }
 .eyebrow { color: var(--muted); font-size: .75rem; font-weight: 600; letter-spacing: .08em; text-transform: uppercase; }
-.card { min-width: 0; padding: 1rem clamp(.75rem, 2vw, 1.25rem); background: var(--surface); \
-border: 1px solid var(--line); border-radius: .75rem; }
+.card { min-width: 0; padding: 1rem clamp(.75rem, 2vw, 1.25rem); background: var(--surface);
+  border: 1px solid var(--line); border-radius: .75rem; }
 .scroll { position: relative; overflow: auto; }
 .muted { color: var(--muted); } .good { color: var(--good); } .bad { color: var(--bad); }
 .warn { color: var(--warn); } .accent { color: var(--accent); }
-.badge { display: inline-block; padding: .0625rem .5rem; border-radius: 1rem; background: var(--background); \
-font-size: .8125rem; font-weight: 600; white-space: nowrap; }
+.badge { display: inline-block; padding: .0625rem .5rem; border-radius: 1rem; background: var(--background);
+  font-size: .8125rem; font-weight: 600; white-space: nowrap; }
 .badge.good { background: var(--good-soft); } .badge.bad { background: var(--bad-soft); } .badge.warn { background: var(--warn-soft); }
 @media print {
   :root { --background: #fff; font-size: 10pt; print-color-adjust: exact; }
