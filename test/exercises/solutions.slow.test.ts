@@ -145,7 +145,7 @@ describe('5.6', () => {
   // The second row is the weakness that the lesson and the variant's comment describe.
   it.each([
     ['solution.ts', nodes, ['old', 'old', 'old']],
-    ['variants/scuttlebutt.ts', ['n2', 'n3'], ['old', undefined]],
+    ['variants/scuttlebutt.js', ['n2', 'n3'], ['old', undefined]],
   ])('%s, after a crash destroys the only copy of an overwrite', async (file, readers, expected) => {
     // The overwrite fits in no packet, so it's certain to be unsent. n2 gets "old", and n3 then hears only from n1.
     const reads = await listReads(file, {

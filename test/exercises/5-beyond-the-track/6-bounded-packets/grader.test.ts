@@ -20,13 +20,13 @@ const loadTask = await setUpMutants()
 const bugs: [bug: string, check: string, scenario: string, file: string, from: string, to: string][] = [
   ['counts characters', 'convergence', 'long-values:2', 'solution.ts', 'new TextEncoder().encode(JSON.stringify(data))', 'JSON.stringify(data)'],
   ['uses a counter as its timestamp', 'protocol', 'few-packets', 'solution.ts', 'node.now() / 1000', '0'],
-  ['keeps the entry that arrived last', 'convergence', 'partition', 'variants/scuttlebutt.ts', 'compare(entry, current) > 0', 'true'],
+  ['keeps the entry that arrived last', 'convergence', 'partition', 'variants/scuttlebutt.js', 'compare(entry, current) > 0', 'true'],
   ['leaves timestamps out of its hashes', 'convergence', 'overwrites', 'solution.ts', '[entry.key, entry.ts, entry.node]', 'entry.key'],
-  ['keeps a version in 8 bits', 'convergence', 'idle', 'variants/scuttlebutt.ts', '(digest[self] ?? 0) + 1', '((digest[self] ?? 0) + 1) % 256'],
+  ['keeps a version in 8 bits', 'convergence', 'idle', 'variants/scuttlebutt.js', '(digest[self] ?? 0) + 1', '((digest[self] ?? 0) + 1) % 256'],
   ['takes an ack for any version of a key', 'convergence', 'overwrites', 'variants/acked-deltas.ts', 'pending && !beats(pending.entry, version)', 'pending'],
   ['bounds a range with whole keys', 'convergence', 'long-keys', 'variants/range-reconciliation.ts', "[...key].slice(0, 8).join('') + hash(key)", 'key'],
   ['announces a restart only once', 'restarts', 'restart', 'variants/acked-deltas.ts', 'node.every(heartbeatMs', 'node.after(1'],
-  ['serves the largest backlog first', 'fairness', 'busy-writer', 'variants/scuttlebutt.ts', 'queues.flatMap((queue) => queue[turn] ?? [])', 'queues.toSorted((a, b) => b.length - a.length).flat()'],
+  ['serves the largest backlog first', 'fairness', 'busy-writer', 'variants/scuttlebutt.js', 'queues.flatMap((queue) => queue[turn] ?? [])', 'queues.toSorted((a, b) => b.length - a.length).flat()'],
 ]
 
 it.each(bugs)('a program that %s fails %s', async (_, id, scenario, file, from, to) => {
@@ -40,7 +40,7 @@ it.each(bugs)('a program that %s fails %s', async (_, id, scenario, file, from, 
 it("doesn't count a slow repair as idle traffic", async () => {
   const task = await loadTask('5.6')
   const evaluations = await task.gradeMutant(
-    'variants/scuttlebutt.ts',
+    'variants/scuttlebutt.js',
     'IntervalMs = 100',
     'IntervalMs = 1000',
     'idle',

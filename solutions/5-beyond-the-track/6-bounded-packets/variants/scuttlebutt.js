@@ -10,18 +10,6 @@
 //
 // It also assumes that the digest fits in a packet. Every restart adds a writer
 // to the digest, so a real system expires old ones.
-import type { Node } from 'gossip-workbench'
-
-type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
-type Entry = {
-  key: string
-  value: Json
-  ts: number
-  writer: string
-  version: number
-}
-/** The highest version that a node has applied, for each writer. */
-type Digest = { [writer: string]: number }
 
 const gossipIntervalMs = 100
 const maxPacketBytes = 1400
@@ -29,23 +17,25 @@ const maxPacketBytes = 1400
 const headerBytes = 120
 const epsilonSeconds = 1e-6
 
-const countBytes = (data: unknown) =>
+const countBytes = (data) =>
   new TextEncoder().encode(JSON.stringify(data)).length
 
-export default function (node: Node<'5.6'>) {
+/** @param {import('gossip-workbench').Node<'5.6'>} node */
+export default function (node) {
   // Versions start again after a restart, so each incarnation is a new writer.
   const self = `${node.id}-${node.random().toString(36).slice(2, 9)}`
-  const digest: Digest = {}
+  /** The highest version that this node has applied, for each writer. */
+  const digest = {}
   /** Each writer's latest entry for each key, in version order. */
-  const logs = new Map<string, Map<string, Entry>>()
+  const logs = new Map()
   /** The winning entry for each key. */
-  const store = new Map<string, Entry>()
+  const store = new Map()
 
-  function apply(entry: Entry) {
+  function apply(entry) {
     const { key, writer, version } = entry
     if (version <= (digest[writer] ?? 0)) return
     digest[writer] = version
-    const log = logs.get(writer) ?? new Map<string, Entry>()
+    const log = logs.get(writer) ?? new Map()
     // A Map keeps insertion order, so delete the key to move it to the end.
     log.delete(key)
     logs.set(writer, log.set(key, entry))
@@ -55,14 +45,14 @@ export default function (node: Node<'5.6'>) {
   }
 
   /** As many of the entries that a peer lacks as fit in one packet. */
-  function buildDelta(theirs: Digest): Entry[] {
+  function buildDelta(theirs) {
     const queues = [...logs].map(([writer, log]) => {
       const known = theirs[writer] ?? 0
       return known >= (digest[writer] ?? 0)
         ? []
         : [...log.values()].filter(({ version }) => version > known)
     })
-    const delta: Entry[] = []
+    const delta = []
     let room = maxPacketBytes - headerBytes
     // The writers take turns, oldest entry first, so that one writer's backlog
     // doesn't hold up the others.
@@ -114,7 +104,7 @@ export default function (node: Node<'5.6'>) {
  * Positive if `a` wins. A writer's name starts with its node's ID, so that ID
  * breaks ties.
  */
-function compare(a: Entry, b: Entry): number {
+function compare(a, b) {
   if (a.ts !== b.ts) return a.ts - b.ts
   return a.writer < b.writer ? -1 : a.writer > b.writer ? 1 : 0
 }
