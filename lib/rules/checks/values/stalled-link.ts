@@ -60,8 +60,11 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const at = Math.max(reachableAt, (recovery ?? drop ?? transmission?.deliveries[0] ?? since).at)
   if (transmission && !transmission.isReply && !link.isEncoded && lost.length + exchange.length === 0) {
     const prefix = recovery ? `${describeRecovery(run, recovery).text} ` : ''
-    const verb = limit ? "didn't resend" : 'never resent'
-    const text = `${prefix}${from} ${verb} ${label} to ${to}${limit}.`
+    const wasOnlyTry = transmissions.length === 1 && until >= run.endsAt
+    const interval = `between ${formatTime(transmission.event.at)} and ${formatTime(until)}`
+    const text = wasOnlyTry
+      ? `${prefix}${from} never resent ${label} to ${to}.`
+      : `${prefix}${from} didn't resend ${label} to ${to} ${interval}.`
     return [...steps, step.missing(at, text + describeLaterSend(run, link), subject)]
   }
 
