@@ -6,6 +6,7 @@ import { loadTrack } from '../../lib/course/track/load.ts'
 import { listPrograms } from '../../lib/course/track/solutions.ts'
 import type { Task } from '../../lib/course/track/task.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
+import { locateProgram } from '../support/program-files.ts'
 import { keys } from '../tui/harness/keys.ts'
 import { startInTerminal } from '../tui/harness/terminal.ts'
 import { formatMs, print, quantile } from './measure.ts'
@@ -36,7 +37,7 @@ export async function benchTuning(root: string, baselineRoot: string): Promise<v
   const task = loadTrack(root).tasks.find(({ number }) => number === '2.5') as Task
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
   const file = path.join(folder, 'too-slow.ts')
-  copyFileSync(path.join(root, 'test/bench/2.5-too-slow.txt'), file)
+  copyFileSync(locateProgram('2.5-too-slow'), file)
   const cases: Record<string, (checkout: string) => Promise<number>> = {
     'a first save in the UI': (checkout) => timeSave(checkout, task, file),
     'grade in a terminal': (checkout) => timeGrade(checkout, task, file, latencyText),

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -11,6 +11,7 @@ import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { type PlannedRun, planRuns } from '../../lib/rules/grader/planned-runs.ts'
 import { readTreeUsage } from '../../lib/runtime/process/process-tree.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import { readProgram } from '../support/program-files.ts'
 import { runBare } from './floor.ts'
 import { formatTarget, print } from './measure.ts'
 import { meter } from './meter.ts'
@@ -23,18 +24,19 @@ const programs: { name: string; file: string; target: Target }[] = [
   { name: '2.5-over-budget-rotated', file: 'node.ts', target: { floors: 8, mb: 650 } },
   { name: '2.5-within-budget', file: 'node.ts', target: {} },
   { name: '4.4-siblings-multiply', file: 'node.ts', target: {} },
-  { name: '1.5-error-ping-pong', file: 'node.cjs', target: { seconds: 20 } },
+  { name: '1.5-error-ping-pong.cjs', file: 'node.cjs', target: { seconds: 20 } },
   { name: '1.1-periodic-gossip.go', file: 'main.go', target: { seconds: 20 } },
 ]
 
 /** Prints the CPU time and peak memory of grading each of the heavy test programs. The last one needs Go, and downloads a module. */
 export async function benchHeavy(root: string): Promise<void> {
   await inTempFolder(async (folder) => {
-    for (const name of ['go.mod', 'go.sum']) writeFileSync(path.join(folder, name), readProgram(root, name))
+    for (const name of ['go.mod', 'go.sum'])
+      writeFileSync(path.join(folder, name), readProgram(`heavy/${name}`))
     const floorMs = await measureFloor(root, folder)
     print('floor: the load run of 2.5 on a bare event loop', formatSeconds(floorMs))
     for (const { name, file, target } of programs) {
-      writeFileSync(path.join(folder, file), readProgram(root, name))
+      writeFileSync(path.join(folder, file), readProgram(`heavy/${name}`))
       const { report, cpuMs, mb } = await meterGrading(root, folder, name.slice(0, 3), file)
       const { floors, seconds } = target
       const cpuResult = floors
@@ -57,7 +59,7 @@ export async function benchMessages(root: string): Promise<void> {
     const file = path.join(folder, 'node.ts')
     // In ascending order, so that an earlier run's memory doesn't inflate a later one's.
     for (const fanout of [1, 2, 4, 6]) {
-      writeFileSync(file, readProgram(root, '2.5-over-budget').replace('fanout = 6', `fanout = ${fanout}`))
+      writeFileSync(file, readProgram('heavy/2.5-over-budget').replace('fanout = 6', `fanout = ${fanout}`))
       const before = readTreeUsage(process.pid)
       const sandbox = new Sandbox(path.join(root, 'dist'), 1)
       const { report } = await gradeRuns({ task, grader, file, seed: 1, sandbox, now: () => 0 }, [run])
@@ -87,7 +89,7 @@ async function planLoad(root: string) {
 
 async function measureFloor(root: string, folder: string): Promise<number> {
   const file = path.join(folder, 'floor.mjs')
-  writeFileSync(file, transformSync(readProgram(root, '2.5-over-budget'), { loader: 'ts' }).code)
+  writeFileSync(file, transformSync(readProgram('heavy/2.5-over-budget'), { loader: 'ts' }).code)
   const { default: main } = await import(pathToFileURL(file).href)
   const { plan } = (await planLoad(root)).run
   const before = process.cpuUsage()
@@ -107,8 +109,5 @@ async function inTempFolder(use: (folder: string) => Promise<void>): Promise<voi
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
   await use(folder).finally(() => rmSync(folder, { recursive: true }))
 }
-
-const readProgram = (root: string, name: string) =>
-  readFileSync(path.join(root, 'test/grading/heavy', `${name}.txt`), 'utf8')
 
 const formatSeconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`

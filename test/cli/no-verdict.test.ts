@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { showProgress } from '../../lib/cli/printing/grading-progress.ts'
-import { growingFlood } from '../grading/heavy/programs.ts'
+import { growingFlood } from '../grading/heavy/growing-flood.ts'
 import { createCapturingContext } from './harness/context.ts'
 import { runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'

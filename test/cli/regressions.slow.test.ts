@@ -16,19 +16,16 @@ import { listEventLines } from '../analysis/explain/shown-lines.ts'
 import { setUpHarness } from '../runtime/sandbox/harness.ts'
 import { gradeUntilFailure } from '../support/grade-until-failure.ts'
 import { toLockstepGrading } from '../support/lockstep.ts'
+import { locateProgram, readProgram } from '../support/program-files.ts'
 import { buildScenarioPlan } from '../support/task-grading.ts'
 import { gradeAsJson } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir } from './workbench.ts'
 
 // Programs that were written from public bug reports or in blind trials, and that an earlier grader judged or explained wrongly.
-// They're stored as text, because learners' code doesn't have to pass our type checks.
-
-const readProgram = (name: string) =>
-  readFileSync(new URL(`regressions/${name}.txt`, import.meta.url), 'utf8')
 
 /** `name` starts with the task number. */
 async function gradeProgram(name: string, seed = 1, cwd = createTempDir()) {
-  copyFileSync(new URL(`regressions/${name}.txt`, import.meta.url), join(cwd, 'program.ts'))
+  copyFileSync(locateProgram(name), join(cwd, 'program.ts'))
   const { report } = await gradeAsJson([name.slice(0, 3), '--file', 'program.ts', '--seed', String(seed)], {
     cwd,
   })

@@ -14,6 +14,7 @@ import type { Body } from '../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import { expectFailure } from '../support/finding.ts'
+import { locateProgram } from '../support/program-files.ts'
 import { broadcast, createPlan } from '../support/run.ts'
 import { buildScenarioPlan } from '../support/task-grading.ts'
 import { createTempDir } from './workbench.ts'
@@ -30,7 +31,7 @@ async function explain(name: string, overrides: Partial<Plan> & { scenario: stri
   const folder = tasks.find(({ number }) => name.startsWith(number))?.folder ?? ''
   const { default: grader } = (await import(join(folder, 'grader', 'grader.ts'))) as { default: Grader }
   const file = join(createTempDir(), 'program.ts')
-  copyFileSync(new URL(`regressions/${name}.txt`, import.meta.url), file)
+  copyFileSync(locateProgram(name), file)
   const bundled = await bundleProgram(file)
   if (bundled.kind !== 'built') throw new Error(bundled.error.message)
   const { contract, observe } = buildScenarioPlan(grader, overrides.scenario, 1001)

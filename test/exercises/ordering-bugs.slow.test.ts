@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { grade, gradeRuns } from '../../lib/grading/grade/grade.ts'
 import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
 import { setUpHarness } from '../runtime/sandbox/harness.ts'
+import { readProgram } from '../support/program-files.ts'
 
 const harness = await setUpHarness()
 
@@ -10,7 +10,7 @@ type Edit = [from: string, to: string]
 
 /** `name` starts with the task number. */
 function loadProgram(name: string, edits: Edit[] = []) {
-  let source = readFileSync(new URL(`../cli/regressions/${name}.txt`, import.meta.url), 'utf8')
+  let source = readProgram(name)
   for (const [from, to] of edits) {
     expect(source).toContain(from)
     source = source.replace(from, to)

@@ -11,6 +11,7 @@ import {
 } from '../../lib/submission/compiler/run-compiler.ts'
 import { readSources } from '../architecture/sources.ts'
 import { createTempDir } from '../cli/workbench.ts'
+import { programsFolder, readProgram } from '../support/program-files.ts'
 
 const slips: [code: string, expected: object][] = [
   ['const a = { nodeId: node.nodeId }', { name: 'nodeId', nearest: 'id', isCause: true }],
@@ -69,12 +70,11 @@ new Store({ limit: 1 })`),
 const snippets = [...slips.map(([code]) => code), ...working]
 const toProgram = (code: string) =>
   `import type { Node } from 'gossip-workbench'; import { helper } from './helper.ts'\nexport default (node: Node<'1.1'>) => {\n${code}\n}`
-const regressions = new URL('../cli/regressions/', import.meta.url)
 const corpus = Object.fromEntries([
   ...readSources('solutions').map(({ path, text }) => [path, text]),
-  ...readdirSync(regressions)
-    .filter((name) => !name.endsWith('.go.txt'))
-    .map((name) => [name.replace(/txt$/, 'ts'), readFileSync(new URL(name, regressions), 'utf8')]),
+  ...readdirSync(programsFolder)
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => [name, readProgram(name)]),
 ])
 const files = {
   ...corpus,

@@ -1,6 +1,4 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
-import path from 'node:path'
 import { assert, describe, expect, it } from 'vitest'
 import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
@@ -12,15 +10,15 @@ import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
 import { plainStyle } from '../../render/style.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 import { toLockstepGrading } from '../../support/lockstep.ts'
+import { readProgram } from '../../support/program-files.ts'
 import { findUnfounded } from './find-unfounded.ts'
 import { findKeyLine, listEventLines } from './shown-lines.ts'
 
 const harness = await setUpHarness()
 
 /** A program's name starts with its task's number. */
-async function explain(name: string, folder = 'programs', { isLockstep = false } = {}) {
-  const source = readFileSync(path.join(import.meta.dirname, folder, `${name}.txt`), 'utf8')
-  const options = await harness.createGradeOptions(name.slice(0, 3), source)
+async function explain(name: string, { isLockstep = false } = {}) {
+  const options = await harness.createGradeOptions(name.slice(0, 3), readProgram(name))
   const { report, featuredRun, bundle } = await grade(isLockstep ? toLockstepGrading(options) : options)
   const [check] = failedChecks(report)
   assert(report.explanation && check && featuredRun && bundle)
@@ -49,9 +47,7 @@ const listRanges = ({ events, opensOn }: Explanation) =>
 
 describe('an ack that clears the whole outbox', async () => {
   // In lockstep, the new value comes from a third node, so two messages race.
-  const { explanation, check, run, record } = await explain('1.5-ack-clears-outbox', 'programs', {
-    isLockstep: true,
-  })
+  const { explanation, check, run, record } = await explain('1.5-ack-clears-outbox', { isLockstep: true })
   const { events, picture } = explanation
 
   it('opens on the line that clears it', () => {
@@ -165,7 +161,7 @@ it('shows the two versions that a handler compared, and no values that it only r
 })
 
 it('shows the merge that stored the wrong value', async () => {
-  const { explanation } = await explain('4.5-null-keeps-old-value', '../../cli/regressions')
+  const { explanation } = await explain('4.5-null-keeps-old-value')
   expect(listShown(explanation).find(({ text }) => text.includes('entry.value ?? old?.value'))?.hasRun).toBe(
     true,
   )

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { assert, expect, it } from 'vitest'
 import { explainFailure } from '../../../lib/analysis/explain/explain.ts'
 import { evaluateRun, listFailedResults } from '../../../lib/grading/evaluate/evaluate.ts'
@@ -10,6 +9,7 @@ import type { Body } from '../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { plainStyle } from '../../render/style.ts'
 import { loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { readProgram } from '../../support/program-files.ts'
 import { broadcast, createPlan } from '../../support/run.ts'
 import { buildScenarioPlan } from '../../support/task-grading.ts'
 
@@ -20,7 +20,7 @@ const harness = await setUpHarness()
 /** Returns a function that draws Why, by default in the rows that it has at 80×24. */
 async function explain(name: string, overrides: Partial<Plan> & { scenario: string }) {
   const { task, grader } = await loadTask(name.slice(0, 3))
-  const source = readFileSync(new URL(`programs/${name}.txt`, import.meta.url), 'utf8')
+  const source = readProgram(name)
   const { contract, observe, replicas } = buildScenarioPlan(grader, overrides.scenario, 1001)
   assert(observe && replicas)
   const shrunkFrom = { nodes: 9, requests: 9, faults: 9, messages: 9 }

@@ -5,7 +5,8 @@ import { failedChecks } from '../../../lib/report/report.ts'
 import { type PlannedRun, planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
-import { growingFlood, readHeavyProgram } from './programs.ts'
+import { readProgram } from '../../support/program-files.ts'
+import { growingFlood } from './growing-flood.ts'
 
 const harness = await setUpHarness(2)
 
@@ -22,7 +23,8 @@ async function gradeSource(task: string, source: string, name = 'program.ts') {
   return { report, runs, noteIds: report.notes?.map(({ id }) => id) }
 }
 
-const gradeFile = (name: string, file?: string) => gradeSource(name.slice(0, 3), readHeavyProgram(name), file)
+const gradeFile = (name: string, file?: string) =>
+  gradeSource(name.slice(0, 3), readProgram(`heavy/${name}`), file)
 
 describe('full-state gossip on 2.5', () => {
   it.each(['2.5-over-budget', '2.5-over-budget-rotated'])(
@@ -58,7 +60,7 @@ it('reports the violation that made the state explode, not the limit', async () 
 })
 
 it('stops at the first run in which nodes reply to replies, and shows the loop', async () => {
-  const { report, runs, noteIds } = await gradeFile('1.5-error-ping-pong', 'node.cjs')
+  const { report, runs, noteIds } = await gradeFile('1.5-error-ping-pong.cjs', 'node.cjs')
   expect([report.verdict, runs.length, noteIds]).toEqual(['violated', 1, ['reply-loop']])
   expect(failedChecks(report)[0]?.reason).toBe('message-storm')
 })

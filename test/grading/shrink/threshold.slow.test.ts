@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
@@ -7,6 +6,7 @@ import { failedChecks } from '../../../lib/report/report.ts'
 import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { readProgram } from '../../support/program-files.ts'
 
 const harness = await setUpHarness()
 const task = resolveTask('4.1', { cwd: process.cwd() })
@@ -49,7 +49,7 @@ it.each([
 )
 
 it("bisects a stdin/stdout node's failure with only the requests that its task lists", async () => {
-  const source = readFileSync(new URL('3.2-stdio-holds-1000.txt', import.meta.url), 'utf8')
+  const source = readProgram('stdio/3.2-stdio-holds-1000')
   const options = await harness.createGradeOptions('3.2', source)
   const scenarios = options.grader.scenarios.filter(({ name }) => name === 'limit-values')
   const { report } = await grade({ ...options, grader: { ...options.grader, scenarios } })

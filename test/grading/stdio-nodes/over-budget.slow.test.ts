@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { grade, gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { buildJob } from '../../../lib/grading/grade/job.ts'
@@ -8,12 +7,12 @@ import { describeVerdict } from '../../../lib/render/wording/verdict-wording.ts'
 import { failedChecks } from '../../../lib/report/report.ts'
 import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
 import { loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { readProgram } from '../../support/program-files.ts'
 
 const harness = await setUpHarness()
-const read = (name: string) => readFileSync(new URL(`${name}.txt`, import.meta.url), 'utf8')
-const flood = read('flood-all-retry-1s')
-const gossip = read('gossip-100ms')
-const noAck = read('no-ack-for-repeat-neighbors')
+const flood = readProgram('stdio/flood-all-retry-1s.cjs')
+const gossip = readProgram('stdio/gossip-100ms.cjs')
+const noAck = readProgram('stdio/no-ack-for-repeat-neighbors.cjs')
 
 /** Grades the first `seeds` runs of these scenarios, or of all. */
 async function gradeOn(number: string, source: string, scenarios?: string[], seeds = 1) {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
+import { locateProgram } from '../../support/program-files.ts'
 
-/** A learner's repair. `program` is in `programs/`, and defaults to our own repair. Each edit replaces some of its text. */
+/** A learner's repair. `program` is in `test/programs/repairs/`, and defaults to our own repair. Each edit replaces some of its text. */
 type RepairAttempt = { name: string; isBreakable: boolean; program?: string; edits?: Record<string, string> }
 
 const wrong = (name: string, edits: Record<string, string>) => ({ name, isBreakable: true, edits })
@@ -102,7 +102,7 @@ export function readAttempt(
   { program, edits = {} }: Partial<RepairAttempt>,
 ): string {
   const file = program
-    ? path.join(findPackageRoot(), 'test/playground/repair/programs', `${program}.txt`)
+    ? locateProgram(`repairs/${program}`)
     : path.join(solutionsFolder(task), 'repairs', `${slug}.ts`)
   return Object.entries(edits).reduce(
     (source, [old, text]) => {

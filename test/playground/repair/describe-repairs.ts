@@ -15,6 +15,7 @@ import {
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import { createDirWithWorkspace, createTempDir } from '../../cli/workbench.ts'
 import { bundleOrThrow } from '../../runtime/sandbox/harness.ts'
+import { readProgram } from '../../support/program-files.ts'
 import { shippedChallenges } from '../challenges/shipped.ts'
 import { readAttempt, repairAttempts } from './attempts.ts'
 
@@ -119,10 +120,7 @@ export function describeRepairs(slugs: string[]): void {
 
     if (spec.slug === 'premature-ack')
       it('aims a crash at a window that no fixed wait hits', async () => {
-        const source = readFileSync(
-          new URL('../../cli/regressions/3.2-delays-its-ack.txt', import.meta.url),
-          'utf8',
-        )
+        const source = readProgram('3.2-delays-its-ack')
         const result = await check(save(source))
         expect(summarize(result)).toEqual(['survived', 'violated', 'found'])
       })

@@ -17,9 +17,6 @@ export const isolations = [
   { isolation: 'processes', env: { PATH: '' } },
 ]
 
-export const readHostile = (name: string) =>
-  readFileSync(join(import.meta.dirname, 'hostile', `${name}.txt`), 'utf8')
-
 export function readCsv(...path: string[]): Record<string, string>[] {
   return papaparse.parse<Record<string, string>>(readFileSync(join(...path), 'utf8').trim(), { header: true })
     .data

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { runWorkbench } from '../../../cli/in-process.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { isWindows } from '../../../support/platform.ts'
+import { readProgram } from '../../../support/program-files.ts'
 import { readTree } from '../../../support/read-tree.ts'
 import {
   echoFile,
@@ -12,7 +13,6 @@ import {
   hasBubblewrap,
   isolations,
   passing,
-  readHostile,
   reexport,
 } from './class-fixtures.ts'
 
@@ -56,13 +56,13 @@ describe.skipIf(isWindows).for(isolations)('with isolation by $isolation', ({ is
 
   it("charges each attack to its author, and doesn't change a classmate's grade", async () => {
     const cwd = createTempDir({
-      'in/a-takeover/1.1.ts': readHostile('takes-over-runner'),
-      'in/a-takeover/correct.ts': readHostile('correct'),
-      'in/b-correct.ts': readHostile('correct'),
-      'in/huge.ts': readHostile('huge-destination'),
-      'in/kills.ts': readHostile('kills-runner'),
-      'in/silent.ts': readHostile('no-messages'),
-      'in/z-correct.ts': readHostile('correct'),
+      'in/a-takeover/1.1.ts': readProgram('hostile/takes-over-runner'),
+      'in/a-takeover/correct.ts': readProgram('hostile/correct'),
+      'in/b-correct.ts': readProgram('hostile/correct'),
+      'in/huge.ts': readProgram('hostile/huge-destination'),
+      'in/kills.ts': readProgram('hostile/kills-runner'),
+      'in/silent.ts': readProgram('hostile/no-messages'),
+      'in/z-correct.ts': readProgram('hostile/correct'),
     })
     const { code, verdicts } = await gradeClass(cwd, ['--task', '1.1'], env)
     expect(code).toBe(0)
@@ -76,7 +76,7 @@ describe.skipIf(isWindows).for(isolations)('with isolation by $isolation', ({ is
   })
 
   it('stops a slow program at its CPU limit', async () => {
-    const cwd = createTempDir({ 'in/slow.ts': readHostile('slow-steps') })
+    const cwd = createTempDir({ 'in/slow.ts': readProgram('hostile/slow-steps') })
     const { code, rows } = await gradeClass(cwd, ['--task', '1.1', '--cpu-limit', '1'], env)
     expect(code).toBe(0)
     expect(rows).toMatchObject([{ verdict: 'refused', note: expect.stringContaining('CPU limit of 1 s') }])

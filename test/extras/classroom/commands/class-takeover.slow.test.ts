@@ -5,8 +5,9 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { createTempDir, spawnWorkbench } from '../../../cli/workbench.ts'
+import { readProgram } from '../../../support/program-files.ts'
 import { readTree } from '../../../support/read-tree.ts'
-import { hasBubblewrap, passing, readGrades, readHostile } from './class-fixtures.ts'
+import { hasBubblewrap, passing, readGrades } from './class-fixtures.ts'
 
 // These tests install a workbench with a back door: its worker runs a submission's payload.cjs with all of Node.js.
 // The worker starts the runner and has no permission flags, so this is more control than any escape from node:vm gives.
@@ -65,7 +66,7 @@ async function attackMachine(env: NodeJS.ProcessEnv) {
     overwrite: [join(cwd, 'in/zoe/0.1.ts'), '/workbench/dist/runner.cjs'],
     port: (server.address() as AddressInfo).port,
   }
-  const attack = `((targets) => { ${readHostile('owns-process')} })(${JSON.stringify(targets)})`
+  const attack = `((targets) => { ${readProgram('hostile/owns-process.cjs')} })(${JSON.stringify(targets)})`
   const payload = reply(`{ kind: 'failed', detail: ${attack} }`)
   const graded = await gradePayloads(installDir, cwd, { eve: payload }, { ...env, TOKEN: 'MARKER_ENV' })
   const isClassmateIntact = readFileSync(join(cwd, 'in/zoe/0.1.ts'), 'utf8').startsWith(passing)

@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { attack } from '../../../../lib/playground/challenges/attack-actions.ts'
 import { createTempDir } from '../../../cli/workbench.ts'
 import { shippedChallenges } from '../../../playground/challenges/shipped.ts'
+import { readProgram } from '../../../support/program-files.ts'
 import { openWin } from './first-screen.ts'
 import { getSloppyAttack } from './sloppy-attacks.ts'
 
@@ -71,7 +71,7 @@ describe.each(repairable)('the first screen after a win of $slug', ({ slug }) =>
 
 it('shows the stale gossip that breaks a repair that waits to hear from every peer', async () => {
   const { send, waitForSend, restart } = attack
-  const source = readFileSync(new URL('5.5-waits-for-any-gossip.txt', import.meta.url), 'utf8')
+  const source = readProgram('repairs/5.5-waits-for-any-gossip')
   const file = path.join(createTempDir({ 'repair.ts': source }), 'repair.ts')
   const add = (delta: number) => send('n1', { type: 'add', delta })
   const { screen } = await openWin(

@@ -10,6 +10,7 @@ import { getMessage } from '../../../../lib/tui/screens/stepper/state.ts'
 import { findKeyLine } from '../../../analysis/explain/shown-lines.ts'
 import { createCapturingContext } from '../../../cli/harness/context.ts'
 import { collapseWhitespace, createDirWithWorkspace, programPath, track } from '../../../cli/workbench.ts'
+import { locateProgram } from '../../../support/program-files.ts'
 import { manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { inspect } from '../../start-session.ts'
@@ -36,7 +37,7 @@ async function gradeProgram(program: string) {
 /** An ack for one batch clears the whole outbox, on line 39. */
 let outbox: Awaited<ReturnType<typeof gradeProgram>>
 beforeAll(async () => {
-  outbox = await gradeProgram('test/analysis/explain/programs/1.5-ack-clears-outbox.txt')
+  outbox = await gradeProgram(locateProgram('1.5-ack-clears-outbox'))
 })
 
 /** Opens the task. A grading stops after its first failing run, until `finishGrading`. */

@@ -15,8 +15,9 @@ import {
   startWorkbench,
   waitForExit,
 } from '../../../../cli/workbench.ts'
+import { readProgram } from '../../../../support/program-files.ts'
 
-const correct = readFileSync(new URL('counter.go.txt', import.meta.url), 'utf8')
+const correct = readProgram('stdio/counter.go')
 const racy = correct.replace(/^\tmu\.\w+\(\) \/\/.*/gm, '')
 const racingLines = [
   { kind: 'write', line: 23, code: 'handled++' },

@@ -1,21 +1,19 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
-import { replay } from '../../../lib/grading/grade/replay.ts'
-import type { Report } from '../../../lib/report/report.ts'
-import { parseRunId, type RunId } from '../../../lib/report/run-id.ts'
-import { planRuns } from '../../../lib/rules/grader/planned-runs.ts'
-import { setUpHarness } from '../../runtime/sandbox/harness.ts'
-import { gradeAsJson } from '../in-process.ts'
-import { createTempDir } from '../workbench.ts'
+import { gradeRuns } from '../../lib/grading/grade/grade.ts'
+import { replay } from '../../lib/grading/grade/replay.ts'
+import type { Report } from '../../lib/report/report.ts'
+import { parseRunId, type RunId } from '../../lib/report/run-id.ts'
+import { planRuns } from '../../lib/rules/grader/planned-runs.ts'
+import { setUpHarness } from '../runtime/sandbox/harness.ts'
+import { readProgram } from '../support/program-files.ts'
+import { gradeAsJson } from './in-process.ts'
+import { createTempDir } from './workbench.ts'
 
-// Buggy programs about which an earlier report said something false. They're stored as text, because learners' code
-// doesn't have to pass our type checks. A name starts with the task number.
+// Buggy programs about which an earlier report said something false. A name starts with the task number.
 
 const harness = await setUpHarness()
-
-const readProgram = (name: string) => readFileSync(new URL(`${name}.txt`, import.meta.url), 'utf8')
 
 const createOptions = (name: string) => harness.createGradeOptions(name.slice(0, 3), readProgram(name))
 

@@ -1,9 +1,3 @@
-import { readFileSync } from 'node:fs'
-
-/** The source of a heavy program in this folder. Its name starts with its task. */
-export const readHeavyProgram = (name: string) =>
-  readFileSync(new URL(`${name}.txt`, import.meta.url), 'utf8')
-
 /** A correct flood for 1.1, whose messages grow until they exceed the limit of 1 MB. */
 export const growingFlood = `export default function (node) {
   const seen = new Set()
