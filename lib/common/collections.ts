@@ -1,4 +1,11 @@
-/** Like `Map.groupBy`, which Node 20 lacks. Groups are in order of first appearance, and never empty. */
+import { maxBy as maxOfArrayBy, windowed } from 'es-toolkit/array'
+
+export { sum } from 'es-toolkit/math'
+
+/**
+ * Like `Map.groupBy`, which Node 20 lacks. Groups are in order of first appearance, and never empty.
+ * es-toolkit's version turns keys into strings, so it would merge the values 1 and "1".
+ */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
   getKey: (item: Item) => Key,
@@ -15,21 +22,12 @@ export function groupBy<Item, Key>(
 
 /** `[a, b, c]` gives `[[a, b], [b, c]]`. */
 export function pairwise<Item>(items: readonly Item[]): [Item, Item][] {
-  return items.slice(1).map((next, index) => [items[index] as Item, next])
+  return windowed(items, 2) as [Item, Item][]
 }
 
 /** The first item with the highest score. */
 export function maxBy<Item>(items: Iterable<Item>, getScore: (item: Item) => number): Item | undefined {
-  let best: { item: Item; score: number } | undefined
-  for (const item of items) {
-    const score = getScore(item)
-    if (best === undefined || score > best.score) best = { item, score }
-  }
-  return best?.item
-}
-
-export function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0)
+  return maxOfArrayBy([...items], (item) => getScore(item))
 }
 
 /**

@@ -33,7 +33,7 @@ export type TableRun =
   | { kind: 'no-state' }
 
 /** The example's metrics, for the program that ran. `measureEarlierDesign` has the figures to compare them with. */
-export type ExampleComparison = {
+type ExampleComparison = {
   headings: string[]
   earlierDesign: string
   current: string[]

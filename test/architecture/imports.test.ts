@@ -64,6 +64,17 @@ const imports = allImports.filter(({ from, to }) => !(from === registrationFile 
 const withinLib = imports.filter(({ from, to }) => from.startsWith('lib/') && to.startsWith('lib/'))
 const entryFiles = Object.values(entryPoints).map((file) => path.posix.normalize(file))
 
+const entryFileByName = new Map(Object.keys(entryPoints).map((name, index) => [name, entryFiles[index]]))
+
+/** The files whose code `files` can run, including themselves. It follows `#` entry points too. */
+function findReachable(files: string[]): Set<string> {
+  const reached = new Set(files)
+  for (const file of reached)
+    for (const { from, to, isTypeOnly } of allImports)
+      if (from === file && !isTypeOnly) reached.add(entryFileByName.get(to) ?? to)
+  return reached
+}
+
 it('lib has exactly the documented folders', () => {
   expect(new Set(readSources('lib').map((source) => source.path.split('/')[1]))).toEqual(new Set(layers))
 })
@@ -95,13 +106,19 @@ it.each([
   ['extras/classroom/commands/autograde', false],
   ['cli/commands/grade', true],
 ])('whether %s can reach the compiler, which has no isolation, is %s', (command, canReach) => {
-  const reached = new Set(
+  const reached = findReachable(
     withinLib.map(({ from }) => from).filter((file) => file.startsWith(`lib/${command}/`)),
   )
   expect(reached).toContain(`lib/${command}/run.ts`)
-  for (const file of reached)
-    for (const { from, to, isTypeOnly } of allImports) if (from === file && !isTypeOnly) reached.add(to)
   expect(reached.has('lib/submission/compiler/run-compiler.ts')).toBe(canReach)
+})
+
+it('no check can reach lib/analysis, so it never affects a verdict', () => {
+  const graderFiles = readSources('exercises', 'lib/rules').map((source) => source.path)
+  const reached = findReachable([...graderFiles, ...entryFiles])
+  const isAnalysis = (file: string) => file.startsWith('lib/analysis/')
+  const waysIn = imports.filter(({ from, to }) => reached.has(from) && !isAnalysis(from) && isAnalysis(to))
+  expect(waysIn.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
 })
 
 it.each(Object.entries(allowedImports))('%s imports only from %j', (folder, allowed) => {

@@ -1,5 +1,5 @@
 import type { Track } from '../../lib/course/track/load.ts'
-import type { Subtrack, Task, TaskLevel } from '../../lib/course/track/task.ts'
+import type { Subtrack, Task } from '../../lib/course/track/task.ts'
 import type { TaskSections } from '../../lib/course/track/task-sections.ts'
 import { createHints } from '../support/hints.ts'
 
@@ -35,7 +35,7 @@ addSubtrack('Epidemic algorithms and CRDT gossip', [
   ['kv-benchmark', 'Benchmark Gossip KV Store Performance', 'advanced'],
 ])
 
-function addSubtrack(title: string, tasks: [string, string, TaskLevel][]): void {
+function addSubtrack(title: string, tasks: [string, string, Task['level']][]): void {
   const number = track.subtracks.length
   const subtrack: Subtrack = { number, slug: title.toLowerCase().replaceAll(' ', '-'), title }
   track.subtracks.push(subtrack)

@@ -1,14 +1,9 @@
-import { sum } from '../../common/collections.ts'
 import { formatList } from '../../common/format.ts'
+import { sumDeltas } from '../../rules/checks/store/counter.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import { formatStored, listRunningNodes, presenceAt } from '../propagation/propagation.ts'
 import { createDeadline } from './deadline.ts'
 import type { Moment, ReplicaItem, ReplicaModel } from './model.ts'
-
-export const getDelta = ({ request }: Operation) => request.delta as number
-
-/** What a counter must converge to. */
-export const sumDeltas = (adds: Operation[]) => sum(adds.map(getDelta))
 
 /** Only a node's reading is observed. Its entries for other nodes are private to the program. */
 export const counterModel: ReplicaModel = {

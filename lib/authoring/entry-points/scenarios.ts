@@ -9,7 +9,6 @@ export {
   broadcastObserver,
   broadcastReplySchemas,
   buildStorageScript,
-  scriptBroadcast,
   scriptRead,
 } from '../../rules/scenarios/broadcast.ts'
 export { drawOverwrites, drawValues, edgeCaseValues, originalCount } from '../../rules/scenarios/data.ts'
@@ -41,7 +40,6 @@ export {
 export {
   isolateAll,
   isolateNode,
-  majoritiesRing,
   partition,
   partitionBetween,
   partitionInHalf,
@@ -62,7 +60,6 @@ export { randomGraph, randomTree } from '../../rules/scenarios/random-graph.ts'
 export {
   convergeWithinMs,
   elementsObserver,
-  replicaCaps,
   replicaDefaults,
   replicaFaultModel,
   replicaIds,

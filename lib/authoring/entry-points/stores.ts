@@ -1,8 +1,8 @@
 // `#stores`, an entry point for tasks that replicate a key-value store or a counter.
 
-export { getDelta, sumDeltas } from '../../analysis/replicas/counter.ts'
 export { describeDeviation } from '../../rules/checks/deviation.ts'
 export { compareKey } from '../../rules/checks/state-comparison.ts'
+export { getDelta, sumDeltas } from '../../rules/checks/store/counter.ts'
 export {
   describeStoreChange,
   describeWrite,

@@ -1,3 +1,5 @@
+import damerauLevenshtein from 'damerau-levenshtein'
+
 /** Returns up to three near matches, best first. A whole word also matches, so `tree` suggests `tree-failure`. */
 export function findClosestMatches<Item>(
   query: string,
@@ -25,26 +27,11 @@ function formatAlternatives(names: string[]): string {
   return new Intl.ListFormat('en', { type: 'disjunction' }).format(names)
 }
 
+/** Longer strings match only exactly. The library needs quadratic memory, and a program can send any message type. */
+const maxComparedLength = 1000
+
 /** Optimal string alignment distance: counts insertions, deletions, substitutions and adjacent transpositions. */
 export function editDistance(a: string, b: string): number {
-  let twoRowsBack: number[] = []
-  let previous = Array.from({ length: b.length + 1 }, (_, column) => column)
-  for (let row = 1; row <= a.length; row++) {
-    const current = [row]
-    for (let column = 1; column <= b.length; column++) {
-      const same = a[row - 1] === b[column - 1]
-      const swapped = a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1]
-      current.push(
-        Math.min(
-          Number(previous[column]) + 1,
-          Number(current[column - 1]) + 1,
-          Number(previous[column - 1]) + (same ? 0 : 1),
-          swapped ? Number(twoRowsBack[column - 2]) + 1 : Number.POSITIVE_INFINITY,
-        ),
-      )
-    }
-    twoRowsBack = previous
-    previous = current
-  }
-  return Number(previous[b.length])
+  if (Math.max(a.length, b.length) > maxComparedLength) return a === b ? 0 : Infinity
+  return damerauLevenshtein(a, b).steps
 }

@@ -16,7 +16,7 @@ export type Task = {
   folder: string
 }
 
-export type TaskLevel = 'beginner' | 'intermediate' | 'advanced'
+type TaskLevel = 'beginner' | 'intermediate' | 'advanced'
 
 export type Subtrack = { number: number; slug: string; title: string }
 

@@ -7,7 +7,7 @@ import { assertWorkspaceExists, cachePath, type Workspace } from './workspace.ts
 /**
  * Replaces a file atomically, even if the process is killed. `durable` adds an fsync, to survive power loss too.
  *
- * We avoid the write-file-atomic package because 7.0.1 installs a truncated file after a short write on a full disk.
+ * We avoid write-file-atomic 7.0.1 and atomically 2.1.1, which install a truncated file after a short write.
  * Our temporary files are also named by PID, so the next write can clean up after a killed process.
  */
 export function writeFileAtomic(

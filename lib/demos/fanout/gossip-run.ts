@@ -41,7 +41,7 @@ const source = 'n1'
 const intervalMs = 100
 
 /** The rounds are synchronous, because the nodes start together and every message arrives before the next round. */
-export function simulateGossipRounds({ nodes, fanout, loss }: PlainGossip, seed: number): RoundCounts[] {
+function simulateGossipRounds({ nodes, fanout, loss }: PlainGossip, seed: number): RoundCounts[] {
   const plan: Plan = {
     scenario: 'plain-gossip',
     seed,

@@ -13,7 +13,7 @@ export type QuantitySpec = {
 }
 
 /** `equation` shows the value that a formula gave, such as "2^10 = 1024". */
-export type QuantityReading =
+type QuantityReading =
   | { kind: 'valid'; value: number; equation?: string }
   | { kind: 'invalid'; reason: string }
 

@@ -1,3 +1,6 @@
+// Babel parses a learner's source, because it reads TypeScript and recovers from errors. Acorn parses bundles, because
+// it also validates regular expressions.
+
 import { parse } from '@babel/parser'
 import type { SourceOutline, SyntaxToken } from '../program/code-recording.ts'
 

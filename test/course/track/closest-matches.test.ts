@@ -15,6 +15,10 @@ describe('editDistance', () => {
     expect(editDistance(a, b)).toBe(distance)
   })
 
+  it('gives up on a string that is too long to be a name', () => {
+    expect(editDistance('x'.repeat(2000), 'gossip')).toBe(Infinity)
+  })
+
   it('is symmetric and at most the length of the longer string', () => {
     const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 8 })
     fc.assert(

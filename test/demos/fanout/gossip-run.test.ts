@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import { sum } from '../../../lib/common/collections.ts'
-import { runGossip, simulateGossipRounds } from '../../../lib/demos/fanout/gossip-run.ts'
+import { runGossip } from '../../../lib/demos/fanout/gossip-run.ts'
 import { times } from '../../../lib/rules/scenarios/sampling.ts'
 
 const gossip = { nodes: 16, fanout: 2, loss: 0.2 }
 
 it('has every informed node send in every round, and accounts for every message', () => {
   let informed = 0
-  for (const { sends, arrivals, duplicates, drops } of simulateGossipRounds(gossip, 1)) {
+  for (const { sends, arrivals, duplicates, drops } of runGossip(gossip, 1).rounds) {
     expect(informed).toBeLessThan(16)
     expect(sends).toBe(2 * informed)
     if (informed > 0) expect(arrivals + duplicates + drops).toBe(sends)
@@ -17,7 +17,7 @@ it('has every informed node send in every round, and accounts for every message'
 })
 
 it('reaches as many nodes as the calculator predicts, on average', () => {
-  const runs = times(200, (seed) => simulateGossipRounds(gossip, seed))
+  const runs = times(200, (seed) => runGossip(gossip, seed).rounds)
   const { predictions } = runGossip(gossip, 1)
   for (const round of [1, 2, 3, 4, 5]) {
     const reached = runs.map((rounds) => sum(rounds.slice(0, round + 1).map(({ arrivals }) => arrivals)))

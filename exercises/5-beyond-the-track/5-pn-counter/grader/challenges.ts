@@ -1,6 +1,6 @@
 import { attack, type Challenge, listPairs, longWaits, notMet } from '#challenges'
-import { type Exchange, fail, type Run, step, sum } from '#checks'
-import { getStoreHistory } from '#stores'
+import { type Exchange, fail, type Run, step } from '#checks'
+import { getStoreHistory, sumDeltas } from '#stores'
 import type { EventOf } from '#trace'
 import { getChanges } from './checks.ts'
 
@@ -89,7 +89,6 @@ export const challenges: Challenge[] = [
 function losesAdd(run: Run) {
   const adds = run.exchanges('add')
   const readAt = (node: string) => Number(getStoreHistory(run).entryAt(node, 'sum')?.value ?? 0)
-  const sumDeltas = (some: Exchange[]) => sum(some.map(({ request }) => Number(request.delta)))
   const total = sumDeltas(adds)
   const node = run.nodes.find((other) => readAt(other) < total)
   if (node === undefined) return notMet(`No add was lost. They total ${total}.`)

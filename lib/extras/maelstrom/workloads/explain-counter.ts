@@ -2,6 +2,7 @@ import { groupBy } from '../../../common/collections.ts'
 import { formatList, formatValue, pluralize } from '../../../common/format.ts'
 import { fail, type Violation } from '../../../rules/checks/finding.ts'
 import { step } from '../../../rules/checks/steps.ts'
+import { sumDeltas } from '../../../rules/checks/store/counter.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { getSumRange } from './counter-checker.ts'
 import { explainLostUpdate } from './lost-update.ts'
@@ -50,8 +51,6 @@ export function explainWrongCount(
 }
 
 const getValue = ({ reply }: Operation) => reply?.body.value as number
-
-const sumDeltas = (adds: Operation[]) => adds.reduce((sum, { request }) => sum + Number(request.delta), 0)
 
 function compare(value: number, acknowledged: number): string {
   const gap = value - acknowledged

@@ -7,7 +7,7 @@ import { listCaptions, maxSmallStoryNodes } from './captions.ts'
 import { formatCell, hasSymbols, listLegend } from './cells.ts'
 
 /** `rows` has the lines of each of the story's rows, so that a player can reveal them one at a time. */
-export type StoryText = { header: string[]; rows: string[][]; legend: string[] }
+type StoryText = { header: string[]; rows: string[][]; legend: string[] }
 
 /** With less room beside the cells, a caption goes on a line of its own, above them. */
 const minCaptionWidth = 18

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { assert, describe, expect, it } from 'vitest'
 import { validateSteps } from '../../../../lib/authoring/audit/verify-programs.ts'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
@@ -7,7 +7,8 @@ import { canEvaluate, evaluateCheck } from '../../../../lib/grading/evaluate/eva
 import { Run } from '../../../../lib/rules/checks/run.ts'
 import { checkNoLostValues, checkNoPhantoms } from '../../../../lib/rules/checks/values/set-workload.ts'
 import { loadGrader } from '../../../../lib/rules/grader/load-grader.ts'
-import { runPlans } from '../../../../lib/rules/grader/run-plans.ts'
+import { runBundle } from '../../../../lib/rules/grader/run-plans.ts'
+import { bundleProgram } from '../../../../lib/runtime/build/bundle.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { isClient } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
@@ -106,22 +107,19 @@ describe('a node that stores a value without a causal path', () => {
   it.each(tasks)('fails in task $number', async (task) => {
     const grader = await loadGrader(findPackageRoot(), task)
     const plan = buildScenarioPlan(grader, grader.featuredScenario)
-    const [reasons] = await runPlans(
-      solutionFile(task),
-      [{ ...plan, until: Math.min(plan.until, 3000) }],
-      sandbox,
-      ({ trace }) => {
-        const events = trace.events.map((event) =>
-          event.kind === 'deliver' && !isClient(event.src) && !isClient(event.dest)
-            ? ({ ...event, kind: 'drop', reason: 'loss' } as const)
-            : event,
-        )
-        const run = new Run({ ...trace, events })
-        return grader.checks
-          .filter((other) => !other.isStar && canEvaluate(other, run))
-          .map((other) => evaluateCheck(other, run))
-      },
+    const built = await bundleProgram(solutionFile(task))
+    assert(built.kind === 'built')
+    const [trace] = await runBundle(sandbox, built.bundle, [{ ...plan, until: Math.min(plan.until, 3000) }])
+    assert(trace?.end.kind === 'finished')
+    const events = trace.events.map((event) =>
+      event.kind === 'deliver' && !isClient(event.src) && !isClient(event.dest)
+        ? ({ ...event, kind: 'drop', reason: 'loss' } as const)
+        : event,
     )
+    const run = new Run({ ...trace, events })
+    const reasons = grader.checks
+      .filter((other) => !other.isStar && canEvaluate(other, run))
+      .map((other) => evaluateCheck(other, run))
     expect(reasons).toContainEqual(expect.objectContaining({ reason: 'no-causal-path' }))
   })
 })
