@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { pickNextHint } from '../../../lib/course/track/next-hint.ts'
+import { isHintFor, pickNextHint } from '../../../lib/course/track/next-hint.ts'
 import { createHints } from '../../support/hints.ts'
 
 const hints = createHints(
@@ -32,4 +32,12 @@ describe('pickNextHint', () => {
     expect(pickLevels('reads')).toEqual([2, 3, 4, 5, 4])
     expect(pickLevels('edges')).toEqual([5, 2, 3, 4, 5])
   })
+})
+
+it.each([
+  ['protocol', 'no-reply', true],
+  ['protocol', 'message-storm', false],
+  ['quiescence', 'message-storm', true],
+])('whether the hints for %s apply to a %s is %s', (id, reason, applies) => {
+  expect(createHints({ checks: [id] }).some((hint) => isHintFor(hint, { id, reason }))).toBe(applies)
 })
