@@ -1,6 +1,7 @@
 import { formatOccurrences, formatTime, formatValue } from '../../common/format.ts'
 import type { SentMessage } from '../../simulator/trace/trace-index.ts'
 import { cite } from '../checks/evidence.ts'
+import { explainStorm } from '../checks/network/storm-loop.ts'
 import type { Mistake } from './mistake.ts'
 
 export const noDedup: Mistake = {
@@ -17,6 +18,9 @@ export const noDedup: Mistake = {
    * a node may forward those and still deduplicate messages from its peers.
    */
   *evidence(run) {
+    // A loop that runs without any value has another cause, even if values later ride along.
+    const storm = explainStorm(run)
+    if (storm && storm.value === undefined) return
     const relays = run.forwards().flatMap((sent) => {
       const trigger = run.triggerOf(sent)
       return trigger.kind === 'node' ? { sent, received: trigger.body } : []
