@@ -114,6 +114,15 @@ describe('a scaffolded task', () => {
     ])
   })
 
+  it('needs limit runs once it states limits', () => {
+    const copied = loadTrack(repoCopy)
+    const { limits } = requireTask(copied, '1.5', repoCopy)
+    const task = { ...requireTask(copied, number, repoCopy), limits }
+    const complaint = expect.stringContaining('limitRuns')
+    expect(lintTask(repoCopy, copied, task, { checks: [] })).toContainEqual(complaint)
+    expect(lintTask(repoCopy, copied, task, { checks: [], limitRuns: {} })).not.toContainEqual(complaint)
+  })
+
   it('is complete once every lint problem is fixed', () => {
     const loadTask = () => requireTask(loadTrack(repoCopy), number, repoCopy)
     const checks = [

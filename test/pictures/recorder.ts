@@ -36,7 +36,8 @@ export function createRecorder(terminal: Terminal) {
       const captured: Span[][] = []
       const stop = terminal.onFrame(({ lines }) => {
         // Panes can be empty until they're measured.
-        if (lines.some((line) => /^│.*\w/.test(line))) captured.push(capture())
+        const paneLines = lines.filter((line) => line.startsWith('│'))
+        if (paneLines.length === 0 || paneLines.some((line) => /\w/.test(line))) captured.push(capture())
       })
       await terminal.waitForText(until)
       stop()

@@ -274,7 +274,8 @@ function describeDiscardedWrite(
   // Otherwise, it was lost in a crash or to a bug.
   const isOutranked =
     survivor && findSurvivingWrites([survivor, lost], false).every((write) => write !== lost)
-  return `Lost write: ${formatKey(lost.key)} = ${describe(lost)}${isOutranked ? ` lost to the older write ${describe(survivor)}` : ''}`
+  const outcome = isOutranked ? ` lost to the older write ${describe(survivor)}` : ''
+  return `Lost write: ${formatKey(lost.key)} = ${describe(lost)}${outcome}`
 }
 
 function formatExpected({ entries, isUndecided }: ExpectedKey): string {

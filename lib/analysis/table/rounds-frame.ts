@@ -30,9 +30,10 @@ export function buildRoundsFrame(
     (message) =>
       message.event.at <= at && deliveryStatusAt(message, at) === 'in flight' && carriesValue(message, value),
   ).length
+  const pending = inFlight > 0 ? `, with ${inFlight} in flight` : ''
   return {
     ...layOutRounds({ nodes, rounds, reach, current }, maxRows),
-    headline: `Value ${formatObserved(value)} reached ${reached} of ${nodes} nodes${inFlight > 0 ? `, with ${inFlight} in flight` : ''}`,
+    headline: `Value ${formatObserved(value)} reached ${reached} of ${nodes} nodes${pending}`,
     caption: describeModel(network, model),
   }
 }
@@ -95,5 +96,6 @@ function describeModel(network: NetworkView, model: ReachModel | undefined): str
   if (!model) return `${round} Predictions need plain gossip on a healthy full mesh.`
   const { rule, fanout, loss } = model
   const design = rule.kind === 'once' ? 'forwarding once' : rule.pulls ? 'push-pull' : 'push'
-  return `${round} Predicted: sampled mean for ${design}, fanout ${fanout}${loss ? `, ${formatPercent(loss)} loss` : ''}.`
+  const losses = loss ? `, ${formatPercent(loss)} loss` : ''
+  return `${round} Predicted: sampled mean for ${design}, fanout ${fanout}${losses}.`
 }

@@ -34,18 +34,22 @@ export function lintTask(
     debrief,
     replicas,
     example,
+    limitRuns,
   }: {
     checks: { id: string; name: string; isStar?: boolean }[]
     problem?: object
     debrief?: object
     replicas?: object
     example?: object
+    limitRuns?: object
   },
 ): string[] {
   const coversTask = (entries: { tasks: string[] }[]) =>
     entries.some(({ tasks }) => tasks.includes(task.number))
   const toRelative = (folder: string) => path.relative(root, folder)
   const unchanged = [...buildTaskScaffold(root, task)]
+    // The template's settings may be right as they are.
+    .filter(([file]) => path.basename(file) !== 'task.json')
     .filter(([file, text]) => existsSync(file) && readFileSync(file, 'utf8') === text)
     .map(([file]) => toRelative(file))
   const variants = listPrograms(task, 'variants')
@@ -74,6 +78,9 @@ export function lintTask(
       example === undefined &&
       'Set `example` in grader.ts: the run that `table` plays.',
     debrief === undefined && 'Set `debrief` in grader.ts: what a passing program shows.',
+    task.limits.length > 0 &&
+      limitRuns === undefined &&
+      'Set `limitRuns` in grader.ts: the runs that reach the limits in task.json.',
     unchanged.length > 0 && `Replace or delete the unchanged template files: ${unchanged.join(', ')}.`,
     ...lintHints(readTaskHints(task), checks),
     variants.length < minVariants &&

@@ -201,10 +201,11 @@ async function verifyMistakes(audit: TaskAudit) {
     const file = files.get(slug)
     if (file !== undefined && declared.includes(slug)) mistakes.push(await verifyBuggy(audit, file))
     else {
+      const detectors = path.relative(root, path.join(task.folder, 'grader', 'mistakes.ts'))
       const message =
         file === undefined
           ? `No program makes this mistake: write ${path.relative(root, mistakeFile(task, slug))}.`
-          : `The grader doesn't declare this mistake: define it in ${path.relative(root, path.join(task.folder, 'grader', 'mistakes.ts'))}.`
+          : `The grader doesn't declare this mistake: define it in ${detectors}, and list it in grader.ts.`
       mistakes.push({
         task: task.number,
         slug,

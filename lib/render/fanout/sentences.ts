@@ -136,7 +136,8 @@ export function describeAssumptions({ query, fanout, rounds }: FanoutResults): s
   const crashes = crashed === 0 ? '' : `, ${formatMetric(crashed)} of them crashed`
   const losses = loss === 0 ? '' : `; each message is lost with probability ${loss}`
   const latency = latencyMs ? `; each hop takes ${formatDeadline(latencyMs)}` : ''
-  return `${solve === 'rounds' ? `K = ${fanout}; ` : ''}${pluralize(nodes, 'node')}${crashes}; ${rule} ${until}${latency}${losses}.`
+  const givenFanout = solve === 'rounds' ? `K = ${fanout}; ` : ''
+  return `${givenFanout}${pluralize(nodes, 'node')}${crashes}; ${rule} ${until}${latency}${losses}.`
 }
 
 export function describeTime({ time, query, fanout, rounds }: FanoutResults): string {
@@ -237,5 +238,6 @@ export function describeOmissions({
   const repairs = preset
     ? "piggybacking on probes and memberlist's push/pull anti-entropy"
     : 'piggybacking and anti-entropy'
-  return `Not modeled: ${latencyMs ? 'jitter' : 'latency'}, bursts of loss, partitions, membership changes, full packets, ${repairs}.`
+  const delays = latencyMs ? 'jitter' : 'latency'
+  return `Not modeled: ${delays}, bursts of loss, partitions, membership changes, full packets, ${repairs}.`
 }

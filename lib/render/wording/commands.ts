@@ -22,7 +22,8 @@ export function formatExerciseCommand(
   const options = Object.entries(test).map(
     ([name, value]) => ` --${name.replace(/[A-Z]/g, '-$&').toLowerCase()} ${value}`,
   )
-  return `npx workbench test -w ${workload}${options.join('')} ${formatBinOption((commandLine ?? [file]).map(sanitize))}`
+  const binOption = formatBinOption((commandLine ?? [file]).map(sanitize))
+  return `npx workbench test -w ${workload}${options.join('')} ${binOption}`
 }
 
 export function formatRuntimeCommand(task: string, runtime: OtherRuntime, file: string): string {

@@ -59,9 +59,10 @@ export function* hasNumericTimestamps(run: Run) {
   for (const { operation, reply } of run.exchanges('write', 'kv_read')) {
     const { type, ts } = reply
     if (typeof ts === 'number') continue
+    const kind = typeof ts === 'string' ? 'the string ' : ''
     yield failRequest(operation, {
       reason: 'non-numeric-field',
-      message: `"ts" in "${type}" should be a number, but was ${typeof ts === 'string' ? 'the string ' : ''}${format.value(ts)}.`,
+      message: `"ts" in "${type}" should be a number, but was ${kind}${format.value(ts)}.`,
       actual: ts,
     })
   }

@@ -426,7 +426,8 @@ function describeWrites(run: Run, key: string, until: TracePoint, failing?: Writ
 function describeRead({ operation, reply, key, node, versions }: Read): Step {
   const { client, sent } = operation
   const body = versions ? formatVersions(versions) : formatExcerpt(reply.body)
-  const text = `${client} read ${format.value(key)} from ${node} and got ${isKeyNotFound(operation) ? 'error 20' : body}.`
+  const result = isKeyNotFound(operation) ? 'error 20' : body
+  const text = `${client} read ${format.value(key)} from ${node} and got ${result}.`
   return step.event((sent.reply ?? sent).event, text)
 }
 

@@ -380,7 +380,8 @@ function describeCounted(run: Run, node: string, until: TracePoint, field: Count
   if (steps.length <= maxEventsShown) return steps
   const byType = groupBy(counted.total_gossip_msgs, ({ event }) => event.body.type)
   const types = [...byType].map(([type, { length }]) => `${length} × "${type}"`).join(', ')
-  const total = `For ${field}, the workbench counted ${field === 'total_gossip_msgs' ? types : steps.length}. Some are shown above.`
+  const amount = field === 'total_gossip_msgs' ? types : steps.length
+  const total = `For ${field}, the workbench counted ${amount}. Some are shown above.`
   const examples =
     field === 'total_gossip_msgs' ? [...byType.values()].map(([first]) => step.sent(first)) : steps
   return [...examples.slice(-maxEventsShown), step.note(until.at, total, { node })]

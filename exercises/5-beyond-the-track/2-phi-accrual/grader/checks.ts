@@ -49,7 +49,8 @@ export function* hasValidEntries(run: Run) {
   for (const { event } of run.messages({ type: 'heartbeats' })) {
     const { src, dest, body, id } = event
     const blame = (reason: string, message: string, field?: string) => {
-      const text = `${src} sent the table ${formatExcerpt(body.table, field === undefined ? undefined : { field })} to ${dest}.`
+      const excerpt = formatExcerpt(body.table, field === undefined ? undefined : { field })
+      const text = `${src} sent the table ${excerpt} to ${dest}.`
       return fail({ reason, message, steps: [step.event(event, text)] })
     }
     const table = parseTable(body)

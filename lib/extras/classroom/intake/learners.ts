@@ -27,7 +27,8 @@ export function listNewcomers(manifest: ClassManifest, known: ClassEntry[]): str
 /** A name that `parseExportName` reads as this learner's. */
 function suggestName({ name, account }: ClassEntry): string {
   if (account === undefined) return `"${name}"`
-  return `"${name}_${account.id}_${account.platform === 'moodle' ? 'assignsubmission_file' : '0'}_" followed by its current name`
+  const marker = account.platform === 'moodle' ? 'assignsubmission_file' : '0'
+  return `"${name}_${account.id}_${marker}_" followed by its current name`
 }
 
 /** A learner who has several Moodle IDs gets the highest, which is the newest. */

@@ -134,8 +134,9 @@ export function summarizeSends(run: Run, value: Value, node: string, at: number,
     return !copies.some(hasArrived) && reasons.size === 1 && reasons.has('crashed')
   })
   const outcome = down.length === 0 ? '' : ` ${formatList(down)} ${down.length === 1 ? 'was' : 'were'} down.`
+  const direction = isEcho ? 'back to' : 'to'
   return note(
-    `In the whole run, ${node} sent ${label} only ${isEcho ? 'back to' : 'to'} ${formatList([...dests])}${total}.${outcome}`,
+    `In the whole run, ${node} sent ${label} only ${direction} ${formatList([...dests])}${total}.${outcome}`,
   )
 }
 

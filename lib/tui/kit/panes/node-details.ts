@@ -66,7 +66,8 @@ export function formatNodeHeading(
   paint: RenderOptions['paint'],
 ): string {
   const state = healthAt(network.propagation, node, at)
-  return `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` is ${state}`)}`
+  const status = state === 'up' ? '' : paint('bad', ` is ${state}`)
+  return `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${status}`
 }
 
 /** For example, "n1 → n2 → n5 · 2 hops". Empty unless the node got the value from another node. */

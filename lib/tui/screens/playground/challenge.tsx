@@ -40,11 +40,10 @@ export function ChallengeBrief({ play, challenge }: ChallengeProps) {
   const verdict = getVerdict(play)
   const renderWin = (moves: number, message: string) => {
     const score = describeMoveCount(moves)
+    const winner = isRepair ? 'The attack' : 'Our solution'
+    const changes = play.history.length > 0 ? ', with your changes,' : ''
     const title = isDemo
-      ? paint(
-          'strong',
-          `${isRepair ? 'The attack' : 'Our solution'}${play.history.length > 0 ? ', with your changes,' : ''} wins ${score}.`,
-        )
+      ? paint('strong', `${winner}${changes} wins ${score}.`)
       : paint('fresh', `${symbols.passed} Broken ${score}.`)
     const source = spec.source ? [`${spec.source.title}: ${paint('accent', spec.source.url)}`] : []
     // The lesson describes the original program. Where a repair follows, Why needs its rows for the code to repair.
@@ -106,5 +105,6 @@ export function suggestChallengeAction({ play, challenge }: ChallengeProps): str
     isClockRunning(play) || elapsedMs > 1
       ? `Last action ${formatExactTime(elapsedMs)} ago.`
       : 'Space lets time pass.'
-  return `${clock} g ${listRecoveryActions(spec, play.plan).length > 0 ? 'ends the faults, ' : ''}waits ${recovery} and checks the goal.`
+  const healing = listRecoveryActions(spec, play.plan).length > 0 ? 'ends the faults, ' : ''
+  return `${clock} g ${healing}waits ${recovery} and checks the goal.`
 }

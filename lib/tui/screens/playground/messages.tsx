@@ -58,7 +58,8 @@ function describeError(play: PlayState) {
       message: `A run can have at most ${formatMetric(end.limit)} ${end.cap}. If it was short, look for a message or timer storm.`,
       advice: 'Press r to rewind and try something else, or type :save to save the plan.',
     }
-  const advice = `Your actions are kept. Press r to rewind${play.isReference || play.challenge ? '' : ', or fix the file and save it'}.`
+  const alternative = play.isReference || play.challenge ? '' : ', or fix the file and save it'
+  const advice = `Your actions are kept. Press r to rewind${alternative}.`
   return { title: 'The program stopped', message, advice }
 }
 

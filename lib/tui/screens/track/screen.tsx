@@ -132,7 +132,8 @@ function describeEntry(entry: TrackEntry, { symbols }: Theme): string {
   const { task, stars, challenges } = entry
   const solved = challenges ? `, ${pluralize(challenges.length, 'challenge')} solved` : ''
   const { label } = getStatusBadge(entry, symbols)
-  return `${task.number} ${task.title}, ${label}${stars > 0 ? `, ${pluralize(stars, 'star')}` : ''}${solved}; in ${task.subtrack.title}`
+  const earned = stars > 0 ? `, ${pluralize(stars, 'star')}` : ''
+  return `${task.number} ${task.title}, ${label}${earned}${solved}; in ${task.subtrack.title}`
 }
 
 function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols }: Theme): string {

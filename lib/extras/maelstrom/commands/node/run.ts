@@ -90,7 +90,8 @@ async function buildProgram(file: string): Promise<Bundle> {
 function formatCrash(error: unknown, stack: string, activity: string | undefined, bundle: Bundle): string {
   const [location] = parseStackLocations(stack, bundle)
   const suffix = activity === undefined ? '' : `, in ${activity}`
-  return `${location === undefined ? basename(bundle.file) : formatLocation(location)}: ${describeError(error)}${suffix}. The node exited.`
+  const where = location === undefined ? basename(bundle.file) : formatLocation(location)
+  return `${where}: ${describeError(error)}${suffix}. The node exited.`
 }
 
 const alreadyStandaloneError = (file: string, advice: string) =>
