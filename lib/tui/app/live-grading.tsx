@@ -28,6 +28,8 @@ export type GradingSnapshot = {
 }
 
 const frameMs = 100
+/** How long the first runs go without a table. Most failures come that early, and drawing one would delay them. */
+const tableDelayMs = 500
 const maxHeight = 20
 
 /** Draws the progress of `workbench grade` below the prompt. `clear` erases it, and `show` can be called again. */
@@ -35,6 +37,7 @@ export function createLiveGrading(output: NodeJS.WriteStream, theme: Theme) {
   const stdout = adaptForInk(output)
   let ink: Instance | undefined
   let latest: GradingSnapshot | undefined
+  let tableDueAt = 0
   let nextFrame: NodeJS.Timeout | undefined
   function cancelFrame(): void {
     clearTimeout(nextFrame)
@@ -42,7 +45,13 @@ export function createLiveGrading(output: NodeJS.WriteStream, theme: Theme) {
   }
   function draw(): void {
     cancelFrame()
-    const element = <ThemeContext value={theme}>{latest && <LiveGrading {...latest} />}</ThemeContext>
+    if (ink === undefined) tableDueAt = performance.now() + tableDelayMs
+    const isEarlyRun = latest?.isRunCount && performance.now() < tableDueAt
+    const element = (
+      <ThemeContext value={theme}>
+        {latest && <LiveGrading {...latest} showsTable={!isEarlyRun} />}
+      </ThemeContext>
+    )
     if (ink) ink.rerender(element)
     else ink = render(element, { stdout, patchConsole: false, maxFps: 240 })
   }
@@ -67,7 +76,7 @@ export function createLiveGrading(output: NodeJS.WriteStream, theme: Theme) {
   }
 }
 
-function LiveGrading({ status, failure, trace }: GradingSnapshot) {
+function LiveGrading({ status, failure, trace, showsTable }: GradingSnapshot & { showsTable: boolean }) {
   const { paint, symbols } = useTheme()
   const { rows } = useWindowSize()
   // Ink can't erase a frame that is as tall as the window.
@@ -81,7 +90,7 @@ function LiveGrading({ status, failure, trace }: GradingSnapshot) {
           </Field>
         )}
       </Box>
-      {trace && <RunPlayback key={failure?.id} latest={trace} failure={failure} />}
+      {trace && showsTable && <RunPlayback key={failure?.id} latest={trace} failure={failure} />}
     </Box>
   )
 }
