@@ -39,7 +39,7 @@ async function openDisplay(context: CliContext, silent: boolean) {
   if (!context.stderrIsTty) return createProgressLog(context)
   if (context.interactive && !silent && context.env.INK_SCREEN_READER !== 'true') {
     const { createLiveGrading } = await import('../../tui/app/live-grading.tsx')
-    return createLiveGrading(process.stderr, context.style)
+    return createLiveGrading(process.stderr, context.style, context.now)
   }
   const { createStatusLine } = await import('./status-line.ts')
   const showStatus = createStatusLine(context)

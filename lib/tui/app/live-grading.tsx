@@ -33,7 +33,7 @@ const tableDelayMs = 500
 const maxHeight = 20
 
 /** Draws the progress of `workbench grade` below the prompt. `clear` erases it, and `show` can be called again. */
-export function createLiveGrading(output: NodeJS.WriteStream, theme: Theme) {
+export function createLiveGrading(output: NodeJS.WriteStream, theme: Theme, now: () => number) {
   const stdout = adaptForInk(output)
   let ink: Instance | undefined
   let latest: GradingSnapshot | undefined
@@ -45,8 +45,8 @@ export function createLiveGrading(output: NodeJS.WriteStream, theme: Theme) {
   }
   function draw(): void {
     cancelFrame()
-    if (ink === undefined) tableDueAt = performance.now() + tableDelayMs
-    const isEarlyRun = latest?.isRunCount && performance.now() < tableDueAt
+    if (ink === undefined) tableDueAt = now() + tableDelayMs
+    const isEarlyRun = latest?.isRunCount && now() < tableDueAt
     const element = (
       <ThemeContext value={theme}>
         {latest && <LiveGrading {...latest} showsTable={!isEarlyRun} />}
