@@ -26,12 +26,17 @@ describe('before a command runs', () => {
 })
 
 describe('a grader', () => {
-  it('loads no package except the RNG and fast-check, and mathjs if it runs statistical tests', () => {
+  it('loads no package except the RNG, fast-check and es-toolkit, and mathjs if it runs statistical tests', () => {
     const graders = Object.keys(commandLine.outputs).filter((file) => file.endsWith('/grader.js'))
     expect(graders).not.toEqual([])
     for (const grader of graders) {
       const usesStatistics = /random-gossip|gossip-fanout|fanout-probability|phi-accrual/.test(grader)
-      const allowed = ['pure-rand', 'fast-check', ...(usesStatistics ? ['mathjs', 'typed-function'] : [])]
+      const allowed = [
+        'pure-rand',
+        'fast-check',
+        'es-toolkit',
+        ...(usesStatistics ? ['mathjs', 'typed-function'] : []),
+      ]
       expect(allowed, grader).toEqual(
         expect.arrayContaining(packagesIn(commandLine, staticClosure(commandLine, grader))),
       )
