@@ -1,6 +1,6 @@
+import { buildExampleTable, type TableViolation } from '../analysis/example/build-table.ts'
+import type { ExampleTable } from '../analysis/example/table.ts'
 import { buildNetworkView, hasReplicaState, type NetworkView } from '../analysis/propagation/network-view.ts'
-import { buildStory, type StoryViolation } from '../analysis/story/build-story.ts'
-import type { Story } from '../analysis/story/story.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import type { Task } from '../course/track/task.ts'
 import { evaluateCheck, listViolations } from '../grading/evaluate/evaluate.ts'
@@ -25,7 +25,7 @@ export type TableRun =
       network: NetworkView
       setup: string
       solutionNote?: string | undefined
-      story: Story
+      table: ExampleTable
       comparison: ExampleComparison
     }
   | { kind: 'error'; error: FatalError }
@@ -65,8 +65,8 @@ export async function runForTable(
     earlierDesign,
     current: metrics.map(({ measure }) => measure(run)),
   }
-  const story = buildStory(network, example.story ?? {}, findBrokenRule(subject.grader, run))
-  return { kind: 'finished', network, setup, solutionNote, story, comparison }
+  const table = buildExampleTable(network, example.table ?? {}, findBrokenRule(subject.grader, run))
+  return { kind: 'finished', network, setup, solutionNote, table, comparison }
 }
 
 /** The example's metrics for the problem's design. Only a table's ending needs them, so its first row doesn't wait. */
@@ -81,7 +81,7 @@ export async function measureEarlierDesign(
   return example.metrics.map(({ measure }) => measure(run))
 }
 
-function findBrokenRule({ checks, example, featuredScenario }: Grader, run: Run): StoryViolation | undefined {
+function findBrokenRule({ checks, example, featuredScenario }: Grader, run: Run): TableViolation | undefined {
   const findings = checks
     .filter(({ id }) => example?.checks?.includes(id))
     .map((check) => ({ check, finding: evaluateCheck(check, run) }))

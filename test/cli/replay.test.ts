@@ -83,7 +83,7 @@ it("replays a task's last failure, until the task passes", async () => {
   expect(await replayTask()).toMatchObject({ code: 2, errorCode: 'no-failure' })
 })
 
-it("shows a task's problem as a demonstration, with the example's story and no verdict", async () => {
+it("shows a task's problem as a demonstration, with the example's table and no verdict", async () => {
   const stdout = await expectSuccess('replay 4.2-problem')
   expect(stdout).toMatch(/^Demonstration with .*What happened: .*ms +n1 +n2/s)
   expect(stdout).not.toMatch(/^✗/m)

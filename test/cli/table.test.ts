@@ -35,7 +35,7 @@ it('offers the last failed run, but only for the program that was graded', async
   expect(await expectSuccess('table 1.1', { cwd })).not.toContain('last grading')
 })
 
-it('tells a screen reader the story in sentences', async () => {
+it('gives a screen reader the table in sentences', async () => {
   const env = { INK_SCREEN_READER: 'true' }
   expect(await expectSuccess('table 4.2', { cwd: createTempDir(), env })).toContain('At 100 ms, add x at n1.')
 })

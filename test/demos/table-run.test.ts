@@ -19,9 +19,9 @@ async function runProgram(number: string, name = 'solution.ts') {
 
 it("counts a flood's copies, beside a tree's messages", async () => {
   // A 3×3 grid has 12 edges, so a flood costs 2 × 12 − 8 messages. The far corner is 4 hops of 10 ms away.
-  const { story } = await runProgram('1.1')
-  expect(sum(story.rows.at(-1)?.cells.map(({ copies }) => copies) ?? [])).toBe(16)
-  expect(story.rows.find(({ cells }) => cells.every(({ entries }) => entries.length === 1))?.at).toBe(140)
+  const { table } = await runProgram('1.1')
+  expect(sum(table.rows.at(-1)?.cells.map(({ copies }) => copies) ?? [])).toBe(16)
+  expect(table.rows.find(({ cells }) => cells.every(({ entries }) => entries.length === 1))?.at).toBe(140)
   // From n9, the farthest node is 6 hops away in the tree, and 4 in the grid.
   expect((await runProgram('1.2')).comparison.current).toEqual(['8', '60 ms'])
   const earlier = await measureEarlierDesign(resolveTask('1.2', { cwd: root }), 1, openSandbox(1))
@@ -29,16 +29,16 @@ it("counts a flood's copies, beside a tree's messages", async () => {
 })
 
 it('marks the nodes that a value never reached', async () => {
-  const { story } = await runProgram('1.1', 'mistakes/never-forwards.ts')
-  expect(story.rows.at(-1)?.cells.map(({ errors }) => errors)).toEqual([
+  const { table } = await runProgram('1.1', 'mistakes/never-forwards.ts')
+  expect(table.rows.at(-1)?.cells.map(({ errors }) => errors)).toEqual([
     [],
     ...Array(8).fill([{ kind: 'lacks', value: 42 }]),
   ])
 })
 
 it('marks a resurrected value in the row in which it comes back', async () => {
-  const { story } = await runProgram('4.2', 'mistakes/no-tombstones.ts')
-  const row = story.rows.find(({ events }) => events.some(({ kind }) => kind === 'violation'))
+  const { table } = await runProgram('4.2', 'mistakes/no-tombstones.ts')
+  const row = table.rows.find(({ events }) => events.some(({ kind }) => kind === 'violation'))
   expect(row?.events).toMatchObject([{ kind: 'change', isReturn: true }, { kind: 'violation' }])
   expect(row?.cells.flatMap(({ errors }) => errors)).toEqual([{ kind: 'extra', value: 'x' }])
 })
@@ -48,21 +48,21 @@ it.each([
   ['4.1', 'merge-overwrites-set'],
   ['4.2', 'no-tombstones'],
 ])('marks the rule of %s that %s breaks, once', async (task, mistake) => {
-  const { story } = await runProgram(task, `mistakes/${mistake}.ts`)
-  expect(story.rows.flatMap(({ events }) => events).filter(({ kind }) => kind === 'violation')).toHaveLength(
+  const { table } = await runProgram(task, `mistakes/${mistake}.ts`)
+  expect(table.rows.flatMap(({ events }) => events).filter(({ kind }) => kind === 'violation')).toHaveLength(
     1,
   )
 })
 
 it('shows forward-once gossip missing a node, which breaks no rule', async () => {
-  const { story } = await runProgram('2.1')
-  expect(story.rows.at(-1)?.cells.some(({ entries }) => entries.length === 0)).toBe(true)
-  expect(story.violation).toBeUndefined()
+  const { table } = await runProgram('2.1')
+  expect(table.rows.at(-1)?.cells.some(({ entries }) => entries.length === 0)).toBe(true)
+  expect(table.violation).toBeUndefined()
 })
 
 it("shows a later write losing to a faster clock's, and an overwrite beating it", async () => {
-  const { story } = await runProgram('4.3')
-  const atN2 = story.rows.flatMap(({ cells }) => cells[1]?.entries ?? [])
+  const { table } = await runProgram('4.3')
+  const atN2 = table.rows.flatMap(({ cells }) => cells[1]?.entries ?? [])
   expect([...new Set(atN2)]).toMatchObject([
     { value: 'blue', version: 10 - 5 + 1.5 },
     { value: 'red', version: 10 + 0.5 },

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { afterAll, assert, describe, expect, it } from 'vitest'
+import { buildExampleTable } from '../../lib/analysis/example/build-table.ts'
+import type { ExampleTable } from '../../lib/analysis/example/table.ts'
 import { buildNetworkView } from '../../lib/analysis/propagation/network-view.ts'
-import { buildStory } from '../../lib/analysis/story/build-story.ts'
-import type { Story } from '../../lib/analysis/story/story.ts'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
@@ -11,8 +11,8 @@ import { runOurProgram } from '../../lib/grading/lesson/programs.ts'
 import { runProblemDesign } from '../../lib/grading/lesson/run-problem.ts'
 import { paintPlain } from '../../lib/render/format/paint.ts'
 import { screenReaderSymbols, unicodeSymbols } from '../../lib/render/format/symbols.ts'
-import { listCaptions } from '../../lib/render/pictures/story/captions.ts'
-import { renderStory } from '../../lib/render/pictures/story/story-text.ts'
+import { listCaptions } from '../../lib/render/pictures/example/captions.ts'
+import { renderExampleTable } from '../../lib/render/pictures/example/table-text.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Body, Json } from '../../lib/simulator/protocol/message.ts'
@@ -36,12 +36,17 @@ function listReadValues(reply: Body, member: string | undefined): unknown[] {
 const toSorted = (values: unknown[]) => values.map((value) => JSON.stringify(value)).sort()
 
 /** Repeats the run with a client that reads each live node just after each row. */
-async function expectCellsToMatchReads(file: string, plan: Plan, story: Story, member: string | undefined) {
+async function expectCellsToMatchReads(
+  file: string,
+  plan: Plan,
+  table: ExampleTable,
+  member: string | undefined,
+) {
   assert(plan.observe)
   const requests = listReadRequests(plan.observe)
-  const cells = story.rows
+  const cells = table.rows
     .flatMap(({ at, cells }) =>
-      cells.map((cell, column) => ({ ...cell, at, node: String(story.nodes[column]) })),
+      cells.map((cell, column) => ({ ...cell, at, node: String(table.nodes[column]) })),
     )
     .filter(({ isDown }) => !isDown)
     .map((cell, index) => ({ ...cell, client: `c${10_000 + index}` }))
@@ -74,32 +79,32 @@ describe.each(graded.filter(({ grader }) => grader.replicas))(
     }
 
     it("is the problem's run, and looks different for the earlier design", async () => {
-      const { story, comparison, network } = await play(solutionFile(task))
+      const { table, comparison, network } = await play(solutionFile(task))
       const earlier = await runProblemDesign(task, problem, 1, sandbox)
       const { nodes, faults, latency, until } = network.trace.plan
       expect(earlier.plan).toMatchObject({ nodes, faults, latency, until })
-      const listEvents = ({ rows }: Story) => rows.flatMap(({ events }) => events)
-      expect(listEvents(buildStory(buildNetworkView(earlier.trace), example.story ?? {}))).not.toEqual(
-        listEvents(story),
+      const listEvents = ({ rows }: ExampleTable) => rows.flatMap(({ events }) => events)
+      expect(listEvents(buildExampleTable(buildNetworkView(earlier.trace), example.table ?? {}))).not.toEqual(
+        listEvents(table),
       )
       expect(await measureEarlierDesign(task, 1, sandbox)).not.toEqual(comparison.current)
     })
 
     it('marks no correct program, and shows what its clients would read', async () => {
       for (const file of [solutionFile(task), ...listPrograms(task, 'variants')]) {
-        const { story, network } = await play(file)
-        expect(story.violation, file).toBeUndefined()
-        await expectCellsToMatchReads(file, network.trace.plan, story, example.story?.member)
+        const { table, network } = await play(file)
+        expect(table.violation, file).toBeUndefined()
+        await expectCellsToMatchReads(file, network.trace.plan, table, example.table?.member)
       }
     })
 
     it('keeps every word of its captions at 60 columns, and for a screen reader', async () => {
-      const { story } = await play(solutionFile(task))
+      const { table } = await play(solutionFile(task))
       for (const symbols of [unicodeSymbols, screenReaderSymbols]) {
-        const { header, rows, legend } = renderStory(story, { width: 60, paint: paintPlain, symbols })
+        const { header, rows, legend } = renderExampleTable(table, { width: 60, paint: paintPlain, symbols })
         expect([...header, ...rows.flat(), ...legend].filter((line) => line.length > 60)).toEqual([])
-        for (const [index, row] of story.rows.entries())
-          for (const word of listCaptions(row, story).join(' ').split(' '))
+        for (const [index, row] of table.rows.entries())
+          for (const word of listCaptions(row, table).join(' ').split(' '))
             expect(rows[index]?.join(' ')).toContain(word)
       }
     })

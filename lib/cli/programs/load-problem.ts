@@ -1,5 +1,5 @@
+import { buildExampleTable } from '../../analysis/example/build-table.ts'
 import { buildNetworkView, hasReplicaState } from '../../analysis/propagation/network-view.ts'
-import { buildStory } from '../../analysis/story/build-story.ts'
 import { UserError } from '../../common/user-error.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
@@ -23,6 +23,9 @@ export async function loadProblem(
   if (example === undefined || !hasReplicaState(network)) return run
   return {
     ...run,
-    example: { setup: problem.setup ?? example.setup, story: buildStory(network, example.story ?? {}) },
+    example: {
+      setup: problem.setup ?? example.setup,
+      table: buildExampleTable(network, example.table ?? {}),
+    },
   }
 }

@@ -3,7 +3,7 @@ import type { TableProgram, TableRun } from '../../demos/table-run.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderTable } from '../format/simple-table.ts'
 import { joinParagraphs, sanitize, wrap } from '../format/text.ts'
-import { renderStory } from '../pictures/story/story-text.ts'
+import { renderExampleTable } from '../pictures/example/table-text.ts'
 import { describeVerdict } from '../wording/verdict-wording.ts'
 import { renderFatalError } from './report-text.ts'
 
@@ -22,10 +22,10 @@ export function describeTableSetup(program: TableProgram, run: TableRun): string
   return `${run.setup}\nThis is ${name}.${note}`
 }
 
-/** What follows the story's last row: the task's metrics for both designs, and the rule that the run broke, if any. */
+/** What follows the table's last row: the task's metrics for both designs, and the rule that the run broke, if any. */
 export function renderTableEnding(
   program: TableProgram,
-  { comparison, story }: FinishedRun,
+  { comparison, table }: FinishedRun,
   earlier: string[],
   { paint, symbols, width }: RenderOptions,
 ): string[] {
@@ -35,13 +35,13 @@ export function renderTableEnding(
     ...(earlier.length > 0 ? [[`Our baseline: ${earlierDesign}`, ...earlier]] : []),
     [isOwn ? 'Your program' : 'Our solution', ...current.map((text) => sanitize(text))],
   ]
-  const table = renderTable({ head: ['', ...headings], rows, align: ['left'] }, width, paint)
-  if (story.violation)
-    return [...table, ...wrap(paint('bad', `${symbols.failed} ${sanitize(story.violation)}`), width)]
-  return isOwn ? [...table, ...wrap('This is one example, not a grading.', width)] : table
+  const metrics = renderTable({ head: ['', ...headings], rows, align: ['left'] }, width, paint)
+  if (table.violation)
+    return [...metrics, ...wrap(paint('bad', `${symbols.failed} ${sanitize(table.violation)}`), width)]
+  return isOwn ? [...metrics, ...wrap('This is one example, not a grading.', width)] : metrics
 }
 
-/** The whole story and its ending, or why there's no table. */
+/** The whole table and its ending, or why there's no table. */
 export function renderTableRun(
   program: TableProgram,
   run: TableRun,
@@ -52,7 +52,7 @@ export function renderTableRun(
   const renderFailure = (text: string) => wrap(paint('bad', `${symbols.failed} ${sanitize(text)}`), width)
   switch (run.kind) {
     case 'finished': {
-      const { header, rows, legend } = renderStory(run.story, style)
+      const { header, rows, legend } = renderExampleTable(run.table, style)
       return joinParagraphs([
         [...header, ...rows.flat(), ...legend],
         renderTableEnding(program, run, earlier, style),

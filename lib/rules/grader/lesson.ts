@@ -40,7 +40,7 @@ export type Example = {
   expects?: ReplicaRules
   /** The IDs of the grader's checks that also make sense on this plan. The table marks their first violation. */
   checks?: string[]
-  story?: StoryOptions
+  table?: TableOptions
   /** The name of the problem's design, such as "Flooding (1.1)". */
   earlierDesign: string
   /** The figures that the table ends with. Each is measured on both designs. */
@@ -50,7 +50,7 @@ export type Example = {
 export type ExampleMetric = { heading: string; measure(run: Run): string }
 
 /** What a table shows besides requests, faults and changes of state. */
-export type StoryOptions = {
+export type TableOptions = {
   /** Cells count the copies that each node has received. The plan must have a single value. */
   countsCopies?: true
   /**

@@ -70,6 +70,6 @@ it("doesn't pass a check that another failure kept from judging a run", async ()
 it("doesn't take a read without vectors for a lost write in the table", async () => {
   const { task } = await harness.createGradeOptions('4.4')
   const source = readFileSync(solutionFile(task), 'utf8').replace('=> ({ value, vc }))', '=> ({ value }))')
-  const table = await runForTable(await harness.createGradeOptions('4.4', source), 1, harness.sandbox)
-  expect(table).toMatchObject({ story: { violation: expect.stringContaining('"vc"') } })
+  const run = await runForTable(await harness.createGradeOptions('4.4', source), 1, harness.sandbox)
+  expect(run).toMatchObject({ table: { violation: expect.stringContaining('"vc"') } })
 })

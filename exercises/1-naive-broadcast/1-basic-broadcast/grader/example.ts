@@ -12,7 +12,7 @@ export const example: Example = {
     }),
   expects: { convergesByEnd: true },
   checks: ['forwards'],
-  story: { countsCopies: true },
+  table: { countsCopies: true },
   earlierDesign: 'No forwarding',
   metrics: [nodesReached, messagesSent],
 }

@@ -13,7 +13,7 @@ export const example: Example = {
     }),
   expects: { convergesByEnd: true },
   checks: ['forwards'],
-  story: { countsCopies: true },
+  table: { countsCopies: true },
   earlierDesign: 'Flooding (1.1)',
   metrics: [messagesSent, timeToReachAll],
 }

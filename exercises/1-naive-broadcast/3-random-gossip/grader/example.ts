@@ -25,7 +25,7 @@ export const example: Example = {
     }),
   expects: { convergesByEnd: true },
   // With this step, a round's losses and its arrivals, 10 ms later, share a row.
-  story: { stepMs: 80 },
+  table: { stepMs: 80 },
   earlierDesign: 'Spanning tree (1.2)',
   metrics: [nodesReached, messagesToSpread],
 }

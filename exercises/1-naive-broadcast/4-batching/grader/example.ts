@@ -23,7 +23,7 @@ export const example: Example = {
     }),
   expects: { convergesByEnd: true },
   checks: ['batches', 'flush-delay'],
-  story: { messages: 'values' },
+  table: { messages: 'values' },
   earlierDesign: 'Flooding (1.1)',
   metrics: [messagesSent, firstArrival],
 }

@@ -23,7 +23,7 @@ export const example: Example = {
     }),
   expects: { convergesByEnd: true },
   checks: ['available'],
-  story: { messages: 'types' },
+  table: { messages: 'types' },
   earlierDesign: 'Flooding (1.1)',
   metrics: [timeAfterHeal],
 }

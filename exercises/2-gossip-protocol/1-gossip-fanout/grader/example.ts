@@ -19,7 +19,7 @@ export const example: Example = {
       requests: [broadcastRequest(100, 'n1', 42)],
     }),
   checks: ['forward-once'],
-  story: { countsCopies: true, messages: 'values' },
+  table: { countsCopies: true, messages: 'values' },
   earlierDesign: 'Gossip in rounds (1.3)',
   metrics: [nodesReached, messagesUntil('messages in 1 s', () => 1100)],
 }

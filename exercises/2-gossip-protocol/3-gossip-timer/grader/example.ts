@@ -16,7 +16,7 @@ export const example: Example = {
       until: restartAt + 5000,
     }),
   expects: { convergesByEnd: true },
-  story: { messages: 'totals', stepMs: 200 },
+  table: { messages: 'totals', stepMs: 200 },
   earlierDesign: 'Forwarding once (2.1)',
   metrics: [timeToConverge('time to catch up after the restart', () => restartAt)],
 }

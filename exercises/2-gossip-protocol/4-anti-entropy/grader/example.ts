@@ -30,7 +30,7 @@ export const example: Example = {
       until: 5100,
     }),
   expects: { convergesByEnd: true },
-  story: { messages: 'all' },
+  table: { messages: 'all' },
   earlierDesign: 'Sending the whole set (2.3)',
   metrics: [idleCopies],
 }

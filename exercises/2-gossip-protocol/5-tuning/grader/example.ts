@@ -41,7 +41,7 @@ export const example: Example = {
     'One value on 25 nodes. Each message takes 100 ms, and a client has configured a fanout of 4 and an interval of 200 ms.',
   solutionNote: "These aren't its defaults, and they're too slow to pass.",
   plan: () => planWithFanout(4),
-  story: { stepMs: 100 },
+  table: { stepMs: 100 },
   earlierDesign: 'Push gossip (2.3)',
   metrics: [configuredFanout, timeToReachAll, messageRate],
 }

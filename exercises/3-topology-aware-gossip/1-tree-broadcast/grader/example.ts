@@ -15,7 +15,7 @@ export const example: Example = {
       requests: [broadcastRequest(writeAt, 'n1', 42)],
     }),
   expects: { convergesByEnd: true },
-  story: { countsCopies: true, messages: 'values' },
+  table: { countsCopies: true, messages: 'values' },
   earlierDesign: 'Following the line (1.2)',
   metrics: [messagesSent, timeToReachAll],
 }

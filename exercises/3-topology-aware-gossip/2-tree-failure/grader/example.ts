@@ -18,7 +18,7 @@ export const example: Example = {
       lingerMs: 100,
     }),
   expects: { convergesByEnd: true },
-  story: { messages: 'values' },
+  table: { messages: 'values' },
   earlierDesign: 'The tree without acks (3.1)',
   metrics: [nodesReached, timeToReachAll],
 }

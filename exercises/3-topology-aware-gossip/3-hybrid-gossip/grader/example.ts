@@ -24,7 +24,7 @@ export const example: Example = {
       lingerMs: 100,
     }),
   expects: { convergesByEnd: true },
-  story: { messages: 'types' },
+  table: { messages: 'types' },
   earlierDesign: 'A tree that resends once (3.2)',
   metrics: [timeAfterHeal],
 }

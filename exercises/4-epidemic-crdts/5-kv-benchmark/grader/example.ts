@@ -54,7 +54,7 @@ export const example: Example = {
     ]),
   expects: { convergesByEnd: true },
   checks: ['metrics', 'convergence-time'],
-  story: { replyField: 'convergence_ms' },
+  table: { replyField: 'convergence_ms' },
   earlierDesign: 'Another store, without metrics (4.3)',
   metrics: [staleTime, reportedDelay],
 }

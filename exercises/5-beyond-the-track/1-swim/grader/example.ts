@@ -60,7 +60,7 @@ export const example: Example = {
       readAt: 5500,
       until: crashAt + 33_000,
     }),
-  story: {
+  table: {
     member,
     pickMessages: (run) => [
       ...listProbeMessages(run, breakAt, healAt),

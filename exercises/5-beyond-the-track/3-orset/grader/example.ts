@@ -1,8 +1,8 @@
 import { type Example, fail, type Problem, step } from '#checks'
 import { definePlans, nodeIds, partition, partitionInHalf, replicaDefaults } from '#scenarios'
+import { listMessagesAfterUpdates } from '../../../shared/example-messages.ts'
 import { finalRead } from '../../../shared/metrics.ts'
 import { addRequest as add, removeRequest as remove } from '../../../shared/sets.ts'
-import { listMessagesAfterUpdates } from '../../../shared/story.ts'
 import { contract } from './checks.ts'
 
 export const example: Example = {
@@ -22,7 +22,7 @@ export const example: Example = {
       readAt: 8100,
     }),
   expects: { convergesByEnd: true },
-  story: { pickMessages: listMessagesAfterUpdates },
+  table: { pickMessages: listMessagesAfterUpdates },
   earlierDesign: '2P-Set (4.2)',
   metrics: [finalRead],
 }

@@ -1,7 +1,7 @@
 import type { Example, Problem } from '#checks'
 import { nodeIds, partition, partitionInHalf } from '#scenarios'
+import { listMessagesAfterUpdates } from '../../../shared/example-messages.ts'
 import { finalRead } from '../../../shared/metrics.ts'
-import { listMessagesAfterUpdates } from '../../../shared/story.ts'
 import { convergesToTotal } from './checks.ts'
 import { add, plan } from './scenarios.ts'
 
@@ -17,7 +17,7 @@ export const example: Example = {
     }),
   expects: { convergesByEnd: true },
   checks: ['valid-reads'],
-  story: { pickMessages: listMessagesAfterUpdates },
+  table: { pickMessages: listMessagesAfterUpdates },
   earlierDesign: 'Keeping the larger total',
   metrics: [finalRead],
 }

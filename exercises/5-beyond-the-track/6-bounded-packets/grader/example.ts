@@ -54,7 +54,7 @@ export const example: Example = {
       },
       keys,
     ),
-  story: { pickMessages: (run) => run.messages({ since: healAt }).slice(0, maxShownMessages) },
+  table: { pickMessages: (run) => run.messages({ since: healAt }).slice(0, maxShownMessages) },
   earlierDesign: 'The whole store (4.3)',
   metrics: [largestMessage, repairCost],
 }

@@ -20,7 +20,7 @@ import { renderLogs } from '../../../render/print/logs-text.ts'
 import { renderPlanReplay } from '../../../render/print/plan-replay.ts'
 import {
   renderProblemOutcome,
-  renderProblemStory,
+  renderProblemTable,
   toDemonstrationStyle,
 } from '../../../render/print/task-overview.ts'
 import { createViewer } from '../../../render/viewer/viewer-state.ts'
@@ -106,7 +106,7 @@ async function replayProblem(name: string, invocation: ReplayInvocation): Promis
   const { trace, failure } = problem
   printDetails(task.number, trace, invocation)
   const table = problem.example
-    ? renderProblemStory(problem, style)
+    ? renderProblemTable(problem, style)
     : renderFailureTable(createViewer(trace, failure), style)
   const explanation = renderExplanation(explainFailure(failure, new Run(trace)), style, {
     hasHeadline: false,

@@ -13,7 +13,7 @@ import {
   maxLessonWidth,
   renderCheckNames,
   renderProblemOutcome,
-  renderProblemStory,
+  renderProblemTable,
   renderTaskHeading,
 } from '../../../render/print/task-overview.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
@@ -40,7 +40,7 @@ export async function run({ args: [name = ''], options, context }: ShowInvocatio
     ...renderMarkdown(sections.problem, style),
     '',
     ...(problem ? renderProblemOutcome(problem, style) : []),
-    ...(problem?.example ? ['', ...renderProblemStory(problem, style), ''] : []),
+    ...(problem?.example ? ['', ...renderProblemTable(problem, style), ''] : []),
     ...renderSuggestedCommand('Watch it:', `npx workbench replay ${task.number}-problem`, style),
     '',
     renderTaskHeading('Idea', style),

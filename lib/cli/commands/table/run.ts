@@ -27,7 +27,7 @@ export async function run(invocation: TableInvocation): Promise<number> {
   const sandbox = openSandbox(context)
   const [loaded, ui] = await Promise.all([
     loadTable(request, sandbox),
-    // A screen reader gets no playback, so it gets the printed story.
+    // A screen reader gets no playback, so it gets the printed table.
     context.interactive && !isScreenReader && import('./play.ts'),
   ])
   context.signal.throwIfAborted()
@@ -62,7 +62,7 @@ async function printNextStep(
   const { findCurrentFailure } = await import('../../../submission/load-runs.ts')
   if (workspace && (await findCurrentFailure(task, file, workspace)))
     suggest('This program failed its last grading. To see that run:', 'replay')
-  else if (result.kind !== 'finished' || result.story.violation) suggest('For a full report:', 'grade')
+  else if (result.kind !== 'finished' || result.table.violation) suggest('For a full report:', 'grade')
 }
 
 /** A task's example has a fixed cluster, so it would ignore these options. */

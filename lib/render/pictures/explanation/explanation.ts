@@ -62,11 +62,11 @@ export function layOutExplanation(
   const calls = explanation.events[selected]?.calls ?? []
   const hasCode = isPrinted ? calls.length > 0 : explanation.events.some((event) => event.calls)
   const cause = isZoomed ? [] : renderCause(explanation.cause, style)
-  const story = isZoomed
+  const eventPane = isZoomed
     ? { rows: [], omitted: '' }
-    : renderStory(explanation, style, { selected, height, hasHeadline, hasCode, causeRows: cause.length })
+    : renderEventPane(explanation, style, { selected, height, hasHeadline, hasCode, causeRows: cause.length })
 
-  const room = Math.max(0, height - story.rows.length - 1 - cause.length)
+  const room = Math.max(0, height - eventPane.rows.length - 1 - cause.length)
   let code = renderCalls(calls, style, {
     maxFunctionLines: isPrinted && !isZoomed ? maxPrintedFunctionLines : Infinity,
   })
@@ -76,14 +76,14 @@ export function layOutExplanation(
 
   // A screen has the file's name elsewhere, and can open it.
   const file = isPrinted ? toOneLine(calls[0]?.keyLine.file ?? '') : ''
-  const corner = story.omitted
-    ? paint('accent', story.omitted)
+  const corner = eventPane.omitted
+    ? paint('accent', eventPane.omitted)
     : file && paint('quiet', truncateStart(file, style.width >> 1, symbols.ellipsis))
 
   function draw(top: number): string[] {
     // The second call's own title takes over once it has scrolled out of view.
     const title = code[Math.max(0, top - 1)]?.title ?? (hasCode ? 'No code for this event' : '')
-    const lines = [...story.rows]
+    const lines = [...eventPane.rows]
     if (title || corner) lines.push(renderRule(title && paint('strong', title), corner, style))
     lines.push(...code.slice(top, top + visibleRows).map(({ text }) => text))
     const below = code.length - top - visibleRows
@@ -109,7 +109,7 @@ function renderScrollRule({ above = 0, below = 0 }, isZoomed: boolean, style: Re
   )
 }
 
-type StoryLayout = {
+type EventPaneLayout = {
   selected: number
   height: number
   hasHeadline: boolean
@@ -118,10 +118,10 @@ type StoryLayout = {
 }
 
 /** Everything above the code. `omitted` counts the events that had no room. */
-function renderStory(
+function renderEventPane(
   explanation: Explanation,
   style: RenderOptions,
-  { selected, height, hasHeadline, hasCode, causeRows }: StoryLayout,
+  { selected, height, hasHeadline, hasCode, causeRows }: EventPaneLayout,
 ): { rows: string[]; omitted: string } {
   const { picture, events, opensOn } = explanation
   const lifelines = placeLifelines(picture.kind === 'sequence' ? picture.nodes : [], style)

@@ -55,7 +55,7 @@ export function findRecovery(run: Run, { id, reason, by, dest }: EventOf<'drop'>
 
 /**
  * The dropped messages to or from the receiver that no later copy made up for. Excludes those with the value, and those
- * that `knownPartition` dropped, since the story already shows that it blocked the link.
+ * that `knownPartition` dropped, since the steps already show that it blocked the link.
  */
 export function findUnrepeatedDrops(
   run: Run,
@@ -79,7 +79,7 @@ export function findUnrepeatedDrops(
   const lost = [...copies.values()]
     .flatMap((group) => (isStillRepeating(group) ? [] : group.slice(-1).filter(isLost)))
     .filter(({ drops }) => knownPartition === undefined || drops[0]?.by !== knownPartition)
-    // What a third node lost of other values is another story.
+    // Other values that a third node lost have no bearing on this one.
     .filter(
       (message) => [message.event.src, message.event.dest].includes(from) || !carriesValues(run, message),
     )

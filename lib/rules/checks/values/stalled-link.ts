@@ -150,7 +150,7 @@ export function summarizeSends(run: Run, value: Value, node: string, at: number,
   )
 }
 
-/** Ends the story if the last transmission was still in flight, or if the receiver could have stored the value. */
+/** The last step, if the last transmission was still in flight, or if the receiver could have stored the value. */
 function describeOutcome(run: Run, link: StalledLink, message: SentMessage): Step[] | undefined {
   const { from, to, value, until, reachableAt = 0 } = link
   const { event, deliveries, drops, isReply, reply } = message

@@ -28,8 +28,8 @@ import {
   getViewer,
   hasNetworkTab,
   openTable,
-  type StoryPlayback,
   showsNetwork,
+  type TablePlayback,
   type TableState,
   tableSlot,
 } from './state.ts'
@@ -60,14 +60,14 @@ function findNextStep(table: TableState, state: AppState): KeyBinding | undefine
     return undefined
   if (result === undefined) return noNextStep
   if (playback === undefined || state.isScreenReader) return bindPage('Goal')
-  const end = playback.story.rows.length
+  const end = playback.table.rows.length
   if (playback.position === end && !showsNetwork(table)) return bindPage('Goal')
   return bindSkipToAnswer(
     tableSlot.set({ tab: 'Table', playback: { ...playback, position: end, isPlaying: false } }),
   )
 }
 
-function listPlaybackKeys(table: TableState, { isPlaying }: StoryPlayback): KeyBinding[] {
+function listPlaybackKeys(table: TableState, { isPlaying }: TablePlayback): KeyBinding[] {
   const step = (by: number) => send({ kind: 'step', by })
   const switchTab = tableSlot.set({ tab: showsNetwork(table) ? 'Table' : 'Network' })
   return [
@@ -84,7 +84,7 @@ function listPlaybackKeys(table: TableState, { isPlaying }: StoryPlayback): KeyB
   ]
 }
 
-function listNetworkKeys({ viewer }: StoryPlayback): KeyBinding[] {
+function listNetworkKeys({ viewer }: TablePlayback): KeyBinding[] {
   return [
     bindPair('move', (by) => send({ kind: 'node', by }), 'node'),
     unless(
@@ -111,7 +111,7 @@ function bindEdit({ request: { file } }: TableState): KeyBinding {
 }
 
 /** The stepper gets only the learner's code, because ours would spoil the task. */
-function bindStepper(table: TableState, playback: StoryPlayback): KeyBinding {
+function bindStepper(table: TableState, playback: TablePlayback): KeyBinding {
   const title = `${table.request.task.number} This run, event by event`
   const open = () => {
     const viewer = getViewer(playback)

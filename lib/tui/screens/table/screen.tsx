@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { wrap } from '../../../render/format/text.ts'
-import { renderStory } from '../../../render/pictures/story/story-text.ts'
+import { renderExampleTable } from '../../../render/pictures/example/table-text.ts'
 import { renderAnswer } from '../../../render/print/answer-text.ts'
 import { describeTableSetup, renderTableEnding, renderTableRun } from '../../../render/print/table-run.ts'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
@@ -60,7 +60,7 @@ function TableScreen({ screen: table, state: { isScreenReader } }: ScreenProps<T
       {viewer ? (
         <NetworkPane viewer={viewer} isFocused />
       ) : (
-        <StoryView table={table} isScreenReader={isScreenReader} />
+        <ExampleView table={table} isScreenReader={isScreenReader} />
       )}
       {viewer && <PlaybackBar viewer={viewer} />}
       {table.failure && (
@@ -78,14 +78,15 @@ function TableScreen({ screen: table, state: { isScreenReader } }: ScreenProps<T
 function formatStatus(table: TableState, { paint, symbols }: Theme): string {
   if (table.playback === undefined) return ''
   if (showsNetwork(table)) return getOwnFile(table) ? 'your program' : 'our solution'
-  const { story, position, isPlaying } = table.playback
-  if (position === story.rows.length)
+  const { position, isPlaying } = table.playback
+  const { rows } = table.playback.table
+  if (position === rows.length)
     return table.request.file && !table.request.isReference ? paint('quiet', 'save to replay') : ''
-  const progress = `row ${Math.floor(position) + 1} of ${story.rows.length}`
+  const progress = `row ${Math.floor(position) + 1} of ${rows.length}`
   return isPlaying ? `${symbols.play} ${progress}` : progress
 }
 
-function StoryView({
+function ExampleView({
   table: { result, playback, earlier },
   isScreenReader,
 }: {
@@ -114,7 +115,7 @@ function StoryView({
   )
 }
 
-/** The story's first `rowCount` rows, or why there's no story. The ending counts as one more row. */
+/** The table's first `rowCount` rows, or why there's no table. The ending counts as one more row. */
 function renderPage(result: TableState['result'], earlier: string[], rowCount: number, style: RenderOptions) {
   if (result?.kind !== 'loaded') {
     const message = result?.message ?? `Running the example${style.symbols.ellipsis}`
@@ -124,7 +125,7 @@ function renderPage(result: TableState['result'], earlier: string[], rowCount: n
   const intro = [...wrap(describeTableSetup(program, run), style.width), '']
   if (run.kind !== 'finished')
     return { intro, header: [], body: renderTableRun(program, run, earlier, style) }
-  const { header, rows, legend } = renderStory(run.story, style, rowCount)
+  const { header, rows, legend } = renderExampleTable(run.table, style, rowCount)
   const ending =
     rowCount > rows.length
       ? ['', ...renderTableEnding(program, run, earlier, style), ...renderAnswer(answer, style)]

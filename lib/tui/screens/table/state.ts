@@ -1,6 +1,6 @@
-import type { Story } from '../../../analysis/story/story.ts'
+import type { ExampleTable } from '../../../analysis/example/table.ts'
+import { listCaptions } from '../../../render/pictures/example/captions.ts'
 import { hasNetworkPicture } from '../../../render/pictures/network/picture.ts'
-import { listCaptions } from '../../../render/pictures/story/captions.ts'
 import { buildTimeline } from '../../../render/viewer/timeline.ts'
 import { reduceViewer } from '../../../render/viewer/viewer-actions.ts'
 import { createViewer, type RunViewerState } from '../../../render/viewer/viewer-state.ts'
@@ -14,7 +14,7 @@ export type TableState = {
   isDue: boolean
   result: ({ kind: 'loaded' } & LoadedTable) | { kind: 'error'; message: string } | undefined
   /** Undefined unless the program finished the example. */
-  playback: StoryPlayback | undefined
+  playback: TablePlayback | undefined
   /** The earlier design's metrics, once they've been measured. */
   earlier?: string[] | undefined
   /** The last grading of the program on display, if it failed. */
@@ -22,8 +22,8 @@ export type TableState = {
   tab: 'Table' | 'Network'
 }
 
-export type StoryPlayback = {
-  story: Story
+export type TablePlayback = {
+  table: ExampleTable
   /** The Network tab's selection. `getViewer` adds the clock. */
   viewer: RunViewerState
   /** The index of the newest visible row, plus the elapsed fraction of its time. The ending follows the last row. */
@@ -67,17 +67,17 @@ export function showTableRun(table: TableState, loaded: LoadedTable): TableState
   const shown: TableState = { ...table, isDue: false, result: { kind: 'loaded', ...loaded } }
   if (run.kind !== 'finished') return { ...shown, playback: undefined }
   const viewer = createViewer(run.network.trace, undefined)
-  return { ...shown, playback: { story: run.story, viewer, position: 0, isPlaying: true, now: 0 } }
+  return { ...shown, playback: { table: run.table, viewer, position: 0, isPlaying: true, now: 0 } }
 }
 
-function reducePlayback(playback: StoryPlayback, action: PlaybackAction): StoryPlayback {
-  const { story, position, isPlaying } = playback
-  const end = story.rows.length
+function reducePlayback(playback: TablePlayback, action: PlaybackAction): TablePlayback {
+  const { table, position, isPlaying } = playback
+  const end = table.rows.length
   const index = Math.floor(position)
   switch (action.kind) {
     case 'tick': {
-      const row = story.rows[index]
-      const rowMs = cellsMs + captionMs * (row ? listCaptions(row, story).length : 0)
+      const row = table.rows[index]
+      const rowMs = cellsMs + captionMs * (row ? listCaptions(row, table).length : 0)
       const elapsedMs = Math.min(action.now - playback.now, maxTickMs)
       const next = Math.min(end, position + elapsedMs / rowMs)
       return { ...playback, now: action.now, position: next, isPlaying: next < end }
@@ -92,9 +92,9 @@ function reducePlayback(playback: StoryPlayback, action: PlaybackAction): StoryP
   }
 }
 
-/** The run at the story's position. The clock keeps moving between rows, because one row can span many events. */
-export function getViewer({ story, viewer, position, isPlaying }: StoryPlayback): RunViewerState {
-  const times = story.rows.map(({ at }) => at)
+/** The run at the table's position. The clock keeps moving between rows, because one row can span many events. */
+export function getViewer({ table, viewer, position, isPlaying }: TablePlayback): RunViewerState {
+  const times = table.rows.map(({ at }) => at)
   const from = times[Math.floor(position)] ?? times.at(-1) ?? 0
   const to = times[Math.ceil(position)] ?? from
   return { ...viewer, isPlaying, timeline: buildTimeline(times), at: from + (to - from) * (position % 1) }

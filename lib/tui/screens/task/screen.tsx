@@ -15,7 +15,7 @@ import {
   markStarHeadings,
   maxLessonWidth,
   renderProblemOutcome,
-  renderProblemStory,
+  renderProblemTable,
 } from '../../../render/print/task-overview.ts'
 import type { Report } from '../../../report/report.ts'
 import { Markdown, ScrollMarkdown } from '../../kit/components/markdown.tsx'
@@ -101,7 +101,7 @@ function renderDemonstration(problem: TaskState['problem'], style: RenderOptions
   if (problem.kind === 'error')
     return wrap(paint('warn', `The run isn't available. ${sanitize(problem.message)}`), width)
   const { run } = problem
-  const events = run.example ? renderProblemStory(run, style) : renderSteps(run.failure.steps ?? [], width)
+  const events = run.example ? renderProblemTable(run, style) : renderSteps(run.failure.steps ?? [], width)
   return joinParagraphs([renderProblemOutcome(run, style), events])
 }
 

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { buildExampleTable } from '../../../../lib/analysis/example/build-table.ts'
 import { buildNetworkView } from '../../../../lib/analysis/propagation/network-view.ts'
-import { buildStory } from '../../../../lib/analysis/story/build-story.ts'
 import { UserError } from '../../../../lib/common/user-error.ts'
 import type { TableRun } from '../../../../lib/demos/table-run.ts'
 import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
@@ -16,7 +16,7 @@ const run: TableRun = {
   kind: 'finished',
   network,
   setup: 'Two values.',
-  story: buildStory(network, {}, undefined),
+  table: buildExampleTable(network, {}, undefined),
   comparison: { headings: ['messages'], earlierDesign: 'Earlier', current: ['2'] },
 }
 const runTable: TuiServices['runTable'] = async ({ isReference }) => ({
@@ -80,7 +80,7 @@ it('keeps the header above rows that scroll', async () => {
   expect(await press('page-up', 'page-up')).toMatch(/Two values.*ms +n1 +n2.*broadcast 7/s)
 })
 
-it('gives a screen reader the whole story at once', async () => {
+it('gives a screen reader the whole table at once', async () => {
   const { press } = await renderApp({ runTable }, { columns: 80, rows: 12 }, true)
   expect(await press('w')).toMatch(/At 100 ms, broadcast 7.*not a grading/s)
 })

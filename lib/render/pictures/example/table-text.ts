@@ -1,24 +1,28 @@
-import type { Story, StoryRow } from '../../../analysis/story/story.ts'
+import type { ExampleTable, TableRow } from '../../../analysis/example/table.ts'
 import { groupBy } from '../../../common/collections.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { screenReaderSymbols } from '../../format/symbols.ts'
 import { makeNonBreaking, measureWidth, padEnd, pluralize, wrap } from '../../format/text.ts'
-import { listCaptions, maxSmallStoryNodes } from './captions.ts'
+import { listCaptions, maxSmallTableNodes } from './captions.ts'
 import { formatCell, hasSymbols, listLegend } from './cells.ts'
 
-/** `rows` has the lines of each of the story's rows, so that a player can reveal them one at a time. */
-type StoryText = { header: string[]; rows: string[][]; legend: string[] }
+/** `rows` has the lines of each of the table's rows, so that a player can reveal them one at a time. */
+type TableText = { header: string[]; rows: string[][]; legend: string[] }
 
 /** With less room beside the cells, a caption goes on a line of its own, above them. */
 const minCaptionWidth = 18
 
 /** The legend covers only the first `revealedRows`. */
-export function renderStory(story: Story, style: RenderOptions, revealedRows = Infinity): StoryText {
+export function renderExampleTable(
+  table: ExampleTable,
+  style: RenderOptions,
+  revealedRows = Infinity,
+): TableText {
   const { width, paint, symbols } = style
-  const { nodes, rows } = story
-  const texts = rows.map(({ cells }) => cells.map((cell) => formatCell(cell, story, symbols)))
-  const isLarge = nodes.length > maxSmallStoryNodes
-  const gap = hasSymbols(story) ? ' ' : '  '
+  const { nodes, rows } = table
+  const texts = rows.map(({ cells }) => cells.map((cell) => formatCell(cell, table, symbols)))
+  const isLarge = nodes.length > maxSmallTableNodes
+  const gap = hasSymbols(table) ? ' ' : '  '
   const timeWidth = Math.max('ms'.length, ...rows.map((row) => formatRowTime(row).length))
   const widths = nodes.map((node, column) => {
     const lines = texts.flatMap((cells) => cells[column] ?? [])
@@ -35,11 +39,11 @@ export function renderStory(story: Story, style: RenderOptions, revealedRows = I
   }
 
   const tableWidth = measureWidth(joinCells('', [], []))
-  if (symbols === screenReaderSymbols || tableWidth > width) return renderAsSentences(story, style)
+  if (symbols === screenReaderSymbols || tableWidth > width) return renderAsSentences(table, style)
   const captionWidth = width - tableWidth - 2
   const indent = ' '.repeat(timeWidth + 2)
 
-  function renderRow(row: StoryRow, index: number): string[] {
+  function renderRow(row: TableRow, index: number): string[] {
     const cells = (texts[index] ?? []).map((lines, column) =>
       lines.map((line) => {
         if (row.cells[column]?.errors.length) return paint('bad', line)
@@ -48,17 +52,17 @@ export function renderStory(story: Story, style: RenderOptions, revealedRows = I
       }),
     )
     const isBeside = captionWidth >= minCaptionWidth
-    const beside = isBeside ? renderCaption(row, story, { ...style, width: captionWidth }) : []
-    const above = isBeside ? [] : renderCaption(row, story, { ...style, width: width - indent.length })
+    const beside = isBeside ? renderCaption(row, table, { ...style, width: captionWidth }) : []
+    const above = isBeside ? [] : renderCaption(row, table, { ...style, width: width - indent.length })
     const time = formatRowTime(row)
     const height = Math.max(beside.length, ...cells.map(({ length }) => length))
     const lines = Array.from({ length: height }, (_, line) => {
-      const table = joinCells(
+      const columns = joinCells(
         line === 0 && isBeside ? time : '',
         cells.map((cell) => cell[line] ?? ''),
         row.cutBefore,
       )
-      return `${table}  ${beside[line] ?? ''}`.trimEnd()
+      return `${columns}  ${beside[line] ?? ''}`.trimEnd()
     })
     const timeLabel = `${paint('quiet', time.padStart(timeWidth))}  `
     return [
@@ -76,14 +80,18 @@ export function renderStory(story: Story, style: RenderOptions, revealedRows = I
   return {
     header: [paint('strong', header)],
     rows: rows.map(renderRow),
-    legend: renderLegend(listLegend({ ...story, rows: rows.slice(0, revealedRows) }, symbols), style),
+    legend: renderLegend(listLegend({ ...table, rows: rows.slice(0, revealedRows) }, symbols), style),
   }
 }
 
 /** The phrases share a line if they fit, and otherwise each starts its own. A violation is the last one. */
-function renderCaption(row: StoryRow, story: Story, { width, paint, symbols }: RenderOptions): string[] {
+function renderCaption(
+  row: TableRow,
+  table: ExampleTable,
+  { width, paint, symbols }: RenderOptions,
+): string[] {
   const hasViolation = row.events.some(({ kind }) => kind === 'violation')
-  const captions = listCaptions(row, story).map((caption, index, { length }) =>
+  const captions = listCaptions(row, table).map((caption, index, { length }) =>
     hasViolation && index === length - 1 ? paint('bad', `${symbols.failed} ${caption}`) : caption,
   )
   const joined = captions.join('; ')
@@ -91,23 +99,23 @@ function renderCaption(row: StoryRow, story: Story, { width, paint, symbols }: R
 }
 
 /** For a screen reader, or a terminal that is too narrow for the columns. Nodes in the same state are named together. */
-function renderAsSentences(story: Story, style: RenderOptions): StoryText {
-  const spelledOut: Story = hasSymbols(story) ? { ...story, cellKind: 'entries' } : story
+function renderAsSentences(table: ExampleTable, style: RenderOptions): TableText {
+  const spelledOut: ExampleTable = hasSymbols(table) ? { ...table, cellKind: 'entries' } : table
   const symbols = { ...style.symbols, empty: 'nothing', failed: '' }
-  const rows = story.rows.map((row) => {
+  const rows = table.rows.map((row) => {
     const texts = row.cells.map((cell) =>
       cell.isDown ? 'down' : formatCell(cell, spelledOut, symbols).join(' and '),
     )
-    const states = [...groupBy(story.nodes, (node) => texts[story.nodes.indexOf(node)])].map(
+    const states = [...groupBy(table.nodes, (node) => texts[table.nodes.indexOf(node)])].map(
       ([text, nodes]) => `${nodes.length > 4 ? `${nodes.length} nodes` : nodes.join(', ')}: ${text}.`,
     )
-    const caption = listCaptions(row, story).join('; ')
+    const caption = listCaptions(row, table).join('; ')
     return [
       ...describeOmission(row),
       ...wrap(`At ${formatRowTime(row)} ms, ${caption}. ${states.join(' ')}`, style.width),
     ]
   })
-  const withoutGlyphs = story.rows.map((row) => ({
+  const withoutGlyphs = table.rows.map((row) => ({
     ...row,
     cells: row.cells.filter(({ isDown }) => !isDown),
     cutBefore: [],
@@ -120,8 +128,8 @@ function renderLegend(entries: string[], { width, paint }: RenderOptions): strin
   return entries.length === 0 ? [] : wrap(paint('quiet', entries.map(makeNonBreaking).join('   ')), width)
 }
 
-function describeOmission({ omittedBefore }: StoryRow): string[] {
+function describeOmission({ omittedBefore }: TableRow): string[] {
   return omittedBefore === 0 ? [] : [`(${pluralize(omittedBefore, 'row')} left out)`]
 }
 
-const formatRowTime = ({ at }: StoryRow) => String(Math.round(at))
+const formatRowTime = ({ at }: TableRow) => String(Math.round(at))

@@ -1,41 +1,41 @@
+import { getWritten } from '../../../analysis/example/moments.ts'
+import type { ExampleTable, TableEvent, TableRow } from '../../../analysis/example/table.ts'
 import { isAck } from '../../../analysis/propagation/traffic.ts'
 import { conjugateMark } from '../../../analysis/replicas/model.ts'
-import { getWritten } from '../../../analysis/story/moments.ts'
-import type { Story, StoryEvent, StoryRow } from '../../../analysis/story/story.ts'
 import { compareNaturally, groupBy } from '../../../common/collections.ts'
 import { formatMetric, pluralize } from '../../../common/format.ts'
 import { sanitize } from '../../../common/sanitize.ts'
 import { isRecord, type Json } from '../../../simulator/protocol/message.ts'
 import { describeFields, quoteName } from './fields.ts'
-import { formatStoryValue } from './values.ts'
+import { formatTableValue } from './values.ts'
 
-type EventGroup<Kind extends StoryEvent['kind']> = Extract<StoryEvent, { kind: Kind }>[]
+type EventGroup<Kind extends TableEvent['kind']> = Extract<TableEvent, { kind: Kind }>[]
 
 const maxNamedNodes = 4
 /** In a larger cluster, a caption counts nodes and messages instead of naming them. */
-export const maxSmallStoryNodes = 12
+export const maxSmallTableNodes = 12
 
 /** One phrase for each thing that happened in a row. Events that differ only in their nodes share a phrase. */
-export function listCaptions(row: StoryRow, story: Story): string[] {
-  const groups = groupBy(row.events, (event) => JSON.stringify([event.kind, getGroupKey(event, story)]))
-  const rank = ([{ kind }]: [StoryEvent, ...StoryEvent[]]) =>
+export function listCaptions(row: TableRow, table: ExampleTable): string[] {
+  const groups = groupBy(row.events, (event) => JSON.stringify([event.kind, getGroupKey(event, table)]))
+  const rank = ([{ kind }]: [TableEvent, ...TableEvent[]]) =>
     ['change', 'duplicate', 'drop', 'send', 'traffic', 'violation'].indexOf(kind)
   return [...groups.values()]
     .sort((a, b) => rank(a) - rank(b))
-    .map((group) => sanitize(describeGroup(group, row, story)))
+    .map((group) => sanitize(describeGroup(group, row, table)))
 }
 
-function getGroupKey(event: StoryEvent, { cellKind, nodes }: Story): unknown {
+function getGroupKey(event: TableEvent, { cellKind, nodes }: ExampleTable): unknown {
   if (event.kind === 'change')
     return [event.gained, event.dropped, event.isReturn, event.keepsOthers, event.via]
   // Acks converge on one node, and other messages fan out from one.
   if (event.kind === 'send')
     return [event.body.type, event.values, event.failure, isAck(event.body) ? event.to : event.from]
   if (event.kind === 'request' && cellKind === 'size') return [event.node, event.body.type, event.outcome]
-  return event.kind === 'drop' && nodes.length > maxSmallStoryNodes ? event.isFiltered : event
+  return event.kind === 'drop' && nodes.length > maxSmallTableNodes ? event.isFiltered : event
 }
 
-function describeGroup(group: [StoryEvent, ...StoryEvent[]], row: StoryRow, story: Story): string {
+function describeGroup(group: [TableEvent, ...TableEvent[]], row: TableRow, table: ExampleTable): string {
   const [event] = group
   switch (event.kind) {
     case 'request': {
@@ -47,22 +47,22 @@ function describeGroup(group: [StoryEvent, ...StoryEvent[]], row: StoryRow, stor
     }
     case 'change':
       if (
-        story.nodes.length > maxSmallStoryNodes &&
-        story.cellKind === 'symbol' &&
+        table.nodes.length > maxSmallTableNodes &&
+        table.cellKind === 'symbol' &&
         event.dropped.length === 0
       )
         return describeReach(row)
       return (
-        describeChange(event, group as EventGroup<'change'>, story) +
+        describeChange(event, group as EventGroup<'change'>, table) +
         (event.via ? `, via "${event.via}"` : '')
       )
     case 'send':
       return (
-        describeSend(event, group as EventGroup<'send'>, story) +
+        describeSend(event, group as EventGroup<'send'>, table) +
         (event.failure ? failures[event.failure] : '')
       )
     case 'drop':
-      if (story.nodes.length > maxSmallStoryNodes)
+      if (table.nodes.length > maxSmallTableNodes)
         return `${group.length} ${event.isFiltered ? 'discarded' : 'lost'}`
       if (event.isFiltered) return `${event.to} discards ${listValues(event.values)} from ${event.from}`
       return `${event.from}'s message to ${event.to} is lost`
@@ -71,7 +71,7 @@ function describeGroup(group: [StoryEvent, ...StoryEvent[]], row: StoryRow, stor
     case 'traffic':
       return `${pluralize(event.messages, 'message')} sent`
     case 'partition':
-      if (story.nodes.length > 2 && event.sides.flat().length === 2)
+      if (table.nodes.length > 2 && event.sides.flat().length === 2)
         return `the link between ${event.sides.join(' and ')} breaks`
       return `partition: ${event.sides
         .map((side) => side.join(' '))
@@ -85,7 +85,7 @@ function describeGroup(group: [StoryEvent, ...StoryEvent[]], row: StoryRow, stor
       return `${event.node} restarts`
     case 'violation':
       if ('check' in event.rule) return `breaks the rule "${event.rule.check}"`
-      return `${story.model === 'membership' ? 'a member' : 'a value'} ${conjugateMark(event.rule.mark)}`
+      return `${table.model === 'membership' ? 'a member' : 'a value'} ${conjugateMark(event.rule.mark)}`
   }
 }
 
@@ -99,21 +99,21 @@ function describeRequest({ client, node, body, quoted }: EventGroup<'request'>[n
   // A store's requests have a prefix, as in vv_write.
   const verb = body.type.replace(/^[a-z]+_/, '')
   const written = getWritten(body)
-  const action = written === undefined ? '' : ` ${formatStoryValue(written)}`
+  const action = written === undefined ? '' : ` ${formatTableValue(written)}`
   // A version vector counts each client's writes, so there it matters which client this is.
   return body.type.startsWith('vv_') ? `${client} ${verb}s${action}` : `${verb}${action} at ${node}`
 }
 
 function describeMetrics(metrics: Json): string {
-  if (!isRecord(metrics)) return formatStoryValue(metrics)
-  const format = (value: Json) => (typeof value === 'number' ? formatMetric(value) : formatStoryValue(value))
+  if (!isRecord(metrics)) return formatTableValue(metrics)
+  const format = (value: Json) => (typeof value === 'number' ? formatMetric(value) : formatTableValue(value))
   return Object.entries(metrics)
     .map(([name, value]) => `${name} = ${format(value as Json)}`)
     .join(', ')
 }
 
 /** For a run with one value. The total shows how fast it grows, which is hard to see in a row of many cells. */
-function describeReach({ cells }: StoryRow): string {
+function describeReach({ cells }: TableRow): string {
   const count = cells.filter(({ entries }) => entries.length > 0).length
   return `${pluralize(count, 'node has', 'nodes have')} it`
 }
@@ -121,7 +121,7 @@ function describeReach({ cells }: StoryRow): string {
 function describeChange(
   change: EventGroup<'change'>[number],
   group: EventGroup<'change'>,
-  story: Story,
+  table: ExampleTable,
 ): string {
   const nodes = [...new Set(group.map(({ node }) => node))]
   const act = (verb: string) => `${listNodes(nodes)} ${verb}${nodes.length === 1 ? 's' : ''}`
@@ -129,31 +129,31 @@ function describeChange(
   const from = hasOneSource ? ` from ${change.from}` : ''
   const onHearing = from && `, on hearing${from}`
   const list = (values: Json[]) =>
-    story.cellKind === 'size' ? pluralize(values.length, 'value') : listValues(values)
+    table.cellKind === 'size' ? pluralize(values.length, 'value') : listValues(values)
   const gained = list(change.gained)
   const dropped = list(change.dropped)
 
-  if (story.model === 'counter' && gained) return `${act('now read')} ${gained}${onHearing}`
-  if (story.model === 'membership')
+  if (table.model === 'counter' && gained) return `${act('now read')} ${gained}${onHearing}`
+  if (table.model === 'membership')
     return gained ? `${act('list')} it as ${gained}${onHearing}` : `${act('drop')} it${onHearing}`
   if (change.gained.length === 0) return `${act('drop')} ${dropped}${onHearing}`
   if (change.dropped.length > 0) return `${act('replace')} ${dropped} with ${gained}`
   if (change.isReturn) return `${act('get')} ${gained} back${from}`
-  const isSibling = story.model === 'register-store' && story.cellKind === 'entries' && change.keepsOthers
+  const isSibling = table.model === 'register-store' && table.cellKind === 'entries' && change.keepsOthers
   return isSibling ? `${act('keep')} ${gained} too` : `${act('learn')} ${gained}${from}`
 }
 
 function describeSend(
   { body, values, isReply }: EventGroup<'send'>[number],
   group: EventGroup<'send'>,
-  story: Story,
+  table: ExampleTable,
 ): string {
   const senders = [...new Set(group.map(({ from }) => from))]
   const receivers = listNodes([...new Set(group.map(({ to }) => to))])
   const isSingle = senders.length === 1
   const sends = `${listNodes(senders)} ${isSingle ? 'sends' : 'send'}`
   // A ping or an ack matters because it arrives, whatever it carries.
-  if (story.model === 'membership') return `${sends} ${quoteName(body.type)} to ${receivers}`
+  if (table.model === 'membership') return `${sends} ${quoteName(body.type)} to ${receivers}`
   // Several messages are only counted, because their fields may differ.
   const summary =
     group.length === 1 ? describeFields(body) : `${group.length} ${quoteName(body.type)} messages`
@@ -167,4 +167,4 @@ function listNodes(nodes: string[]): string {
   return nodes.length > maxNamedNodes ? `${nodes.length} nodes` : nodes.sort(compareNaturally).join(', ')
 }
 
-const listValues = (values: Json[]) => values.map(formatStoryValue).sort(compareNaturally).join(', ')
+const listValues = (values: Json[]) => values.map(formatTableValue).sort(compareNaturally).join(', ')

@@ -1,17 +1,17 @@
-// Reads a trace from start to end, and keeps the events that a story tells.
+// Reads a trace from start to end, and keeps the events that a table shows.
 
 import { groupBy } from '../../common/collections.ts'
 import type { Run } from '../../rules/checks/run.ts'
-import type { StoryOptions } from '../../rules/grader/lesson.ts'
+import type { TableOptions } from '../../rules/grader/lesson.ts'
 import { type Body, isClient, type Json, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { containsValue, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import { formatStoreEntry } from '../../simulator/trace/writes.ts'
 import { isAck } from '../propagation/traffic.ts'
-import type { NodeState, RequestOutcome, SendFailure, StoryEntry, StoryEvent } from './story.ts'
+import type { NodeState, RequestOutcome, SendFailure, TableEntry, TableEvent } from './table.ts'
 
 /** An event, and the state of each node just after it, in the plan's order. */
-export type StoryMoment = { at: number; event: StoryEvent; states: NodeState[] }
+export type TableMoment = { at: number; event: TableEvent; states: NodeState[] }
 
 type StateChange = EventOf<'learn' | 'forget' | 'repeat'>
 
@@ -25,7 +25,7 @@ export const emptyState: NodeState = {
 }
 
 /** The moments of a run that has replica state, including those of its startup. */
-export function listMoments(run: Run, options: StoryOptions): StoryMoment[] {
+export function listMoments(run: Run, options: TableOptions): TableMoment[] {
   const states = new Map<string, NodeState>()
   const getState = (node: string) => states.get(node) ?? emptyState
   const update = (node: string, fields: Partial<NodeState>) =>
@@ -44,12 +44,12 @@ export function listMoments(run: Run, options: StoryOptions): StoryMoment[] {
   const blockedValues = new Map(run.nodes.map((node) => [node, new Set<Value>()]))
   const pickedMessages = options.pickMessages?.(run) ?? []
 
-  function toEntry({ value: id, record }: StateChange): StoryEntry {
+  function toEntry({ value: id, record }: StateChange): TableEntry {
     const value = record === undefined ? id : (record.value ?? record.state ?? null)
     return { id, value, version: versions.get(id) }
   }
 
-  function applyChanges(cause: TraceEvent): StoryEvent | undefined {
+  function applyChanges(cause: TraceEvent): TableEvent | undefined {
     const own = changesByCause.get(cause.id)
     if (own === undefined) return undefined
     const [{ node }] = own
@@ -72,7 +72,7 @@ export function listMoments(run: Run, options: StoryOptions): StoryMoment[] {
     }
   }
 
-  function readRequest(event: EventOf<'deliver'>, hasChanged: boolean): StoryEvent | undefined {
+  function readRequest(event: EventOf<'deliver'>, hasChanged: boolean): TableEvent | undefined {
     const operation = run.requests().find(({ sent }) => sent.event.message === event.message)
     if (operation === undefined || isRoutine(operation, run)) return undefined
     const { client, node, request: body, reply } = operation
@@ -84,7 +84,7 @@ export function listMoments(run: Run, options: StoryOptions): StoryMoment[] {
     return { kind: 'request', client, node, body, outcome, quoted }
   }
 
-  function countCopy(event: EventOf<'deliver'>, hasChanged: boolean): StoryEvent | undefined {
+  function countCopy(event: EventOf<'deliver'>, hasChanged: boolean): TableEvent | undefined {
     const { body } = run.messageOf(event).event
     if (!hasChanged && (isAck(body) || findValues(body).length === 0)) return undefined
     const { copies, entries } = getState(event.dest)
@@ -92,7 +92,7 @@ export function listMoments(run: Run, options: StoryOptions): StoryMoment[] {
     return hasChanged || entries.length === 0 ? undefined : { kind: 'duplicate' }
   }
 
-  function readSend({ id, src: from, dest: to, body }: EventOf<'send'>): StoryEvent | undefined {
+  function readSend({ id, src: from, dest: to, body }: EventOf<'send'>): TableEvent | undefined {
     const picked = pickedMessages.find(({ event }) => event.id === id)
     if (!picked && options.messages !== 'all' && options.messages !== 'values') return undefined
     const named = findValues(body)
@@ -102,7 +102,7 @@ export function listMoments(run: Run, options: StoryOptions): StoryMoment[] {
   }
 
   /** A partition or a crash drops every retry too, so only a value's first such drop for each receiver is told. */
-  function readDrop(event: EventOf<'drop'>): StoryEvent | undefined {
+  function readDrop(event: EventOf<'drop'>): TableEvent | undefined {
     const { src: from, dest: to, reason } = event
     const news = findValues(run.messageOf(event).event.body).filter(
       (value) => has(from, value) && !has(to, value) && !blockedValues.get(to)?.has(value),
@@ -112,7 +112,7 @@ export function listMoments(run: Run, options: StoryOptions): StoryMoment[] {
     return { kind: 'drop', from, to, values: news, isFiltered: isFiltered(event) }
   }
 
-  function read(event: TraceEvent): StoryEvent | undefined {
+  function read(event: TraceEvent): TableEvent | undefined {
     const change = applyChanges(event)
     if ('dest' in event && isClient(event.dest)) return change
     if (event.kind === 'deliver' && isClient(event.src))
@@ -149,7 +149,7 @@ function findFailure({ deliveries, drops: [drop] }: SentMessage): SendFailure | 
   return drop.reason === 'too-large' ? 'too-large' : 'lost'
 }
 
-function without(entries: StoryEntry[], others: StoryEntry[]): StoryEntry[] {
+function without(entries: TableEntry[], others: TableEntry[]): TableEntry[] {
   return entries.filter(({ id }) => !others.some((other) => other.id === id))
 }
 
@@ -160,7 +160,7 @@ export function getWritten(body: Body): Json | undefined {
 
 const isWrite = (body: Body) => getWritten(body) !== undefined
 
-/** Setup and the final reads aren't part of the story. A read is, if its client also writes. */
+/** Setup and the final reads aren't part of the table. A read is, if its client also writes. */
 function isRoutine({ client, request }: Operation, run: Run): boolean {
   if (client === 'c0') return true
   const alsoWrites = run.requests().some((other) => other.client === client && isWrite(other.request))

@@ -1,20 +1,20 @@
 import { pairwise } from '../../common/collections.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { usesCustomEncoding } from '../../rules/checks/values/encoded-values.ts'
-import type { StoryOptions } from '../../rules/grader/lesson.ts'
+import type { TableOptions } from '../../rules/grader/lesson.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { compareReplicas } from '../replicas/compare.ts'
 import { buildTableFrame } from '../table/build-frame.ts'
 import { listCellErrors } from './cell-errors.ts'
-import { emptyState, listMoments, type StoryMoment } from './moments.ts'
-import type { NodeState, Story, StoryEvent, StoryRow, StoryRule } from './story.ts'
+import { emptyState, listMoments, type TableMoment } from './moments.ts'
+import type { ExampleTable, NodeState, TableEvent, TableRow, TableRule } from './table.ts'
 
 /** A rule that the run breaks at the simulated time `at`. `message` says how. */
-export type StoryViolation = { at: number; rule: StoryRule; message: string }
+export type TableViolation = { at: number; rule: TableRule; message: string }
 
-type RowDraft = { at: number; events: StoryEvent[]; states: NodeState[] }
+type RowDraft = { at: number; events: TableEvent[]; states: NodeState[] }
 
-/** After this many rows, a story keeps only requests, faults, a violation and its last row. */
+/** After this many rows, a table keeps only requests, faults, a violation and its last row. */
 const maxRows = 24
 const maxEntriesPerCell = 6
 /** Gossip may never stop. After the last change, this many messages, or rows of totals, are enough to show that. */
@@ -22,7 +22,11 @@ const idleMessages = 4
 const idleSteps = 2
 
 /** Tells a finished run that has replica state. `failedCheck` is the first violation that the task's checks found in it. */
-export function buildStory(network: NetworkView, options: StoryOptions, failedCheck?: StoryViolation): Story {
+export function buildExampleTable(
+  network: NetworkView,
+  options: TableOptions,
+  failedCheck?: TableViolation,
+): ExampleTable {
   const run = new Run(network.trace, network.index)
   const all = listMoments(run, options)
   const moments = trimIdleMoments(all)
@@ -32,13 +36,13 @@ export function buildStory(network: NetworkView, options: StoryOptions, failedCh
   if (broken) {
     const states = all.findLast(({ at }) => at <= broken.at)?.states ?? run.nodes.map(() => emptyState)
     const position = drafts.findLastIndex(({ at }) => at <= broken.at) + 1
-    const event: StoryEvent = { kind: 'violation', rule: broken.rule }
+    const event: TableEvent = { kind: 'violation', rule: broken.rule }
     const previous = drafts[position - 1]
     if (previous?.at === broken.at) previous.events.push(event)
     else drafts.splice(position, 0, { at: Math.max(0, broken.at), events: [event], states })
   }
 
-  const rows: StoryRow[] = []
+  const rows: TableRow[] = []
   let omittedBefore = 0
   for (const [index, draft] of drafts.entries()) {
     const isKept = index < maxRows || index === drafts.length - 1 || draft.events.some(isLandmark)
@@ -57,12 +61,12 @@ export function buildStory(network: NetworkView, options: StoryOptions, failedCh
 }
 
 /** A landmark starts a row, and is never left out. */
-function isLandmark({ kind }: StoryEvent): boolean {
+function isLandmark({ kind }: TableEvent): boolean {
   return ['request', 'partition', 'heal', 'crash', 'restart', 'violation'].includes(kind)
 }
 
 /** Drops what precedes the first request or fault, and most of the messages that follow the last change. */
-function trimIdleMoments(moments: StoryMoment[]): StoryMoment[] {
+function trimIdleMoments(moments: TableMoment[]): TableMoment[] {
   const first = moments.findIndex(({ event }) => isLandmark(event))
   const last = moments.findLastIndex(({ event }) => event.kind !== 'send')
   const endsAt = (moments[last + idleMessages] ?? moments.at(-1))?.at ?? 0
@@ -70,7 +74,7 @@ function trimIdleMoments(moments: StoryMoment[]): StoryMoment[] {
 }
 
 /** A row has the events of one instant or, with `stepMs`, those since the previous row. */
-function groupIntoRows(moments: StoryMoment[], stepMs: number | undefined): RowDraft[] {
+function groupIntoRows(moments: TableMoment[], stepMs: number | undefined): RowDraft[] {
   const rows: RowDraft[] = []
   for (const { at, event, states } of moments) {
     const last = rows.at(-1)
@@ -100,7 +104,7 @@ function addTotals(rows: RowDraft[], stepMs: number, run: Run): void {
 }
 
 /** The first moment at which a replica differs from the task's model in a way that can't be excused. */
-function findBrokenReplica(network: NetworkView, rows: RowDraft[]): StoryViolation | undefined {
+function findBrokenReplica(network: NetworkView, rows: RowDraft[]): TableViolation | undefined {
   const repeat = network.trace.events.find((event) => event.kind === 'repeat')
   if (repeat)
     return {
@@ -119,7 +123,7 @@ function completeRow(
   { at, events, states }: RowDraft,
   network: NetworkView,
   run: Run,
-  { member }: StoryOptions,
+  { member }: TableOptions,
 ) {
   const blocks = (node: string, peer: string) => states[run.nodes.indexOf(node)]?.blocked.includes(peer)
   const cuts = pairwise(run.nodes).filter(
@@ -136,7 +140,7 @@ function completeRow(
   }
 }
 
-function chooseCellKind(run: Run, moments: StoryMoment[], options: StoryOptions): Story['cellKind'] {
+function chooseCellKind(run: Run, moments: TableMoment[], options: TableOptions): ExampleTable['cellKind'] {
   const exceeds = (count: number) =>
     moments.some(({ states }) => states.some(({ entries }) => entries.length > count))
   if (exceeds(maxEntriesPerCell)) return 'size'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { StoryEvent } from '../../../lib/analysis/story/story.ts'
-import { listCaptions } from '../../../lib/render/pictures/story/captions.ts'
-import { describeFields } from '../../../lib/render/pictures/story/fields.ts'
+import type { TableEvent } from '../../../lib/analysis/example/table.ts'
+import { listCaptions } from '../../../lib/render/pictures/example/captions.ts'
+import { describeFields } from '../../../lib/render/pictures/example/fields.ts'
 
 it.each([
   [{ digest: 'e3b0c44298fc1c14' }, 'digest e3b0c44'],
@@ -16,7 +16,7 @@ it.each([
 })
 
 it("doesn't describe several packets by the first one's contents or failure", () => {
-  const send = (entries: number[], failure?: 'too-large'): StoryEvent => ({
+  const send = (entries: number[], failure?: 'too-large'): TableEvent => ({
     kind: 'send',
     from: 'n1',
     to: 'n2',

@@ -1,8 +1,8 @@
 import { findRemoval, presenceAt } from '../propagation/propagation.ts'
 import type { ReplicaComparison } from '../replicas/compare.ts'
-import type { CellError } from './story.ts'
+import type { CellError } from './table.ts'
 
-/** The errors in a node's state. A story that follows one `member` ignores the node's view of the others. */
+/** The errors in a node's state. A table that follows one `member` ignores the node's view of the others. */
 export function listCellErrors(
   { network, at, items, running }: ReplicaComparison,
   node: string,

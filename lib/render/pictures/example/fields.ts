@@ -2,7 +2,7 @@ import { abbreviateValue } from '../../../common/abbreviate.ts'
 import { compareNaturally } from '../../../common/collections.ts'
 import { formatJson, formatList, pluralize } from '../../../common/format.ts'
 import { type Body, isHeader, isRecord, type Json } from '../../../simulator/protocol/message.ts'
-import { formatStoryValue } from './values.ts'
+import { formatTableValue } from './values.ts'
 
 const maxFields = 3
 const maxNameLength = 24
@@ -57,7 +57,7 @@ function formatContents(value: Json): string {
     )
     return `{${pairs.sort(compareNaturally).join(', ')}}`
   }
-  if (typeof value !== 'string') return formatStoryValue(value)
+  if (typeof value !== 'string') return formatTableValue(value)
   if (isDigest(value)) return value.slice(0, digestPrefixLength)
-  return isName(value) ? value : formatStoryValue(value)
+  return isName(value) ? value : formatTableValue(value)
 }
