@@ -112,16 +112,18 @@ export function listMoments(run: Run, options: TableOptions): TableMoment[] {
     return { kind: 'drop', from, to, values: news, isFiltered: isFiltered(event) }
   }
 
-  function read(event: TraceEvent): TableEvent | undefined {
-    const change = applyChanges(event)
-    if ('dest' in event && isClient(event.dest)) return change
-    if (event.kind === 'deliver' && isClient(event.src))
-      return readRequest(event, change !== undefined) ?? change
-    if ('src' in event && isClient(event.src)) return change
-    if (event.kind === 'deliver' && options.countsCopies)
-      return countCopy(event, change !== undefined) ?? change
+  function readMessage(event: Extract<TraceEvent, { src: string }>, change: TableEvent | undefined) {
+    if (isClient(event.dest)) return change
+    if (event.kind === 'deliver') {
+      if (isClient(event.src)) return readRequest(event, change !== undefined) ?? change
+      if (options.countsCopies) return countCopy(event, change !== undefined) ?? change
+    }
+    if (isClient(event.src)) return change
     if (event.kind === 'send') return readSend(event)
-    if (event.kind === 'drop') return readDrop(event)
+    return event.kind === 'drop' ? readDrop(event) : change
+  }
+
+  function readFault(event: TraceEvent): TableEvent | undefined {
     if (event.kind === 'partition') return { kind: 'partition', sides: event.links.map(({ from }) => from) }
     if (event.kind === 'heal') return { kind: 'heal' }
     if (event.kind === 'crash') {
@@ -132,11 +134,12 @@ export function listMoments(run: Run, options: TableOptions): TableMoment[] {
       update(event.node, { isDown: false })
       return { kind: 'restart', node: event.node }
     }
-    return change
+    return undefined
   }
 
   return run.trace.events.flatMap((traced) => {
-    const event = read(traced)
+    const change = applyChanges(traced)
+    const event = 'src' in traced ? readMessage(traced, change) : (readFault(traced) ?? change)
     return event ? { at: traced.at, event, states: run.nodes.map(getState) } : []
   })
 }

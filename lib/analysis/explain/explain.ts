@@ -212,44 +212,76 @@ function joinMessages(entries: Entry[], opening: Entry | undefined, subject: Sub
   const joined: { event: ExplainedEvent; parts: Entry[] }[] = []
   for (let entry = queue.shift(); entry; entry = queue.shift()) {
     const { event } = entry
-    const { arrow } = event
-    const traced = run.trace.events[event.eventId ?? -1]
-    const delivery = traced?.kind === 'send' ? run.index.sent[traced.message]?.deliveries[0] : traced
-    if (arrow === undefined || arrow.outcome === 'dropped' || delivery === undefined) {
-      joined.push({ event, parts: [entry] })
-      continue
-    }
-    const arrival =
-      delivery === traced ? undefined : queue.find((other) => other.event.eventId === delivery.id)
-    if (arrival) {
-      const canJoin = arrival === queue[0] && !arrival.event.arrow?.remark
-      if (!canJoin) {
+    const flight = classifyFlight(event, queue, run)
+    switch (flight.kind) {
+      case 'unjoined':
         joined.push({ event, parts: [entry] })
-        continue
+        break
+      case 'uncited-race': {
+        const described = describeTraceEvent(flight.delivery, run, subject.value) as ExplainedEvent
+        const position = queue.findLastIndex((other) => isBefore(other.event, flight.delivery)) + 1
+        queue.splice(position, 0, { event: { ...described, calls: event.calls } })
+        joined.push({ event, parts: [entry] })
+        break
       }
-      queue.shift()
-    } else if (!arrow.remark && queue.some((other) => racesWith(other.event, event, delivery))) {
-      // No step cites the delivery, so the race needs a new event for it.
-      const described = describeTraceEvent(delivery, run, subject.value) as ExplainedEvent
-      const position = queue.findLastIndex((other) => isBefore(other.event, delivery)) + 1
-      queue.splice(position, 0, { event: { ...described, calls: event.calls } })
-      joined.push({ event, parts: [entry] })
-      continue
+      case 'delivered': {
+        const { arrow, delivery, arrival } = flight
+        if (arrival) queue.shift()
+        const send = 'message' in delivery ? run.index.sent[delivery.message]?.event : undefined
+        const sentAt = joined.find((earlier) => earlier.event.eventId === send?.id)?.event.at
+        const calls = arrival && entry !== opening ? arrival.event.calls : event.calls
+        const effects = describeEffects(event, flight, subject, run)
+        joined.push({
+          event: { ...event, arrow: { ...arrow, outcome: 'delivered', sentAt }, ...effects, calls },
+          parts: arrival ? [entry, arrival] : [entry],
+        })
+      }
     }
-
-    const comparison = event.comparison ?? arrival?.event.comparison
-    const isStateShown = comparison !== undefined || citesChangeBy(delivery, subject, run)
-    const stored = isStateShown ? [] : listReplicaChanges(delivery, run, subject.value)
-    const changes = mergeChanges(event, arrival?.event, stored, delivery.at)
-    const send = 'message' in delivery ? run.index.sent[delivery.message]?.event : undefined
-    const sentAt = joined.find((earlier) => earlier.event.eventId === send?.id)?.event.at
-    const calls = arrival && entry !== opening ? arrival.event.calls : event.calls
-    joined.push({
-      event: { ...event, arrow: { ...arrow, outcome: 'delivered', sentAt }, comparison, changes, calls },
-      parts: arrival ? [entry, arrival] : [entry],
-    })
   }
   return joined
+}
+
+/** The arrow reaches the receiver. `arrival` is the next entry, if that cites the delivery and so becomes part of the arrow. */
+type DeliveredFlight = {
+  kind: 'delivered'
+  arrow: NonNullable<ExplainedEvent['arrow']>
+  delivery: TraceEvent
+  arrival?: Entry
+}
+
+type Flight =
+  | DeliveredFlight
+  /** The event isn't a message that arrived, or a later entry shows the delivery by itself. */
+  | { kind: 'unjoined' }
+  /** Something happened in flight, but no entry cites the delivery, so it needs a new one. */
+  | { kind: 'uncited-race'; delivery: TraceEvent }
+
+function classifyFlight(event: ExplainedEvent, later: Entry[], run: Run): Flight {
+  const { arrow } = event
+  const traced = run.trace.events[event.eventId ?? -1]
+  const delivery = traced?.kind === 'send' ? run.index.sent[traced.message]?.deliveries[0] : traced
+  if (arrow === undefined || arrow.outcome === 'dropped' || delivery === undefined)
+    return { kind: 'unjoined' }
+  const arrival = delivery === traced ? undefined : later.find((other) => other.event.eventId === delivery.id)
+  if (arrival) {
+    const canJoin = arrival === later[0] && !arrival.event.arrow?.remark
+    return canJoin ? { kind: 'delivered', arrow, delivery, arrival } : { kind: 'unjoined' }
+  }
+  const hasRace = !arrow.remark && later.some((other) => racesWith(other.event, event, delivery))
+  return hasRace ? { kind: 'uncited-race', delivery } : { kind: 'delivered', arrow, delivery }
+}
+
+/** What a delivered message changed at both ends. Leaves out the receiver's reads if a step already shows them. */
+function describeEffects(
+  event: ExplainedEvent,
+  { delivery, arrival }: DeliveredFlight,
+  subject: Subject,
+  run: Run,
+) {
+  const comparison = event.comparison ?? arrival?.event.comparison
+  const isStateShown = comparison !== undefined || citesChangeBy(delivery, subject, run)
+  const stored = isStateShown ? [] : listReplicaChanges(delivery, run, subject.value)
+  return { comparison, changes: mergeChanges(event, arrival?.event, stored, delivery.at) }
 }
 
 function isBefore({ at, eventId }: ExplainedEvent, delivery: TraceEvent): boolean {

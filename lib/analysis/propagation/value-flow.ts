@@ -55,28 +55,37 @@ function foldFlowMessages(value: PropagatedValue | undefined, from: number): Tra
     return transmission
   }
 
-  function append(event: TraceEvent, { events }: Trace): void {
+  function addSend(send: EventOf<'send'>): void {
+    if (payload !== undefined && !containsValue(send.body, payload)) return
+    const transmission = addMessage(send)
+    if (transmission) undelivered.set(send.message, transmission)
+  }
+
+  /** A message ends at its first delivery, or else at its first drop. A dropped one may still arrive as a duplicate. */
+  function addOutcome(event: EventOf<'deliver' | 'drop'>): void {
+    const transmission = undelivered.get(event.message)
+    if (transmission === undefined || (event.kind === 'drop' && transmission.outcome !== 'arrives')) return
+    transmission.endsAt = event.at
+    transmission.outcome = event.kind === 'drop' ? event.reason : 'arrives'
+    if (event.kind === 'deliver') undelivered.delete(event.message)
+  }
+
+  /** Adds a message that evicted the value without containing it, such as a newer write to the same key. */
+  function addEviction({ cause }: EventOf<'forget'>, { events }: Trace): void {
+    const delivery = events[cause ?? -1]
+    const send = events[delivery?.cause ?? -1]
+    if (delivery?.kind !== 'deliver' || send?.kind !== 'send' || flow.messages?.has(send.message)) return
+    const transmission = addMessage(send)
+    if (transmission === undefined) return
+    transmission.endsAt = delivery.at
+    transmission.isEviction = true
+  }
+
+  function append(event: TraceEvent, trace: Trace): void {
     if (event.at < from) return
-    if (event.kind === 'send' && (payload === undefined || containsValue(event.body, payload))) {
-      const transmission = addMessage(event)
-      if (transmission) undelivered.set(event.message, transmission)
-    } else if (event.kind === 'deliver' || event.kind === 'drop') {
-      const transmission = undelivered.get(event.message)
-      if (transmission === undefined || (event.kind === 'drop' && transmission.outcome !== 'arrives')) return
-      transmission.endsAt = event.at
-      transmission.outcome = event.kind === 'drop' ? event.reason : 'arrives'
-      // A dropped message may still arrive as a duplicate.
-      if (event.kind === 'deliver') undelivered.delete(event.message)
-    } else if (event.kind === 'forget' && event.value === value?.value) {
-      // Include messages that evicted the value without containing it, such as a newer write to the same key.
-      const delivery = events[event.cause ?? -1]
-      const send = events[delivery?.cause ?? -1]
-      if (delivery?.kind !== 'deliver' || send?.kind !== 'send' || flow.messages?.has(send.message)) return
-      const transmission = addMessage(send)
-      if (transmission === undefined) return
-      transmission.endsAt = delivery.at
-      transmission.isEviction = true
-    }
+    if (event.kind === 'send') addSend(event)
+    else if (event.kind === 'deliver' || event.kind === 'drop') addOutcome(event)
+    else if (event.kind === 'forget' && event.value === value?.value) addEviction(event, trace)
   }
   return { append, read: () => flow }
 }

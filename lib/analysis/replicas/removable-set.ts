@@ -94,15 +94,15 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
         other.node === node && other.expected === expected && event.id >= sinceId && event.at <= at,
     )
 
+  function isLate(node: string, arrivedAt: number): boolean {
+    const missedCheck = failure && isNamed(failure, value.value, node) && arrivedAt > failure.at
+    return missedCheck || (arrivedAt > deadline && !hasRemoves(element))
+  }
+
   function markPresent(node: string, { from, startId }: PresenceInterval): Mark | undefined {
     if (failure?.check.value === value.value && findRepeat(failure, node)) return 'duplicated'
     if (outcome === 'unwritten') return 'wrong'
-    if (outcome === 'present') {
-      const missedCheck = failure && isNamed(failure, value.value, node) && from > failure.at
-      if (missedCheck) return 'late'
-      const missedDeadline = from > deadline && !hasRemoves(element)
-      return missedDeadline ? 'late' : undefined
-    }
+    if (outcome === 'present') return isLate(node, from) ? 'late' : undefined
     const deviation = findDeviation(node, 'absent', startId)
     if (deviation) return deviation.update || deviation.reason === 'not-added' ? 'wrong' : 'resurrected'
     if (outcome !== 'absent' || !(at >= deadline || isBlamed(node, 'absent'))) return undefined

@@ -1,3 +1,4 @@
+import { takeWhile } from 'es-toolkit/array'
 import { ContentError } from '../track/content-error.ts'
 
 /** `location` is the `file:line` where the fragment starts. */
@@ -23,42 +24,24 @@ export type EntrySchema = {
   optionalSections?: readonly string[]
 }
 
+/** A heading, and the lines up to the next one. `level` counts its "#" signs. */
+type Block = { level: number; title: string; heading: TextFragment; lines: TextFragment[] }
+
 /** Parses a study file, ignoring any introduction before the first entry. `file` is only used in errors. */
 export function parseEntries(source: string, file: string, schema: EntrySchema): StudyEntry[] {
   const entries: StudyEntry[] = []
-  let fragment: StudyPassage | undefined
-  let inFields = false
-  let codeBlockStart: string | undefined
-  for (const [index, line] of source.replaceAll('\r\n', '\n').split('\n').entries()) {
-    const location = `${file}:${index + 1}`
-    if (line.startsWith('```')) codeBlockStart = codeBlockStart ? undefined : location
-    const [, hashes, heading = ''] = (!codeBlockStart && /^(#+)\s+(\S.*?)\s*$/.exec(line)) || []
+  for (const block of splitAtHeadings(source, file)) {
+    const { level, title, heading } = block
     const entry = entries.at(-1)
-    if (hashes === '##') {
-      if (entries.some(({ title }) => title === heading)) throw duplicateError(location, heading)
-      fragment = { text: '', location, lines: [] }
-      entries.push({ title: heading, location, fields: new Map(), text: fragment, sections: new Map() })
-      inFields = true
-    } else if (entry === undefined) continue
-    else if (hashes === '###') {
-      assertAllowed('section', heading, [...schema.sections, ...(schema.optionalSections ?? [])], location)
-      if (entry.sections.has(heading)) throw duplicateError(location, heading)
-      fragment = { text: '', location, lines: [] }
-      entry.sections.set(heading, fragment)
-      inFields = false
-    } else if (hashes !== undefined)
-      throw new ContentError('invalid-heading', location, `unexpected heading "${line}".`)
-    else if (inFields && isField(line)) addField(entry, line, location, schema)
-    else if (fragment !== undefined) {
-      if (line.trim() !== '') inFields = false
-      fragment.text += `${line}\n`
-      if (line.trim() !== '') fragment.lines.push({ text: line, location })
-    }
+    if (level === 2) {
+      if (entries.some((other) => other.title === title)) throw duplicateError(heading.location, title)
+      entries.push(parseEntry(block, schema))
+    } else if (entry && level === 3) addSection(entry, block, schema)
+    else if (entry)
+      throw new ContentError('invalid-heading', heading.location, `unexpected heading "${heading.text}".`)
   }
-  if (codeBlockStart)
-    throw new ContentError('unclosed-code-block', codeBlockStart, 'this code block is never closed.')
   if (entries.length === 0) throw new ContentError('no-entries', file, 'expected at least one "## " heading.')
-  for (const entry of entries) finalizeEntry(entry, schema)
+  for (const entry of entries) assertComplete(entry, schema)
   return entries
 }
 
@@ -68,11 +51,45 @@ export function requireFragment<Fragment>(fragments: Map<string, Fragment>, name
   return fragment
 }
 
+function splitAtHeadings(source: string, file: string): Block[] {
+  const blocks: Block[] = []
+  let codeBlockStart: string | undefined
+  for (const [index, text] of source.split(/\r?\n/).entries()) {
+    const line = { text, location: `${file}:${index + 1}` }
+    if (text.startsWith('```')) codeBlockStart = codeBlockStart ? undefined : line.location
+    const [, hashes, title = ''] = /^(#+)\s+(\S.*?)\s*$/.exec(text) ?? []
+    if (hashes && !codeBlockStart) blocks.push({ level: hashes.length, title, heading: line, lines: [] })
+    else blocks.at(-1)?.lines.push(line)
+  }
+  if (codeBlockStart)
+    throw new ContentError('unclosed-code-block', codeBlockStart, 'this code block is never closed.')
+  return blocks
+}
+
+function parseEntry({ title, heading: { location }, lines }: Block, schema: EntrySchema): StudyEntry {
+  const header = takeWhile(lines, ({ text }) => isField(text) || text.trim() === '')
+  const text = toPassage(lines.slice(header.length), location)
+  const entry: StudyEntry = { title, location, fields: new Map(), text, sections: new Map() }
+  for (const line of header) if (isField(line.text)) addField(entry, line, schema)
+  return entry
+}
+
+function addSection({ sections }: StudyEntry, { title, heading, lines }: Block, schema: EntrySchema): void {
+  assertAllowed('section', title, [...schema.sections, ...(schema.optionalSections ?? [])], heading.location)
+  if (sections.has(title)) throw duplicateError(heading.location, title)
+  sections.set(title, toPassage(lines, heading.location))
+}
+
+function toPassage(lines: TextFragment[], location: string): StudyPassage {
+  const text = lines.map((line) => line.text).join('\n')
+  return { text: text.trim(), location, lines: lines.filter((line) => line.text.trim() !== '') }
+}
+
 function isField(line: string): boolean {
   return /^- [a-z]+:/i.test(line)
 }
 
-function addField({ fields }: StudyEntry, text: string, location: string, schema: EntrySchema): void {
+function addField({ fields }: StudyEntry, { text, location }: TextFragment, schema: EntrySchema): void {
   const colon = text.indexOf(':')
   const name = text.slice('- '.length, colon).toLowerCase()
   const value = text.slice(colon + 1).trim()
@@ -88,11 +105,10 @@ function assertAllowed(kind: string, name: string, allowed: readonly string[], l
   throw new ContentError(`unknown-${kind}`, location, message)
 }
 
-function finalizeEntry({ title, location, fields, text, sections }: StudyEntry, schema: EntrySchema): void {
+function assertComplete({ title, location, fields, sections }: StudyEntry, schema: EntrySchema): void {
   const missing =
     schema.fields.find((name) => !fields.has(name)) ?? schema.sections.find((name) => !sections.has(name))
   if (missing) throw new ContentError('missing', location, `"${title}" is missing "${missing}".`)
-  for (const fragment of [text, ...sections.values()]) fragment.text = fragment.text.trim()
   for (const [name, { text, location }] of sections)
     if (text === '') throw new ContentError('empty', location, `"${name}" is empty.`)
 }

@@ -59,6 +59,8 @@ export type ChallengeSearch =
   /** Too many of the attacks exceed our limits. */
   | { kind: 'inconclusive' }
 
+type Win = { attack: Attack; plan: Plan; symptom: CheckResult }
+
 /** A run takes seconds to reach a limit. */
 const maxRunsAtLimit = 5
 
@@ -70,45 +72,58 @@ export async function searchChallenge(
 ): Promise<ChallengeSearch> {
   const survived: Plan[] = []
   const tooLarge: Attack[] = []
-  let best: { attack: Attack; plan: Plan; symptom: CheckResult } | undefined
+  let best: Win | undefined
   for (const attack of attacks) {
     if (tooLarge.length === maxRunsAtLimit) break
     if (tooLarge.some((other) => isAsLarge(attack, other))) continue
     const { plan, verdict } = await playAttack(target, attack)
-    if (verdict.kind === 'illegal')
-      throw new HarnessFailure(`An attack breaks the rules of the challenge "${target.challenge.slug}".`)
-    if (verdict.kind === 'survived') survived.push(plan)
-    if (verdict.kind === 'stopped' && !best) {
-      if (!verdict.isOurLimit) return { kind: 'stopped', plan }
-      tooLarge.push(attack)
-    }
-    if (verdict.kind === 'won' && (!best || verdict.moves < countMoves(best.plan)))
-      best = { attack, plan, symptom: verdict.symptom }
-    if (best && (countMoves(best.plan) <= enoughMoves || verdict.kind === 'stopped')) break
-  }
-  if (best === undefined) {
-    const unfinished = attacks.length - survived.length
-    if (unfinished >= survived.length) return { kind: 'inconclusive' }
-    return {
-      kind: 'not-found',
-      attackCount: survived.length,
-      unfinished,
-      faults: [...new Set(survived.flatMap((plan) => listMoves(target.challenge, plan)))],
-      maxMoves: Math.max(...survived.map(countMoves)),
-      longestMs: Math.max(...survived.map((plan) => plan.until - getPausedMs(plan))),
-      longestPauseMs: Math.max(0, ...survived.flatMap(listClusterPauses).map(({ from, to }) => to - from)),
+    switch (verdict.kind) {
+      case 'illegal':
+        throw new HarnessFailure(`An attack breaks the rules of the challenge "${target.challenge.slug}".`)
+      case 'survived':
+        survived.push(plan)
+        break
+      case 'stopped':
+        if (best) return shrinkWin(target, best)
+        if (!verdict.isOurLimit) return { kind: 'stopped', plan }
+        tooLarge.push(attack)
+        break
+      case 'won':
+        if (!best || verdict.moves < countMoves(best.plan)) best = { attack, plan, symptom: verdict.symptom }
+        if (countMoves(best.plan) <= enoughMoves) return shrinkWin(target, best)
     }
   }
+  return best ? shrinkWin(target, best) : summarizeSurvival(target.challenge, survived, attacks.length)
+}
+
+/** Removes each action that the attack still wins without. */
+async function shrinkWin(target: ChallengeTarget, win: Win): Promise<ChallengeSearch> {
   // Waits make the solution easier to watch. Without a heal, partitions could overlap, which the learner's can't.
-  for (const action of best.attack
-    .filter(({ kind }) => kind !== 'wait' && kind !== 'wait-for-send' && kind !== 'heal')
-    .toReversed()) {
-    const attack: Attack = best.attack.filter((other) => other !== action)
+  const removable = win.attack.filter(
+    ({ kind }) => kind !== 'wait' && kind !== 'wait-for-send' && kind !== 'heal',
+  )
+  let best = win
+  for (const action of removable.toReversed()) {
+    const attack = best.attack.filter((other) => other !== action)
     const { plan, verdict } = await playAttack(target, attack)
     if (verdict.kind === 'won' && verdict.moves <= countMoves(best.plan))
       best = { attack, plan, symptom: verdict.symptom }
   }
   return { kind: 'found', plan: best.plan, par: countMoves(best.plan), symptom: best.symptom }
+}
+
+function summarizeSurvival(challenge: Challenge, survived: Plan[], totalAttacks: number): ChallengeSearch {
+  const unfinished = totalAttacks - survived.length
+  if (unfinished >= survived.length) return { kind: 'inconclusive' }
+  return {
+    kind: 'not-found',
+    attackCount: survived.length,
+    unfinished,
+    faults: [...new Set(survived.flatMap((plan) => listMoves(challenge, plan)))],
+    maxMoves: Math.max(...survived.map(countMoves)),
+    longestMs: Math.max(...survived.map((plan) => plan.until - getPausedMs(plan))),
+    longestPauseMs: Math.max(0, ...survived.flatMap(listClusterPauses).map(({ from, to }) => to - from)),
+  }
 }
 
 function isAsLarge(attack: Attack, other: Attack): boolean {

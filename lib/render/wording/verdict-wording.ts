@@ -74,46 +74,30 @@ export function formatStubLabel(passedWith: Report['passedWith']): string {
 
 export const dataRaceVerdict = 'The program has a data race.'
 
+type ReportSummary = Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>
+
 /** A report's headline. */
-export function describeVerdict({
-  verdict,
-  checks,
-  durationMs,
-  realTime,
-  isReplay,
-  isStub,
-  passedWith,
-  isUnsupported,
-  dataRace,
-  isStorm,
-  overBudget,
-  notes,
-}: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
+export function describeVerdict(report: ReportSummary): string {
+  const {
+    verdict,
+    checks,
+    durationMs,
+    isStub,
+    passedWith,
+    isUnsupported,
+    dataRace,
+    isStorm,
+    overBudget,
+    notes,
+  } = report
   if (passedWith) return `The file is still the stub. Your pass with ${sanitize(passedWith)} still counts.`
   if (isStub) return 'Not started: the file is still the stub.'
   if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
   if (dataRace) return dataRaceVerdict
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
-  const required = checks.filter((check) => check.required && !check.notApplicable)
   switch (verdict) {
-    case 'passed': {
-      const passedCount = required.filter(({ status }) => status === 'passed').length
-      // In a replay, other runs may give such a check something to judge.
-      const unjudgedCount = isReplay ? 0 : required.filter(({ nothingToJudge }) => nothingToJudge).length
-      const skippedCount = required.length - passedCount - unjudgedCount
-      const unjudged = `${unjudgedCount} had nothing to judge`
-      if (skippedCount > 0) {
-        const unjudgedClause = unjudgedCount > 0 ? `${unjudged}, ` : ''
-        const summary = `${pluralize(passedCount, 'check')} passed, ${unjudgedClause}and ${skippedCount} can only be checked`
-        return realTime === undefined
-          ? `No failures in this run: ${summary} in other runs.${duration}`
-          : `No failures: ${summary} in simulated time.${duration}`
-      }
-      if (isReplay) return `No failures in this run.${duration}`
-      if (unjudgedCount > 0)
-        return `Passed: ${pluralize(passedCount, 'check holds', 'checks hold')}, and ${unjudged}.${duration}`
-      return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
-    }
+    case 'passed':
+      return describePass(report) + duration
     case 'violated':
       if (overBudget) return describeOverBudget(overBudget, notes) + duration
       return `Not yet: ${formatFailureCount({ checks })}.${duration}`
@@ -131,6 +115,27 @@ export function describeVerdict({
     case 'inconclusive':
       return `No verdict: a run was too heavy to finish.${duration}`
   }
+}
+
+/** Says "Passed" only of a whole grading that ran every required check. */
+function describePass({ checks, isReplay, realTime }: ReportSummary): string {
+  const required = checks.filter((check) => check.required && !check.notApplicable)
+  const passedCount = required.filter(({ status }) => status === 'passed').length
+  // In a replay, other runs may give such a check something to judge.
+  const unjudgedCount = isReplay ? 0 : required.filter(({ nothingToJudge }) => nothingToJudge).length
+  const skippedCount = required.length - passedCount - unjudgedCount
+  const unjudged = `${unjudgedCount} had nothing to judge`
+  if (skippedCount > 0) {
+    const unjudgedClause = unjudgedCount > 0 ? `${unjudged}, ` : ''
+    const summary = `${pluralize(passedCount, 'check')} passed, ${unjudgedClause}and ${skippedCount} can only be checked`
+    return realTime === undefined
+      ? `No failures in this run: ${summary} in other runs.`
+      : `No failures: ${summary} in simulated time.`
+  }
+  if (isReplay) return 'No failures in this run.'
+  if (unjudgedCount > 0)
+    return `Passed: ${pluralize(passedCount, 'check holds', 'checks hold')}, and ${unjudged}.`
+  return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.`
 }
 
 export const formatPassStands = (reason: string) => `Your pass stands, because ${reason}.`

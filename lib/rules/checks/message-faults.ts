@@ -93,31 +93,43 @@ function listReordering(run: Run, { ids, messages, value, until }: CitedEvents):
   const carriers = new Set(value === undefined ? [] : run.messages({ carrying: value }))
   const firstCarriers = [...groupBy([...carriers], getChannel).values()].map(([first]) => first)
   for (const message of [...messages.toReversed(), ...firstCarriers]) {
-    const own = findCopies(run, message)
-    const [ownArrival] = message.deliveries
-    if (!own || !ownArrival) continue
-    // A repeat of earlier content counts only if its arrival is cited, and a message that was sent later overtook it.
-    const isFirstCopy = own.arrivals[0] === ownArrival
-    if (!isFirstCopy && !ids.has(ownArrival.id)) continue
-    for (const other of getCopies(run).get(getChannel(message))?.values() ?? []) {
-      const [arrival] = other.arrivals
-      if (!arrival || arrival.at > until || ids.has(arrival.id) || messages.includes(run.messageOf(arrival)))
-        continue
-      // It makes no difference which of them brings the value.
-      if (!messages.includes(message) && carriers.has(run.messageOf(arrival))) continue
-      if (!isFirstCopy && other.sentId < message.event.id) continue
-      const isNewer = other.sentId > own.sentId
-      if (other === own || isNewer !== arrival.id < ownArrival.id) continue
-      // The older content may have arrived only in a later message, and then the network reordered nothing.
-      const isRepeat = isNewer !== run.messageOf(arrival).event.id > message.event.id
-      const received = `${arrival.src}'s "${message.event.body.type}"`
-      const repeat = isRepeat ? 'a repeat of ' : ''
-      const ordering = isNewer ? `${received} before ${repeat}an older` : `${repeat}${received} after a newer`
-      const text = `${arrival.dest} received ${ordering} one.`
-      return [toFault(step.event(arrival, text))]
-    }
+    const swap = listSwaps(run, message, ids).find(({ arrival }) => {
+      const other = run.messageOf(arrival)
+      if (arrival.at > until || ids.has(arrival.id) || messages.includes(other)) return false
+      // If neither is cited, it makes no difference which of them brings the value.
+      return messages.includes(message) || !carriers.has(other)
+    })
+    if (swap) return [describeSwap(run, message, swap)]
   }
   return []
+}
+
+/** Another message's arrival. Either its content is newer and it came first, or it's older and it came second. */
+type Swap = { arrival: EventOf<'deliver'>; isNewer: boolean }
+
+function listSwaps(run: Run, message: SentMessage, citedIds: Set<number>): Swap[] {
+  const own = findCopies(run, message)
+  const [ownArrival] = message.deliveries
+  if (!own || !ownArrival) return []
+  // A repeat of earlier content counts only if its arrival is cited, and a message that was sent later overtook it.
+  const isRepeat = own.arrivals[0] !== ownArrival
+  if (isRepeat && !citedIds.has(ownArrival.id)) return []
+  return [...(getCopies(run).get(getChannel(message))?.values() ?? [])].flatMap((other) => {
+    const [arrival] = other.arrivals
+    if (!arrival || other === own || (isRepeat && other.sentId < message.event.id)) return []
+    const isNewer = other.sentId > own.sentId
+    const cameFirst = arrival.id < ownArrival.id
+    return isNewer === cameFirst ? { arrival, isNewer } : []
+  })
+}
+
+function describeSwap(run: Run, { event }: SentMessage, { arrival, isNewer }: Swap): Step {
+  // The older content may have arrived only in a later message, and then the network reordered nothing.
+  const wasSentLater = run.messageOf(arrival).event.id > event.id
+  const repeat = isNewer === wasSentLater ? '' : 'a repeat of '
+  const received = `${arrival.src}'s "${event.body.type}"`
+  const ordering = isNewer ? `${received} before ${repeat}an older` : `${repeat}${received} after a newer`
+  return toFault(step.event(arrival, `${arrival.dest} received ${ordering} one.`))
 }
 
 const toFault = (described: Step): Step => ({ ...described, standsFor: { kind: 'fault', count: 1 } })

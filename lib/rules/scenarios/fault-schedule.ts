@@ -111,64 +111,83 @@ function drawLatency(rng: Rng, latency: Latency, selection: FaultSelection): Lat
   return { kind: 'constant', ms: randInt(rng, latency.min, latency.max) }
 }
 
+/** Draws each phase's kind, length and node, and then the gap after it. Reordering the draws would change every seed's run. */
 function drawPhases(model: FaultModel, rng: Rng, nodes: string[], timing: FaultTiming): FaultPhase[] {
   const { selection, recoveryMs } = timing
   const kinds = drawOutageKinds(model, rng, selection)
   const maxPhases = Math.min(model.maxPhases ?? 4, timing.maxPhases)
   const count = selection === 'all' ? Math.max(1, kinds.length) : randInt(rng, 1, maxPhases)
-  const limit = ({ min, max }: Range) => ({ min, max: Math.max(min, Math.min(max, timing.maxIntervalMs)) })
   // Most faults hit the same node, because many bugs appear only when a node fails a second time.
   const preferredNode = pickRandom(rng, timing.targetsHub ? nodes.slice(0, 2) : nodes)
   const phases: FaultPhase[] = []
-  let upNodes = nodes
-  let isAfterLongGap = false
-  let from = timing.startsLate ? model.startMs.max : randInt(rng, model.startMs.min, model.startMs.max)
-  for (let index = 0; index < count; index++) {
-    const crashCount = phases.filter(({ fault }) => fault?.kind === 'crash').length
-    const canCrash = crashCount < (model.crashes?.maxCount ?? 0) && upNodes.length > 2
+  const listCrashes = () => phases.flatMap(({ fault }) => (fault?.kind === 'crash' ? fault : []))
+  const listUpNodes = () =>
+    nodes.filter(
+      (node) => !listCrashes().some((crash) => crash.node === node && crash.restartAt === undefined),
+    )
+
+  /** Returns undefined for a fault-free phase, which tests what the program does once it has recovered. */
+  function drawKind(isAfterLongGap: boolean): OutageKind | undefined {
+    const canCrash = listCrashes().length < (model.crashes?.maxCount ?? 0) && listUpNodes().length > 2
     const available = kinds.filter((kind) => kind !== 'crashes' || canCrash)
-    // A fault-free phase after a fault tests what the program does once it has recovered.
     const faultFreeProbability = isAfterLongGap ? 0.7 : 0.15
-    const isFaultFree = available.length === 0 || (index > 0 && rng() < faultFreeProbability)
-    const drawKind = () => (isFaultFree ? undefined : pickRandom(rng, available))
-    const kind = selection === 'all' ? kinds[index] : drawKind()
+    const isFaultFree = available.length === 0 || (phases.length > 0 && rng() < faultFreeProbability)
+    if (selection === 'all') return kinds[phases.length]
+    return isFaultFree ? undefined : pickRandom(rng, available)
+  }
+
+  function drawPhase(kind: OutageKind | undefined, from: number): FaultPhase {
     // A brief fault is over before a program's first retry, and so wouldn't test its repair.
-    const isLong = selection !== 'random'
-    const quantile = index === 0 && isLong ? 1 - rng() / 10 : rng()
-    const to = from + scaleLogarithmically(limit(getDurationRange(model, kind)), quantile)
+    const isLong = phases.length === 0 && selection !== 'random'
+    const quantile = isLong ? 1 - rng() / 10 : rng()
+    const to = from + scaleLogarithmically(limitRange(getDurationRange(model, kind), timing), quantile)
+    const upNodes = listUpNodes()
     const node = upNodes.includes(preferredNode) && rng() < 0.75 ? preferredNode : pickRandom(rng, upNodes)
     const others = upNodes.filter((other) => other !== node)
     switch (kind) {
       case undefined:
-        phases.push({ from, to, fault: undefined, liveNodes: upNodes })
-        break
+        return { from, to, fault: undefined, liveNodes: upNodes }
       case 'partitions': {
         const links = drawPartitionLinks(rng, nodes, model.partitions?.oneWay === true, selection)
-        const fault: Fault = { kind: 'partition', name: `split ${index + 1}`, from, to, links }
-        phases.push({ from, to, fault, liveNodes: upNodes })
-        break
+        const fault: Fault = { kind: 'partition', name: `split ${phases.length + 1}`, from, to, links }
+        return { from, to, fault, liveNodes: upNodes }
       }
       case 'pauses':
-        phases.push({ from, to, fault: { kind: 'pause', node, from, to }, liveNodes: others })
-        break
+        return { from, to, fault: { kind: 'pause', node, from, to }, liveNodes: others }
       case 'crashes': {
         const restarts = model.crashes?.downMs !== undefined
         const fault: Fault = { kind: 'crash', node, at: from, ...(restarts && { restartAt: to }) }
-        phases.push({ from, to, fault, liveNodes: others })
-        if (!restarts) upNodes = others
-        break
+        return { from, to, fault, liveNodes: others }
       }
     }
-    isAfterLongGap = model.gapMs === undefined && timing.hasLongGaps === true && rng() < 0.2
-    const isBackToBack = model.gapMs === undefined && !isAfterLongGap && rng() < 0.5
-    const gapMs = model.gapMs ?? (isAfterLongGap ? longGapMs : defaultGapMs)
-    from = isBackToBack ? to : to + drawLogUniform(rng, limit(gapMs))
   }
-  if (recoveryMs !== undefined) {
-    const { to } = phases.at(-1) as FaultPhase
-    phases.push({ from: to, to: to + recoveryMs, fault: undefined, liveNodes: upNodes })
+
+  const startMs = timing.startsLate ? model.startMs.max : randInt(rng, model.startMs.min, model.startMs.max)
+  let gap: Gap = { ms: startMs, isLong: false }
+  let end = 0
+  while (phases.length < count) {
+    const phase = drawPhase(drawKind(gap.isLong), end + gap.ms)
+    phases.push(phase)
+    end = phase.to
+    gap = drawGap(model, rng, timing)
   }
+  if (recoveryMs !== undefined)
+    phases.push({ from: end, to: end + recoveryMs, fault: undefined, liveNodes: listUpNodes() })
   return phases
+}
+
+/** The quiet period before a phase. */
+type Gap = { ms: number; isLong: boolean }
+
+function drawGap({ gapMs }: FaultModel, rng: Rng, timing: FaultTiming): Gap {
+  const drawMs = (range: Range) => drawLogUniform(rng, limitRange(range, timing))
+  if (gapMs !== undefined) return { ms: drawMs(gapMs), isLong: false }
+  if (timing.hasLongGaps && rng() < 0.2) return { ms: drawMs(longGapMs), isLong: true }
+  return { ms: rng() < 0.5 ? 0 : drawMs(defaultGapMs), isLong: false }
+}
+
+function limitRange({ min, max }: Range, { maxIntervalMs }: FaultTiming): Range {
+  return { min, max: Math.max(min, Math.min(max, maxIntervalMs)) }
 }
 
 function drawOutageKinds(model: FaultModel, rng: Rng, selection: FaultSelection): OutageKind[] {

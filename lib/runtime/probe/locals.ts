@@ -19,26 +19,36 @@ export function createLocalLog({ onLocal, isProxy }: ProbeHost, writes: WriteLog
   let log: { [index: number]: { site: number; value: unknown; isFirst: boolean } } = create(null)
   let length = 0
 
-  /** Objects can be read only when the call ends, so one that the call wrote to may no longer be what the line saw. */
+  /** Returns undefined for a function, and for an object that can't be shown whole in `room` characters. */
   function format(value: unknown, room: number): string | undefined {
-    if (!isObject(value)) return typeof value === 'function' ? undefined : formatPrimitive(value)
-    if (room <= 0 || isProxy(value) || writes.mayHaveChanged(value)) return undefined
-    const isList = isArray(value)
-    if (isList ? value.length > room / 3 : getClassName(value, isProxy) !== 'Object') return undefined
-    const names = keys(value)
-    if (isList && names.length !== value.length) return undefined
+    if (typeof value === 'function') return undefined
+    if (!isObject(value)) return formatPrimitive(value)
+    return canShow(value, room) ? formatObject(value, room) : undefined
+  }
+
+  /** Accepts plain objects, and short arrays without holes. */
+  function canShow(object: object, room: number): boolean {
+    // Objects are read when the call ends, so one that the call wrote to may no longer be what the line saw.
+    if (room <= 0 || isProxy(object) || writes.mayHaveChanged(object)) return false
+    if (!isArray(object)) return getClassName(object, isProxy) === 'Object'
+    return object.length <= room / 3 && keys(object).length === object.length
+  }
+
+  function formatObject(object: object, room: number): string | undefined {
+    const names = keys(object)
     let text = ''
     for (let index = 0; index < names.length; index++) {
       const name = names[index] as string
-      const property = getOwnPropertyDescriptor(value, name)
+      const property = getOwnPropertyDescriptor(object, name)
+      // A getter would run the program's code.
       if (property === undefined || !hasOwn(property, 'value')) return undefined
       if (index > 0) text += ', '
-      if (!isList) text += `${isPlainKey(name) ? name : formatPrimitive(name)}: `
+      if (!isArray(object)) text += `${formatKey(name)}: `
       const part = format(property.value, room - text.length - 2)
       if (part === undefined || text.length + part.length > room) return undefined
       text += part
     }
-    return isList ? `[${text}]` : `{${text}}`
+    return isArray(object) ? `[${text}]` : `{${text}}`
   }
 
   return {
@@ -67,3 +77,5 @@ export function createLocalLog({ onLocal, isProxy }: ProbeHost, writes: WriteLog
     },
   }
 }
+
+const formatKey = (name: string) => (isPlainKey(name) ? name : formatPrimitive(name))

@@ -57,46 +57,46 @@ export class Utf8Decoder {
 
   #decode(bytes: Uint8Array, stream: boolean): string {
     let text = ''
-    let codePoint = 0
-    let start = 0
-    let bytesNeeded = 0
-    let lowerBound = 0x80
-    let upperBound = 0xbf
-    for (let index = 0; index < bytes.length; index++) {
-      const byte = bytes[index] as number
-      if (bytesNeeded === 0) {
-        if (byte < 0x80) text += String.fromCharCode(byte)
-        else if (byte < 0xc2 || byte > 0xf4) text += this.#replace()
-        else {
-          start = index
-          bytesNeeded = byte >= 0xf0 ? 3 : byte >= 0xe0 ? 2 : 1
-          codePoint = byte & (0x3f >> bytesNeeded)
-          // Reject overlong encodings, surrogates and code points above U+10FFFF.
-          if (byte === 0xe0) lowerBound = 0xa0
-          else if (byte === 0xed) upperBound = 0x9f
-          else if (byte === 0xf0) lowerBound = 0x90
-          else if (byte === 0xf4) upperBound = 0x8f
-        }
-        continue
-      }
-      const isValid = byte >= lowerBound && byte <= upperBound
-      lowerBound = 0x80
-      upperBound = 0xbf
-      if (isValid) {
-        codePoint = (codePoint << 6) | (byte & 0x3f)
-        if (--bytesNeeded === 0) text += String.fromCodePoint(codePoint)
-      } else {
-        bytesNeeded = 0
-        text += this.#replace()
-        // This byte may begin the next character.
-        index--
-      }
+    for (let start = 0; start < bytes.length; ) {
+      const length = getSequenceLength(bytes[start] as number)
+      let end = start + 1
+      while (end < start + length && continuesSequence(bytes, start, end)) end++
+      if (end === start + length) text += String.fromCodePoint(readCodePoint(bytes, start, length))
+      else if (stream && length > 0 && end === bytes.length) this.#pending = bytes.slice(start)
+      else text += this.#replace()
+      start = end
     }
-    if (bytesNeeded === 0) return text
-    if (!stream) return text + this.#replace()
-    this.#pending = bytes.slice(start)
     return text
   }
+}
+
+/** How many bytes a character has if it starts with `lead`, or 0 if none does. */
+function getSequenceLength(lead: number): number {
+  if (lead < 0x80) return 1
+  if (lead < 0xc2 || lead > 0xf4) return 0
+  if (lead < 0xe0) return 2
+  return lead < 0xf0 ? 3 : 4
+}
+
+/** Whether the byte at `index` can be the next one of the character that begins at `start`. */
+function continuesSequence(bytes: Uint8Array, start: number, index: number): boolean {
+  const byte = bytes[index]
+  if (byte === undefined || byte < 0x80 || byte > 0xbf) return false
+  if (index > start + 1) return true
+  // The second byte rules out overlong encodings, surrogates and code points above U+10FFFF.
+  const lead = bytes[start]
+  if (lead === 0xe0) return byte >= 0xa0
+  if (lead === 0xed) return byte <= 0x9f
+  if (lead === 0xf0) return byte >= 0x90
+  if (lead === 0xf4) return byte <= 0x8f
+  return true
+}
+
+function readCodePoint(bytes: Uint8Array, start: number, length: number): number {
+  let codePoint = (bytes[start] as number) & (0xff >> length)
+  for (let index = start + 1; index < start + length; index++)
+    codePoint = (codePoint << 6) | ((bytes[index] as number) & 0x3f)
+  return codePoint
 }
 
 // Fast paths for ASCII. Both return undefined for any other input.

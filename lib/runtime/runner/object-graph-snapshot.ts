@@ -76,17 +76,21 @@ export class ObjectGraphSnapshot {
       const keys = ownKeys(object)
       if (keys.length !== properties.length) return false
       for (let index = 0; index < keys.length; index++) {
-        const { key, get, set, value, attributes } = properties[index] as Property
-        if (keys[index] !== key) return false
-        const current = getOwnPropertyDescriptor(object, key) as PropertyDescriptor
-        if (packAttributes(current) !== attributes) return false
-        if (attributes < accessorFlag) {
-          if (get === none ? !Object.is(current.value, value) : current.value !== objects[get]) return false
-        } else if (current.get !== objects[get] || current.set !== objects[set]) return false
+        const property = properties[index] as Property
+        if (keys[index] !== property.key || !isUnchanged(object, property, objects)) return false
       }
     }
     return true
   }
+}
+
+/** Whether an own property of `object` is as it was in the snapshot. `objects` resolves the snapshot's indexes. */
+function isUnchanged(object: object, property: Property, objects: readonly object[]): boolean {
+  const { key, get, set, value, attributes } = property
+  const current = getOwnPropertyDescriptor(object, key) as PropertyDescriptor
+  if (packAttributes(current) !== attributes) return false
+  if (attributes >= accessorFlag) return current.get === objects[get] && current.set === objects[set]
+  return Object.is(current.value, get === none ? value : objects[get])
 }
 
 const accessorFlag = 8

@@ -31,6 +31,9 @@ export type WatchedRerun = (
 /** `earlierEvents` are those that a live run had before it was resumed. */
 type TraceContext = { bundle: Bundle; rerun: WatchedRerun; earlierEvents: readonly TraceEvent[] }
 
+/** Why a run ended. `output` replaces the runner's own if a rerun found an earlier end. */
+type Diagnosis = { end: RunEnd; output?: RunnerResult; isReusable?: boolean }
+
 /** Turns a runner's result into a trace. For a hang or a full heap, it reruns the plan to find the learner's line. */
 export async function buildTrace(
   result: RunnerResult,
@@ -38,67 +41,79 @@ export async function buildTrace(
   context: TraceContext,
 ): Promise<TracedRun> {
   const { bundle, earlierEvents } = context
-  const finish = (
-    end: RunEnd,
-    { plan, events, work, callLogs }: RunnerResult = result,
-    keepRunner = false,
-  ): TracedRun => {
-    if (!keepRunner) runner.kill()
-    // A call that never returned sent no events, and its logs may say why.
-    if ((end.kind === 'stuck' || end.kind === 'out-of-memory') && end.node !== '')
-      for (const log of callLogs)
-        events.push({ kind: 'log', node: end.node, ...log, at: end.at, id: events.length })
-    // The events that a live run has kept already have source locations.
-    const wasResumed = earlierEvents.length > 0 && events[0] === earlierEvents[0]
-    locateLogs(wasResumed ? events.slice(earlierEvents.length) : events, bundle)
-    return { trace: { version: 1, plan, events, end }, work, runner: keepRunner ? runner : undefined }
-  }
+  const { end, output = result, isReusable } = await diagnose(result, runner, context)
+  const { plan, events, work, callLogs } = output
+  if (!isReusable) runner.kill()
+  // A call that never returned sent no events, and its logs may say why.
+  if ((end.kind === 'stuck' || end.kind === 'out-of-memory') && end.node !== '')
+    for (const log of callLogs)
+      events.push({ kind: 'log', node: end.node, ...log, at: end.at, id: events.length })
+  // The events that a live run has kept already have source locations.
+  const wasResumed = earlierEvents.length > 0 && events[0] === earlierEvents[0]
+  locateLogs(wasResumed ? events.slice(earlierEvents.length) : events, bundle)
+  return { trace: { version: 1, plan, events, end }, work, runner: isReusable ? runner : undefined }
+}
+
+/** Throws a HarnessFailure if the runner failed through no fault of the program. */
+async function diagnose(
+  result: RunnerResult,
+  runner: RunnerProcess,
+  context: TraceContext,
+): Promise<Diagnosis> {
   switch (result.kind) {
     case 'ended': {
-      const { end, rejection, isOverBufferLimit, isReusable } = result
-      if (isOverBufferLimit) {
-        const { rerun, stack } = await locateAllocation(context, maxResidentBytes)
-        // The rerun collects garbage, and reports a stack only if live buffers exceed the limit.
-        if (rerun.call !== undefined && rerun.stack)
-          return finish(createOutOfMemoryEnd(rerun.call, resolveStack(stack, bundle)), rerun)
-      }
-      if (rejection === undefined) return finish(applySourceMap(end, bundle), result, isReusable)
-      const { node, error, stack } = rejection
-      const threw = { kind: 'threw', at: end.at, node, while: unhandledRejectionLabel, error, stack } as const
-      // A handler that an unsupported feature stopped never replies, which may have ended the run.
-      const isCause = end.kind !== 'threw' || explainUnsupportedEnd(threw) !== undefined
-      return finish(applySourceMap(isCause ? threw : end, bundle), result, isReusable)
+      const overflow = result.isOverBufferLimit ? await confirmBufferOverflow(context) : undefined
+      return (
+        overflow ?? { end: applySourceMap(chooseEnd(result), context.bundle), isReusable: result.isReusable }
+      )
     }
     case 'abandoned':
-      return finish(createCutoffEnd('work', 0, result.events.at(-1)?.at ?? 0))
-    case 'out-of-memory': {
+      return { end: createCutoffEnd('work', 0, result.events.at(-1)?.at ?? 0) }
+    case 'out-of-memory':
       runner.kill()
       if (!runner.isReady) throw createFailure(runner, 'it ran out of memory')
-      const gradualEnd = createOutOfMemoryEnd(
-        { node: '', during: '', at: result.call?.at ?? 0 },
-        { stack: '' },
-      )
-      if (result.call === undefined || result.events.length > maxEventsToLocate) return finish(gradualEnd)
-      const { rerun, stack } = await locateAllocation(context, 1.5 * memoryLimitBytes)
-      // If the rerun fails in a different call, memory grew gradually and no single call is to blame.
-      if (!isSameCall(rerun.call, result.call)) return finish(gradualEnd)
-      return finish(createOutOfMemoryEnd(result.call, await locateInfiniteLoop(stack, result.call, context)))
-    }
+      return { end: await explainFullHeap(result, context) }
     case 'unresponsive': {
       const stack = await runner.interrupt()
       if (result.call === undefined)
         throw createFailure(runner, `it stopped responding${stack === '' ? '' : `:\n${stack.trim()}`}`)
-      const sampled = resolveStack(stack, bundle).location ? stack : (result.stack ?? '')
-      return finish(createStuckEnd(result.call, await locateInfiniteLoop(sampled, result.call, context)))
+      const sampled = resolveStack(stack, context.bundle).location ? stack : (result.stack ?? '')
+      return { end: createStuckEnd(result.call, await locateInfiniteLoop(sampled, result.call, context)) }
     }
     case 'runner-failed': {
       runner.kill()
       if (result.call === undefined || result.isExternal) throw createFailure(runner, result.detail)
       const { node, at } = result.call
       const error = `the program crashed its sandbox process twice: ${result.detail.split('\n', 1)[0]}`
-      return finish({ kind: 'threw', at, node, while: protocolViolation, error, stack: '' })
+      return { end: { kind: 'threw', at, node, while: protocolViolation, error, stack: '' } }
     }
   }
+}
+
+/** The simulator's end, or an unhandled rejection that explains it better. */
+function chooseEnd({ end, rejection }: Extract<RunnerResult, { kind: 'ended' }>): RunEnd {
+  if (rejection === undefined) return end
+  const { node, error, stack } = rejection
+  const threw = { kind: 'threw', at: end.at, node, while: unhandledRejectionLabel, error, stack } as const
+  // A handler that an unsupported feature stopped never replies, which may have ended the run.
+  const isCause = end.kind !== 'threw' || explainUnsupportedEnd(threw) !== undefined
+  return isCause ? threw : end
+}
+
+/** Reruns the plan with garbage collection. That reports a stack only if live buffers exceed the limit. */
+async function confirmBufferOverflow(context: TraceContext): Promise<Diagnosis | undefined> {
+  const { rerun, stack } = await locateAllocation(context, maxResidentBytes)
+  if (rerun.call === undefined || !rerun.stack) return undefined
+  return { end: createOutOfMemoryEnd(rerun.call, resolveStack(stack, context.bundle)), output: rerun }
+}
+
+async function explainFullHeap({ call, events }: RunnerResult, context: TraceContext): Promise<RunEnd> {
+  const gradualEnd = createOutOfMemoryEnd({ node: '', during: '', at: call?.at ?? 0 }, { stack: '' })
+  if (call === undefined || events.length > maxEventsToLocate) return gradualEnd
+  const { rerun, stack } = await locateAllocation(context, 1.5 * memoryLimitBytes)
+  // If the rerun fails in a different call, memory grew gradually and no single call is to blame.
+  if (!isSameCall(rerun.call, call)) return gradualEnd
+  return createOutOfMemoryEnd(call, await locateInfiniteLoop(stack, call, context))
 }
 
 /** Reruns the plan with a larger heap to find where the program exceeds the memory limit. */

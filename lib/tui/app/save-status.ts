@@ -14,7 +14,8 @@ import { leadsToResult, taskSlot } from '../screens/task/state.ts'
 const outdated = 'outdated result'
 
 /** Relates the result on display to the learner's file. It's decided here so that no screen can leave it out. */
-export function describeSaveStatus(state: AppState, { paint, symbols }: Theme): SaveStatus {
+export function describeSaveStatus(state: AppState, theme: Theme): SaveStatus {
+  const { paint } = theme
   // The stepper and the hints are about the result of the screen below them.
   const owner = state.stack.findLast((screen) => !stepperSlot.is(screen) && !hintsSlot.is(screen))
   const task = taskSlot.find(state)
@@ -27,10 +28,16 @@ export function describeSaveStatus(state: AppState, { paint, symbols }: Theme): 
   const table = tableSlot.find(state)
   const isAboutTable = owner === table || (runSlot.is(owner) && !owner.example)
   if (isAboutTable && table?.isDue && table.result) return { mark: paint('warn', 'outdated program') }
-  const isOnPage = taskSlot.isOnTop(state) || resultSlot.isOnTop(state)
-  if (task === undefined) return {}
   // The hints can also cover another program's run.
   const showsResult = owner === task || resultSlot.is(owner) || hintsSlot.isOnTop(state)
+  return describeTaskStatus(state, showsResult, theme)
+}
+
+/** How far the open task's grading is behind its file. `showsResult` is set if the top screen is about that grading. */
+function describeTaskStatus(state: AppState, showsResult: boolean, { paint, symbols }: Theme): SaveStatus {
+  const task = taskSlot.find(state)
+  if (task === undefined) return {}
+  const isOnPage = taskSlot.isOnTop(state) || resultSlot.isOnTop(state)
   const { run, isOutdated, regrading, buildError } = task
   const resultKey = leadsToResult(task) ? 'enter' : ':result'
   const news = taskSlot.isOnTop(state) ? `${resultKey} shows the new result` : 'go back for the new result'

@@ -91,32 +91,42 @@ export function* readsWrittenVersions(run: Run) {
       const message = `${node} returned no versions after acknowledging ${formatKeyValue(latest)}.`
       yield failRead(run, read, 'key-not-found', message, latest)
     }
-    const known = hasHeardFromPeer(run, read) ? read.earlierWrites : getLocalWrites(read)
-    for (const [index, version] of versions.entries()) {
-      const { value, vc } = version
-      const sameValue = known.filter((write) => canonicalJson(write.value) === canonicalJson(value))
-      const write = sameValue.find((write) => areVectorsEqual(write.vc, vc)) ?? sameValue.at(-1)
-      // A version may mix two writes. Unless its vector is the outdated part, its value is wrong.
-      const owner = known.find((other) => areVectorsEqual(other.vc, vc))
-      if (write === undefined) {
-        const message = `No write of ${format.value(value)} had reached this node.`
-        yield failRead(run, read, 'phantom-value', message)
-      } else if (owner && !dominatesOrEquals(write.vc, vc)) {
-        const [wanted, returned] = formatDifference(owner.value, value)
-        const message =
-          `The version with the vector ${formatVector(vc)} should have the value ${wanted}, ` +
-          `but the read returned ${returned}.`
-        yield failRead(run, read, 'value-changed', message, owner)
-      } else if (!areVectorsEqual(write.vc, vc)) {
-        const message = `In the read, the vector for ${format.value(value)} ${contrastVectors(write.vc, vc)}.`
-        yield failRead(run, read, 'vector-changed', message, write)
-      } else if (versions.slice(0, index).some((other) => isSameVersion(other, version))) {
-        const message = `${formatVersion(version)} appears more than once.`
-        yield failRead(run, read, 'duplicate-version', message, write)
-      }
+    yield* matchVersionsToWrites(run, read)
+  }
+  yield* findObservedDuplicates(run)
+}
+
+/** Each version in a read must have the value and the vector of a different write. */
+function* matchVersionsToWrites(run: Run, read: Read) {
+  const { versions = [] } = read
+  const known = hasHeardFromPeer(run, read) ? read.earlierWrites : getLocalWrites(read)
+  for (const [index, version] of versions.entries()) {
+    const { value, vc } = version
+    const sameValue = known.filter((write) => canonicalJson(write.value) === canonicalJson(value))
+    const write = sameValue.find((write) => areVectorsEqual(write.vc, vc)) ?? sameValue.at(-1)
+    // A version may mix two writes. Unless its vector is the outdated part, its value is wrong.
+    const owner = known.find((other) => areVectorsEqual(other.vc, vc))
+    if (write === undefined) {
+      const message = `No write of ${format.value(value)} had reached this node.`
+      yield failRead(run, read, 'phantom-value', message)
+    } else if (owner && !dominatesOrEquals(write.vc, vc)) {
+      const [wanted, returned] = formatDifference(owner.value, value)
+      const message =
+        `The version with the vector ${formatVector(vc)} should have the value ${wanted}, ` +
+        `but the read returned ${returned}.`
+      yield failRead(run, read, 'value-changed', message, owner)
+    } else if (!areVectorsEqual(write.vc, vc)) {
+      const message = `In the read, the vector for ${format.value(value)} ${contrastVectors(write.vc, vc)}.`
+      yield failRead(run, read, 'vector-changed', message, write)
+    } else if (versions.slice(0, index).some((other) => isSameVersion(other, version))) {
+      const message = `${formatVersion(version)} appears more than once.`
+      yield failRead(run, read, 'duplicate-version', message, write)
     }
   }
-  // Duplicates can multiply so fast that the run is stopped before any client reads them.
+}
+
+/** Checks the observer's reads too. Duplicates can multiply so fast that the run is stopped before any client reads them. */
+function* findObservedDuplicates(run: Run) {
   for (const event of run.events('repeat')) {
     const write = findOnlyWrite(run, event.value)
     if (write === undefined) continue

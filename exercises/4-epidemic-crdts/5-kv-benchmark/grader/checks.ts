@@ -1,4 +1,15 @@
-import { fail, failRequest, format, groupBy, memoizePerRun, type Run, type Step, skip, step } from '#checks'
+import {
+  type Exchange,
+  fail,
+  failRequest,
+  format,
+  groupBy,
+  memoizePerRun,
+  type Run,
+  type Step,
+  skip,
+  step,
+} from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import {
   checkCausalPaths,
@@ -321,52 +332,59 @@ function countUnobservedKeysRead(run: Run, node: string, until: TracePoint): num
   return new Set(keys.filter((key) => getUnobservedKeys(run).has(key))).size
 }
 
-/** A counter may have any value that it had between the request and the reply. `msgs_per_write` may be rounded. */
 export function* reportsExactCounts(run: Run) {
-  for (const { operation, node, reply, arrival, replyEvent } of run.exchanges('bench_report')) {
-    const blame = (field: string, expected: number, explanation: string, steps: Step[] = []) => {
-      const reason = `wrong-${field.replaceAll('_', '-')}`
-      const actual = reply[field]
-      const typeNote = typeof actual === 'string' ? ', which is a string' : ''
-      const message =
-        `${node} reported ${field}: ${format.value(actual)}${typeNote}. ` +
-        `Expected ${format.number(expected)}, ${explanation}.`
-      return failRequest(operation, { reason, replyField: field, message, expected, actual, steps })
-    }
-    const before = listCounted(run, node, arrival)
-    const after = listCounted(run, node, replyEvent)
-    // A write that is still in progress doesn't have to count yet.
-    const acked = before.total_writes.filter(
-      ({ acknowledged }) => acknowledged && acknowledged.id < arrival.id,
-    )
-    for (const field of Object.keys(counters) as Counter[]) {
-      const min = (field === 'total_writes' ? acked : before[field]).length
-      const count = Number(reply[field])
-      const unobserved = field === 'keys_stored' ? getUnobservedKeys(run).size : 0
-      const lowest = min + (unobserved > 0 ? countUnobservedKeysRead(run, node, arrival) : 0)
-      const highest = after[field].length + unobserved
-      if (Number.isInteger(reply[field]) && count >= lowest && count <= highest) continue
-      const meaning = `the number of ${counters[field]}`
-      if (unobserved === 0) yield blame(field, min, meaning, describeCounted(run, node, arrival, field))
-      else
-        yield blame(
-          field,
-          lowest,
-          lowest < highest ? `or up to ${format.number(highest)}, ${meaning}` : meaning,
-        )
-    }
-    const writes = Number(reply.total_writes)
-    const messages = Number(reply.total_gossip_msgs)
-    const ratio = writes === 0 ? 0 : messages / writes
-    const tolerance = writes === 0 ? 0 : Math.max(ratioTolerance.relative * ratio, ratioTolerance.absolute)
-    if (typeof reply.msgs_per_write === 'number' && Math.abs(reply.msgs_per_write - ratio) <= tolerance)
-      continue
-    yield blame(
-      'msgs_per_write',
-      ratio,
-      `for ${format.count(messages, 'message')} and ${format.count(writes, 'write')}`,
-    )
+  for (const report of run.exchanges('bench_report')) {
+    yield* checkCounters(run, report)
+    yield checkMessagesPerWrite(report)
   }
+}
+
+/** A counter may have any value that it had between the request and the reply. */
+function* checkCounters(run: Run, report: Exchange) {
+  const { node, reply, arrival, replyEvent } = report
+  const before = listCounted(run, node, arrival)
+  const after = listCounted(run, node, replyEvent)
+  // A write that is still in progress doesn't have to count yet.
+  const acked = before.total_writes.filter(({ acknowledged }) => acknowledged && acknowledged.id < arrival.id)
+  for (const field of Object.keys(counters) as Counter[]) {
+    const observed = (field === 'total_writes' ? acked : before[field]).length
+    const unobserved = field === 'keys_stored' ? getUnobservedKeys(run).size : 0
+    const min = observed + (unobserved > 0 ? countUnobservedKeysRead(run, node, arrival) : 0)
+    const max = after[field].length + unobserved
+    const count = Number(reply[field])
+    if (Number.isInteger(reply[field]) && count >= min && count <= max) continue
+    const range = unobserved > 0 && min < max ? `or up to ${format.number(max)}, ` : ''
+    const steps = unobserved > 0 ? [] : describeCounted(run, node, arrival, field)
+    yield failField(report, field, min, `${range}the number of ${counters[field]}`, steps)
+  }
+}
+
+/** `msgs_per_write` must match the report's own counters, and may be rounded. */
+function checkMessagesPerWrite(report: Exchange) {
+  const actual = report.reply.msgs_per_write
+  const writes = Number(report.reply.total_writes)
+  const messages = Number(report.reply.total_gossip_msgs)
+  const ratio = writes === 0 ? 0 : messages / writes
+  const tolerance = writes === 0 ? 0 : Math.max(ratioTolerance.relative * ratio, ratioTolerance.absolute)
+  if (typeof actual === 'number' && Math.abs(actual - ratio) <= tolerance) return undefined
+  const explanation = `for ${format.count(messages, 'message')} and ${format.count(writes, 'write')}`
+  return failField(report, 'msgs_per_write', ratio, explanation)
+}
+
+function failField(
+  { operation, node, reply }: Exchange,
+  field: string,
+  expected: number,
+  explanation: string,
+  steps: Step[] = [],
+) {
+  const reason = `wrong-${field.replaceAll('_', '-')}`
+  const actual = reply[field]
+  const typeNote = typeof actual === 'string' ? ', which is a string' : ''
+  const message =
+    `${node} reported ${field}: ${format.value(actual)}${typeNote}. ` +
+    `Expected ${format.number(expected)}, ${explanation}.`
+  return failRequest(operation, { reason, replyField: field, message, expected, actual, steps })
 }
 
 /** A few of the events that the workbench counted, with one message of each type, and the total. */

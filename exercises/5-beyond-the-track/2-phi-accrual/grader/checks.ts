@@ -242,31 +242,39 @@ export function replay(run: Run, { isNewer, resetsGaps, usesWallClock, divisor }
   const clockOffsets = new Map<string, number>()
   const readings: PhiReading[] = []
   let updateCount = 0
-  for (const event of run.events('start', 'clock', 'deliver', 'send')) {
-    if (event.kind === 'start') tables.set(event.node, new Map())
-    if (event.kind === 'clock' && usesWallClock) clockOffsets.set(event.node, event.stepMs)
-    if (event.kind === 'deliver') {
-      const at = event.at + (clockOffsets.get(event.dest) ?? 0)
-      for (const [peer, entry] of Object.entries(parseTable(run.messageOf(event).event.body) ?? {})) {
-        const stored = tables.get(event.dest)?.get(peer)
-        if (peer === event.dest || (stored && !isNewer(entry, stored.entry))) continue
-        const isFirst = !stored || (resetsGaps && entry[0] > stored.entry[0])
-        const gaps = isFirst ? [] : [...stored.gaps, at - stored.at].slice(-maxGaps)
-        const newest = stored && compareEntries(stored.entry, entry) > 0 ? stored.entry : entry
-        tables.get(event.dest)?.set(peer, { entry: newest, delivery: event, at, gaps })
-        updateCount++
-      }
+  const readClock = (node: string, at: number) => at + (clockOffsets.get(node) ?? 0)
+
+  function mergeTable(delivery: EventOf<'deliver'>): void {
+    const node = delivery.dest
+    const at = readClock(node, delivery.at)
+    for (const [peer, entry] of Object.entries(parseTable(run.messageOf(delivery).event.body) ?? {})) {
+      const stored = tables.get(node)?.get(peer)
+      if (peer === node || (stored && !isNewer(entry, stored.entry))) continue
+      const isFirst = !stored || (resetsGaps && entry[0] > stored.entry[0])
+      const gaps = isFirst ? [] : [...stored.gaps, at - stored.at].slice(-maxGaps)
+      const newest = stored && compareEntries(stored.entry, entry) > 0 ? stored.entry : entry
+      tables.get(node)?.set(peer, { entry: newest, delivery, at, gaps })
+      updateCount++
     }
-    if (event.kind !== 'send' || event.body.type !== 'suspicion_ok') continue
-    const { src: node, at, body } = event
-    const now = at + (clockOffsets.get(node) ?? 0)
+  }
+
+  function addReadings(reply: EventOf<'send'>): void {
+    const { src: node, at, body } = reply
+    const now = readClock(node, at)
     const computePhi = ({ at, gaps }: PeerState) =>
       gaps.length < minGaps ? 0 : (now - at) / (mean(gaps) * divisor)
     for (const peer of run.nodes) {
       const peerState = tables.get(node)?.get(peer)
       const expected = peerState && computePhi(peerState)
-      readings.push({ node, peer, at, reply: event, peerState, expected, actual: asRecord(body.phi)?.[peer] })
+      readings.push({ node, peer, at, reply, peerState, expected, actual: asRecord(body.phi)?.[peer] })
     }
+  }
+
+  for (const event of run.events('start', 'clock', 'deliver', 'send')) {
+    if (event.kind === 'start') tables.set(event.node, new Map())
+    else if (event.kind === 'clock' && usesWallClock) clockOffsets.set(event.node, event.stepMs)
+    else if (event.kind === 'deliver') mergeTable(event)
+    else if (event.kind === 'send' && event.body.type === 'suspicion_ok') addReadings(event)
   }
   return { readings, updateCount }
 }

@@ -7,6 +7,7 @@ import {
   getLatencyInIntervals,
   maxLatencyInIntervals,
 } from '../../../demos/fanout/time-model.ts'
+import type { RoundLimit } from '../../../theory/delivery.ts'
 import { defaultNodes, type FanoutOptions } from './read-options.ts'
 
 const defaultRounds = 5
@@ -49,7 +50,30 @@ export function parseFanoutQuery(options: FanoutOptions): FanoutQuery {
 }
 
 function buildQuery(options: FanoutOptions): FanoutQuery {
-  const { nodes = defaultNodes, target = 0.99, crashed = 0, loss = 0, solve, preset, trials, seed } = options
+  const { solve } = options
+  const { setting, fanout, deadline } = parseSetting(options)
+  if (solve === 'rounds') {
+    if (fanout === undefined) throw new UserError('no-fanout', '--solve rounds requires --fanout.')
+    if (options.rounds !== undefined)
+      throw new UserError('rounds-given', "--solve rounds can't be used with --rounds.")
+    return { ...setting, solve: 'rounds', fanout, maxRounds: getMaxRounds(setting) }
+  }
+  if (solve === 'fanout' && options.fanout !== undefined)
+    throw new UserError('fanout-given', "--solve fanout can't be used with --fanout. Omit one of them.")
+  const givenRounds = deadline ?? options.rounds
+  const rounds = chooseRounds(setting, givenRounds)
+  const showsTradeOff = givenRounds === undefined && !options.json
+  if (solve === 'fanout' || fanout === undefined)
+    return { ...setting, solve: 'fanout', rounds, showsTradeOff }
+  return { ...setting, solve: 'probability', fanout, rounds, showsTradeOff }
+}
+
+/** The part of a query that doesn't depend on what it solves for. */
+type Setting = Omit<FanoutQuery, 'solve'>
+
+/** Applies the defaults and the preset, and validates the result. `deadline` is in intervals. */
+function parseSetting(options: FanoutOptions) {
+  const { nodes = defaultNodes, target = 0.99, crashed = 0, loss = 0, preset, trials, seed } = options
   const { model = 'forever' } = options
   if (model !== 'forever' && model !== 'once')
     throw new UserError('no-such-model', `Unknown model "${model}". Choose forever or once.`)
@@ -67,7 +91,7 @@ function buildQuery(options: FanoutOptions): FanoutQuery {
   const deadline = parseDeadline(options, intervalMs)
   if (options.latency) validateLatency(options.latency, intervalMs)
   const showsFormulas = options.formulas === true
-  const common = {
+  const setting: Setting = {
     nodes,
     crashed,
     loss,
@@ -80,25 +104,17 @@ function buildQuery(options: FanoutOptions): FanoutQuery {
     trials,
     seed,
     showsFormulas,
-  } as const
-  // High loss prolongs the early phase of the epidemic, which is computed state by state and can take minutes.
-  const isSlowToCompute = intervalMs === undefined && loss > 0.4 && nodes - crashed > 20_000
-  const maxRounds = isSlowToCompute ? 200 : undefined
-  if (solve === 'rounds') {
-    if (fanout === undefined) throw new UserError('no-fanout', '--solve rounds requires --fanout.')
-    if (options.rounds !== undefined)
-      throw new UserError('rounds-given', "--solve rounds can't be used with --rounds.")
-    return { ...common, solve: 'rounds', fanout, maxRounds }
   }
-  if (solve === 'fanout' && options.fanout !== undefined)
-    throw new UserError('fanout-given', "--solve fanout can't be used with --fanout. Omit one of them.")
-  const stopsSending = model === 'once' || maxSends !== undefined
+  return { setting, fanout, deadline }
+}
+
+/** The given number of rounds, or a default. Throws a UserError if that many can't be computed. */
+function chooseRounds(setting: Setting, givenRounds: RoundLimit | undefined): RoundLimit {
+  const stopsSending = setting.model === 'once' || setting.maxSends !== undefined
   // On timers, a value may wait a whole interval at each hop, and then spends the latency in flight.
-  const intervalsPerHop = 1 + getLatencyInIntervals(common)
-  const assumedRounds = stopsSending ? 'inf' : defaultRounds * intervalsPerHop
-  const givenRounds = deadline ?? options.rounds
-  const rounds = givenRounds ?? assumedRounds
-  const showsTradeOff = givenRounds === undefined && !options.json
+  const intervalsPerHop = 1 + getLatencyInIntervals(setting)
+  const rounds = givenRounds ?? (stopsSending ? 'inf' : defaultRounds * intervalsPerHop)
+  const maxRounds = getMaxRounds(setting)
   if (rounds === 'inf' && !stopsSending)
     throw new UserError(
       'never-ends',
@@ -109,8 +125,13 @@ function buildQuery(options: FanoutOptions): FanoutQuery {
       'too-long',
       `--rounds must be at most ${maxRounds} at this cluster size and loss rate.`,
     )
-  if (solve === 'fanout' || fanout === undefined) return { ...common, solve: 'fanout', rounds, showsTradeOff }
-  return { ...common, solve: 'probability', fanout, rounds, showsTradeOff }
+  return rounds
+}
+
+function getMaxRounds({ nodes, crashed, loss, intervalMs }: Setting): number | undefined {
+  // High loss prolongs the early phase of the epidemic, which is computed state by state and can take minutes.
+  const isSlowToCompute = intervalMs === undefined && loss > 0.4 && nodes - crashed > 20_000
+  return isSlowToCompute ? 200 : undefined
 }
 
 /** Returns the deadline in intervals. */

@@ -7,7 +7,7 @@ import type { GradeInvocation } from './command.ts'
 /** Collects results and prints them at the end, in a machine-readable format. */
 type Reporter = {
   add(result: GradeResult): Promise<void>
-  print(): Promise<void>
+  finish(): Promise<void>
 }
 
 /** Returns undefined unless --json or --reporter is set. */
@@ -19,7 +19,7 @@ export function createReporter({ options, context }: GradeInvocation): Reporter 
       async add({ report }) {
         reports.push(report)
       },
-      async print() {
+      async finish() {
         context.printJson({ version: 1, seed, reports })
       },
     }
@@ -37,7 +37,7 @@ export function createReporter({ options, context }: GradeInvocation): Reporter 
         fileArg: options.file,
       })
     },
-    async print() {
+    async finish() {
       const render = await loadRenderer(reporter)
       for (const line of render(inputs)) {
         // Only the prefix of our own annotations is exempt from escaping.

@@ -33,6 +33,15 @@ import { startNameCheck } from './name-check.ts'
 import { createReporter } from './reporter.ts'
 import { noteUnrecordedPass } from './unrecorded-pass.ts'
 
+type GradedTask = GradeResult & {
+  submission: TaskSubmission
+  nameCheck: ReturnType<typeof startNameCheck> | undefined
+  completesTrack: boolean
+}
+
+/** One of the output formats. It gets each task in order, and then all of the reports. */
+type Printer = { add(graded: GradedTask): Promise<void>; finish(reports: Report[]): Promise<void> }
+
 /** An extra that adds options to this command may pass its own wrapper of `grade`. */
 export async function run(invocation: GradeInvocation, grade?: GradeFunction): Promise<number> {
   const { options, context } = invocation
@@ -46,12 +55,11 @@ export async function run(invocation: GradeInvocation, grade?: GradeFunction): P
   const namesPart =
     submissions.length > 1 && invocation.args.some((name) => findPart(loadTrack(), name).length > 0)
   const isOverview = options.all === true || namesPart
-  const isSummary = isOverview && !options.verbose && !options.logs && reporter === undefined
-  // The text renderers take about 50 ms to load, and --json needs none of them.
-  const summary = isSummary && (await import('../../../render/print/result-lines.ts'))
+  const isSummary = isOverview && !options.verbose && !options.logs
+  const printer: Printer =
+    reporter ?? (isSummary ? await createSummaryPrinter(context) : createReportPrinter(invocation, sandbox))
   const reports: Report[] = []
   const recordErrors: unknown[] = []
-  const lateSlips: (() => Promise<void>)[] = []
   const progress = await showProgress(context, { silent: reporter !== undefined })
   const unreported = reportOnInterrupt(invocation)
   const gradeTask = async (submission: TaskSubmission) => {
@@ -78,23 +86,41 @@ export async function run(invocation: GradeInvocation, grade?: GradeFunction): P
     const { report } = result
     // A reporter prints nothing until the last task is done.
     if (reporter === undefined) unreported.forget(report.task)
-    if (summary) context.print(summary.renderResultLine(submission.task, report, context.style))
-    else if (reporter === undefined) {
-      if (reports.length > 0) context.print('', context.style.symbols.rule.repeat(context.style.width), '')
-      await printReport(nameCheck?.amend(report) ?? report, result.featuredRun, options, context)
-      if (nameCheck) lateSlips.push(() => nameCheck.printLate(report))
-      if (completesTrack) await announceEnding(submission, sandbox, context)
-    }
+    await printer.add({ ...result, submission, nameCheck, completesTrack })
     if (!options.reference) noteUnrecordedPass(submission, report, context)
     reports.push(report)
-    await reporter?.add(result)
   }
-  if (summary) context.print('', ...summary.renderResultTotals(reports, context.style))
-  await reporter?.print()
-  for (const print of lateSlips) await print()
+  await printer.finish(reports)
   // Thrown last, so that the learner sees the verdict even if the disk is full.
   if (recordErrors.length > 0) throw recordErrors[0]
   return getExitCode(reports)
+}
+
+/** Prints a line for each task, and the totals. */
+async function createSummaryPrinter(context: CliContext): Promise<Printer> {
+  // The text renderers take about 50 ms to load, and --json needs none of them.
+  const { renderResultLine, renderResultTotals } = await import('../../../render/print/result-lines.ts')
+  return {
+    add: async ({ submission, report }) =>
+      context.print(renderResultLine(submission.task, report, context.style)),
+    finish: async (reports) => context.print('', ...renderResultTotals(reports, context.style)),
+  }
+}
+
+/** Prints each task's full report, and then the typos that the compiler found too late for it. */
+function createReportPrinter({ options, context }: GradeInvocation, sandbox: ProgramRunner): Printer {
+  const printed: Pick<GradedTask, 'report' | 'nameCheck'>[] = []
+  return {
+    async add({ submission, report, featuredRun, nameCheck, completesTrack }) {
+      if (printed.length > 0) context.print('', context.style.symbols.rule.repeat(context.style.width), '')
+      await printReport(nameCheck?.amend(report) ?? report, featuredRun, options, context)
+      printed.push({ report, nameCheck })
+      if (completesTrack) await announceEnding(submission, sandbox, context)
+    },
+    async finish() {
+      for (const { report, nameCheck } of printed) await nameCheck?.printLate(report)
+    },
+  }
 }
 
 function selectSubmissions({ args, options, context }: GradeInvocation): TaskSubmission[] {

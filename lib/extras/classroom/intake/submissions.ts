@@ -23,12 +23,15 @@ import type { LearnerFiles } from './learner-files.ts'
 import { SourceReader } from './source-reader.ts'
 
 /** A learner's program for a task, or the reason there is none to grade. */
-export type ClassSubmission = { learner: LearnerFiles; task: Task } & Pick<ClassAttempt, 'intake'> & Selection
+export type ClassSubmission = { learner: LearnerFiles; task: Task } & Decision
 
 /** One submission for each task, and the role of each file. */
 export type Intake = { files: LearnerFiles; submissions: ClassSubmission[]; roles: Map<NamedFile, FileRole> }
 
 type Selection = { kind: 'program'; program: SubmittedFile } | { kind: 'missing' | 'refused'; why: string }
+
+/** A selection, with what the teacher should know about it. */
+type Decision = Selection & Pick<ClassAttempt, 'intake'>
 
 const maxRecordedHashes = 100
 
@@ -73,42 +76,47 @@ export function selectSubmissions(
   const contenders = learner.files.filter(
     (file) => roles.get(file) === 'stub' || (roles.get(file) === 'unplaced' && isContender(file, reader)),
   )
-  const submissions = tasks.map((task): ClassSubmission => {
-    const selection = selections.get(task)
-    const program = selection?.kind === 'program' ? selection.program : undefined
+
+  /** An ungraded file that may be the task's program, because it names that task or none. */
+  const findRival = (task: Task) =>
+    unplaced.find(({ named }) => named.includes(task)) ?? unplaced.find(({ named }) => named.length === 0)
+
+  function describeDoubt(task: Task, rival: NamedFile | undefined): string | undefined {
+    const unread = learner.skipped.find((file) => mayHideProgram(file, { hasProgram: selections.has(task) }))
+    return unread ? describeUnread(unread) : rival && describeUnplaced(rival, task, learner)
+  }
+
+  /** Keeps the selection, unless the program's source is in doubt or another file is as likely. */
+  function reviewSelection(task: Task, selection: Selection): Decision {
+    const program = selection.kind === 'program' ? selection.program : undefined
     const sourceDoubt = program && findSourceDoubt(program, learner.files, reader)
-    if (sourceDoubt?.affects === 'any-result') return { learner, task, kind: 'refused', why: sourceDoubt.why }
-    if (selection && learner.mapped?.has(task))
-      return { learner, task, ...selection, intake: sourceDoubt && { doubt: sourceDoubt.why } }
+    if (sourceDoubt?.affects === 'any-result') return { kind: 'refused', why: sourceDoubt.why }
+    if (learner.mapped?.has(task)) return { ...selection, intake: sourceDoubt && { doubt: sourceDoubt.why } }
     const alternatives = program ? listAlternatives(program, contenders, task, track, reader) : []
-    if (program && alternatives.length > 0)
-      return { learner, task, ...refuseToChoose([program, ...alternatives]) }
-    const named = unplaced.find((file) => file.named.includes(task))
-    const stub = stubs.find(
-      (file) => file.named.includes(task) || (acceptsAnyName && file.named.length === 0),
-    )
-    const unnamed = unplaced.find((file) => file.named.length === 0)
-    const rival = named ?? unnamed ?? (selection || stub ? undefined : misnamed)
-    const unread = learner.skipped.find((file) =>
-      mayHideProgram(file, { hasProgram: selection !== undefined }),
-    )
-    const doubt = unread ? describeUnread(unread) : rival && describeUnplaced(rival, task, learner)
-    if (selection) return { learner, task, ...selection, intake: { doubt: sourceDoubt?.why ?? doubt } }
+    if (program && alternatives.length > 0) return refuseToChoose([program, ...alternatives])
+    return { ...selection, intake: { doubt: sourceDoubt?.why ?? describeDoubt(task, findRival(task)) } }
+  }
+
+  /** A task without a program counts as missing only if no other file could be that program. */
+  function explainAbsence(task: Task): Decision {
+    const stub = stubs.find(({ named }) => named.includes(task) || (acceptsAnyName && named.length === 0))
+    // A stub shows that the learner knew the task's name, so a file with another task's name isn't a slip.
+    const rival = findRival(task) ?? (stub ? undefined : misnamed)
+    const doubt = describeDoubt(task, rival)
     if (doubt)
-      return {
-        learner,
-        task,
-        kind: 'refused',
-        why: doubt,
-        intake: { unplaced: rival && reader.inspect(rival).hash },
-      }
+      return { kind: 'refused', why: doubt, intake: { unplaced: rival && reader.inspect(rival).hash } }
     const unreadUpload = describeUnreadUpload(learner, task, track, { hasCode })
-    if (unreadUpload) return { learner, task, kind: 'refused', why: unreadUpload }
+    if (unreadUpload) return { kind: 'refused', why: unreadUpload }
     const reason = stub
       ? `${shortenPath(stub.path)} is the unchanged stub`
       : 'no file is a program for this task'
     const why = learner.files.length === 0 ? 'Not submitted.' : `Not submitted: ${reason}.`
-    return { learner, task, kind: 'missing', why, intake: { placed } }
+    return { kind: 'missing', why, intake: { placed } }
+  }
+
+  const submissions = tasks.map((task): ClassSubmission => {
+    const selection = selections.get(task)
+    return { learner, task, ...(selection ? reviewSelection(task, selection) : explainAbsence(task)) }
   })
   return { files: learner, submissions, roles }
 }

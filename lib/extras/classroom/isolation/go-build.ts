@@ -80,21 +80,7 @@ async function buildIn(
 ): Promise<GoBuildResult> {
   const settings = await readGoSettings(scratch, {})
   const output = path.join(scratch, 'program.wasm')
-  const defaultModule = `module submission\ngo ${/\d+\.\d+/.exec(settings.GOVERSION)?.[0]}\n`
-  // This also stops Go's search for a go.mod in parent folders.
-  writeFileSync(path.join(scratch, 'go.mod'), defaultModule)
-
-  const copy = mkdtempSync(path.join(scratch, 'copy-'))
-  copyForBuild(root, copy)
-  const name = path.basename(file)
-  const folder = path.join(copy, path.relative(root, path.dirname(file)))
-  const hasModule = findModuleRoot(folder) !== scratch
-  if (!hasModule) writeFileSync(path.join(copy, 'go.mod'), defaultModule)
-  const programs = await findPrograms(folder)
-  if (programs.length > 1) for (const other of programs) if (other !== name) rmSync(path.join(folder, other))
-
-  // Loose files next to the program may be its helpers or unrelated, so fall back to the file alone.
-  const targets = hasModule && programs.length <= 1 ? ['.'] : ['.', `./${name}`]
+  const { copy, folder, targets } = await prepareModule(scratch, file, root, settings.GOVERSION)
   let errors = ''
   for (const target of targets) {
     try {
@@ -102,10 +88,7 @@ async function buildIn(
       const packages = await listPackages(target, folder)
       checkPackages(packages)
       const code = await compileWasm(target, folder, output, settings, {})
-      for (const { Dir, GoFiles = [], EmbedFiles = [] } of packages)
-        if (isWithin(copy, Dir))
-          for (const source of [...GoFiles, ...EmbedFiles])
-            onRead(path.join(root, path.relative(copy, Dir), source))
+      for (const source of listSources(packages, copy)) onRead(path.join(root, source))
       return toBundleResult(file, code, path.normalize(virtualRoot))
     } catch (error) {
       const { code, stderr = '' } = error as { code?: unknown; stderr?: string }
@@ -123,6 +106,35 @@ async function buildIn(
     isWithin(root, source),
   )
   return { kind: missingFile.test(errors) ? 'missing-file' : 'build-error', error }
+}
+
+/** Copies the submission into `scratch`, as a module with one program. `targets` are what to try building in `folder`. */
+async function prepareModule(scratch: string, file: string, root: string, goVersion: string) {
+  const defaultModule = `module submission\ngo ${/\d+\.\d+/.exec(goVersion)?.[0]}\n`
+  // This also stops Go's search for a go.mod in parent folders.
+  writeFileSync(path.join(scratch, 'go.mod'), defaultModule)
+
+  const copy = mkdtempSync(path.join(scratch, 'copy-'))
+  copyForBuild(root, copy)
+  const name = path.basename(file)
+  const folder = path.join(copy, path.relative(root, path.dirname(file)))
+  const hasModule = findModuleRoot(folder) !== scratch
+  if (!hasModule) writeFileSync(path.join(copy, 'go.mod'), defaultModule)
+  const programs = await findPrograms(folder)
+  if (programs.length > 1) for (const other of programs) if (other !== name) rmSync(path.join(folder, other))
+
+  // Loose files next to the program may be its helpers or unrelated, so fall back to the file alone.
+  const targets = hasModule && programs.length <= 1 ? ['.'] : ['.', `./${name}`]
+  return { copy, folder, targets }
+}
+
+/** The packages' source and embedded files within `copy`, relative to it. */
+function listSources(packages: GoPackage[], copy: string): string[] {
+  return packages
+    .filter(({ Dir }) => isWithin(copy, Dir))
+    .flatMap(({ Dir, GoFiles = [], EmbedFiles = [] }) =>
+      [...GoFiles, ...EmbedFiles].map((name) => path.join(path.relative(copy, Dir), name)),
+    )
 }
 
 /** Go announces the download of a module's source, but not of a go.mod that it needs for the module graph. */

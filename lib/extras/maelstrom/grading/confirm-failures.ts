@@ -69,7 +69,7 @@ type Outcome =
   | { kind: 'undecided'; error: UserError }
 
 /** `failed` lists check IDs. */
-type FailedRealRun = TimedTrace & { evaluation: RunEvaluation; failed: string[] }
+type JudgedRealRun = TimedTrace & { evaluation: RunEvaluation; failed: string[] }
 
 async function confirmOutcome(
   grader: Grader,
@@ -77,44 +77,53 @@ async function confirmOutcome(
   retry: (runNumber: number, pollsEveryMessage: boolean) => Promise<TimedTrace>,
   exceeded: Set<string>,
 ): Promise<Outcome> {
-  const failedRuns: FailedRealRun[] = []
+  const failedRuns: JudgedRealRun[] = []
   for (let timed = first; ; timed = await retry(failedRuns.length + 1, timed.skippedPolls === true)) {
     if (timed.startupTimedOut && isOverloaded(timed)) throw new UserError('too-busy', slowStartupError, 3)
     const { trace } = timed
     const evaluation = evaluateRun(grader, new Run(trace))
-    const failures = evaluation.findings.filter(isRequiredFailure)
+    const failed = evaluation.findings.filter(isRequiredFailure).map(({ check }) => check.id)
+    const judged = { ...timed, evaluation, failed }
     // If acks waited for our polls, the retries aren't the program's fault.
     const mayBeOurStorm = trace.end.kind === 'capped' && failedRuns.at(-1)?.skippedPolls === true
-    if (!mayBeOurStorm) {
-      // Lag can't cause a crash, a protocol violation or a message storm. It can fail a check before a limit.
-      if (['fatal', 'inconclusive'].includes(classifyRun(evaluation))) return { kind: 'fails', trace }
-      if (failures.length === 0) return { kind: 'holds', trace }
-      if (failures.every(({ check }) => exceeded.has(check.id))) return { kind: 'over-budget', trace }
-    }
-    failedRuns.push({ ...timed, evaluation, failed: failures.map(({ check }) => check.id) })
+    const outcome = mayBeOurStorm ? undefined : decideWithoutRetry(judged, exceeded)
+    if (outcome) return outcome
+    failedRuns.push(judged)
     const confirmed = findConfirmedFailure(failedRuns, grader)
-    if (confirmed !== undefined && classifyRun(confirmed.evaluation) === 'over-budget') {
+    if (confirmed) {
+      if (classifyRun(confirmed.evaluation) !== 'over-budget')
+        return { kind: 'fails', trace: confirmed.trace }
       for (const id of confirmed.failed) exceeded.add(id)
       return { kind: 'over-budget', trace: confirmed.trace }
     }
-    if (confirmed !== undefined) return { kind: 'fails', trace: confirmed.trace }
-    if (failedRuns.length === maxRuns) {
-      const lateMs = Math.round(Math.max(...failedRuns.map((other) => other.lateMs.max)))
-      const [lastFailure = ''] = failures.flatMap(({ finding }) =>
-        finding.kind === 'fails' ? finding.message : [],
-      )
-      const pollDelayMs = Math.round(Math.max(...failedRuns.map((other) => other.pollDelayMs ?? 0)))
-      const { scenario } = trace.plan
-      const error =
-        pollDelayMs > lateMs
-          ? new UserError('unobservable', formatSlowReadsError(scenario, lastFailure, pollDelayMs), 3)
-          : new UserError('too-busy', formatBusyError(scenario, lastFailure, lateMs), 3)
-      return { kind: 'undecided', error }
-    }
+    if (failedRuns.length === maxRuns)
+      return { kind: 'undecided', error: explainUndecided(failedRuns, judged) }
   }
 }
 
-function findConfirmedFailure(failedRuns: FailedRealRun[], grader: Grader): FailedRealRun | undefined {
+function decideWithoutRetry(
+  { trace, evaluation, failed }: JudgedRealRun,
+  exceeded: Set<string>,
+): Outcome | undefined {
+  // Lag can't cause a crash, a protocol violation or a message storm. It can fail a check before a limit.
+  if (['fatal', 'inconclusive'].includes(classifyRun(evaluation))) return { kind: 'fails', trace }
+  if (failed.length === 0) return { kind: 'holds', trace }
+  return failed.every((id) => exceeded.has(id)) ? { kind: 'over-budget', trace } : undefined
+}
+
+/** Blames our own reads or a busy machine, whichever caused the longer delay. */
+function explainUndecided(failedRuns: JudgedRealRun[], last: JudgedRealRun): UserError {
+  const lateMs = Math.round(Math.max(...failedRuns.map((run) => run.lateMs.max)))
+  const pollDelayMs = Math.round(Math.max(...failedRuns.map((run) => run.pollDelayMs ?? 0)))
+  const finding = last.evaluation.findings.find(isRequiredFailure)?.finding
+  const lastFailure = finding?.kind === 'fails' ? finding.message : ''
+  const { scenario } = last.trace.plan
+  return pollDelayMs > lateMs
+    ? new UserError('unobservable', formatSlowReadsError(scenario, lastFailure, pollDelayMs), 3)
+    : new UserError('too-busy', formatBusyError(scenario, lastFailure, lateMs), 3)
+}
+
+function findConfirmedFailure(failedRuns: JudgedRealRun[], grader: Grader): JudgedRealRun | undefined {
   const failedWhenFullyPolled = failedRuns.flatMap(({ skippedPolls, failed }) => (skippedPolls ? [] : failed))
   return failedRuns.findLast(({ trace, lateMs, pollDelayMs = 0, evaluation, failed }) => {
     const failureCount = Math.max(

@@ -1,6 +1,6 @@
 import { findValuesInBody } from '../../../rules/checks/values-in-message.ts'
 import { type Body, isClient, type Json, type Value } from '../../../simulator/protocol/message.ts'
-import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { renumberEvents } from '../processes/renumber-events.ts'
 import type { SetRequests } from './set-checker.ts'
@@ -18,24 +18,33 @@ export function inferPropagation(trace: Trace, { write, field, list }: SetReques
   let nextId = events.length
   const insertEvent = (kind: 'learn' | 'forget', node: string, value: Value, cause: TraceEvent) =>
     eventGroups[cause.id]?.push({ kind, node, value, id: nextId++, at: cause.at, cause: cause.id })
+
+  function noteDelivery(delivery: EventOf<'deliver'>): void {
+    const deliveries = nodes.get(delivery.dest)?.deliveries
+    if (deliveries === undefined) return
+    for (const value of findValuesInBody(bodies.get(delivery.message) as Body, written))
+      if (!deliveries.has(value)) deliveries.set(value, delivery)
+  }
+
+  /** If the reply is to a read, inserts an event for each difference from the node's previous one. */
+  function noteReply(reply: EventOf<'send'>): void {
+    const { src, body } = reply
+    const state = nodes.get(src)
+    const values = body[list]
+    if (state === undefined || !Array.isArray(values)) return
+    const read = new Set(values.filter((value) => written.has(value)) as Value[])
+    for (const value of read)
+      if (!state.lastRead.has(value)) insertEvent('learn', src, value, state.deliveries.get(value) ?? reply)
+    for (const value of state.lastRead) if (!read.has(value)) insertEvent('forget', src, value, reply)
+    nodes.set(src, { lastRead: read, deliveries: new Map() })
+  }
+
   for (const event of events) {
     if (event.kind === 'start') nodes.set(event.node, { lastRead: new Set(), deliveries: new Map() })
-    else if (event.kind === 'deliver') {
-      const deliveries = nodes.get(event.dest)?.deliveries
-      if (deliveries === undefined) continue
-      for (const value of findValuesInBody(bodies.get(event.message) as Body, written))
-        if (!deliveries.has(value)) deliveries.set(value, event)
-    } else if (event.kind === 'send') {
-      const { src, dest, body, message } = event
-      bodies.set(message, body)
-      const state = nodes.get(src)
-      const values = body[list]
-      if (state === undefined || !isClient(dest) || !Array.isArray(values)) continue
-      const lastRead = new Set(values.filter((value) => written.has(value)) as Value[])
-      for (const value of lastRead)
-        if (!state.lastRead.has(value)) insertEvent('learn', src, value, state.deliveries.get(value) ?? event)
-      for (const value of state.lastRead) if (!lastRead.has(value)) insertEvent('forget', src, value, event)
-      nodes.set(src, { lastRead, deliveries: new Map() })
+    else if (event.kind === 'deliver') noteDelivery(event)
+    else if (event.kind === 'send') {
+      bodies.set(event.message, event.body)
+      if (isClient(event.dest)) noteReply(event)
     }
   }
   const contract = { [write]: { [field]: 'value' as const } }

@@ -17,36 +17,44 @@ type CallsLayout = {
 }
 
 /** The functions of each call, below its title. The first title is left to the caller. */
-export function renderCalls(
-  calls: CallExcerpt[],
-  style: RenderOptions,
-  { isCompact = false, maxFunctionLines = Infinity }: CallsLayout = {},
-): CodeRow[] {
-  const { paint, symbols } = style
+export function renderCalls(calls: CallExcerpt[], style: RenderOptions, layout: CallsLayout = {}): CodeRow[] {
   const files = new Set(calls.flatMap(({ functions }) => functions.map(({ file }) => file)))
-  const rows: CodeRow[] = []
-  for (const call of calls) {
-    const { keyLine, functions } = call
+  return calls.flatMap((call) => {
+    const isFirst = call === calls[0]
     const title = toOneLine(call.title)
-    if (call !== calls[0]) rows.push({ text: renderRule(paint('strong', title), '', style), title })
-    for (const [index, code] of functions.entries()) {
-      const previous = functions[index - 1]
-      const isNewFile = code.file !== previous?.file
-      if (isNewFile && files.size > 1) rows.push({ text: paint('quiet', toOneLine(code.file)), title })
-      const { lines, dedent } = layOutFunction(code, keyLine.line, maxFunctionLines)
-      const mayHaveKey = call === calls[0] && code.file === keyLine.file
-      const key = mayHaveKey ? lines.find(({ line }) => line === keyLine.line) : undefined
-      for (const line of lines) {
-        if (line.omission) rows.push({ text: paint('quiet', `${symbols.gap}     ${line.omission}`), title })
-        const followsGap = line === lines[0] && !isNewFile && line.line - 1 !== previous?.lines.at(-1)?.line
-        const overflow = isCompact && line !== key ? 'shorten' : 'next-row'
-        const [first = '', ...rest] = renderSourceLine({ ...line, followsGap }, style, { dedent, overflow })
-        const isKey = line === key
-        rows.push(
-          { text: first, title, hasRun: line.hasRun && call === calls[0], isKey },
-          ...rest.map((text) => ({ text, title, isKey })),
-        )
-      }
+    const rows = renderFunctions(call, style, { ...layout, isFirst, namesFiles: files.size > 1 })
+    if (!isFirst) rows.unshift({ text: renderRule(style.paint('strong', title), '', style) })
+    return rows.map((row) => ({ ...row, title }))
+  })
+}
+
+function renderFunctions(
+  { keyLine, functions }: CallExcerpt,
+  style: RenderOptions,
+  {
+    isCompact,
+    maxFunctionLines,
+    isFirst,
+    namesFiles,
+  }: CallsLayout & { isFirst: boolean; namesFiles: boolean },
+) {
+  const { paint, symbols } = style
+  const rows: Omit<CodeRow, 'title'>[] = []
+  for (const [index, code] of functions.entries()) {
+    const previous = functions[index - 1]
+    const isNewFile = code.file !== previous?.file
+    if (isNewFile && namesFiles) rows.push({ text: paint('quiet', toOneLine(code.file)) })
+    const { lines, dedent } = layOutFunction(code, keyLine.line, maxFunctionLines)
+    for (const line of lines) {
+      if (line.omission) rows.push({ text: paint('quiet', `${symbols.gap}     ${line.omission}`) })
+      const isKey = isFirst && code.file === keyLine.file && line.line === keyLine.line
+      const followsGap = line === lines[0] && !isNewFile && line.line - 1 !== previous?.lines.at(-1)?.line
+      const overflow = isCompact && !isKey ? 'shorten' : 'next-row'
+      const [first = '', ...rest] = renderSourceLine({ ...line, followsGap }, style, { dedent, overflow })
+      rows.push(
+        { text: first, hasRun: line.hasRun && isFirst, isKey },
+        ...rest.map((text) => ({ text, isKey })),
+      )
     }
   }
   return rows

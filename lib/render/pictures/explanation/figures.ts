@@ -47,7 +47,8 @@ function renderSpread(
     .join(symbols.separator)
   const lines = rows.map(({ label, arrivesAt, note, isWrong }) => {
     const row = createRow(style)
-    row.put(margin, label, isWrong ? 'bad' : undefined)
+    const tone = isWrong ? 'bad' : undefined
+    row.put(margin, label, tone)
     if (length > 0) {
       row.put(start, symbols.empty.repeat(length), 'quiet')
       for (const partition of partitions)
@@ -57,12 +58,11 @@ function renderSpread(
           'quiet',
         )
       const column = toColumn(arrivesAt ?? to)
-      if (arrivesAt !== undefined)
-        row.put(column, symbols.span.repeat(start + length - column), isWrong ? 'bad' : undefined)
+      if (arrivesAt !== undefined) row.put(column, symbols.span.repeat(start + length - column), tone)
       if (limitAt !== undefined) row.put(toColumn(limitAt), symbols.axis.vertical, 'warn')
-      if (arrivesAt !== undefined) row.put(column, symbols.network.present, isWrong ? 'bad' : undefined)
+      if (arrivesAt !== undefined) row.put(column, symbols.network.present, tone)
     }
-    row.put(start + length + 1, note, isWrong ? 'bad' : undefined)
+    row.put(start + length + 1, note, tone)
     return row.render()
   })
   return [renderCaption(caption, style), ...lines]

@@ -1,6 +1,7 @@
 import { isClient, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
+import type { Run } from '../run.ts'
 import { findValuesInBody } from '../values-in-message.ts'
 import { getWrittenValues } from './forwarded-values.ts'
 import { broadcastWorkload } from './set-workload.ts'
@@ -26,43 +27,16 @@ export type FirstArrivals = Map<string, FirstArrival>
 /** Any other message type that carries a value counts as gossip. */
 export const treeMessageType = 'tree_broadcast'
 
-/**
- * Prefers the message that caused the node to store the value, since an earlier one may have been only a digest.
- * Falls back to the first message that contained the value, and omits values that appear in no message.
- */
+/** Follows each value outward from the client's request. Omits arrivals that no chain of messages leads to. */
 export const findFirstArrivals = memoizePerRun((run): FirstArrivals => {
-  const { trace, index } = run
-  const values = getWrittenValues(run, broadcastWorkload)
-  const earliest = new Map<string, EventOf<'deliver'>>()
-  for (const event of trace.events) {
-    if (event.kind !== 'deliver' || isClient(event.dest)) continue
-    const body = index.sent[event.message]?.event.body
-    if (body === undefined) continue
-    for (const value of findValuesInBody(body, values)) {
-      const arrivalKey = `${event.dest} ${valueKey(value)}`
-      if (!earliest.has(arrivalKey)) earliest.set(arrivalKey, event)
-    }
-  }
-  const candidates: { arrivalKey: string; delivery: EventOf<'deliver'>; learned: EventOf<'learn'> }[] = []
-  for (const [key, { value, learned: learnEvents }] of index.replicaState) {
-    for (const [node, learned] of learnEvents) {
-      const arrivalKey = `${node} ${key}`
-      const cause = trace.events[learned.cause ?? -1]
-      const body = cause?.kind === 'deliver' ? index.sent[cause.message]?.event.body : undefined
-      const causeHasValue = body !== undefined && findValuesInBody(body, new Set([value])).size > 0
-      const delivery = causeHasValue && cause?.kind === 'deliver' ? cause : earliest.get(arrivalKey)
-      if (delivery !== undefined && delivery.id < learned.id)
-        candidates.push({ arrivalKey, delivery, learned })
-    }
-  }
   const arrivals: FirstArrivals = new Map()
-  for (const { arrivalKey, delivery, learned } of candidates.sort((a, b) => a.delivery.id - b.delivery.id)) {
-    const type = index.sent[delivery.message]?.event.body.type ?? ''
+  for (const { delivery, learned } of listInformingDeliveries(run)) {
+    const { type } = run.messageOf(delivery).event.body
     const isFromClient = isClient(delivery.src)
     const key = valueKey(learned.value)
     const sender = isFromClient ? undefined : arrivals.get(`${delivery.src} ${key}`)
     if (!isFromClient && sender === undefined) continue
-    arrivals.set(arrivalKey, {
+    arrivals.set(`${learned.node} ${key}`, {
       node: learned.node,
       key,
       value: learned.value,
@@ -75,6 +49,40 @@ export const findFirstArrivals = memoizePerRun((run): FirstArrivals => {
   }
   return arrivals
 })
+
+/**
+ * The delivery from which each node learned each value, in order. Prefers the one that caused the node to store the value,
+ * since an earlier one may have been only a digest. Falls back to the first one that contained the value.
+ */
+function listInformingDeliveries(run: Run) {
+  const earliest = findEarliestDeliveries(run)
+  return [...run.index.replicaState.values()]
+    .flatMap(({ learned }) => [...learned.values()])
+    .flatMap((learned) => {
+      const { node, value } = learned
+      const cause = run.trace.events[learned.cause ?? -1]
+      const causeHasValue =
+        cause?.kind === 'deliver' &&
+        findValuesInBody(run.messageOf(cause).event.body, new Set([value])).size > 0
+      const delivery = causeHasValue ? cause : earliest.get(`${node} ${valueKey(value)}`)
+      return delivery && delivery.id < learned.id ? { delivery, learned } : []
+    })
+    .sort((a, b) => a.delivery.id - b.delivery.id)
+}
+
+/** The first delivery to each node that contained each value, keyed like `FirstArrivals`. */
+function findEarliestDeliveries(run: Run): Map<string, EventOf<'deliver'>> {
+  const values = getWrittenValues(run, broadcastWorkload)
+  const earliest = new Map<string, EventOf<'deliver'>>()
+  for (const event of run.events('deliver')) {
+    if (isClient(event.dest)) continue
+    for (const value of findValuesInBody(run.messageOf(event).event.body, values)) {
+      const arrivalKey = `${event.dest} ${valueKey(value)}`
+      if (!earliest.has(arrivalKey)) earliest.set(arrivalKey, event)
+    }
+  }
+  return earliest
+}
 
 /** The arrivals along a value's path, from its origin to `arrival`. */
 export function getPropagationPath(arrivals: FirstArrivals, arrival: FirstArrival): FirstArrival[] {

@@ -49,29 +49,34 @@ export function checkReadsMatchState({ trace, index }: Run, { readType, valuesFi
     if (event.kind === 'learn') states.get(event.node)?.add(event.value)
     else if (event.kind === 'forget') states.get(event.node)?.delete(event.value)
     else if (event.kind === 'start') states.get(event.node)?.clear()
-    else if (event.kind === 'deliver' && reads.has(event.message)) {
-      const operation = reads.get(event.message)
-      const returned = operation?.reply?.body[valuesField]
+    else if (event.kind === 'deliver') {
+      const read = reads.get(event.message)
       // Skip delayed replies, because the state may have changed in the meantime.
-      if (operation === undefined || operation.reply?.at !== event.at || !Array.isArray(returned)) continue
-      const state = states.get(event.dest) ?? new Set<Value>()
-      const listed = new Set(returned)
-      const extra = (returned as Value[]).filter((value) => !state.has(value))
-      const [value] = [...extra, ...[...state].filter((stored) => !listed.has(stored))]
-      if (value === undefined) continue
-      // The reply may contain any JSON.
-      const reported = typeof value === 'string' || typeof value === 'number' ? value : undefined
-      const verb = extra.length > 0 ? 'included' : 'omitted'
-      return fail({
-        reason: extra.length > 0 ? 'read-has-extra-value' : 'read-omits-value',
-        message:
-          `${event.dest}'s "${readType}" reply to ${operation.client} ${verb} ${formatValue(value)}, ` +
-          'unlike its reply to the workbench at the same moment. ' +
-          'Both should match.',
-        value: reported,
-        steps: [step.requested(operation), step.replied(operation, reported)],
-      })
+      if (read?.reply?.at !== event.at) continue
+      const finding = compareRead(read, valuesField, states.get(event.dest) ?? new Set())
+      if (finding.kind === 'fails') return finding
     }
   }
   return holds
+}
+
+function compareRead(read: Operation, valuesField: string, state: Set<Value>): Finding {
+  const returned = read.reply?.body[valuesField]
+  if (!Array.isArray(returned)) return holds
+  const listed = new Set(returned)
+  const extra = (returned as Value[]).filter((value) => !state.has(value))
+  const omitted = [...state].filter((value) => !listed.has(value))
+  const [value] = [...extra, ...omitted]
+  if (value === undefined) return holds
+  // The reply may contain any JSON.
+  const reported = typeof value === 'string' || typeof value === 'number' ? value : undefined
+  const verb = extra.length > 0 ? 'included' : 'omitted'
+  return fail({
+    reason: extra.length > 0 ? 'read-has-extra-value' : 'read-omits-value',
+    message:
+      `${read.node}'s "${read.request.type}" reply to ${read.client} ${verb} ${formatValue(value)}, ` +
+      'unlike its reply to the workbench at the same moment. Both should match.',
+    value: reported,
+    steps: [step.requested(read), step.replied(read, reported)],
+  })
 }

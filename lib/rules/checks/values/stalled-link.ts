@@ -20,55 +20,117 @@ import {
   type StalledLink,
 } from './link-traffic.ts'
 
+/** The tries to get the value across the link. */
+type Attempts = {
+  /** The sender's messages with the value. If there are none, those of another node that crashed. */
+  copies: SentMessage[]
+  /** The sender's copy that the explanation follows. */
+  transmission: SentMessage | undefined
+  /** The messages without the value that were lost for good. */
+  lost: SentMessage[]
+}
+
+/** The failed attempts, and what happened on the link afterward. */
+type LinkHistory = Attempts & {
+  /** The ID of the attempts' last event. */
+  lastId: number
+  /** The time from which another attempt could have succeeded. */
+  retryableAt: number
+  recovery: EventOf<'heal' | 'start'> | undefined
+  /** The message after which one of the nodes stopped contacting the other. */
+  silence: SentMessage | undefined
+  /** The next messages that got through. */
+  exchange: SentMessage[]
+  /** A request that awaited its reply when the sender got the value. */
+  pending: SentMessage | undefined
+}
+
 /**
- * Tells what happened on the link: the last transmission of the value, the other messages that were lost for good, and
- * the next exchange between the two nodes. It quotes the program's messages, and doesn't guess what they mean.
+ * Explains why a value didn't cross a link, with the first of these that applies: a copy got through or is in flight, the
+ * sender lost the value, the sender never retried, or later messages left the value out. It quotes the program's
+ * messages, and doesn't guess what they mean.
  */
 export function explainStalledLink(run: Run, link: StalledLink): Step[] {
-  const { from, to, value, since, until, reachableAt = 0 } = link
-  const transmissions = findMessages(run, from, to, until).filter(
-    ({ event }) => isAfter(event, since) && containsValue(event.body, value),
-  )
-  // If a copy arrived, the receiver's first chance to store it says more than the sender's last try.
-  const transmission =
-    transmissions.find((other) => hasArrived(other) && other.event.at >= reachableAt) ?? transmissions.at(-1)
-  const copies = transmission ? transmissions : findCopiesBeforeCrash(run, link)
-  const lost = findUnrepeatedDrops(run, link, (transmission ?? copies.at(-1))?.drops[0]?.by)
-  const outcome = transmission && describeOutcome(run, link, transmission)
+  const attempts = findAttempts(run, link)
+  const { copies, transmission, lost } = attempts
   const steps = lost.map((message) => step.sent(message))
+
+  const outcome = transmission && describeOutcome(run, link, transmission)
   if (outcome) return [...steps, ...outcome]
-  if (copies.length > 0) steps.unshift(describeLastTransmission(copies, value))
 
-  const subject = { node: from, link: { from, to }, value }
-  const label = formatValue(value)
-  const limit = until < run.endsAt ? ` by ${formatTime(until)}` : ''
-  const loss = run.replicas.spansOf(from, value).at(-1)?.endEvent
-  if (loss?.kind === 'forget' && loss.at <= until) return [...steps, step.cause(step.stateChanged(loss))]
-  if (loss?.kind === 'crash' && loss.at <= until) {
-    if (!transmission && !link.isEncoded && !limit)
-      return [...steps, step.neverSent(since.at, from, to, value), step.fault(loss)]
-    const text = `${to} didn't get ${label} from another node${limit}.`
-    return [...steps, step.fault(loss), step.missing(loss.at, text, { node: to, value })]
-  }
+  if (copies.length > 0) steps.unshift(describeLastTransmission(copies, link.value))
+  const senderLoss = describeSenderLoss(run, link, attempts)
+  if (senderLoss) return [...steps, ...senderLoss]
 
+  const history = findHistory(run, link, attempts)
+  const missingRetry = describeMissingRetry(run, link, history)
+  if (missingRetry) return [...steps, missingRetry]
+
+  steps.push(...describeLaterTraffic(run, link, history))
+  const endAt = Math.max(history.retryableAt, ...steps.map(({ at }) => at))
+  if (link.isEncoded) return [...steps, describeEncodedSends(run, link, endAt)]
+  return [...steps, ...describeMissingSend(run, link, history, endAt)]
+}
+
+function findAttempts(run: Run, link: StalledLink): Attempts {
+  const { value, reachableAt = 0 } = link
+  const own = findSends(run, link).filter(({ event }) => containsValue(event.body, value))
+  // If a copy arrived, the receiver's first chance to store it says more than the sender's last try.
+  const transmission = own.find((copy) => hasArrived(copy) && copy.event.at >= reachableAt) ?? own.at(-1)
+  const copies = transmission ? own : findCopiesBeforeCrash(run, link)
+  const knownPartition = (transmission ?? copies.at(-1))?.drops[0]?.by
+  return { copies, transmission, lost: findUnrepeatedDrops(run, link, knownPartition) }
+}
+
+function findHistory(run: Run, link: StalledLink, attempts: Attempts): LinkHistory {
+  const { since, until, reachableAt = 0 } = link
+  const { transmission, lost } = attempts
   const drop = transmission?.drops[0]
   const recovery = drop && findRecovery(run, drop, until)
-  const silence = findSilence(run, link, transmission)
   const lastId = Math.max(transmission?.event.id ?? since.id, ...lost.map(({ event }) => event.id))
-  const exchange = findNextExchange(run, link, lastId, transmission)
-  const pending = transmission ? undefined : findPendingRequest(run, link)
-  if (pending?.reply) steps.push(step.sent(pending), step.received(pending.reply))
-  const at = Math.max(reachableAt, (recovery ?? drop ?? transmission?.deliveries[0] ?? since).at)
-  if (transmission && !transmission.isReply && !link.isEncoded && lost.length + exchange.length === 0) {
-    const prefix = recovery ? `${describeRecovery(run, recovery).text} ` : ''
-    const wasOnlyTry = transmissions.length === 1 && until >= run.endsAt
-    const interval = `between ${formatTime(transmission.event.at)} and ${formatTime(until)}`
-    const text = wasOnlyTry
-      ? `${prefix}${from} never resent ${label} to ${to}.`
-      : `${prefix}${from} didn't resend ${label} to ${to} ${interval}.`
-    return [...steps, step.missing(at, text + describeLaterSend(run, link), subject)]
+  return {
+    ...attempts,
+    lastId,
+    retryableAt: Math.max(reachableAt, (recovery ?? drop ?? transmission?.deliveries[0] ?? since).at),
+    recovery,
+    silence: findSilence(run, link, transmission),
+    exchange: findNextExchange(run, link, lastId, transmission),
+    pending: transmission ? undefined : findPendingRequest(run, link),
   }
+}
 
+/** The last steps, if the sender discarded the value or crashed before the deadline. */
+function describeSenderLoss(run: Run, link: StalledLink, { transmission }: Attempts): Step[] | undefined {
+  const { from, to, value, since, until } = link
+  const loss = run.replicas.spansOf(from, value).at(-1)?.endEvent
+  if (loss === undefined || loss.at > until) return undefined
+  if (loss.kind === 'forget') return [step.cause(step.stateChanged(loss))]
+  if (loss.kind !== 'crash') return undefined
+  if (!transmission && !link.isEncoded && until >= run.endsAt)
+    return [step.neverSent(since.at, from, to, value), step.fault(loss)]
+  const text = `${to} didn't get ${formatValue(value)} from another node${formatDeadline(run, link)}.`
+  return [step.fault(loss), step.missing(loss.at, text, { node: to, value })]
+}
+
+/** The last step, if the sender pushed the value, and nothing else happened on the link. */
+function describeMissingRetry(run: Run, link: StalledLink, history: LinkHistory): Step | undefined {
+  const { from, to, value, until } = link
+  const { copies, transmission, lost, exchange, recovery, retryableAt } = history
+  const hasOtherTraffic = lost.length + exchange.length > 0
+  if (!transmission || transmission.isReply || link.isEncoded || hasOtherTraffic) return undefined
+  const prefix = recovery ? `${describeRecovery(run, recovery).text} ` : ''
+  const wasOnlyTry = copies.length === 1 && until >= run.endsAt
+  const interval = `between ${formatTime(transmission.event.at)} and ${formatTime(until)}`
+  const text = wasOnlyTry
+    ? `${from} never resent ${formatValue(value)} to ${to}.`
+    : `${from} didn't resend ${formatValue(value)} to ${to} ${interval}.`
+  return step.missing(retryableAt, prefix + text + describeLaterSend(run, link), toSubject(link))
+}
+
+/** The messages that the two nodes exchanged instead, or the one after which they stopped. */
+function describeLaterTraffic(run: Run, { value, until }: StalledLink, history: LinkHistory): Step[] {
+  const { transmission, lost, pending, recovery, silence, exchange, lastId, retryableAt } = history
+  const steps = pending?.reply ? [step.sent(pending), step.received(pending.reply)] : []
   if (recovery) steps.push(describeRecovery(run, recovery))
   if (silence) {
     const { src, dest, body, at: sentAt } = silence.event
@@ -76,35 +138,57 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
     const last = silence.reply && isLost(silence.reply) ? silence.reply : silence
     if (!shown.includes(last)) steps.push(step.sent(last))
     const text = `${src} sent ${dest} no further "${body.type}" between ${formatTime(sentAt)} and ${formatTime(until)}.`
-    const silentAt = Math.max(at, sentAt, silence.reply?.event.at ?? 0)
-    steps.push(step.cause(step.missing(silentAt, text, { node: src, link: { from: src, to: dest }, value })))
+    const silentAt = Math.max(retryableAt, sentAt, silence.reply?.event.at ?? 0)
+    steps.push(step.cause(step.missing(silentAt, text, toSubject({ from: src, to: dest, value }))))
   } else if (!pending || !carriesValues(run, pending))
     steps.push(...exchange.map((message) => describeReceipt(message, lastId)))
+  return steps
+}
 
-  const endAt = Math.max(at, ...steps.map((other) => other.at))
-  if (link.isEncoded) {
-    const sends = findMessages(run, from, to, until).filter(({ event }) => isAfter(event, since))
-    const text = `From ${formatTime(since.at)} on, ${from} sent ${to} ${pluralize(sends.length, 'message')}${limit}`
-    if (sends.length === 0) return [...steps, step.missing(endAt, `${text}.`, subject)]
-    const arrived = sends.filter(hasArrived).length
-    return [...steps, step.note(endAt, `${text}, and ${arrived} arrived. ${customEncodingNote}`, subject)]
-  }
+/** Counts the sender's messages. Any of them may have carried the value, in an encoding that we can't read. */
+function describeEncodedSends(run: Run, link: StalledLink, at: number): Step {
+  const { from, to, since } = link
+  const sends = findSends(run, link)
+  const count = pluralize(sends.length, 'message')
+  const text = `From ${formatTime(since.at)} on, ${from} sent ${to} ${count}${formatDeadline(run, link)}`
+  if (sends.length === 0) return step.missing(at, `${text}.`, toSubject(link))
+  const arrived = sends.filter(hasArrived).length
+  return step.note(at, `${text}, and ${arrived} arrived. ${customEncodingNote}`, toSubject(link))
+}
+
+/** Says that the value wasn't sent, and names the sender unless it has an excuse. */
+function describeMissingSend(run: Run, link: StalledLink, history: LinkHistory, at: number): Step[] {
+  const { from, to, value, since, until } = link
+  const { transmission, lost, pending, silence, exchange, lastId } = history
+  const label = formatValue(value)
+  const batches = describeBatches(run, link, lastId)
   // The sender may have had no reason to send, if the receiver's request was lost or if it didn't know of a restart.
   const isSenderExcused =
     since.kind === 'crash' || (silence ? [silence] : lost).some(({ event }) => event.src === to)
   const sends = run.messages({ to, carrying: value }).filter(({ event }) => event.at <= until)
-  if (isSenderExcused && !sends.some(({ event }) => event.at > endAt)) {
-    const text = `No ${sends.length > 0 ? 'later ' : ''}message to ${to} carried ${label}${limit}.`
-    return [...steps, step.missing(endAt, text + describeBatches(run, link, lastId), { node: to, value })]
+  if (isSenderExcused && !sends.some(({ event }) => event.at > at)) {
+    const text = `No ${sends.length > 0 ? 'later ' : ''}message to ${to} carried ${label}${formatDeadline(run, link)}.`
+    return [step.missing(at, text + batches, { node: to, value })]
   }
   const when = transmission ? ' again' : since.kind === 'crash' ? ' after the crash' : ''
-  const text = `${from} didn't send ${label} to ${to}${when} by ${formatTime(until)}.${describeLaterSend(run, link)}`
-  const isUnused = !transmission && !silence && !pending && exchange.length === 0
-  return [
-    ...steps,
-    step.missing(endAt, `${text}${describeBatches(run, link, lastId)}`, subject),
-    ...(isUnused ? summarizeSends(run, value, from, endAt, until) : []),
-  ]
+  const text = `${from} didn't send ${label} to ${to}${when} by ${formatTime(until)}.`
+  const missing = step.missing(at, text + describeLaterSend(run, link) + batches, toSubject(link))
+  const isLinkUnused = !transmission && !silence && !pending && exchange.length === 0
+  return isLinkUnused ? [missing, ...summarizeSends(run, value, from, at, until)] : [missing]
+}
+
+/** The sender's messages to the receiver while the link was stalled. */
+function findSends(run: Run, { from, to, since, until }: StalledLink): SentMessage[] {
+  return findMessages(run, from, to, until).filter(({ event }) => isAfter(event, since))
+}
+
+function toSubject({ from, to, value }: Pick<StalledLink, 'from' | 'to' | 'value'>) {
+  return { node: from, link: { from, to }, value }
+}
+
+/** Empty if the deadline is the end of the run. */
+function formatDeadline(run: Run, { until }: StalledLink): string {
+  return until < run.endsAt ? ` by ${formatTime(until)}` : ''
 }
 
 /** The lost copies from the last node to send the receiver the value, if that node then crashed. */
@@ -150,9 +234,9 @@ export function summarizeSends(run: Run, value: Value, node: string, at: number,
   )
 }
 
-/** The last step, if the last transmission was still in flight, or if the receiver could have stored the value. */
+/** The last steps, if the transmission was still in flight, or if the receiver could have stored the value. */
 function describeOutcome(run: Run, link: StalledLink, message: SentMessage): Step[] | undefined {
-  const { from, to, value, until, reachableAt = 0 } = link
+  const { to, value, until, reachableAt = 0 } = link
   const { event, deliveries, drops, isReply, reply } = message
   const sent = step.sent(message, value)
   const [drop] = drops
@@ -162,8 +246,8 @@ function describeOutcome(run: Run, link: StalledLink, message: SentMessage): Ste
     return [step.cause({ ...sent, node: to })]
   if (isLost(message) || (delivery && delivery.at < reachableAt)) return undefined
   if (delivery === undefined || delivery.at > until) {
-    const subject = { node: from, link: { from, to }, value }
-    return [sent, step.note(Math.min(until, run.trace.end.at), 'The message was still in flight.', subject)]
+    const at = Math.min(until, run.trace.end.at)
+    return [sent, step.note(at, 'The message was still in flight.', toSubject(link))]
   }
   if (reply?.event.body.type === 'error') {
     const { code, text } = reply.event.body

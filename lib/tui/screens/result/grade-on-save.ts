@@ -14,6 +14,17 @@ import { findBuildError, resultSlot } from './state.ts'
 /** What came before the background grading: the task was opened, one save, a series of saves, or a pause after either. */
 type Activity = 'opened' | 'saved' | 'typing' | 'paused'
 
+/** Where the learner is when a background grading has something to show. */
+type Attention =
+  /** On the result screen, which changes in place. */
+  | 'on-result'
+  /** On the task's pages after a save, so the result screen opens. */
+  | 'awaiting-result'
+  /** On the task's pages to read them. The result is replaced, but doesn't open. */
+  | 'reading-task'
+  /** On another screen, which may depend on the old result. The new one waits until the learner comes back. */
+  | 'elsewhere'
+
 export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEffect[] {
   const { services, dispatch, getState } = store
   let activity: Activity = 'opened'
@@ -40,29 +51,32 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
 
   /** Replaces the task's result with the background grading, unless that would interrupt the learner. */
   function present(task: TaskState, next: RunState): void {
-    if (activity === 'typing') return
-    const isOnResult = resultSlot.isOnTop(getState())
-    const isOnTask = taskSlot.isOnTop(getState())
-    const wasSaved = activity !== 'opened'
-    const keepsReading = task.staysOnPage && !hasPassed(next)
-    const opensResult = isOnTask && wasSaved && !keepsReading
-    const showsResult = isOnResult || opensResult
-    // A quick result takes one frame. A slow one shows its progress, unless that would only hide the last result.
-    const showsProgress = showsResult && activity === 'paused' && hasNews(next, task)
-    if (next.outcome.kind === 'running' && !showsProgress) return
+    const attention = findAttention(task, next)
+    if (!isReady(task, next, attention)) return
     const buildError = findBuildError(next.outcome)
-    if (!isOnResult && !isOnTask) {
+    if (attention === 'elsewhere') {
       if (task.regrading !== 'unseen') dispatch(taskSlot.set({ regrading: 'unseen', buildError }))
       return
     }
     grading.leaveBackground()
     if (buildError && isWorthKeeping(task.run)) dispatch(taskSlot.set({ regrading: undefined, buildError }))
-    else
-      dispatch(
-        taskSlot.set({ ...upToDate, run: next, regrading: showsResult ? undefined : 'unseen' }),
-        ...(opensResult ? [resultSlot.push({})] : []),
-      )
+    else dispatch(...replaceResult(next, attention))
     store.events.emit('input')
+  }
+
+  function findAttention(task: TaskState, next: RunState): Attention {
+    if (resultSlot.isOnTop(getState())) return 'on-result'
+    if (!taskSlot.isOnTop(getState())) return 'elsewhere'
+    if (activity === 'opened' || (task.staysOnPage && !hasPassed(next))) return 'reading-task'
+    return 'awaiting-result'
+  }
+
+  /** A quick grading appears in one frame. A slow one shows its progress after a pause, if the learner would see it. */
+  function isReady(task: TaskState, next: RunState, attention: Attention): boolean {
+    if (activity === 'typing') return false
+    if (next.outcome.kind !== 'running') return true
+    if (attention === 'reading-task' || attention === 'elsewhere') return false
+    return activity === 'paused' && hasNews(next, task)
   }
 
   /** Replaces the task's watcher, and so forgets any change that it hasn't reported. */
@@ -113,6 +127,18 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
   )
 
   return [workspaceWatcher, handover, resultTracker, { sync }, createQueueGrader(store, grading)]
+}
+
+/** The actions that make `run` the task's result. */
+function replaceResult(run: RunState, attention: Exclude<Attention, 'elsewhere'>) {
+  switch (attention) {
+    case 'on-result':
+      return [taskSlot.set({ ...upToDate, run })]
+    case 'awaiting-result':
+      return [taskSlot.set({ ...upToDate, run }), resultSlot.push({})]
+    case 'reading-task':
+      return [taskSlot.set({ ...upToDate, run, regrading: 'unseen' })]
+  }
 }
 
 /** Whether an unfinished grading has more to show than the result that it would replace. */

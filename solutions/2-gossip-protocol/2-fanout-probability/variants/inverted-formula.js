@@ -99,21 +99,7 @@ function epidemic(nodes, k, rounds) {
         /** @type {Map<number, number>} */
         const afterSender = new Map()
         for (const [reached, p] of beforeSender) {
-          // Pick k peers one at a time, tracking the distribution of how many
-          // were uninformed.
-          let beforePick = new Map([[0, p]])
-          for (let pick = 0; pick < k; pick++) {
-            /** @type {Map<number, number>} */
-            const afterPick = new Map()
-            for (const [hits, q] of beforePick) {
-              const hitProbability =
-                (nodes - reached - hits) / (nodes - 1 - pick)
-              addTo(afterPick, hits + 1, q * hitProbability)
-              addTo(afterPick, hits, q * (1 - hitProbability))
-            }
-            beforePick = afterPick
-          }
-          for (const [hits, q] of beforePick)
+          for (const [hits, q] of countHits(nodes, k, reached, p))
             if (q > 0) addTo(afterSender, reached + hits, q)
         }
         beforeSender = afterSender
@@ -124,6 +110,27 @@ function epidemic(nodes, k, rounds) {
     distribution = afterRound
   }
   return 1 - (distribution.get(nodes) ?? 0)
+}
+
+/**
+ * Picks k peers one at a time, and splits the probability p by how many of them
+ * were uninformed.
+ * @param {number} nodes @param {number} k
+ * @param {number} reached @param {number} p
+ */
+function countHits(nodes, k, reached, p) {
+  let beforePick = new Map([[0, p]])
+  for (let pick = 0; pick < k; pick++) {
+    /** @type {Map<number, number>} */
+    const afterPick = new Map()
+    for (const [hits, q] of beforePick) {
+      const hitProbability = (nodes - reached - hits) / (nodes - 1 - pick)
+      addTo(afterPick, hits + 1, q * hitProbability)
+      addTo(afterPick, hits, q * (1 - hitProbability))
+    }
+    beforePick = afterPick
+  }
+  return beforePick
 }
 
 /**

@@ -52,14 +52,7 @@ export default function (node: Node<'5.3'>) {
     for (const element of candidates) {
       const localDots = elements.get(element) ?? {}
       const remoteDots = remoteElements.get(element) ?? {}
-      const liveDots: Dots = {}
-      for (const [id, counter] of Object.entries(localDots)) {
-        if (remoteDots[id] === counter || counter > (remote.seen[id] ?? 0))
-          liveDots[id] = counter
-      }
-      for (const [id, counter] of Object.entries(remoteDots)) {
-        if (counter > (seen[id] ?? 0)) liveDots[id] = counter
-      }
+      const liveDots = mergeDots(localDots, remoteDots, remote.seen)
       if (Object.keys(liveDots).length > 0) merged.set(element, liveDots)
     }
     elements = merged
@@ -69,6 +62,18 @@ export default function (node: Node<'5.3'>) {
       seen = { ...seen, [id]: Math.max(seen[id] ?? 0, counter) }
     }
   })
+
+  function mergeDots(localDots: Dots, remoteDots: Dots, remoteSeen: Dots) {
+    const liveDots: Dots = {}
+    for (const [id, counter] of Object.entries(localDots)) {
+      if (remoteDots[id] === counter || counter > (remoteSeen[id] ?? 0))
+        liveDots[id] = counter
+    }
+    for (const [id, counter] of Object.entries(remoteDots)) {
+      if (counter > (seen[id] ?? 0)) liveDots[id] = counter
+    }
+    return liveDots
+  }
 
   node.every(gossipIntervalMs, () => {
     for (const peer of samplePeers(node))

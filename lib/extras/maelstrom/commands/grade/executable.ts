@@ -60,7 +60,7 @@ export async function gradeExecutable(
   const { report, featuredRun } = result
   await reporter?.add(result)
   if (reporter === undefined) await printReport(report, featuredRun, options, context)
-  else await reporter.print()
+  else await reporter.finish()
   // Recorded last, so that the learner sees the verdict even if the disk is full.
   recordOtherLanguage(job, report, seed, context)
   noteUnrecordedPass(job, report, context)

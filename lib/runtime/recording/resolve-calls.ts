@@ -1,0 +1,96 @@
+import { groupBy } from '../../common/collections.ts'
+import { startupLabel } from '../../simulator/trace/event.ts'
+import type { CodeLine, ExecutedLine, RecordedCall, VariableChange } from '../program/code-recording.ts'
+import type { ProbedCall } from '../program/probe-api.ts'
+import type { InstrumentedProgram } from './instrument.ts'
+
+/** A node's variables: the formatted value at each path. A path is an array of names, as JSON. */
+type Variables = Map<string, string>
+
+/**
+ * Expands the probe's compact reports. The probe names a place in the code by a number, its site, and reports only a
+ * variable's new value. A recorded call has source lines instead, and the old value too.
+ */
+export function resolveCalls(calls: ProbedCall[], program: InstrumentedProgram): RecordedCall[] {
+  const { sites, localNames } = program
+  const resolveLines = createLineResolver(program)
+  const locate = <Item>(item: Item, site: number) => (sites[site] ? { ...item, line: sites[site] } : item)
+  const resolveLocal = ([site, value]: [number, string | null]) => {
+    const local = localNames.get(site)
+    return local && sites[site] ? { ...local, value: value ?? undefined, line: sites[site] } : []
+  }
+  const variablesByNode = new Map<string, Variables>()
+  return calls.map(({ timers, locals, ...call }) => {
+    const variables: Variables = variablesByNode.get(call.node) ?? new Map()
+    variablesByNode.set(call.node, variables)
+    const lostInRestart = call.activity === startupLabel ? removeAll(variables) : []
+    const changes = call.changes.map(([path, value, site]) =>
+      locate(applyChange(variables, path, value), site),
+    )
+    return {
+      ...call,
+      ...(timers && { timers: timers.map(([action, site]) => locate(action, site)) }),
+      ...(locals && { locals: locals.flatMap(resolveLocal) }),
+      lines: resolveLines(call.lines),
+      sends: call.sends.map(([eventId, site]) => locate({ eventId }, site)),
+      changes: [...lostInRestart, ...changes],
+      caught: call.caught.flatMap(([site, error]) => (sites[site] ? { error, line: sites[site] } : [])),
+    }
+  })
+}
+
+/** Returns a function that turns a call's counters, as alternating sites and counts, into its lines. */
+function createLineResolver({ sites, counters }: InstrumentedProgram) {
+  // The sites of one line share a `CodeLine` object.
+  const countersByLine = groupBy(counters, ({ site }) => sites[site])
+  return (probed: ProbedCall['lines']): ExecutedLine[] => {
+    const countsByLine = new Map<CodeLine, Map<number, number>>()
+    for (let index = 0; index < probed.length; index += 2) {
+      const site = probed[index] as number
+      const count = probed[index + 1] as number
+      const line = sites[site]
+      if (line) countsByLine.set(line, (countsByLine.get(line) ?? new Map()).set(site, count))
+    }
+    return Array.from(countsByLine, ([line, counts]) =>
+      summarizeLine(line, countersByLine.get(line) ?? [], counts),
+    )
+  }
+}
+
+/** How often a line ran, and which parts, if not all. `counts` has the line's sites that ran, and `counters` all of them. */
+function summarizeLine(
+  { file, line }: CodeLine,
+  counters: InstrumentedProgram['counters'],
+  counts: Map<number, number>,
+): ExecutedLine {
+  // A statement runs once, however often it calls its callback.
+  const statementCounts = counters
+    .filter(({ kind }) => kind === 'statement')
+    .flatMap(({ site }) => counts.get(site) ?? [])
+  const count = Math.max(...(statementCounts.length > 0 ? statementCounts : counts.values()))
+  if (counters.every(({ site }) => counts.has(site))) return { file, line, count }
+  const statements = counters.map(({ site, column, kind }) => ({
+    column,
+    hasStarted: counts.has(site),
+    ...(kind === 'operand' && { isOperand: true }),
+  }))
+  return { file, line, count, statements }
+}
+
+/** Removes the newest paths first, so that an entry goes before the collection that holds it. */
+function removeAll(variables: Variables): VariableChange[] {
+  return [...variables.keys()].reverse().map((path) => applyChange(variables, path, null))
+}
+
+/** Sets the value at a path, or removes it if `to` is null. */
+function applyChange(variables: Variables, path: string, to: string | null): VariableChange {
+  const change: VariableChange = { path: JSON.parse(path) as string[] }
+  const from = variables.get(path)
+  if (from !== undefined) change.from = from
+  if (to === null) variables.delete(path)
+  else {
+    change.to = to
+    variables.set(path, to)
+  }
+  return change
+}
