@@ -13,24 +13,24 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
-    name: ${{ matrix.script }} on Node ${{ matrix.node }}
+  # .ci/run has the list of checks and their prerequisites. This job hasn't run on GitHub yet.
+  check:
+    name: Node ${{ matrix.node }}
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
         node: [20, 22, 24, 26]
-        # The parts of `npm run check`.
-        script: [lint, test, 'test:slow', examples]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
           node-version: ${{ matrix.node }}
-          cache: npm
-      - run: npm ci --engine-strict
-      - run: npm run ${{ matrix.script }}
+      # Ubuntu's AppArmor policy blocks the user namespaces that bubblewrap needs.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      # The script installs the prerequisites as root, and then tests as another user.
+      - run: sudo env "PATH=$PATH" .ci/run
 
   # The test suite has never run on these platforms, and these commands have only run under Wine.
   # Remove continue-on-error once the job has passed.
