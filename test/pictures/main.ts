@@ -49,17 +49,18 @@ async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise
   terminal.press(keys.enter)
   setCaption('See an earlier design fall short')
   await hold(4500, 'our solution to')
-  terminal.press(keys.tab)
+  await pressEnterUntil('[Idea]')
   setCaption('Learn the idea that fixes it')
-  await hold(4500, '[Idea]')
-  terminal.press('w')
+  await hold(4000, '[Idea]')
+  await pressEnterUntil('enter find out')
+  setCaption('Predict what will happen')
+  await hold(3500, 'Predict:')
+  terminal.press(keys.enter)
   await terminal.waitForText('space pause')
   setCaption('Watch it work')
   await play(5000, 'space play')
-  await hold(3000, 'space play')
-  terminal.press(keys.esc)
-  await terminal.waitForText('[Idea]')
-  terminal.press(keys.tab)
+  await hold(4000, 'space play')
+  await pressEnterUntil('[Goal]')
   setCaption('Write your program, and save it')
   await hold(2000, '[Goal]')
   saveProgram('mistakes/fire-and-forget.ts')
@@ -75,7 +76,8 @@ async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise
   setCaption('A pass shows what your program did, in its own numbers')
   await hold(4500, 'Still breaks')
 
-  const title = 'A lesson in Gossip Workbench: the problem, the idea, a failed attempt and a pass'
+  const title =
+    'A lesson in Gossip Workbench: the problem, the idea, a prediction, a failed attempt and a pass'
   writeFileSync(
     path.join(outDir, 'demo.svg'),
     renderAnimation(title, { ...size, rows: size.rows + 1 }, frames),
@@ -110,6 +112,15 @@ async function captureOtherScreens(): Promise<void> {
   await terminal.waitForText('Answer aloud')
   terminal.press(keys.enter, '1', '3')
   await saveScreenshot('practice', 'save 2 of 3')
+}
+
+/** Enter first shows the rest of a page, so a step of the course can take several. */
+async function pressEnterUntil(text: string): Promise<void> {
+  for (let presses = 0; presses < 5 && !terminal.screen().join().includes(text); presses++) {
+    terminal.press(keys.enter)
+    await waitForStill(terminal, 'esc back')
+  }
+  await terminal.waitForText(text)
 }
 
 function saveProgram(program: string): void {

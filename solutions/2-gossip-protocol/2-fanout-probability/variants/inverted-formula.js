@@ -100,7 +100,7 @@ function epidemic(nodes, k, rounds) {
         const afterSender = new Map()
         for (const [reached, p] of beforeSender) {
           for (const [hits, q] of countHits(nodes, k, reached, p))
-            if (q > 0) addTo(afterSender, reached + hits, q)
+            addTo(afterSender, reached + hits, q)
         }
         beforeSender = afterSender
       }
@@ -130,7 +130,7 @@ function countHits(nodes, k, reached, p) {
     }
     beforePick = afterPick
   }
-  return beforePick
+  return [...beforePick].filter(([, q]) => q > 0)
 }
 
 /**
