@@ -1,6 +1,5 @@
 // Runs the calculator's default model in the simulator, so that a learner can watch a run beside its prediction.
 
-import type { RoundCounts } from '../../analysis/table/rounds-frame.ts'
 import type { PlainGossip } from '../../rules/grader/grader.ts'
 import { nodeIds } from '../../rules/scenarios/topologies.ts'
 import type { NodeHost, ProgramInstance } from '../../simulator/cluster/program.ts'
@@ -18,6 +17,8 @@ export const gossipLimits: PlainGossip = { nodes: 1000, fanout: 30, loss: 0.5 }
 
 /** The calculator's default probability of reaching every node. */
 export const gossipTarget = 0.99
+
+type RoundCounts = Record<'sends' | 'arrivals' | 'duplicates' | 'drops', number>
 
 export type GossipRun = {
   gossip: PlainGossip

@@ -1,7 +1,6 @@
-import type { TableFrame } from '../../analysis/table/frame.ts'
-import { layOutRounds } from '../../analysis/table/rounds-frame.ts'
+import type { FrameColumn, FrameRow, TableFrame } from '../../analysis/table/frame.ts'
 import { sum } from '../../common/collections.ts'
-import { formatNumber, formatPercent, pluralize } from '../../common/format.ts'
+import { formatNumber, formatPercent, formatPortion, pluralize } from '../../common/format.ts'
 import { type GossipRun, gossipTarget } from '../../demos/fanout/gossip-run.ts'
 import type { ReachStats } from '../../theory/exact/gossip-params.ts'
 import { meetsTarget } from '../../theory/minimum-fanout.ts'
@@ -20,14 +19,48 @@ export function describeGossipRule({ gossip }: GossipRun): string {
   return `One node starts with a value. In each round, every node that has the value sends it to ${peers}.`
 }
 
+/** One row for each round. The rounds after `current` show only the prediction. */
 export function buildGossipFrame({ gossip, rounds, predictions }: GossipRun, current: number): TableFrame {
   const { nodes } = gossip
   const reach = predictions.map(({ missed }) => nodes - missed)
   const sent = sum(rounds.slice(0, current + 1).map(({ sends }) => sends))
+  let reached = 0
+  const rows = rounds.map(({ arrivals, sends, duplicates, drops }, round): FrameRow => {
+    reached += arrivals
+    const predicted = reach[round]
+    const prediction = predicted === undefined ? [] : [{ text: formatPortion(predicted, nodes, 1) }]
+    const label = String(round)
+    if (round > current) return { label, cells: [{}, ...prediction] }
+    return {
+      label,
+      isSelected: round === current,
+      cells: [
+        { text: `${reached}/${nodes}` },
+        ...prediction,
+        ...[sends, arrivals, duplicates, drops].map((count) => ({ text: String(count) })),
+        { bar: { length: reached / nodes, line: predicted && predicted / nodes } },
+      ],
+    }
+  })
   return {
-    ...layOutRounds({ nodes, rounds, reach, current }, Infinity),
     headline: `${pluralize(sent, 'message')} sent in ${pluralize(current, 'round')}`,
+    marks: [],
+    corner: 'round',
+    labelWidth: 0,
+    columns: [
+      { ...createColumn('reached', `${nodes}/${nodes}`.length), isSummary: false },
+      ...['predicted', 'sent', 'new', 'dups', 'dropped'].map((label) => createColumn(label)),
+      { label: '', width: 8, isSummary: true, grows: true },
+    ],
+    rows,
+    isCompact: false,
+    omittedColumns: [0, 0],
+    omittedRows: '',
   }
+}
+
+function createColumn(label: string, width = 5): FrameColumn {
+  return { label, width: Math.max(label.length, width), isSummary: true, isNumeric: true }
 }
 
 /** The run's rounds, and then the rounds that a typical run needs and that the calculator's default target needs. */

@@ -1,16 +1,11 @@
-import { hasRounds } from '../../analysis/propagation/gossip-rounds.ts'
 import { hasReplicaState } from '../../analysis/propagation/network-view.ts'
 import { compareReplicas, hasMarks } from '../../analysis/replicas/compare.ts'
 import { buildTableFrame, type FrameOptions } from '../../analysis/table/build-frame.ts'
 import type { TableFrame } from '../../analysis/table/frame.ts'
-import { buildRoundsFrame } from '../../analysis/table/rounds-frame.ts'
 import { type RunViewerState, seek } from './viewer-state.ts'
 
-/**
- * `overview` picks the table that suits the run. `nodes` and `rounds` have a row for each node or gossip round, and
- * `chart` is the task's own chart.
- */
-export type TableMode = 'overview' | 'nodes' | 'rounds' | 'chart'
+/** `overview` picks the table that suits the run, `nodes` has a row for each node, and `chart` is the task's own chart. */
+export type TableMode = 'overview' | 'nodes' | 'chart'
 
 export function hasTable({ network, chart }: RunViewerState): boolean {
   return hasReplicaState(network) || chart !== undefined
@@ -18,9 +13,7 @@ export function hasTable({ network, chart }: RunViewerState): boolean {
 
 /** The table at the viewer's clock, with its selection in view. */
 export function buildViewerFrame(viewer: RunViewerState, mode: TableMode, maxRows: number): TableFrame {
-  const { network, at, flow } = viewer
-  if (mode === 'rounds' && flow.value && hasRounds(network))
-    return buildRoundsFrame(network, at, flow.value, maxRows)
+  const { network, at } = viewer
   return buildTableFrame(network, at, {
     ...getFrameOptions(viewer),
     maxRows,

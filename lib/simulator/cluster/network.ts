@@ -147,7 +147,7 @@ export class SimNetwork {
   }
 }
 
-export function sampleLatency(latency: Latency, rng: Rng): number {
+function sampleLatency(latency: Latency, rng: Rng): number {
   switch (latency.kind) {
     case 'constant':
       return latency.ms

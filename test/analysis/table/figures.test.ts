@@ -1,14 +1,11 @@
-import { assert, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { buildNetworkView } from '../../../lib/analysis/propagation/network-view.ts'
 import { buildTableFrame } from '../../../lib/analysis/table/build-frame.ts'
 import type { TableFrame } from '../../../lib/analysis/table/frame.ts'
-import { buildRoundsFrame } from '../../../lib/analysis/table/rounds-frame.ts'
 import { getMessagesPerOperation } from '../../../lib/render/viewer/live-viewer.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { broadcast, floodTrace, line } from '../../render/flood.ts'
 import { findCell } from '../../support/frames.ts'
-import { createFullStateProgram } from '../../support/programs.ts'
-import { simulateProgram } from '../../support/run.ts'
 
 const readRow = (frame: TableFrame, row: string, ...columns: string[]) =>
   columns.map((column) => findCell(frame, row, column).text)
@@ -57,38 +54,5 @@ describe('a value that a partition strands, among nine that reach every node', (
     const frame = buildTableFrame(network, 1100, { ...options, maxRows: 3 })
     expect(frame.marks).toEqual([])
     expect(frame.rows.map(({ label }) => label)).toEqual(labels)
-  })
-})
-
-describe('the rounds of three nodes that gossip to each other every 100 ms', () => {
-  function frameAt(at: number, plan: Partial<Plan>) {
-    const { trace } = simulateProgram(createFullStateProgram(100), {
-      nodes: ['n1', 'n2', 'n3'],
-      operations: [broadcast(50, 'n1', 1001)],
-      until: 1000,
-      ...plan,
-    })
-    const network = buildNetworkView(trace)
-    const [value] = network.propagation.values
-    assert(value)
-    return buildRoundsFrame(network, at, value, 10)
-  }
-
-  it.each<[Partial<Plan>, string]>([
-    [{}, '3/3 2 2 0 0'],
-    [{ duplicate: 1 }, '3/3 2 2 2 0'],
-    [{ faults: [{ kind: 'crash', node: 'n3', at: 10 }] }, '2/3 2 1 0 1'],
-  ])('accounts for every copy with %j', (plan, counts) => {
-    expect(readRow(frameAt(150, plan), '1', 'reached', 'sent', 'new', 'dups', 'dropped').join(' ')).toBe(
-      counts,
-    )
-  })
-
-  it('predicts 1 + 2 × 0.8 nodes after a round with 20% loss', () => {
-    expect(readRow(frameAt(150, { loss: 0.2 }), '1', 'predicted')).toEqual(['2.6'])
-  })
-
-  it("doesn't subtract an earlier duplicate from the messages in flight", () => {
-    expect(frameAt(205, { deliveryDelays: { 'n1>n2#1': [10, 20] } }).headline).toContain('6 in flight')
   })
 })

@@ -1,6 +1,5 @@
 import stringWidth from 'string-width'
 import { expect, it } from 'vitest'
-import { hasRounds, listRounds, predictReach } from '../../../lib/analysis/propagation/gossip-rounds.ts'
 import {
   buildNetworkView,
   hasPropagation,
@@ -43,7 +42,7 @@ function listStates(network: NetworkView): string[] {
 
 function expectToFit(network: NetworkView) {
   const viewer = { ...createViewer(network.trace, undefined), at: network.propagation.end / 2, node: 'n2' }
-  for (const mode of ['overview', 'nodes', 'rounds'] as const)
+  for (const mode of ['overview', 'nodes'] as const)
     for (const width of [36, 60, 76, 116])
       for (const height of [5, 16, 32]) {
         const lines = renderRunTable(viewer, mode, { ...style, width, height })
@@ -118,21 +117,6 @@ it('names every counter that a narrow table hides', () => {
 it('counts a forward as a duplicate once it reaches a node that has the value', () => {
   const network = buildNetworkView(floodTrace(ring(3), [broadcast(100, 'n1', 7)]))
   expect([119, 120].map((at) => countDuplicates(network, 'n2', at))).toEqual([0, 1])
-  expect(hasRounds(network)).toBe(false)
-})
-
-it('every forward-once message either informs a node or is a duplicate', async () => {
-  const networks = (await simulateTask('2-gossip-protocol/1-gossip-fanout')).filter(
-    (network) => hasRounds(network) && network.propagation.nodes.length >= 5,
-  )
-  const rounds = networks.flatMap((network) =>
-    network.propagation.values.flatMap((value) => listRounds(network, value).slice(1)),
-  )
-  expect(
-    networks.some((network) => network.propagation.values.some((value) => predictReach(network, value))),
-  ).toBe(true)
-  for (const { sends, arrivals, duplicates } of rounds)
-    expect(sends).toHaveLength(arrivals.length + duplicates.length)
 })
 
 it.each([

@@ -1,4 +1,3 @@
-import { hasRounds } from '../../../analysis/propagation/gossip-rounds.ts'
 import { hasReplicaState } from '../../../analysis/propagation/network-view.ts'
 import { hasItemRows } from '../../../analysis/table/build-frame.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
@@ -156,24 +155,13 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
       return [
         play,
         bindMode('overview', "Return to the table's overview"),
-        bindMode(
-          'rounds',
-          'Show the gossip rounds in the table',
-          !hasRounds(network) && 'This run has no gossip rounds.',
-        ),
         // The arrow keys always move between rows, and `v` between columns.
         ...(hasRows
           ? [
               withValues(bindPair('move', (by) => sendToRun({ kind: 'value', by }), 'row')),
               bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node'),
             ]
-          : [
-              unless(
-                run.tableMode === 'rounds' && hasRounds(network) && 'Type :overview to show the nodes.',
-                selectNode,
-              ),
-              nextValue,
-            ]),
+          : [selectNode, nextValue]),
         stepClock,
         stepThrough,
         hide(details),
