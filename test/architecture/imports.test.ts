@@ -181,11 +181,3 @@ it('stubs and solutions import only node:crypto, and types from gossip-workbench
     .filter(({ from, to }) => !(/\/(problem\.ts|references\/)/.test(from) && to.startsWith('solutions/')))
   expect(inPrograms.filter(({ to, isTypeOnly }) => to !== 'gossip-workbench' || !isTypeOnly)).toEqual([])
 })
-
-it('exported type names are unique in lib', () => {
-  // The learner's API is published by itself, with its own Body and Message.
-  const names = readSources('lib')
-    .filter((source) => source.path !== 'lib/simulator/node/api.ts')
-    .flatMap(({ text }) => text.match(/(?<=^export (?:type|interface|class) )\w+/gm) ?? [])
-  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([])
-})

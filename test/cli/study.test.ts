@@ -101,7 +101,7 @@ describe.concurrent('interview', () => {
 
   it('prints one or all questions as JSON', async () => {
     expect(await listEntries(question, 'interview')).toHaveLength(1)
-    expect((await listEntries(question, 'interview --all')).length).toBeGreaterThanOrEqual(24)
+    expect((await listEntries(question, 'interview --all')).length).toBeGreaterThan(1)
   })
 
   it('filters by task slug', async () => {

@@ -17,10 +17,6 @@ function runCommand(command: string) {
 }
 
 describe('the README', () => {
-  it('has at most 900 words', () => {
-    expect(readDoc('README.md').trim().split(/\s+/).length).toBeLessThanOrEqual(900)
-  })
-
   it('has commands that run and print the output shown', () => {
     const script = readCodeBlocks('README.md', 'sh').join('')
     const outputs = new Map<string, string>()

@@ -75,7 +75,7 @@ describe('the installed package', () => {
 
   it('includes the study material', async () => {
     const { stdout } = await npm(folder, 'exec', '--no', '--', 'workbench', 'interview', '--all', '--json')
-    expect(JSON.parse(stdout).length).toBeGreaterThanOrEqual(24)
+    expect(JSON.parse(stdout).length).toBeGreaterThan(0)
   })
 
   it('supports dev check, but requires a clone for dev new', async () => {

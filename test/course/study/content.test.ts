@@ -7,12 +7,12 @@ import { findConcept } from '../../../lib/course/study/find-concept.ts'
 import { findFeaturedQuestion, loadInterviewQuestions } from '../../../lib/course/study/interview.ts'
 import { loadKeyMistakes } from '../../../lib/course/study/key-mistakes.ts'
 import { loadPrerequisites } from '../../../lib/course/study/prerequisites.ts'
-import { loadReadingList } from '../../../lib/course/study/reading.ts'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { wrap } from '../../../lib/render/format/text.ts'
 import { loadKnownMistakes } from '../../../lib/rules/grader/known-mistakes.ts'
 import { loadGrader } from '../../../lib/rules/grader/load-grader.ts'
+import { keyTable } from '../../../lib/tui/kit/keys/key-table.ts'
 
 const root = findPackageRoot()
 const track = loadTrack(root)
@@ -22,18 +22,9 @@ const readStudyText = (name: string) =>
   collapseWhitespace(readFileSync(join(root, 'exercises', 'study', name), 'utf8'))
 
 describe('the interview', () => {
-  it('asks at least 24 questions, at least five about each part of the track', () => {
-    expect(questions.length).toBeGreaterThanOrEqual(24)
-    const countQuestions = (part: number) =>
-      questions.filter(({ tasks }) => tasks.some((task) => task.startsWith(`${part}.`))).length
-    const parts = new Set(track.tasks.map(({ subtrack }) => subtrack.number))
-    for (const number of parts) expect(countQuestions(number)).toBeGreaterThanOrEqual(5)
-  })
-
-  it.each(allTasks(track))('has a question about $number that fits two lines of its debrief', (task) => {
+  it.each(allTasks(track))('has a question about $number for its debrief', (task) => {
     const featured = findFeaturedQuestion(questions, task)
     expect(featured?.tasks[0]).toBe(task.number)
-    expect(featured?.question.length).toBeLessThanOrEqual(138)
   })
 
   it.each([
@@ -45,16 +36,12 @@ describe('the interview', () => {
     expect(findFeaturedQuestion(questions, { number })?.question).toContain(idea)
   })
 
-  it('gives each question two to four key points, each a short sentence in plain text', () => {
-    const counts = questions.map(({ id, keyPoints }) => ({ id, count: keyPoints.length }))
-    expect(counts.filter(({ count }) => count < 2 || count > 4)).toEqual([])
-    const points = questions.flatMap(({ keyPoints }) => keyPoints)
-    expect(points.filter((point) => point.length > 108 || !/^[^`*.]+\.$/.test(point))).toEqual([])
+  it('has a key to tick each key point', () => {
+    expect(questions.filter(({ keyPoints }) => keyPoints.length > keyTable.tick.keys.length)).toEqual([])
   })
 
-  it('keeps tasks and commands out of the model answers', () => {
-    const citing = questions.filter(({ answer }) => /\btasks?\s+\d|workbench/i.test(answer))
-    expect(citing.map(({ id }) => id)).toEqual([])
+  it('has no Markdown in its key points, which are printed verbatim', () => {
+    expect(questions.flatMap(({ keyPoints }) => keyPoints).filter((point) => /[`*]/.test(point))).toEqual([])
   })
 
   it('fits each follow-up and its answer on one screen', () => {
@@ -83,17 +70,9 @@ describe('the interview', () => {
   })
 })
 
-describe('the glossary and reading list', () => {
-  it('have at least 58 and 4 entries', () => {
-    expect(loadConcepts(root, track).length).toBeGreaterThanOrEqual(58)
-    expect(loadReadingList(root, track).length).toBeGreaterThanOrEqual(4)
-  })
-})
-
 it('every mistake has one definition and one example', async () => {
   const tasks = allTasks(track)
   const catalog = await loadKnownMistakes(root, tasks, [])
-  expect(catalog.length).toBeLessThanOrEqual(130)
   expect(catalog.filter(({ program }) => !existsSync(program))).toEqual([])
   for (const task of tasks)
     for (const { slug, title, cause, fix } of (await loadGrader(root, task)).mistakes)

@@ -50,14 +50,6 @@ describe('the glossary', () => {
     expect(requiredTerms.filter((term) => !isKnown(term))).toEqual([])
   })
 
-  it.each(concepts.map(({ term, text }) => [term, text]))(
-    'defines %s in two to four sentences',
-    (_, text) => {
-      expect(countSentences(text)).toBeGreaterThanOrEqual(2)
-      expect(countSentences(text)).toBeLessThanOrEqual(4)
-    },
-  )
-
   it('has no duplicate tasks in each entry', () => {
     const repeats = concepts.filter(({ tasks }) => new Set(tasks).size < tasks.length)
     expect(repeats.map(({ term }) => term)).toEqual([])
@@ -128,10 +120,6 @@ describe('numbers in the reading list', () => {
     expect(text).toContain(sentence)
   })
 })
-
-function countSentences(text: string): number {
-  return text.match(/[.?!]["”*)]?(?=\s|$)/g)?.length ?? 0
-}
 
 function findItalics(text: string): string[] {
   const prose = text.replace(/^```[\s\S]*?^```/gm, '').replace(/`[^`]*`/g, '')

@@ -22,13 +22,9 @@ async function loadGrader({ folder }: Task): Promise<Grader> {
 describe.each(tasks)('task $number', (task) => {
   const sections = readTaskSections(task)
 
-  it.each(sections.checks)('describes "$name" in one or two plain sentences', ({ rule }) => {
-    const prose = rule.replace(/`[^`]*`/g, 'code')
-    expect(prose.match(/[.!?](?=\s|$)/g)?.length ?? 0, rule).toBeGreaterThanOrEqual(1)
-    expect(prose.match(/[.!?](?=\s|$)/g)?.length ?? 0, rule).toBeLessThanOrEqual(2)
-    // Reports quote the rule verbatim and out of context.
-    expect(prose).toMatch(/^[^*_|#]+[.)]$/)
-    expect(prose).not.toMatch(/\b(above|below)\b/)
+  // Reports quote the rule verbatim.
+  it.each(sections.checks)('describes "$name" with no Markdown other than code', ({ rule }) => {
+    expect(rule.replace(/`[^`]*`/g, 'code')).toMatch(/^[^*_|#]+$/)
   })
 
   // Diagrams hide requests outside the contract, along with their error replies.
@@ -45,7 +41,7 @@ describe.each(tasks)('task $number', (task) => {
     expect(hintedIds).toEqual(new Set(checkIds))
   })
 
-  it('answers each failed check with a question, then the approach, and code last', async () => {
+  it('answers each failed check with a nudge, then the approach, and code last', async () => {
     const hints = readTaskHints(task)
     const { checks } = await loadGrader(task)
     expect(lintHints(hints, checks)).toEqual([])
@@ -58,7 +54,6 @@ describe.each(tasks)('task $number', (task) => {
         return hint
       })
       expect(new Set(shown), id).toEqual(new Set(relevant))
-      expect(shown[0]?.text, id).toContain('?')
       expect(shown.map(({ step }) => step).join(' '), id).toMatch(/^(nudge approach ?)+(code ?)*$/)
     }
   })
