@@ -132,6 +132,7 @@ function drawPhases(model: FaultModel, rng: Rng, nodes: string[], timing: FaultT
     const available = kinds.filter((kind) => kind !== 'crashes' || canCrash)
     const faultFreeProbability = isAfterLongGap ? 0.7 : 0.15
     const isFaultFree = available.length === 0 || (phases.length > 0 && rng() < faultFreeProbability)
+    // This ignores the draw above, but skipping that draw would change the rest of the run.
     if (selection === 'all') return kinds[phases.length]
     return isFaultFree ? undefined : pickRandom(rng, available)
   }

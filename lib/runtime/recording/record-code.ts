@@ -12,7 +12,9 @@ import { resolveCalls } from './resolve-calls.ts'
 
 /**
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each call. A run that threw or
- * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` and `locals` to the calls, and `line` to their changes.
+ * exceeded a cap is recorded up to that point, unless it `wasCutOff`.
+ *
+ * `auditsWrites` adds `end` and `locals` to the calls, and `line` to their changes.
  * With `maxEvents`, a longer run is recorded only up to the time of that event.
  */
 export async function recordCode(
@@ -44,7 +46,7 @@ export async function recordCode(
   return { kind: 'recorded', file: bundle.file, sources, outlines, calls, until }
 }
 
-/** Whether the parent process ended the run, as in a message storm. A rerun wouldn't stop at the same event. */
+/** Whether the run hit a cap that the parent process enforces, as in a message storm. A rerun might not stop at the same event. */
 function wasCutOff({ end }: Trace): boolean {
   return end.kind === 'capped' && ['repeats', 'send-loop', 'trace-size', 'step-time'].includes(end.cap)
 }

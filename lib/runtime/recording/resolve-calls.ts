@@ -39,7 +39,7 @@ export function resolveCalls(calls: ProbedCall[], program: InstrumentedProgram):
   })
 }
 
-/** Returns a function that turns a call's counters, as alternating sites and counts, into its lines. */
+/** Returns a function that turns a call's alternating sites and counts into its lines. */
 function createLineResolver({ sites, counters }: InstrumentedProgram) {
   // The sites of one line share a `CodeLine` object.
   const countersByLine = groupBy(counters, ({ site }) => sites[site])

@@ -36,7 +36,7 @@ type Batch = BatchOptions & {
 export const heavyWork = 150_000
 
 /** A run that is no longer wanted ends at its next checkpoint, which saves killing its runner. */
-const checkpointsUntilHeavy = 10
+const checkpointsPerMaxWork = 10
 
 const hasEndedAbnormally = ({ end }: Trace) => end.kind !== 'finished'
 
@@ -54,12 +54,13 @@ export async function runInOrder(batch: Batch): Promise<void> {
     signal,
     isClosed,
   } = batch
-  const isHeavy = (work: number) => abandonment !== undefined && work > abandonment.maxWork
+  const exceedsMaxWork = (work: number) => abandonment !== undefined && work > abandonment.maxWork
   const unreported = new Map<number, TracedRun>()
   const progress = new EventEmitter().setMaxListeners(0)
   let next = 0
   let reported = 0
   let limit = size
+  /** Even if the limit stays the same, this wakes the waiting runs, and ends a batch that has reached it. */
   const lowerLimit = (to: number) => {
     limit = Math.min(limit, to)
     progress.emit('progress')
@@ -71,26 +72,27 @@ export async function runInOrder(batch: Batch): Promise<void> {
     if (next >= limit || isClosed()) return
     const index = next++
     const shouldContinue = async (work: number) => {
-      const isWanted = () => index < limit && !(isHeavy(work) && abandonment?.isActive())
+      const isWanted = () => index < limit && !(exceedsMaxWork(work) && abandonment?.isActive())
       while (work > heavyWork && reported < index && isWanted()) await once(progress, 'progress')
       return isWanted()
     }
     const result = await batch.runPlan(index, {
-      checkpoints: abandonment && { everyWork: abandonment.maxWork / checkpointsUntilHeavy, shouldContinue },
+      checkpoints: abandonment && { everyWork: abandonment.maxWork / checkpointsPerMaxWork, shouldContinue },
       isUnwanted: () => index >= limit,
     })
     unreported.set(index, result)
-    // A heavy run may yet be abandoned, and then its end doesn't count.
-    if (!isHeavy(result.work) && isFatal(result.trace)) limit = Math.min(limit, index + 1)
+    // A run beyond `maxWork` may yet be abandoned, and then its end doesn't count.
+    if (!exceedsMaxWork(result.work) && isFatal(result.trace)) limit = Math.min(limit, index + 1)
   }
 
+  /** Reports the finished runs in plan order, up to the first one that is still running. */
   async function reportTraces(): Promise<void> {
     while (reported < limit && !isClosed()) {
       const result = unreported.get(reported)
       if (result === undefined) return
       unreported.delete(reported)
       const { trace, work } = result
-      if (isHeavy(work) && abandonment?.isActive()) abandonment.onAbandon(reported++)
+      if (exceedsMaxWork(work) && abandonment?.isActive()) abandonment.onAbandon(reported++)
       else {
         if (beforeTrace) await beforeTrace(trace)
         if (reported >= limit || isClosed()) return

@@ -33,7 +33,7 @@ export function describeSaveStatus(state: AppState, theme: Theme): SaveStatus {
   return describeTaskStatus(state, showsResult, theme)
 }
 
-/** How far the open task's grading is behind its file. `showsResult` is set if the top screen is about that grading. */
+/** How far the open task's grading is behind its file. Only with `showsResult` can it say that the result is outdated. */
 function describeTaskStatus(state: AppState, showsResult: boolean, { paint, symbols }: Theme): SaveStatus {
   const task = taskSlot.find(state)
   if (task === undefined) return {}

@@ -21,48 +21,39 @@ const groupCopies = memoizePerRun((run) => {
 
 export const countCopies = (run: Run) => sum(getForwards(run).map(({ values }) => values.length))
 
-/** Every node except a value's origin must receive exactly one copy of it. */
-export function* sendsOneCopyPerNode(run: Run) {
+/** No node may be sent a value twice, and its origin not at all. Reports only each value's first redundant copy. */
+export function* sendsNoRedundantCopy(run: Run) {
   const expected = run.nodes.length - 1
-  const copiesByValue = groupCopies(run)
-  for (const [value, [write]] of findWrites(run, workload)) {
-    if (write === undefined) continue
-    const describeTrigger = (effect: TraceEvent | SentMessage) => {
-      const { message } = run.triggerOf(effect)
-      return message && { ...step.received(message), value }
-    }
-    const copies = copiesByValue.get(value) ?? []
-    const firstCopies = new Map<string, SentMessage>()
-    let hasDuplicate = false
-    for (const sent of copies) {
-      const { dest } = sent.event
-      const original = firstCopies.get(dest)
-      if (original === undefined && dest !== write.node) {
-        firstCopies.set(dest, sent)
-        continue
-      }
-      // Report only the first duplicate of each value, because gossip sends thousands.
-      if (hasDuplicate) continue
-      hasDuplicate = true
-      const total = ` The total should be n − 1 = ${expected}, but the nodes sent ${copies.length}.`
-      const excess = copies.length > expected ? total : ''
-      yield fail({
-        reason: 'duplicate-copy',
-        message:
-          `${dest} was sent a redundant copy of ${format.value(value)}. ` +
-          `Each node except the origin should get exactly one.${excess}`,
-        value,
-        expected,
-        actual: copies.length,
-        steps: [
-          original ? step.sent(original, value) : step.requested(write, value),
-          describeTrigger(sent),
-          step.cause(step.sent(sent, value)),
-        ],
-      })
-    }
+  for (const { value, write, copies, firstCopies } of listBroadcasts(run)) {
+    const sent = copies.find((copy) => copy !== firstCopies.get(copy.event.dest))
+    if (sent === undefined) continue
+    const { dest } = sent.event
+    const original = firstCopies.get(dest)
+    const total = ` The total should be n − 1 = ${expected}, but the nodes sent ${copies.length}.`
+    const excess = copies.length > expected ? total : ''
+    yield fail({
+      reason: 'duplicate-copy',
+      message:
+        `${dest} was sent a redundant copy of ${format.value(value)}. ` +
+        `Each node except the origin should get exactly one.${excess}`,
+      value,
+      expected,
+      actual: copies.length,
+      steps: [
+        original ? step.sent(original, value) : step.requested(write, value),
+        describeTrigger(run, sent, value),
+        step.cause(step.sent(sent, value)),
+      ],
+    })
+  }
+}
+
+/** Every node except a value's origin must receive a copy of it. */
+export function* sendsCopyToEveryNode(run: Run) {
+  for (const { value, write, firstCopies } of listBroadcasts(run)) {
     const missing = run.nodes.filter((node) => node !== write.node && !firstCopies.get(node)?.deliveries[0])
     if (missing[0] === undefined || run.trace.end.kind !== 'finished') continue
+    // The node may have learned the value from a message that doesn't count as a copy.
     const learn = run.replicas.learned(value).get(missing[0])
     yield fail({
       reason: 'missing-copy',
@@ -72,11 +63,31 @@ export function* sendsOneCopyPerNode(run: Run) {
       at: learn?.at ?? write.invokedAt,
       value,
       steps: learn
-        ? [describeTrigger(learn), step.stateChanged(learn)]
+        ? [describeTrigger(run, learn, value), step.stateChanged(learn)]
         : // The value may have stopped earlier, at a node that received its copy and discarded it.
           explainMissingValue(run, value, run.replicas.nodesMissing(value), write),
     })
   }
+}
+
+/** Each value's first write and its copies. `firstCopies` is keyed by receiver, and leaves out the origin. */
+function* listBroadcasts(run: Run) {
+  const copiesByValue = groupCopies(run)
+  for (const [value, [write]] of findWrites(run, workload)) {
+    if (write === undefined) continue
+    const copies = copiesByValue.get(value) ?? []
+    const firstCopies = new Map<string, SentMessage>()
+    for (const copy of copies) {
+      const { dest } = copy.event
+      if (dest !== write.node && !firstCopies.has(dest)) firstCopies.set(dest, copy)
+    }
+    yield { value, write, copies, firstCopies }
+  }
+}
+
+function describeTrigger(run: Run, effect: TraceEvent | SentMessage, value: Value) {
+  const { message } = run.triggerOf(effect)
+  return message && { ...step.received(message), value }
 }
 
 export const treeEdges = subjects.define('no node listed a neighbor in "tree_info"', (run) =>

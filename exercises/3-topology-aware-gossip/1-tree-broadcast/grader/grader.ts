@@ -1,4 +1,4 @@
-import { type CheckOptions, check, defineGrader, type Run, subjects } from '#checks'
+import { type CheckOptions, check, defineGrader, subjects } from '#checks'
 import { checkDiameter, checkMaxDegree, checkSpanningTree } from '#gossip'
 import { broadcastWorkload as workload } from '#sets'
 import {
@@ -8,7 +8,7 @@ import {
   repliesAsDocumented,
 } from '../../../shared/checks.ts'
 import { challenges } from './challenges.ts'
-import { sendsOneCopyPerNode, treeEdges, usesOnlyTreeEdges } from './checks.ts'
+import { sendsCopyToEveryNode, sendsNoRedundantCopy, treeEdges, usesOnlyTreeEdges } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'
@@ -17,8 +17,6 @@ import { contract, limitRuns, replySchemas, scenarios } from './scenarios.ts'
 const inClusters: CheckOptions = { except: ['one-node'], modes: ['partial-runs'] }
 const onCopies: CheckOptions = { ...inClusters, modes: ['partial-runs', 'searches-messages'] }
 const asTraffic: CheckOptions = { ...inClusters, modes: ['traffic', 'partial-runs', 'searches-messages'] }
-const findCopyFailures = (reason: string) => (run: Run) =>
-  [...sendsOneCopyPerNode(run)].filter((finding) => finding.reason === reason)
 const oneCopy = 'Each node gets exactly one copy of a value, from a neighbor in the tree'
 
 /** Broadcast over a tree of the program's choice, which `tree_info` reports. The network is reliable. */
@@ -49,8 +47,8 @@ export default defineGrader({
       picture: 'tree',
     }),
     // Three rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
-    check('copies', oneCopy, findCopyFailures('missing-copy'), { judges: subjects.forwards, ...onCopies }),
-    check('copies', oneCopy, findCopyFailures('duplicate-copy'), { judges: subjects.forwards, ...asTraffic }),
+    check('copies', oneCopy, sendsCopyToEveryNode, { judges: subjects.forwards, ...onCopies }),
+    check('copies', oneCopy, sendsNoRedundantCopy, { judges: subjects.forwards, ...asTraffic }),
     check('copies', oneCopy, usesOnlyTreeEdges, { judges: subjects.forwards, ...asTraffic }),
     everyValueReachesEveryNode(workload),
     readsOnlyWrittenValues(workload),

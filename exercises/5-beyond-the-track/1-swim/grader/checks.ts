@@ -38,6 +38,7 @@ export const maxLoad = 5
 /** The most nodes that a message may name: enough for the sender, the receiver, a ping target and four updates. */
 const maxNodesPerMessage = 8
 
+/** Each list must start with every node, and have at most one well-formed entry for each. Only the first failure is used. */
 export function* hasValidLists(run: Run) {
   const countsByObserver = new Map<string, Map<string, number>>()
   const duplicates = new Map<string, Violation>()

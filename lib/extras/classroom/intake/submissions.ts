@@ -100,7 +100,7 @@ export function selectSubmissions(
   /** A task without a program counts as missing only if no other file could be that program. */
   function explainAbsence(task: Task): Decision {
     const stub = stubs.find(({ named }) => named.includes(task) || (acceptsAnyName && named.length === 0))
-    // A stub shows that the learner knew the task's name, so a file with another task's name isn't a slip.
+    // An unchanged stub already explains the absence, so a file with another task's name raises no doubt.
     const rival = findRival(task) ?? (stub ? undefined : misnamed)
     const doubt = describeDoubt(task, rival)
     if (doubt)

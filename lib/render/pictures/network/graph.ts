@@ -72,6 +72,7 @@ function drawLayout(
     const { x, y } = positions.get(node.id) as CellPosition
     const { text, tone } = formatNodeLabel(node, space, style)
     const label = paint(tone, text)
+    // The first cell holds the whole label, so the others that it covers print nothing.
     for (let offset = 1; offset < text.length + space.length; offset++)
       getCell({ x: x + offset, y }).text = offset < text.length ? '' : space
     getCell({ x, y }).text = node.id === selectedNode ? paint('selected', label) : label
@@ -86,6 +87,7 @@ function drawLayout(
       addArm(getCell(b), (arm + 2) % 4, hasCarried)
     }
     if (!isCut) continue
+    // Links to siblings can share their earlier segments, so the partition's glyph goes on the last one.
     const own = (segments.at(-1) ?? []).slice(1).filter((cell) => getCell(cell).text === undefined)
     const middle = own[Math.floor(own.length / 2)]
     if (middle) getCell(middle).text = paint('warn', symbols.network.partition)

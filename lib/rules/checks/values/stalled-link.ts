@@ -32,7 +32,7 @@ type Attempts = {
 
 /** The failed attempts, and what happened on the link afterward. */
 type LinkHistory = Attempts & {
-  /** The ID of the attempts' last event. */
+  /** The event ID of the last send among the attempts, or else of the stall's start. */
   lastId: number
   /** The time from which another attempt could have succeeded. */
   retryableAt: number
@@ -47,8 +47,8 @@ type LinkHistory = Attempts & {
 
 /**
  * Explains why a value didn't cross a link, with the first of these that applies: a copy got through or is in flight, the
- * sender lost the value, the sender never retried, or later messages left the value out. It quotes the program's
- * messages, and doesn't guess what they mean.
+ * sender lost the value, or the sender stopped retrying. Otherwise, it shows the link's later traffic, and what that
+ * lacked. It quotes the program's messages, and doesn't guess what they mean.
  */
 export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const attempts = findAttempts(run, link)
@@ -140,9 +140,11 @@ function describeLaterTraffic(run: Run, { value, until }: StalledLink, history: 
     const text = `${src} sent ${dest} no further "${body.type}" between ${formatTime(sentAt)} and ${formatTime(until)}.`
     const silentAt = Math.max(retryableAt, sentAt, silence.reply?.event.at ?? 0)
     steps.push(step.cause(step.missing(silentAt, text, toSubject({ from: src, to: dest, value }))))
-  } else if (!pending || !carriesValues(run, pending))
-    steps.push(...exchange.map((message) => describeReceipt(message, lastId)))
-  return steps
+    return steps
+  }
+  // A reply to a batch of other values may have been taken as an ack for this one, which is explanation enough.
+  if (pending && carriesValues(run, pending)) return steps
+  return [...steps, ...exchange.map((message) => describeReceipt(message, lastId))]
 }
 
 /** Counts the sender's messages. Any of them may have carried the value, in an encoding that we can't read. */
@@ -156,7 +158,7 @@ function describeEncodedSends(run: Run, link: StalledLink, at: number): Step {
   return step.note(at, `${text}, and ${arrived} arrived. ${customEncodingNote}`, toSubject(link))
 }
 
-/** Says that the value wasn't sent, and names the sender unless it has an excuse. */
+/** Says that the value wasn't sent, either by the sender or by any node. */
 function describeMissingSend(run: Run, link: StalledLink, history: LinkHistory, at: number): Step[] {
   const { from, to, value, since, until } = link
   const { transmission, lost, pending, silence, exchange, lastId } = history

@@ -37,15 +37,21 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
     grading.startInBackground(getOpenTask(getState()).task, 'save', sync)
   }
 
-  /** Runs after every change to the store or to the background grading. */
+  /** Grades a change from before the task was opened. The learner isn't waiting for it, so its result doesn't open. */
+  function gradeOnOpening(task: Task, trigger: 'opening' | 'save'): void {
+    activity = 'opened'
+    grading.startInBackground(task, trigger, sync)
+  }
+
+  /** Starts a grading that is due, or presents one that has started. Runs after every change to it or to the store. */
   function sync(): void {
     const task = taskSlot.find(getState())
     const next = grading.backgroundRun
-    if (task?.regrading === 'due') {
-      activity = 'opened'
-      grading.startInBackground(task.task, 'opening', sync)
-    } else if (task && next) present(task, next)
-    else if (task?.regrading === 'unseen' && resultSlot.isOnTop(getState()))
+    if (task === undefined) return
+    if (task.regrading === 'due') gradeOnOpening(task.task, 'opening')
+    else if (next) present(task, next)
+    // A result that was replaced behind the task's pages is no longer news once its screen opens.
+    else if (task.regrading === 'unseen' && resultSlot.isOnTop(getState()))
       dispatch(taskSlot.set({ regrading: undefined }))
   }
 
@@ -61,6 +67,7 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
     grading.leaveBackground()
     if (buildError && isWorthKeeping(task.run)) dispatch(taskSlot.set({ regrading: undefined, buildError }))
     else dispatch(...replaceResult(next, attention))
+    // Repaint at once, as after a key.
     store.events.emit('input')
   }
 
@@ -115,8 +122,7 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
       stopOnAbort(signal, grading.leaveTask)
       watch(task)
       if (!track || !hasQueuedSave(track, task)) return
-      activity = 'opened'
-      grading.startInBackground(task, 'save', sync)
+      gradeOnOpening(task, 'save')
       dispatch(trackSlot.send({ kind: 'track-save-dequeued', task }))
     },
   )

@@ -62,8 +62,9 @@ function bindStepAfterDebrief(task: TaskState, state: AppState): KeyBinding {
   return bindNextStep(nextTask.intent, '', nextTask.label)
 }
 
+/** The result screen's keys, most useful first, because the footer shows only as many as fit. */
 function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: RunKeys): KeyBinding[] {
-  const { switchTab, tabKeys, failure, seeking, showsResult } = keys
+  const { switchTab, tabKeys, failure, seeking, isVerdictTab } = keys
   const tab = getActiveTab(run)
   const isPassed = hasPassed(run)
   const debrief = getDebrief(run)
@@ -88,18 +89,30 @@ function listResultKeys(run: RunState, state: AppState, task: TaskState, keys: R
   // The debrief's own text offers this key.
   const nextTask = tab === 'Debrief' ? hide(bindNextTask(task, state)) : bindNextTask(task, state)
   const primary = isPassed ? [nextTask, solution] : [...fixing, ...(hasCause ? [cause] : [])]
-  // An 80-column footer must have room for the tab's own keys, and for the key that switches tabs.
-  const hasEvents = tab === 'Why' && run.why !== undefined
-  const leading = primary.slice(0, hasEvents ? 2 : showsResult ? primary.length : 1)
+  const challenge = debrief?.challenge && tab === 'Debrief' ? [bindChallenge(task.task)] : []
+
+  /** An 80-column footer must have room for the tab's own keys, and for the key that switches tabs. */
+  function listLeadingKeys(): KeyBinding[] {
+    if (tab === 'Why' && run.why) {
+      const play = tabKeys.filter(({ meaning }) => meaning === 'play')
+      const browse = tabKeys.filter(({ meaning }) => meaning !== 'play')
+      return [
+        ...primary.slice(0, 2),
+        ...browse,
+        switchTab,
+        ...play,
+        rerun,
+        failure,
+        back,
+        ...primary.slice(2),
+      ]
+    }
+    if (isVerdictTab) return [...primary, ...challenge, switchTab, rerun, failure, ...tabKeys, back]
+    return [...primary.slice(0, 1), switchTab, ...tabKeys, rerun, failure, back, ...primary.slice(1)]
+  }
+
   return [
-    ...leading,
-    ...(hasEvents ? tabKeys.filter(({ meaning }) => meaning !== 'play') : []),
-    ...(debrief?.challenge && tab === 'Debrief' ? [bindChallenge(task.task)] : []),
-    switchTab,
-    ...(hasEvents ? tabKeys.filter(({ meaning }) => meaning === 'play') : []),
-    ...(showsResult ? [rerun, failure, ...(hasEvents ? [] : tabKeys)] : [...tabKeys, rerun, failure]),
-    back,
-    ...primary.slice(leading.length),
+    ...listLeadingKeys(),
     ...(debrief ? [openInterview] : []),
     ...(hasDemo ? [openLostWrite] : []),
     ...(debrief ? [openComparisons] : []),

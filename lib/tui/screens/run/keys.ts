@@ -28,13 +28,13 @@ import { showsGrading } from './preview.ts'
 import { type RunScreenState, runSlot, sendToRun } from './slot.ts'
 import { getActiveTab, getReport, isProblemRun, listPlaybackTabs, listTabs, type RunState } from './state.ts'
 
-/** The bindings that every run has. `showsResult` is false on the tabs that play the run. */
+/** The bindings that every run has. `isVerdictTab` is false on the tabs that play the run. */
 export type RunKeys = {
   switchTab: KeyBinding
   tabKeys: KeyBinding[]
   failure: KeyBinding
   seeking: KeyBinding[]
-  showsResult: boolean
+  isVerdictTab: boolean
 }
 
 /** What a grading of the learner's own program adds to a run's keys. */
@@ -92,13 +92,13 @@ function listRunKeys(run: RunState, state: AppState, own?: OwnKeys): KeyBinding[
   // The debrief doesn't show a run.
   const seeking = tab === 'Debrief' ? [] : listSeekActions(run).map(withViewer)
   if (isProblemRun(run)) return [back, switchTab, ...tabKeys, ...seeking]
-  const showsResult = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
-  const failure = showsResult || !hasPassed(run) ? bindNextFailure(run) : hide(bindNextFailure(run))
-  if (own) return own.arrange({ switchTab, tabKeys, failure, seeking, showsResult })
+  const isVerdictTab = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
+  const failure = isVerdictTab || !hasPassed(run) ? bindNextFailure(run) : hide(bindNextFailure(run))
+  if (own) return own.arrange({ switchTab, tabKeys, failure, seeking, isVerdictTab })
   return [
     ...(state.stack.length > 1 ? [back] : []),
     switchTab,
-    ...(showsResult ? [failure, ...tabKeys] : [...tabKeys, failure]),
+    ...(isVerdictTab ? [failure, ...tabKeys] : [...tabKeys, failure]),
     ...seeking,
   ]
 }

@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import {
   countCopies,
-  sendsOneCopyPerNode,
+  sendsCopyToEveryNode,
+  sendsNoRedundantCopy,
   usesOnlyTreeEdges,
 } from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader/checks.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
+import type { Run } from '../../../../lib/rules/checks/run.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import { nodeIds } from '../../../../lib/rules/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
@@ -68,6 +70,8 @@ describe.each([
     expect(findings).toEqual([{ kind: 'holds' }, { kind: 'holds' }])
   })
 })
+
+const sendsOneCopyPerNode = (run: Run) => [...sendsNoRedundantCopy(run), ...sendsCopyToEveryNode(run)]
 
 describe('duplicate copies', () => {
   it('detects a copy that arrives over a second path', () => {
