@@ -48,19 +48,19 @@ it("cites the same node's choices in a biased selection and in its diagnosis", a
 })
 
 it("blames a write's timestamp, and not the node for storing that write", async () => {
-  const report = await diagnose('4.3-overwrite-ties')
+  const report = await diagnose('4.3-overwrite-reuses-timestamp')
   expect(listFailures(report).map(({ id }) => id)).toEqual(['writes-win'])
   expect(listSlugs(report)).toEqual(['lost-epsilon'])
 })
 
 describe('a digest that omits values', () => {
   it("fails to converge, but doesn't bring a value back", async () => {
-    const report = await diagnose('4.5-digest-of-keys', 'replicas-5')
+    const report = await diagnose('4.5-digest-ignores-values', 'replicas-5')
     expect(listFailures(report).map(({ id }) => id)).toEqual(['convergence'])
   })
 
   it("is shown even if the values can't be found in messages", async () => {
-    const [failure] = listFailures(await diagnose('4.5-digest-of-keys', 'lookalikes'))
+    const [failure] = listFailures(await diagnose('4.5-digest-ignores-values', 'lookalikes'))
     expect(failure?.steps?.filter(({ kind, link }) => kind === 'deliver' && link)).toHaveLength(2)
   })
 })
@@ -87,7 +87,7 @@ describe('an ack that deletes a newer entry', () => {
 })
 
 it('replays a diagnosis that the other runs support', async () => {
-  const options = await createOptions('4.3-overwrite-ties')
+  const options = await createOptions('4.3-overwrite-reuses-timestamp')
   const run = { task: '4.3', scenario: 'clock-jump', seed: 1001, shrunk: true }
   const rebuilt = await replay(options, run)
   const saved = await replay(options, run, rebuilt.featuredRun?.plan)

@@ -1,3 +1,4 @@
+// Tests that a program may use its clock during startup.
 import type { Node } from 'gossip-workbench'
 
 type Entry = { node: string; state: 'alive' | 'suspect' | 'dropped'; incarnation: number }

@@ -1,4 +1,4 @@
-// Giver keeps an outbox of numbered grants, sends each at once, and resends the oldest unacked one every second
+// Correct: a donor keeps an outbox of numbered grants, sends each at once, and resends the oldest unacked one every 2 s.
 export default function(node){let left=0,n=0;const out=new Map(),got=new Set()
 node.on('open',({seats})=>{const L=node.nodeIds.length,i=[...node.nodeIds].sort().indexOf(node.id);left=Math.floor(seats/L)+(i<seats%L?1:0);return{type:'open_ok'}})
 node.on('left',()=>({type:'left_ok',left}))

@@ -1,3 +1,4 @@
+// Correct: waits on a timer before it replies to `open`, so it uses its clock during startup.
 import type { Node } from 'gossip-workbench'
 
 /** Well under the client's 1 s timeout, so that an unreachable peer can't stall a purchase. */

@@ -231,7 +231,7 @@ describe('the first screen at 80×24', () => {
   })
 
   it('shows both digests of a set, in a run with nothing else', async () => {
-    const { explanation, run } = await explain('2.4-sort-ties')
+    const { explanation, run } = await explain('2.4-digest-sort-ties-number-and-string')
     expect(run.requests('broadcast')).toHaveLength(4)
     for (const json of ['[1,"1"]', '["1",1]']) {
       expect(draw(explanation)).toContain(`had ${json}`)

@@ -38,13 +38,13 @@ it('has a column for the node that a value was never forwarded to', async () => 
 })
 
 it('shows no code for a message that had no handler', async () => {
-  const { explanation, blamed } = await explain('4.1-handler-name-case.js', 'in-flight')
+  const { explanation, blamed } = await explain('4.1-handler-name-capitalized.js', 'in-flight')
   expect(explanation.events[0]?.calls).toBeDefined()
   expect(blamed).toMatchObject({ arrow: { outcome: 'dropped' }, calls: undefined })
 })
 
 it("draws a sentence that doesn't fit its lane in one piece", async () => {
-  const { explanation, blamed } = await explain('1.3-splice-neighbors', 'pair')
+  const { explanation, blamed } = await explain('1.3-splice-empties-neighbors', 'pair')
   assert(blamed)
   expect(renderExplanation(explanation, plainStyle(80)).join('\n')).toContain(blamed.text)
 })

@@ -37,7 +37,7 @@ it.each([
 })
 
 it('blames neither shared memory nor the protocol for a read that returns a tombstone', async () => {
-  const report = await gradeProgram('4.2-difference-both-ways', ['script'])
+  const report = await gradeProgram('4.2-reads-symmetric-difference', ['script'])
   const check = findLeadingCheck(report)
   expect(check).toMatchObject({ id: 'protocol', reason: 'premature-value' })
   expect(report.explanation?.title).toBeDefined()
@@ -57,13 +57,16 @@ it.each([
   ['passed', [1001]],
   ['skipped', [1001, 1002]],
 ])('reports a check that held on the first seed as %s if the seeds are %j', async (status, seeds) => {
-  const { checks } = await gradeProgram('4.3-no-tie', ['script', 'generated'], seeds)
+  const { checks } = await gradeProgram('4.3-no-tie-breaker', ['script', 'generated'], seeds)
   expect(checks.find(({ id }) => id === 'clock')?.status).toBe(status)
 })
 
 it("doesn't pass a check that another failure kept from judging a run", async () => {
-  const source = readProgram('4.3-no-tie').replace('ts: entry.ts', "ts: key === 't' ? 'soon' : entry.ts")
-  const { checks } = await gradeProgram('4.3-no-tie', ['script', 'tie'], [1001], source)
+  const source = readProgram('4.3-no-tie-breaker').replace(
+    'ts: entry.ts',
+    "ts: key === 't' ? 'soon' : entry.ts",
+  )
+  const { checks } = await gradeProgram('4.3-no-tie-breaker', ['script', 'tie'], [1001], source)
   expect(checks.find(({ id }) => id === 'clock')?.status).toBe('skipped')
 })
 

@@ -1,3 +1,4 @@
+// Bug: holds adds until it has heard from every peer, but counts gossip that was sent before its restart.
 import type { Node } from 'gossip-workbench'
 
 /** A grow-only counter, with one entry per node. Only that node adds to its entry. */

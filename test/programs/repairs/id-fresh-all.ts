@@ -1,3 +1,4 @@
+// Correct: holds adds until every peer has echoed the nonce that it chose at startup.
 import type { Node } from 'gossip-workbench'
 
 /** A grow-only counter, with one entry per node. Only that node adds to its entry. */

@@ -1,3 +1,4 @@
+// Bug: holds adds only until one peer has echoed its nonce, although that peer's state may be stale.
 import type { Node } from 'gossip-workbench'
 
 /** A grow-only counter, with one entry per node. Only that node adds to its entry. */

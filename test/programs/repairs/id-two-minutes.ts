@@ -1,3 +1,4 @@
+// Bug: holds adds until every peer has echoed its nonce, but stops waiting after two minutes.
 import type { Node } from 'gossip-workbench'
 
 /** A grow-only counter, with one entry per node. Only that node adds to its entry. */

@@ -1,3 +1,4 @@
+// Bug: purges a tombstone once every peer has it, so the element can be added again.
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

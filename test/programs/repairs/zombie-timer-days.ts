@@ -1,3 +1,4 @@
+// Bug: a timer purges each tombstone after ten days.
 import type { Node } from 'gossip-workbench'
 
 type Element = number | string

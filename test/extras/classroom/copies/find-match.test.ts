@@ -81,7 +81,7 @@ it.for([
   'independent/2.3-from-readme',
   'independent/2.4-from-hints',
   'independent/2.5-from-readme',
-  '4.5-digest-of-keys',
+  '4.5-digest-ignores-values',
 ])("doesn't flag %s, which was written without our solution", async (name) => {
   expect(await findMatch(readProgram(name), getTask(path.basename(name).slice(0, 3)))).toBeUndefined()
 })
