@@ -89,6 +89,7 @@ describe('a scaffolded task', () => {
       variants: [],
       mistakes: [{ slug: 'always-first-node', failed: true, isDiagnosed: true }],
       confusion: [{ isAllCorrect: true }],
+      defects: [],
       ok: false,
     })
   })
@@ -142,6 +143,8 @@ describe('a scaffolded task', () => {
     const template = readFromCopy(taskFile)
     write(taskFile, template.replace(/^You'll build.*/m, '').replace('## Idea', ''))
     expect(lint().join('\n')).toMatch(/what the learner will build.*"## Idea".*a prediction/s)
+    write(taskFile, template.replace(`replay ${number}-problem`, `table ${number} --reference`))
+    expect(lint()).toContainEqual(expect.stringContaining('`example`'))
     write(taskFile, template)
     const fixes = [
       () => {

@@ -20,20 +20,8 @@ const inspectsAll = process.env.ALL_PROGRAMS === '1'
 export function listInspections(program: ExampleProgram): Inspection[] {
   if (program.kind === 'mistake') return [inspectFailureTable(program), inspectTallies()]
   const runInspections = [inspectTables(program), inspectPrefixes(program)]
-  if (program.file === starsFile(program.task)) return [...runInspections, inspectStars(program)]
-  return program.kind === 'solution' || inspectsAll ? runInspections : []
-}
-
-function inspectStars({ grader }: ExampleProgram): Inspection {
-  return {
-    claim: 'it earns every star',
-    onEvent(event) {
-      if (event.kind !== 'done') return
-      const earned = event.report.checks.filter(({ required, status }) => !required && status === 'passed')
-      const offered = grader.checks.filter(({ isStar }) => isStar)
-      assert.deepEqual(new Set(earned.map(({ id }) => id)), new Set(offered.map(({ id }) => id)))
-    },
-  }
+  const isReference = program.kind === 'solution' || program.file === starsFile(program.task)
+  return isReference || inspectsAll ? runInspections : []
 }
 
 function inspectFailureTable({ task }: ExampleProgram): Inspection {

@@ -58,7 +58,7 @@ const { problems, stubs, solutions, variants, mistakes, confusion } = report
 const tests = [problems, stubs, solutions, variants, mistakes, confusion, inspections].flat()
 const numPassedTests = tests.filter((entry) => !hasFailed(entry)).length
 // The entries in `tasks` are lint results, so they count only if they fail.
-const numFailedTests = [...report.tasks, ...tests].filter(hasFailed).length
+const numFailedTests = [...report.tasks, ...tests].filter(hasFailed).length + report.defects.length
 // .ci/summarize.mjs reads this like one of Vitest's JSON reports.
 if (values.counts) writeFileSync(values.counts, JSON.stringify({ numPassedTests, numFailedTests }))
 

@@ -5,6 +5,7 @@ import type { Task } from '../../course/track/task.ts'
 import { loadGrader } from '../../rules/grader/load-grader.ts'
 import type { ConfusionMatrix } from './confusion-matrix.ts'
 import { lintTask } from './lint-task.ts'
+import { findExampleDefects, type TaskDefect } from './task-defects.ts'
 import { type ProblemResult, verifyProblem } from './verify-problem.ts'
 import {
   type BuggyProgramResult,
@@ -30,6 +31,7 @@ export type DevCheckReport = {
   mistakes: BuggyProgramResult[]
   /** One per task. */
   confusion: ConfusionMatrix[]
+  defects: TaskDefect[]
   ok: boolean
 }
 
@@ -42,12 +44,15 @@ export async function runDevCheck(options: DevCheckOptions): Promise<DevCheckRep
   const tasks = []
   const problems = []
   const verifications = []
+  const defects = []
   for (const task of options.tasks) {
     const grader = await loadGrader(root, task)
     const gaps = lintTask(root, track, task, grader)
     tasks.push({ task: task.number, complete: gaps.length === 0, gaps })
     if (grader.problem) problems.push(await verifyProblem(task, grader.problem, options.sandbox))
-    verifications.push(await verifyPrograms(task, options))
+    const verification = await verifyPrograms(task, grader, options)
+    verifications.push(verification)
+    defects.push(...verification.defects, ...(await findExampleDefects(task, grader, options.sandbox)))
   }
   const report = {
     tasks,
@@ -58,6 +63,7 @@ export async function runDevCheck(options: DevCheckOptions): Promise<DevCheckRep
     skipped: verifications.flatMap(({ skipped }) => skipped),
     mistakes: verifications.flatMap(({ mistakes }) => mistakes),
     confusion: verifications.map(({ confusion }) => confusion),
+    defects,
   }
   return { ...report, ok: isOk(report) }
 }
@@ -70,6 +76,7 @@ function isOk({
   variants,
   mistakes,
   confusion,
+  defects,
 }: Omit<DevCheckReport, 'ok'>) {
   return (
     tasks.every(({ complete }) => complete) &&
@@ -77,6 +84,7 @@ function isOk({
     stubs.every(({ failed, failedAsExpected }) => failed && failedAsExpected) &&
     [...solutions, ...variants].every(({ passed }) => passed) &&
     mistakes.every(({ failed, isDiagnosed, stepsValid }) => failed && isDiagnosed && stepsValid) &&
-    confusion.every(({ isAllCorrect }) => isAllCorrect)
+    confusion.every(({ isAllCorrect }) => isAllCorrect) &&
+    defects.length === 0
   )
 }

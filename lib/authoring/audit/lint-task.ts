@@ -74,7 +74,7 @@ export function lintTask(
     sections.checks.filter(({ isStar }) => !isStar).length > maxRequiredChecks + 1 &&
       `The task has more than ${maxRequiredChecks} required checks. Remove some, or make them stars.`,
     problem === undefined && 'Set `problem` in grader.ts: a run in which an earlier design falls short.',
-    replicas !== undefined &&
+    (replicas !== undefined || sections.prediction?.run.kind === 'table') &&
       example === undefined &&
       'Set `example` in grader.ts: the run that `table` plays.',
     debrief === undefined && 'Set `debrief` in grader.ts: what a passing program shows.',

@@ -7,13 +7,13 @@ import type { GradeEvent } from '../../report/grade-event.ts'
 import type { Report } from '../../report/report.ts'
 import type { Step } from '../../rules/checks/steps.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
-import { loadGrader } from '../../rules/grader/load-grader.ts'
 import { planRuns } from '../../rules/grader/planned-runs.ts'
 import { listNamedMistakes } from '../../rules/mistakes/data-mistakes.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { buildConfusionMatrix, type ConfusionMatrix } from './confusion-matrix.ts'
+import { findReportDefects, type TaskDefect, watchChecks } from './task-defects.ts'
 
 export type VerifyOptions = {
   root: string
@@ -36,7 +36,11 @@ export type ExampleProgram = {
   file: string
 }
 
-type TaskAudit = Required<Omit<VerifyOptions, 'isSample'>> & { task: Task; grader: Grader }
+type TaskAudit = Required<Omit<VerifyOptions, 'isSample'>> & {
+  task: Task
+  grader: Grader
+  onDefect(defect: TaskDefect): void
+}
 
 type TaskVerification = {
   stub: StubResult
@@ -45,6 +49,7 @@ type TaskVerification = {
   skipped: string[]
   mistakes: BuggyProgramResult[]
   confusion: ConfusionMatrix
+  defects: TaskDefect[]
 }
 
 export type StubResult = { task: string; failed: boolean; failedAsExpected: boolean; message: string }
@@ -76,9 +81,20 @@ export type BuggyProgramResult = {
 /** The error text that stubs reply with, unless the grader sets `expectedStubFailure`. */
 const stubErrorText = 'Not written yet'
 
-export async function verifyPrograms(task: Task, options: VerifyOptions): Promise<TaskVerification> {
+export async function verifyPrograms(
+  task: Task,
+  grader: Grader,
+  options: VerifyOptions,
+): Promise<TaskVerification> {
   const { onProgram = () => {}, observe = () => () => {} } = options
-  const audit = { ...options, onProgram, observe, task, grader: await loadGrader(options.root, task) }
+  const defects: TaskDefect[] = []
+  // A broken check shows up in many runs, so keep only its first defect.
+  const onDefect = (defect: TaskDefect) => {
+    const isRepeat =
+      'check' in defect && defects.some((other) => 'check' in other && other.check === defect.check)
+    if (!isRepeat) defects.push(defect)
+  }
+  const audit = { ...options, onProgram, observe, onDefect, task, grader }
   const stub = await verifyStub(audit)
   const solution = await verifyCorrect(audit, 'solution', solutionFile(task))
   const variants: CorrectProgramResult[] = []
@@ -99,7 +115,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
       })),
     ],
   )
-  return { stub, solution, variants, skipped, mistakes, confusion }
+  return { stub, solution, variants, skipped, mistakes, confusion, defects }
 }
 
 async function verifyStub(audit: TaskAudit): Promise<StubResult> {
@@ -122,18 +138,21 @@ async function verifyCorrect(
   kind: 'solution' | 'variant',
   file: string,
 ): Promise<CorrectProgramResult> {
-  const { task, grader, seeds, onProgram, observe } = audit
+  const { task, grader, seeds, onProgram, observe, onDefect } = audit
   let stars = Number.POSITIVE_INFINITY
   for (let seed = 1; seed <= seeds; seed++) {
     const gradeOptions = {
       ...getGradeOptions(audit, file, seed),
       onEvent: observe({ kind, task, grader, file }),
+      // Listing the passed tasks asks for a debrief.
+      ...(kind === 'solution' && grader.debrief && { passed: new Map() }),
     }
     // The first seed gets a learner's full grading. The others need only a verdict.
     const { report } = await (seed === 1
       ? grade(gradeOptions)
       : gradeRuns(gradeOptions, planRuns(grader, seed)))
     stars = Math.min(stars, report.stars)
+    for (const defect of findReportDefects(task, file, seed, report)) onDefect(defect)
     // Grading ignores an unfair plan, but its author should fix the generator or the check.
     const unfair = report.notes?.find(({ id }) => id === 'unfair-runs')
     if (unfair)
@@ -221,8 +240,11 @@ async function verifyMistakes(audit: TaskAudit) {
   return { mistakes, verified }
 }
 
-function getGradeOptions({ task, grader, sandbox, now }: TaskAudit, file: string, seed: number) {
-  return { task, grader, file, seed, sandbox, now }
+function getGradeOptions({ task, grader, sandbox, now, onDefect }: TaskAudit, file: string, seed: number) {
+  const watched = watchChecks(grader, ({ id }, { plan: { scenario } }, error) =>
+    onDefect({ kind: 'check-threw', task: task.number, check: id, file, scenario, message: String(error) }),
+  )
+  return { task, grader: watched, file, seed, sandbox, now }
 }
 
 function getMistakeSlugs({ mistakes }: Report): string[] {

@@ -1,6 +1,7 @@
 import { relative } from 'node:path'
 import type { ConfusionMatrix, ConfusionRow } from '../../authoring/audit/confusion-matrix.ts'
 import type { DevCheckReport } from '../../authoring/audit/dev-check.ts'
+import type { TaskDefect } from '../../authoring/audit/task-defects.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { pluralize, wrapIndented } from '../format/text.ts'
 
@@ -38,7 +39,7 @@ export function renderDevCheck(report: DevCheckReport, root: string, style: Rend
 }
 
 function listAssertions(report: DevCheckReport, root: string): Assertion[] {
-  const { tasks, problems, stubs, solutions, variants, mistakes, confusion } = report
+  const { tasks, problems, stubs, solutions, variants, mistakes, confusion, defects } = report
   return [
     ...tasks.flatMap(({ task, complete, gaps }) =>
       (complete ? ['the task is complete'] : gaps).map((text) => ({
@@ -71,7 +72,31 @@ function listAssertions(report: DevCheckReport, root: string): Assertion[] {
       title: `${task}: no program is misdiagnosed`,
       detail: 'see the table below',
     })),
+    ...defects.map((defect) => ({
+      ok: false,
+      title: `${defect.task}: ${describeDefect(defect, root)}`,
+      detail: defect.message,
+    })),
   ]
+}
+
+function describeDefect(defect: TaskDefect, root: string): string {
+  switch (defect.kind) {
+    case 'check-threw':
+      return (
+        `The check "${defect.check}" threw in the scenario "${defect.scenario}", while grading ${relative(root, defect.file)}. ` +
+        "Make its rule and its `judges` handle any program's run."
+      )
+    case 'star-not-earned':
+      return (
+        `${relative(root, defect.file)} doesn't earn the star "${defect.check}" with seed ${defect.seed}. ` +
+        'Fix the star, or put a program that earns every star in variants/stars.ts.'
+      )
+    case 'debrief-failed':
+      return "The debrief couldn't measure the solution. Fix the grader's `debrief`."
+    case 'example-failed':
+      return "The example's table couldn't be built. Fix the plan, table or metrics of the grader's `example`."
+  }
 }
 
 /** One row per program and one column per mistake. A cell is the rank of that diagnosis, starting at 1. */

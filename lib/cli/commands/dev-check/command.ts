@@ -11,7 +11,7 @@ export const devCheckCommand = {
   description:
     'Lists what each task is missing. ' +
     'Verifies that problem runs and stubs fail as expected, ' +
-    'solutions and variants pass, and known mistakes fail with the right diagnosis.',
+    'solutions and variants pass, stars can be earned, and known mistakes fail with the right diagnosis.',
   options: {
     task,
     seeds,
