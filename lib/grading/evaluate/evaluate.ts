@@ -148,6 +148,8 @@ export function summarizeCheck(
     if (planned === 0) return skip('Not checked: it applies to other scenarios.')
     return skip('Not checked: grading stopped before all runs finished.')
   }
+  // One run's reason, such as "no node forwarded anything", may be false of the runs that were blocked.
+  if (wasBlocked && new Set(skipReasons).size > 1) return skip('Not checked: an earlier check failed.')
   if (held === 0) return { ...skip(skipReasons[0] as string), nothingToJudge: true }
   return buildResult(check, 'passed', held === 1 ? 'Held in 1 run.' : `Held in ${held} runs.`)
 }

@@ -154,3 +154,10 @@ describe('summarizeCheck', () => {
     expect(summarize(passing.slice(0, evaluated), 3).status).toBe('skipped')
   })
 })
+
+it("doesn't say that a check had nothing to judge if its other runs were blocked", () => {
+  const skipReasons = ['no node forwarded anything', 'a reply was malformed']
+  const tally = { evaluated: 2, planned: 2, skipReasons, tooHeavy: [], failingRuns: [], wasBlocked: true }
+  const { status, nothingToJudge } = summarizeCheck(lostValuesCheck, '1.1', tally)
+  expect({ status, nothingToJudge }).toEqual({ status: 'skipped', nothingToJudge: undefined })
+})
