@@ -106,6 +106,7 @@ describe('workbench fanout', () => {
     const result = await solve('--nodes 25 --target 0.99 --solve rounds --fanout 2')
     expect(result).toMatchObject({ fanout: 2, minRounds: 7, method: 'exact' })
     expect(result.table[6].pAll).toBeCloseTo(0.9611, 4)
+    expect(result.table[6].independent).toBeCloseTo((1 - 2 / 24) ** 6, 12)
     const text = await fanout('--nodes 25 --target 0.99 --solve rounds --fanout 2')
     expect(text).toMatch(/\b7\srounds/)
   })

@@ -54,9 +54,14 @@ it('offers only the task that the lesson starts from, once it is started and unt
 
 it("switches the copy to the new task's message types", async () => {
   const { cwd, getFile } = await setUp()
-  writeFileSync(getFile('1.1'), "export default (node: Node<'1.1'>) => {}")
+  writeFileSync(
+    getFile('1.1'),
+    "export default (node: Node<'1.1'>) => {}\nfunction relay(node: Node<'1.1'>) {}",
+  )
   await runWorkbench('reset 1.5 --from 1.1', { cwd })
-  expect(readFileSync(getFile('1.5'), 'utf8')).toContain("export default (node: Node<'1.5'>) => {}")
+  const copy = readFileSync(getFile('1.5'), 'utf8')
+  expect(copy).toContain("export default (node: Node<'1.5'>) => {}")
+  expect(copy).toContain("function relay(node: Node<'1.5'>) {}")
 })
 
 it('adds the handlers that the new task needs, and keeps the old ones', async () => {

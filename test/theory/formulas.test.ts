@@ -71,6 +71,9 @@ describe('textbook estimates', () => {
     expect(isolated?.pAll).toBeCloseTo(Math.exp(-3 / 4), 12)
     // In the mean field, each sender halves the uninformed nodes: 2, then 1, then 1/4.
     expect(computeTextbookEstimates(params, 'forever', 2).at(-1)?.pAll).toBeCloseTo(Math.exp(-1 / 4), 12)
+    // A crash leaves one uninformed node, which the first round halves.
+    const withCrash = computeTextbookEstimates({ ...params, crashed: 1 }, 'forever', 1)
+    expect(withCrash.at(-1)?.pAll).toBeCloseTo(Math.exp(-1 / 2), 12)
   })
 
   it('approximate forward-once gossip well at a high fanout', () => {

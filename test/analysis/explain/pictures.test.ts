@@ -88,6 +88,18 @@ it("leaves out the messages that the check didn't count", () => {
   expect(draw(tally(undefined, Number(second)))).toMatchObject({ rows: [{ nodes: ['n2'], count: 1 }] })
 })
 
+it("adds up the message types that don't fit in the tally's last row", () => {
+  const sendsSevenTypes: ProgramMain = (node) => {
+    for (const type of 'abcdefg') {
+      node.on(type, () => {})
+      if (node.id === 'n1') node.after(100, () => node.send('n2', { type }))
+    }
+  }
+  const counted = { noun: 'message', messages: simulateProgram(sendsSevenTypes).messages() }
+  const picture = describePicture(undefined, fail({ reason: '', message: '', steps: [], counted }))
+  expect(picture.tally?.rows.map(({ count }) => count)).toEqual([1, 1, 1, 1, 3])
+})
+
 it('tallies bytes', () => {
   const size = JSON.stringify(run.messages()[0]?.event.body).length
   expect(draw(tally('bytes'))).toMatchObject({

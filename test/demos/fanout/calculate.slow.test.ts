@@ -204,6 +204,15 @@ it.each<[Partial<FanoutQuery>, number | undefined]>([
   expect(calculate(query as Partial<FanoutQuery>).minSends?.maxSends).toBe(expected)
 })
 
+it('is unsure of the smallest send limit if its sample, or that of the limit below, is near the target', () => {
+  const query = { nodes: 4, fanout: 1, loss: 0.3, rounds: 5, trials: 2000 }
+  const sample = (maxSends: number) => calculate({ ...query, maxSends, target: 0 }).reach.pAll
+  const findLimit = (target: number) => calculate({ ...query, maxSends: 1, target }).minSends
+  expect(findLimit((sample(3) + sample(4)) / 2)).toEqual({ maxSends: 4, isTooClose: false })
+  expect(findLimit(sample(4) - 0.001)).toEqual({ maxSends: 4, isTooClose: true })
+  expect(findLimit(sample(3) + 0.001)).toEqual({ maxSends: 4, isTooClose: true })
+})
+
 it.each<[Partial<FanoutQuery>, object]>([
   [
     { nodes: 200, solve: 'fanout', intervalMs: 200, rounds: 10, maxSends: 6, trials: 300 },

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import {
+  formatInterval,
   formatProbability,
   formatSmallProbability,
   keepUncertain,
@@ -15,4 +16,8 @@ it('never rounds a near miss up to the target', () => {
   expect(formatProbability(0.98999, 0.99)).toBe('>98.99%')
   expect(formatProbability(0.06999, 0.07)).toBe('>6.99%')
   expect(formatProbability(0.99, 0.99)).toBe('99.00%')
+})
+
+it('prints an interval from its low end to its high end', () => {
+  expect(formatInterval({ low: 0.25, high: 0.5 }, 0.99)).toBe('25.00% to 50.00%')
 })

@@ -43,6 +43,7 @@ describe('an edit', () => {
     ['const s = [1, 2]', ['node.now()', 's.length = 0'], [4]],
     ['class C { #n = 0; add() { this.#n++ } }; const c = new C()', ['c.add(1)'], [1]],
     ['let a = 0', ['a = 1', 'a = Math.max(a, 0)'], [unknown]],
+    ['const s = new Set()', ['s.add(1)', 's.add(2)'], [unknown]],
     ['const s = [1]', ['s.push(2)', 's.sort()'], [unknown]],
     ['let s = [1, 2]', ['s = []', 's.push(3)'], [unknown, unknown]],
     ['let s = [1, 2]', ['s.splice(0, 1)', 's = [...s]'], [unknown]],

@@ -25,6 +25,16 @@ it.each(bugs)('a program that %s fails %s', async (_, check, scenario, file, fro
   expect(evaluations.flatMap(({ run }) => findFailedChecks(grader, run))).toContain(check)
 })
 
+it('counts a repeated message once toward the 3 kB for catching up', async () => {
+  const { gradeMutant } = await loadTask('5.5')
+  const gossip = 'node.every(gossipIntervalMs,'
+  const heartbeats = `node.on('heartbeat', () => {})
+    node.every(100, () => node.send(node.peers[0], { type: 'heartbeat', padding: 'x'.repeat(1000) }))
+    node.every(3000,`
+  const evaluations = await gradeMutant('solution.ts', gossip, heartbeats, 'many-adds')
+  expect(evaluations.flatMap(({ run }) => findFailedChecks(grader, run))).toEqual([])
+})
+
 it("shows in the debrief that every node ends with the sum of all nodes' adds", async () => {
   const { rows } = (await measureDebrief(grader, solution)).table
   const total = rows.reduce((sum, [, before, during]) => sum + Number(before) + Number(during), 0)

@@ -41,8 +41,12 @@ it('checkQuiescence skips a run that finite traffic stopped early', () => {
 
 describe('checkQuiescence fails', () => {
   it('when traffic continues, and points to the busiest link', () => {
-    const finding = expectFailure(checkQuiescence(simulateProgram(gossipForever, plan), 2000))
-    expect(finding).toMatchObject({ reason: 'traffic-after-deadline', at: 2500, actual: 3 })
+    const main = (node: Node) => {
+      gossipForever(node)
+      if (node.id === 'n2') node.after(3600, () => node.send('n1', { type: 'gossip', message: 42 }))
+    }
+    const finding = expectFailure(checkQuiescence(simulateProgram(main, plan), 2000))
+    expect(finding).toMatchObject({ reason: 'traffic-after-deadline', at: 2500, actual: 4 })
     expect(finding.steps.at(-1)).toMatchObject({ at: 3500, link: { from: 'n1', to: 'n2' } })
   })
 

@@ -36,7 +36,7 @@ describe('checkAvailability fails', () => {
         { kind: 'partition', at: 1000 },
         { kind: 'send', at: 2000 },
         { link: { from: 'n1', to: 'n2' }, isCause: true },
-        { kind: 'deliver', at: 6020 },
+        { kind: 'deliver', at: 6020, text: expect.stringMatching(/n1.*n2/) },
         { kind: 'send', at: 6020 },
       ],
     })

@@ -35,6 +35,7 @@ describe('checkReadYourWrites', () => {
   it('fails when the ack comes first', () => {
     expect(check(createSlowStore('before'))).toMatchObject({
       reason: 'ack-before-store',
+      message: expect.stringContaining('400 ms'),
       at: 100,
       value: 42,
       steps: [{ at: 100 }, { node: 'n1', isCause: true }, { kind: 'learn', at: 500 }],

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { checkReadsArePure, checkReadsMatchState } from '../../../../lib/rules/checks/values/reads.ts'
+import {
+  checkReads,
+  checkReadsArePure,
+  checkReadsMatchState,
+} from '../../../../lib/rules/checks/values/reads.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { installBroadcastHandlers, sendOnceProgram, storeOnlyProgram } from '../../../support/programs.ts'
@@ -37,6 +41,20 @@ describe('checkReadsArePure', () => {
       value: 42,
     })
   })
+})
+
+it.each([
+  [299, { kind: 'holds' }],
+  [301, { reason: 'value-disappeared' }],
+])('checkReads lets a value disappear at 300 ms only after its remove, sent at %i ms', (at, expected) => {
+  const main = (node: Node) => {
+    const seen = installBroadcastHandlers(node)
+    node.on('remove', () => ({ type: 'remove_ok' }))
+    node.after(300, () => seen.clear())
+  }
+  const remove = { at, client: 'c1', node: 'n1', body: { type: 'remove', message: 42 } }
+  const run = simulateProgram(main, { operations: [...operations, remove] })
+  expect(checkReads(run, { ...workload, removeType: 'remove' })).toMatchObject(expected)
 })
 
 /** Returns the true state to the observer (c0) and a transformed one to clients. */

@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest'
+import { findEntry } from '../../../lib/analysis/explain/timeline.ts'
+
+it("finds a node's last entry before a time, or else any node's", () => {
+  const entries = [
+    { at: 100, node: 'n1' },
+    { at: 200, node: 'n1' },
+    { at: 300, node: 'n2' },
+    { at: 400, node: 'n1' },
+  ]
+  expect(findEntry(entries, { at: 350, node: 'n1' })).toBe(1)
+  expect(findEntry(entries, { at: 350, node: 'n3' })).toBe(2)
+})
