@@ -49,7 +49,8 @@ describe.skipIf(isWindows).concurrent('grade --watch', () => {
     writeFileSync(file, slowSolution)
     const child = startWorkbench(['watch', '1.1'], { cwd, env: { WORKBENCH_PROGRESS_SECONDS: '0.01' } })
     const exited = waitForExit(child)
-    await waitForOutput(child.stderr, /^Still grading /m)
+    // Runs are queued before the file is read, so only a finished one shows that the slow program is running.
+    await waitForOutput(child.stderr, /runs done/)
     writeFileSync(file, '')
     await waitForOutput(child.stderr, /is empty/)
     child.kill('SIGINT')

@@ -52,7 +52,7 @@ export default function (node: Node<'5.3'>) {
     for (const element of candidates) {
       const localDots = elements.get(element) ?? {}
       const remoteDots = remoteElements.get(element) ?? {}
-      const liveDots = mergeDots(localDots, remoteDots, remote.seen)
+      const liveDots = mergeDots(localDots, remoteDots, remote)
       if (Object.keys(liveDots).length > 0) merged.set(element, liveDots)
     }
     elements = merged
@@ -63,10 +63,14 @@ export default function (node: Node<'5.3'>) {
     }
   })
 
-  function mergeDots(localDots: Dots, remoteDots: Dots, remoteSeen: Dots) {
+  function mergeDots(
+    localDots: Dots,
+    remoteDots: Dots,
+    remote: { seen: Dots },
+  ) {
     const liveDots: Dots = {}
     for (const [id, counter] of Object.entries(localDots)) {
-      if (remoteDots[id] === counter || counter > (remoteSeen[id] ?? 0))
+      if (remoteDots[id] === counter || counter > (remote.seen[id] ?? 0))
         liveDots[id] = counter
     }
     for (const [id, counter] of Object.entries(remoteDots)) {
