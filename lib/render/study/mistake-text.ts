@@ -1,4 +1,4 @@
-import { dropRightWhile, dropWhile } from 'es-toolkit'
+import { dropRightWhile, dropWhile } from 'es-toolkit/array'
 import { type DiffHunk, type DiffLine, hasRemovedLines } from '../../course/study/program-diff.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { KnownMistake } from '../../rules/grader/known-mistakes.ts'
