@@ -7,7 +7,7 @@ import type { RunListeners } from './run-with-retry.ts'
 export type BatchOptions = {
   /** Whether to skip the plans after this run. By default, they're skipped after an abnormal end. */
   isFatal?: (trace: Trace) => boolean
-  /** How many plans to run. It's called after each trace. */
+  /** How many plans to run. It's called after each trace, and can only lower the limit. */
   getRunLimit?: () => number
   /** Awaited just before each call to `onTrace`, while the runners continue. Real-time runners ignore it. */
   beforeTrace?: ((trace: Trace) => Promise<void>) | undefined
@@ -31,7 +31,7 @@ type Batch = BatchOptions & {
 
 /**
  * About two seconds of CPU time. Beyond this, a run waits until the earlier ones are reported, because they may make it
- * unnecessary. That also keeps two huge traces from growing at once.
+ * unnecessary. That also keeps two huge traces from growing at once. Only a batch with `abandonment` waits.
  */
 export const heavyWork = 150_000
 

@@ -55,7 +55,10 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
       dispatch(taskSlot.set({ regrading: undefined }))
   }
 
-  /** Replaces the task's result with the background grading, unless that would interrupt the learner. */
+  /**
+   * Replaces the task's result with the background grading, unless that would interrupt the learner, or trade a useful
+   * result for a build error. Each dispatch calls `sync` again at once, so it must leave that call nothing to do.
+   */
   function present(task: TaskState, next: RunState): void {
     const attention = findAttention(task, next)
     if (!isReady(task, next, attention)) return

@@ -30,9 +30,12 @@ export type TaskState = {
   hasShownResult?: boolean
   /** The program has changed since `run` started. */
   isOutdated: boolean
-  /** How far the automatic grading of the changed program has got. It's `unseen` until the result screen shows it. */
+  /**
+   * How far the automatic grading of the changed program has got. An `unseen` one has finished, but the learner has seen
+   * neither its result nor its build error. It may still be in the background, or may already be `run`.
+   */
   regrading?: 'due' | 'running' | 'unseen' | undefined
-  /** Why the last save couldn't be graded, if `run` was kept in its place. */
+  /** Why the last save couldn't be graded, unless `run` is that grading. */
   buildError?: { message: string; line?: number | undefined } | undefined
   /** The learner came back from the result to read the task, so only a save that passes opens the result again. */
   staysOnPage?: boolean
