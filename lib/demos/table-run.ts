@@ -1,5 +1,5 @@
-import { buildExampleTable, type TableViolation } from '../analysis/example/build-table.ts'
-import type { ExampleTable } from '../analysis/example/table.ts'
+import { buildExampleHistory, type TableViolation } from '../analysis/history/example-history.ts'
+import type { History } from '../analysis/history/history.ts'
 import { buildNetworkView, hasReplicaState, type NetworkView } from '../analysis/propagation/network-view.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import type { Task } from '../course/track/task.ts'
@@ -25,7 +25,7 @@ export type TableRun =
       network: NetworkView
       setup: string
       solutionNote?: string | undefined
-      table: ExampleTable
+      table: History
       comparison: ExampleComparison
     }
   | { kind: 'error'; error: FatalError }
@@ -65,7 +65,7 @@ export async function runForTable(
     earlierDesign,
     current: metrics.map(({ measure }) => measure(run)),
   }
-  const table = buildExampleTable(network, example.table ?? {}, findBrokenRule(subject.grader, run))
+  const table = buildExampleHistory(network, example.table ?? {}, findBrokenRule(subject.grader, run))
   return { kind: 'finished', network, setup, solutionNote, table, comparison }
 }
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { afterAll, assert, describe, expect, it } from 'vitest'
-import { buildExampleTable } from '../../lib/analysis/example/build-table.ts'
-import type { ExampleTable } from '../../lib/analysis/example/table.ts'
+import { buildExampleHistory } from '../../lib/analysis/history/example-history.ts'
+import type { History } from '../../lib/analysis/history/history.ts'
 import { buildNetworkView } from '../../lib/analysis/propagation/network-view.ts'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
@@ -11,8 +11,8 @@ import { runOurProgram } from '../../lib/grading/lesson/programs.ts'
 import { runProblemDesign } from '../../lib/grading/lesson/run-problem.ts'
 import { paintPlain } from '../../lib/render/format/paint.ts'
 import { screenReaderSymbols, unicodeSymbols } from '../../lib/render/format/symbols.ts'
-import { listCaptions } from '../../lib/render/pictures/example/captions.ts'
-import { renderExampleTable } from '../../lib/render/pictures/example/table-text.ts'
+import { listCaptions } from '../../lib/render/pictures/history/captions.ts'
+import { renderHistory } from '../../lib/render/pictures/history/history-text.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Body, Json } from '../../lib/simulator/protocol/message.ts'
@@ -36,12 +36,7 @@ function listReadValues(reply: Body, member: string | undefined): unknown[] {
 const toSorted = (values: unknown[]) => values.map((value) => JSON.stringify(value)).sort()
 
 /** Repeats the run with a client that reads each live node just after each row. */
-async function expectCellsToMatchReads(
-  file: string,
-  plan: Plan,
-  table: ExampleTable,
-  member: string | undefined,
-) {
+async function expectCellsToMatchReads(file: string, plan: Plan, table: History, member: string | undefined) {
   assert(plan.observe)
   const requests = listReadRequests(plan.observe)
   const cells = table.rows
@@ -83,10 +78,10 @@ describe.each(graded.filter(({ grader }) => grader.replicas))(
       const earlier = await runProblemDesign(task, problem, 1, sandbox)
       const { nodes, faults, latency, until } = network.trace.plan
       expect(earlier.plan).toMatchObject({ nodes, faults, latency, until })
-      const listEvents = ({ rows }: ExampleTable) => rows.flatMap(({ events }) => events)
-      expect(listEvents(buildExampleTable(buildNetworkView(earlier.trace), example.table ?? {}))).not.toEqual(
-        listEvents(table),
-      )
+      const listEvents = ({ rows }: History) => rows.flatMap(({ events }) => events)
+      expect(
+        listEvents(buildExampleHistory(buildNetworkView(earlier.trace), example.table ?? {})),
+      ).not.toEqual(listEvents(table))
       expect(await measureEarlierDesign(task, 1, sandbox)).not.toEqual(comparison.current)
     })
 
@@ -101,7 +96,7 @@ describe.each(graded.filter(({ grader }) => grader.replicas))(
     it('keeps every word of its captions at 60 columns, and for a screen reader', async () => {
       const { table } = await play(solutionFile(task))
       for (const symbols of [unicodeSymbols, screenReaderSymbols]) {
-        const { header, rows, legend } = renderExampleTable(table, { width: 60, paint: paintPlain, symbols })
+        const { header, rows, legend } = renderHistory(table, { width: 60, paint: paintPlain, symbols })
         expect([...header, ...rows.flat(), ...legend].filter((line) => line.length > 60)).toEqual([])
         for (const [index, row] of table.rows.entries())
           for (const word of listCaptions(row, table).join(' ').split(' '))

@@ -1,6 +1,6 @@
 // Grading tolerates a bug in a task's own code, because it mustn't cost a learner the verdict. `dev check` reports it.
 
-import { buildExampleTable } from '../../analysis/example/build-table.ts'
+import { buildExampleHistory } from '../../analysis/history/example-history.ts'
 import { buildNetworkView } from '../../analysis/propagation/network-view.ts'
 import { defaultSeed } from '../../course/track/default-seed.ts'
 import { solutionFile, starsFile } from '../../course/track/solutions.ts'
@@ -68,7 +68,7 @@ export async function findExampleDefects(
   try {
     const plan = buildSeededPlan({ name: 'example', plan: example.plan }, defaultSeed)
     const run = await runOurProgram(solutionFile(task), plan, sandbox)
-    buildExampleTable(buildNetworkView(run.trace), example.table ?? {})
+    buildExampleHistory(buildNetworkView(run.trace), example.table ?? {})
     const earlierRun = problem && (await runProblemDesign(task, problem, defaultSeed, sandbox))
     for (const { measure } of example.metrics) {
       measure(run)

@@ -1,4 +1,4 @@
-import { buildExampleTable } from '../../analysis/example/build-table.ts'
+import { buildExampleHistory } from '../../analysis/history/example-history.ts'
 import { buildNetworkView, hasReplicaState } from '../../analysis/propagation/network-view.ts'
 import { UserError } from '../../common/user-error.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
@@ -25,7 +25,7 @@ export async function loadProblem(
     ...run,
     example: {
       setup: problem.setup ?? example.setup,
-      table: buildExampleTable(network, example.table ?? {}),
+      table: buildExampleHistory(network, example.table ?? {}),
     },
   }
 }

@@ -3,7 +3,7 @@ import type { TableProgram, TableRun } from '../../demos/table-run.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderTable } from '../format/simple-table.ts'
 import { joinParagraphs, sanitize, wrap } from '../format/text.ts'
-import { renderExampleTable } from '../pictures/example/table-text.ts'
+import { renderHistory } from '../pictures/history/history-text.ts'
 import { describeVerdict } from '../wording/verdict-wording.ts'
 import { renderFatalError } from './report-text.ts'
 
@@ -52,7 +52,7 @@ export function renderTableRun(
   const renderFailure = (text: string) => wrap(paint('bad', `${symbols.failed} ${sanitize(text)}`), width)
   switch (run.kind) {
     case 'finished': {
-      const { header, rows, legend } = renderExampleTable(run.table, style)
+      const { header, rows, legend } = renderHistory(run.table, style)
       return joinParagraphs([
         [...header, ...rows.flat(), ...legend],
         renderTableEnding(program, run, earlier, style),

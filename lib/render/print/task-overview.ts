@@ -1,16 +1,16 @@
-import type { ExampleTable } from '../../analysis/example/table.ts'
+import type { History } from '../../analysis/history/history.ts'
 import type { CheckDescription } from '../../course/track/task-sections.ts'
 import type { ProblemProgram, ProblemRun } from '../../grading/lesson/run-problem.ts'
 import { type Paint, paintPlain } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { measureWidth, sanitize, wrap, wrapIndented } from '../format/text.ts'
-import { renderExampleTable } from '../pictures/example/table-text.ts'
+import { renderHistory } from '../pictures/history/history-text.ts'
 
 /** Longer lines of prose are hard to read. */
 export const maxLessonWidth = 80
 
 /** `example` is set if the task has one, which is then the problem's run too. */
-export type LoadedProblem = ProblemRun & { example?: { setup: string; table: ExampleTable } }
+export type LoadedProblem = ProblemRun & { example?: { setup: string; table: History } }
 
 /** A heading across the whole width, for one part of a task: its problem, idea, goal or checks. */
 export function renderTaskHeading(title: string, { symbols, paint, width }: RenderOptions): string {
@@ -74,7 +74,7 @@ export function renderProblemOutcome(
 /** Empty if the task has no example. */
 export function renderProblemTable({ example }: LoadedProblem, style: RenderOptions): string[] {
   if (example === undefined) return []
-  const { header, rows, legend } = renderExampleTable(example.table, toDemonstrationStyle(style))
+  const { header, rows, legend } = renderHistory(example.table, toDemonstrationStyle(style))
   return [...header, ...rows.flat(), ...legend]
 }
 

@@ -1,4 +1,4 @@
-import { getWritten } from '../../analysis/example/moments.ts'
+import { getWritten } from '../../analysis/history/moments.ts'
 import type { NetworkView } from '../../analysis/propagation/network-view.ts'
 import { isUnusualKey } from '../../analysis/propagation/propagation.ts'
 import { buildValueFlow } from '../../analysis/propagation/value-flow.ts'

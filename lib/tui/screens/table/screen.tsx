@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { wrap } from '../../../render/format/text.ts'
-import { renderExampleTable } from '../../../render/pictures/example/table-text.ts'
+import { renderHistory } from '../../../render/pictures/history/history-text.ts'
 import { renderAnswer } from '../../../render/print/answer-text.ts'
 import { describeTableSetup, renderTableEnding, renderTableRun } from '../../../render/print/table-run.ts'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
@@ -125,7 +125,7 @@ function renderPage(result: TableState['result'], earlier: string[], rowCount: n
   const intro = [...wrap(describeTableSetup(program, run), style.width), '']
   if (run.kind !== 'finished')
     return { intro, header: [], body: renderTableRun(program, run, earlier, style) }
-  const { header, rows, legend } = renderExampleTable(run.table, style, rowCount)
+  const { header, rows, legend } = renderHistory(run.table, style, rowCount)
   const ending =
     rowCount > rows.length
       ? ['', ...renderTableEnding(program, run, earlier, style), ...renderAnswer(answer, style)]

@@ -1,5 +1,5 @@
-import type { ExampleTable } from '../../../analysis/example/table.ts'
-import { listCaptions } from '../../../render/pictures/example/captions.ts'
+import type { History } from '../../../analysis/history/history.ts'
+import { listCaptions } from '../../../render/pictures/history/captions.ts'
 import { hasNetworkPicture } from '../../../render/pictures/network/picture.ts'
 import { buildTimeline } from '../../../render/viewer/timeline.ts'
 import { reduceViewer } from '../../../render/viewer/viewer-actions.ts'
@@ -23,7 +23,7 @@ export type TableState = {
 }
 
 export type TablePlayback = {
-  table: ExampleTable
+  table: History
   /** The Network tab's selection. `getViewer` adds the clock. */
   viewer: RunViewerState
   /** The index of the newest visible row, plus the elapsed fraction of its time. The ending follows the last row. */

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { buildExampleTable } from '../../../../lib/analysis/example/build-table.ts'
+import { buildExampleHistory } from '../../../../lib/analysis/history/example-history.ts'
 import { buildNetworkView } from '../../../../lib/analysis/propagation/network-view.ts'
 import { UserError } from '../../../../lib/common/user-error.ts'
 import type { TableRun } from '../../../../lib/demos/table-run.ts'
@@ -16,7 +16,7 @@ const run: TableRun = {
   kind: 'finished',
   network,
   setup: 'Two values.',
-  table: buildExampleTable(network, {}, undefined),
+  table: buildExampleHistory(network, {}, undefined),
   comparison: { headings: ['messages'], earlierDesign: 'Earlier', current: ['2'] },
 }
 const runTable: TuiServices['runTable'] = async ({ isReference }) => ({

@@ -8,10 +8,10 @@ import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { containsValue, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import { formatStoreEntry } from '../../simulator/trace/writes.ts'
 import { isAck } from '../propagation/traffic.ts'
-import type { NodeState, RequestOutcome, SendFailure, TableEntry, TableEvent } from './table.ts'
+import type { HistoryEntry, HistoryEvent, NodeState, RequestOutcome, SendFailure } from './history.ts'
 
 /** An event, and the state of each node just after it, in the plan's order. */
-export type TableMoment = { at: number; event: TableEvent; states: NodeState[] }
+export type HistoryMoment = { at: number; event: HistoryEvent; states: NodeState[] }
 
 type StateChange = EventOf<'learn' | 'forget' | 'repeat'>
 
@@ -25,7 +25,7 @@ export const emptyState: NodeState = {
 }
 
 /** The moments of a run that has replica state, including those of its startup. */
-export function listMoments(run: Run, options: TableOptions): TableMoment[] {
+export function listMoments(run: Run, options: TableOptions): HistoryMoment[] {
   const states = new Map<string, NodeState>()
   const getState = (node: string) => states.get(node) ?? emptyState
   const update = (node: string, fields: Partial<NodeState>) =>
@@ -44,12 +44,12 @@ export function listMoments(run: Run, options: TableOptions): TableMoment[] {
   const blockedValues = new Map(run.nodes.map((node) => [node, new Set<Value>()]))
   const pickedMessages = options.pickMessages?.(run) ?? []
 
-  function toEntry({ value: id, record }: StateChange): TableEntry {
+  function toEntry({ value: id, record }: StateChange): HistoryEntry {
     const value = record === undefined ? id : (record.value ?? record.state ?? null)
     return { id, value, version: versions.get(id) }
   }
 
-  function applyChanges(cause: TraceEvent): TableEvent | undefined {
+  function applyChanges(cause: TraceEvent): HistoryEvent | undefined {
     const own = changesByCause.get(cause.id)
     if (own === undefined) return undefined
     const [{ node }] = own
@@ -72,7 +72,7 @@ export function listMoments(run: Run, options: TableOptions): TableMoment[] {
     }
   }
 
-  function readRequest(event: EventOf<'deliver'>, hasChanged: boolean): TableEvent | undefined {
+  function readRequest(event: EventOf<'deliver'>, hasChanged: boolean): HistoryEvent | undefined {
     const operation = run.requests().find(({ sent }) => sent.event.message === event.message)
     if (operation === undefined || isRoutine(operation, run)) return undefined
     const { client, node, request: body, reply } = operation
@@ -84,7 +84,7 @@ export function listMoments(run: Run, options: TableOptions): TableMoment[] {
     return { kind: 'request', client, node, body, outcome, quoted }
   }
 
-  function countCopy(event: EventOf<'deliver'>, hasChanged: boolean): TableEvent | undefined {
+  function countCopy(event: EventOf<'deliver'>, hasChanged: boolean): HistoryEvent | undefined {
     const { body } = run.messageOf(event).event
     if (!hasChanged && (isAck(body) || findValues(body).length === 0)) return undefined
     const { copies, entries } = getState(event.dest)
@@ -92,7 +92,7 @@ export function listMoments(run: Run, options: TableOptions): TableMoment[] {
     return hasChanged || entries.length === 0 ? undefined : { kind: 'duplicate' }
   }
 
-  function readSend({ id, src: from, dest: to, body }: EventOf<'send'>): TableEvent | undefined {
+  function readSend({ id, src: from, dest: to, body }: EventOf<'send'>): HistoryEvent | undefined {
     const picked = pickedMessages.find(({ event }) => event.id === id)
     if (!picked && options.messages !== 'all' && options.messages !== 'values') return undefined
     const named = findValues(body)
@@ -102,7 +102,7 @@ export function listMoments(run: Run, options: TableOptions): TableMoment[] {
   }
 
   /** A partition or a crash drops every retry too, so only a value's first such drop for each receiver is told. */
-  function readDrop(event: EventOf<'drop'>): TableEvent | undefined {
+  function readDrop(event: EventOf<'drop'>): HistoryEvent | undefined {
     const { src: from, dest: to, reason } = event
     const news = findValues(run.messageOf(event).event.body).filter(
       (value) => has(from, value) && !has(to, value) && !blockedValues.get(to)?.has(value),
@@ -112,7 +112,7 @@ export function listMoments(run: Run, options: TableOptions): TableMoment[] {
     return { kind: 'drop', from, to, values: news, isFiltered: isFiltered(event) }
   }
 
-  function readMessage(event: Extract<TraceEvent, { src: string }>, change: TableEvent | undefined) {
+  function readMessage(event: Extract<TraceEvent, { src: string }>, change: HistoryEvent | undefined) {
     if (isClient(event.dest)) return change
     if (event.kind === 'deliver') {
       if (isClient(event.src)) return readRequest(event, change !== undefined) ?? change
@@ -123,7 +123,7 @@ export function listMoments(run: Run, options: TableOptions): TableMoment[] {
     return event.kind === 'drop' ? readDrop(event) : change
   }
 
-  function readFault(event: TraceEvent): TableEvent | undefined {
+  function readFault(event: TraceEvent): HistoryEvent | undefined {
     if (event.kind === 'partition') return { kind: 'partition', sides: event.links.map(({ from }) => from) }
     if (event.kind === 'heal') return { kind: 'heal' }
     if (event.kind === 'crash') {
@@ -152,7 +152,7 @@ function findFailure({ deliveries, drops: [drop] }: SentMessage): SendFailure | 
   return drop.reason === 'too-large' ? 'too-large' : 'lost'
 }
 
-function without(entries: TableEntry[], others: TableEntry[]): TableEntry[] {
+function without(entries: HistoryEntry[], others: HistoryEntry[]): HistoryEntry[] {
   return entries.filter(({ id }) => !others.some((other) => other.id === id))
 }
 

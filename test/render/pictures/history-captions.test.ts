@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { TableEvent } from '../../../lib/analysis/example/table.ts'
-import { listCaptions } from '../../../lib/render/pictures/example/captions.ts'
-import { describeFields } from '../../../lib/render/pictures/example/fields.ts'
+import type { HistoryEvent } from '../../../lib/analysis/history/history.ts'
+import { listCaptions } from '../../../lib/render/pictures/history/captions.ts'
+import { describeFields } from '../../../lib/render/pictures/history/fields.ts'
 
 it.each([
   [{ digest: 'e3b0c44298fc1c14' }, 'digest e3b0c44'],
@@ -16,7 +16,7 @@ it.each([
 })
 
 it("doesn't describe several packets by the first one's contents or failure", () => {
-  const send = (entries: number[], failure?: 'too-large'): TableEvent => ({
+  const send = (entries: number[], failure?: 'too-large'): HistoryEvent => ({
     kind: 'send',
     from: 'n1',
     to: 'n2',

@@ -1,6 +1,6 @@
 import { findRemoval, presenceAt } from '../propagation/propagation.ts'
 import type { ReplicaComparison } from '../replicas/compare.ts'
-import type { CellError } from './table.ts'
+import type { CellError } from './history.ts'
 
 /** The errors in a node's state. A table that follows one `member` ignores the node's view of the others. */
 export function listCellErrors(

@@ -3,30 +3,30 @@ import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
 import type { Mark } from '../replicas/model.ts'
 
 /** A whole run as one table, with a column for each node. Time runs down, and each row says what happened. */
-export type ExampleTable = {
+export type History = {
   nodes: string[]
   model: ReplicaSpec['kind']
   /** A run with one value needs only a symbol or a count of copies in a cell. One with many can only count its entries. */
   cellKind: 'symbol' | 'copies' | 'entries' | 'size'
   /** Set if a row gathers the events of this many ms. */
   stepMs?: number | undefined
-  rows: TableRow[]
+  rows: HistoryRow[]
   /** The first rule that the run breaks. */
   violation: string | undefined
 }
 
-export type TableRow = {
+export type HistoryRow = {
   /** Simulated ms. The cells show the state just after the row's last event. */
   at: number
-  events: TableEvent[]
-  cells: TableCell[]
+  events: HistoryEvent[]
+  cells: HistoryCell[]
   /** The nodes that a partition separates from the previous column's node. */
   cutBefore: string[]
   /** How many rows were left out just before this one. */
   omittedBefore: number
 }
 
-export type TableCell = NodeState & { errors: CellError[] }
+export type HistoryCell = NodeState & { errors: CellError[] }
 
 /** One way in which a node's state breaks the task's rules. */
 export type CellError =
@@ -37,9 +37,9 @@ export type CellError =
 export type NodeState = {
   isDown: boolean
   /** What a read returns. */
-  entries: TableEntry[]
+  entries: HistoryEntry[]
   /** What reads used to return. A trace can't show a tombstone, only that its element is gone. */
-  dropped: TableEntry[]
+  dropped: HistoryEntry[]
   /** Whether a client wrote a value here. */
   isOrigin: boolean
   /** How many messages from peers have brought a value, new or not. */
@@ -49,9 +49,9 @@ export type NodeState = {
 }
 
 /** `version` is the timestamp or version vector in the reply to the entry's write. */
-export type TableEntry = { id: number | string; value: Json; version: Json | undefined }
+export type HistoryEntry = { id: number | string; value: Json; version: Json | undefined }
 
-export type TableEvent =
+export type HistoryEvent =
   /** `quoted` is the part of the reply that the example is about. */
   | {
       kind: 'request'

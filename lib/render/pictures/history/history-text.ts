@@ -1,4 +1,4 @@
-import type { ExampleTable, TableRow } from '../../../analysis/example/table.ts'
+import type { History, HistoryRow } from '../../../analysis/history/history.ts'
 import { groupBy } from '../../../common/collections.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { screenReaderSymbols } from '../../format/symbols.ts'
@@ -13,11 +13,7 @@ type TableText = { header: string[]; rows: string[][]; legend: string[] }
 const minCaptionWidth = 18
 
 /** The legend covers only the first `revealedRows`. */
-export function renderExampleTable(
-  table: ExampleTable,
-  style: RenderOptions,
-  revealedRows = Infinity,
-): TableText {
+export function renderHistory(table: History, style: RenderOptions, revealedRows = Infinity): TableText {
   const { width, paint, symbols } = style
   const { nodes, rows } = table
   const texts = rows.map(({ cells }) => cells.map((cell) => formatCell(cell, table, symbols)))
@@ -43,7 +39,7 @@ export function renderExampleTable(
   const captionWidth = width - tableWidth - 2
   const indent = ' '.repeat(timeWidth + 2)
 
-  function renderRow(row: TableRow, index: number): string[] {
+  function renderRow(row: HistoryRow, index: number): string[] {
     const cells = (texts[index] ?? []).map((lines, column) =>
       lines.map((line) => {
         if (row.cells[column]?.errors.length) return paint('bad', line)
@@ -85,11 +81,7 @@ export function renderExampleTable(
 }
 
 /** The phrases share a line if they fit, and otherwise each starts its own. A violation is the last one. */
-function renderCaption(
-  row: TableRow,
-  table: ExampleTable,
-  { width, paint, symbols }: RenderOptions,
-): string[] {
+function renderCaption(row: HistoryRow, table: History, { width, paint, symbols }: RenderOptions): string[] {
   const hasViolation = row.events.some(({ kind }) => kind === 'violation')
   const captions = listCaptions(row, table).map((caption, index, { length }) =>
     hasViolation && index === length - 1 ? paint('bad', `${symbols.failed} ${caption}`) : caption,
@@ -99,8 +91,8 @@ function renderCaption(
 }
 
 /** For a screen reader, or a terminal that is too narrow for the columns. Nodes in the same state are named together. */
-function renderAsSentences(table: ExampleTable, style: RenderOptions): TableText {
-  const spelledOut: ExampleTable = hasSymbols(table) ? { ...table, cellKind: 'entries' } : table
+function renderAsSentences(table: History, style: RenderOptions): TableText {
+  const spelledOut: History = hasSymbols(table) ? { ...table, cellKind: 'entries' } : table
   const symbols = { ...style.symbols, empty: 'nothing', failed: '' }
   const rows = table.rows.map((row) => {
     const texts = row.cells.map((cell) =>
@@ -128,8 +120,8 @@ function renderLegend(entries: string[], { width, paint }: RenderOptions): strin
   return entries.length === 0 ? [] : wrap(paint('quiet', entries.map(makeNonBreaking).join('   ')), width)
 }
 
-function describeOmission({ omittedBefore }: TableRow): string[] {
+function describeOmission({ omittedBefore }: HistoryRow): string[] {
   return omittedBefore === 0 ? [] : [`(${pluralize(omittedBefore, 'row')} left out)`]
 }
 
-const formatRowTime = ({ at }: TableRow) => String(Math.round(at))
+const formatRowTime = ({ at }: HistoryRow) => String(Math.round(at))

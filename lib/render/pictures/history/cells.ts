@@ -1,4 +1,4 @@
-import type { CellError, ExampleTable, TableCell, TableEntry } from '../../../analysis/example/table.ts'
+import type { CellError, History, HistoryCell, HistoryEntry } from '../../../analysis/history/history.ts'
 import { compareNaturally, groupBy } from '../../../common/collections.ts'
 import { pluralize } from '../../../common/format.ts'
 import { sanitize } from '../../../common/sanitize.ts'
@@ -10,7 +10,7 @@ import { formatTableValue } from './values.ts'
 const maxNamedValues = 2
 
 /** The lines of a cell: its state, with a line for each of a store's siblings, and then what's wrong with it. */
-export function formatCell(cell: TableCell, table: ExampleTable, symbols: Symbols): string[] {
+export function formatCell(cell: HistoryCell, table: History, symbols: Symbols): string[] {
   const { isDown, entries, isOrigin, copies, errors } = cell
   const { down, origin, present } = symbols.network
   if (isDown) return [down]
@@ -52,9 +52,9 @@ function describeErrors(errors: [CellError, ...CellError[]]): string {
   }
 }
 
-export const hasSymbols = ({ cellKind }: ExampleTable) => cellKind === 'symbol' || cellKind === 'copies'
+export const hasSymbols = ({ cellKind }: History) => cellKind === 'symbol' || cellKind === 'copies'
 
-function formatEntry({ value, version }: TableEntry): string {
+function formatEntry({ value, version }: HistoryEntry): string {
   const text = formatTableValue(value)
   // Rounding hides the noise of floating-point addition, but not a step of a microsecond.
   if (typeof version === 'number') return `${text} @${Number(version.toFixed(9))}`
@@ -64,7 +64,7 @@ function formatEntry({ value, version }: TableEntry): string {
 }
 
 /** Explains each notation that the table's cells use. */
-export function listLegend(table: ExampleTable, { network, failed }: Symbols): string[] {
+export function listLegend(table: History, { network, failed }: Symbols): string[] {
   const cells = table.rows.flatMap((row) => row.cells)
   const versions =
     table.cellKind === 'entries' ? cells.flatMap(({ entries }) => entries.map(({ version }) => version)) : []

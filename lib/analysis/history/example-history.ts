@@ -6,13 +6,13 @@ import type { NetworkView } from '../propagation/network-view.ts'
 import { compareReplicas } from '../replicas/compare.ts'
 import { buildTableFrame } from '../table/build-frame.ts'
 import { listCellErrors } from './cell-errors.ts'
-import { emptyState, listMoments, type TableMoment } from './moments.ts'
-import type { ExampleTable, NodeState, TableEvent, TableRow, TableRule } from './table.ts'
+import type { History, HistoryEvent, HistoryRow, NodeState, TableRule } from './history.ts'
+import { emptyState, type HistoryMoment, listMoments } from './moments.ts'
 
 /** A rule that the run breaks at the simulated time `at`. `message` says how. */
 export type TableViolation = { at: number; rule: TableRule; message: string }
 
-type RowDraft = { at: number; events: TableEvent[]; states: NodeState[] }
+type RowDraft = { at: number; events: HistoryEvent[]; states: NodeState[] }
 
 /** After this many rows, a table keeps only requests, faults, a violation and its last row. */
 const maxRows = 24
@@ -22,11 +22,11 @@ const idleMessages = 4
 const idleSteps = 2
 
 /** Tells a finished run that has replica state. `failedCheck` is the first violation that the task's checks found in it. */
-export function buildExampleTable(
+export function buildExampleHistory(
   network: NetworkView,
   options: TableOptions,
   failedCheck?: TableViolation,
-): ExampleTable {
+): History {
   const run = new Run(network.trace, network.index)
   const all = listMoments(run, options)
   const moments = trimIdleMoments(all)
@@ -36,13 +36,13 @@ export function buildExampleTable(
   if (broken) {
     const states = all.findLast(({ at }) => at <= broken.at)?.states ?? run.nodes.map(() => emptyState)
     const position = drafts.findLastIndex(({ at }) => at <= broken.at) + 1
-    const event: TableEvent = { kind: 'violation', rule: broken.rule }
+    const event: HistoryEvent = { kind: 'violation', rule: broken.rule }
     const previous = drafts[position - 1]
     if (previous?.at === broken.at) previous.events.push(event)
     else drafts.splice(position, 0, { at: Math.max(0, broken.at), events: [event], states })
   }
 
-  const rows: TableRow[] = []
+  const rows: HistoryRow[] = []
   let omittedBefore = 0
   for (const [index, draft] of drafts.entries()) {
     const isKept = index < maxRows || index === drafts.length - 1 || draft.events.some(isLandmark)
@@ -61,12 +61,12 @@ export function buildExampleTable(
 }
 
 /** A landmark starts a row, and is never left out. */
-function isLandmark({ kind }: TableEvent): boolean {
+function isLandmark({ kind }: HistoryEvent): boolean {
   return ['request', 'partition', 'heal', 'crash', 'restart', 'violation'].includes(kind)
 }
 
 /** Drops what precedes the first request or fault, and most of the messages that follow the last change. */
-function trimIdleMoments(moments: TableMoment[]): TableMoment[] {
+function trimIdleMoments(moments: HistoryMoment[]): HistoryMoment[] {
   const first = moments.findIndex(({ event }) => isLandmark(event))
   const last = moments.findLastIndex(({ event }) => event.kind !== 'send')
   const endsAt = (moments[last + idleMessages] ?? moments.at(-1))?.at ?? 0
@@ -74,7 +74,7 @@ function trimIdleMoments(moments: TableMoment[]): TableMoment[] {
 }
 
 /** A row has the events of one instant or, with `stepMs`, those since the previous row. */
-function groupIntoRows(moments: TableMoment[], stepMs: number | undefined): RowDraft[] {
+function groupIntoRows(moments: HistoryMoment[], stepMs: number | undefined): RowDraft[] {
   const rows: RowDraft[] = []
   for (const { at, event, states } of moments) {
     const last = rows.at(-1)
@@ -140,7 +140,7 @@ function completeRow(
   }
 }
 
-function chooseCellKind(run: Run, moments: TableMoment[], options: TableOptions): ExampleTable['cellKind'] {
+function chooseCellKind(run: Run, moments: HistoryMoment[], options: TableOptions): History['cellKind'] {
   const exceeds = (count: number) =>
     moments.some(({ states }) => states.some(({ entries }) => entries.length > count))
   if (exceeds(maxEntriesPerCell)) return 'size'

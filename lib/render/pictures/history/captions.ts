@@ -1,5 +1,5 @@
-import { getWritten } from '../../../analysis/example/moments.ts'
-import type { ExampleTable, TableEvent, TableRow } from '../../../analysis/example/table.ts'
+import type { History, HistoryEvent, HistoryRow } from '../../../analysis/history/history.ts'
+import { getWritten } from '../../../analysis/history/moments.ts'
 import { isAck } from '../../../analysis/propagation/traffic.ts'
 import { conjugateMark } from '../../../analysis/replicas/model.ts'
 import { compareNaturally, groupBy } from '../../../common/collections.ts'
@@ -9,23 +9,23 @@ import { isRecord, type Json } from '../../../simulator/protocol/message.ts'
 import { describeFields, quoteName } from './fields.ts'
 import { formatTableValue } from './values.ts'
 
-type EventGroup<Kind extends TableEvent['kind']> = Extract<TableEvent, { kind: Kind }>[]
+type EventGroup<Kind extends HistoryEvent['kind']> = Extract<HistoryEvent, { kind: Kind }>[]
 
 const maxNamedNodes = 4
 /** In a larger cluster, a caption counts nodes and messages instead of naming them. */
 export const maxSmallTableNodes = 12
 
 /** One phrase for each thing that happened in a row. Events that differ only in their nodes share a phrase. */
-export function listCaptions(row: TableRow, table: ExampleTable): string[] {
+export function listCaptions(row: HistoryRow, table: History): string[] {
   const groups = groupBy(row.events, (event) => JSON.stringify([event.kind, getGroupKey(event, table)]))
-  const rank = ([{ kind }]: [TableEvent, ...TableEvent[]]) =>
+  const rank = ([{ kind }]: [HistoryEvent, ...HistoryEvent[]]) =>
     ['change', 'duplicate', 'drop', 'send', 'traffic', 'violation'].indexOf(kind)
   return [...groups.values()]
     .sort((a, b) => rank(a) - rank(b))
     .map((group) => sanitize(describeGroup(group, row, table)))
 }
 
-function getGroupKey(event: TableEvent, { cellKind, nodes }: ExampleTable): unknown {
+function getGroupKey(event: HistoryEvent, { cellKind, nodes }: History): unknown {
   if (event.kind === 'change')
     return [event.gained, event.dropped, event.isReturn, event.keepsOthers, event.via]
   // Acks converge on one node, and other messages fan out from one.
@@ -35,7 +35,7 @@ function getGroupKey(event: TableEvent, { cellKind, nodes }: ExampleTable): unkn
   return event.kind === 'drop' && nodes.length > maxSmallTableNodes ? event.isFiltered : event
 }
 
-function describeGroup(group: [TableEvent, ...TableEvent[]], row: TableRow, table: ExampleTable): string {
+function describeGroup(group: [HistoryEvent, ...HistoryEvent[]], row: HistoryRow, table: History): string {
   const [event] = group
   switch (event.kind) {
     case 'request': {
@@ -113,7 +113,7 @@ function describeMetrics(metrics: Json): string {
 }
 
 /** For a run with one value. The total shows how fast it grows, which is hard to see in a row of many cells. */
-function describeReach({ cells }: TableRow): string {
+function describeReach({ cells }: HistoryRow): string {
   const count = cells.filter(({ entries }) => entries.length > 0).length
   return `${pluralize(count, 'node has', 'nodes have')} it`
 }
@@ -121,7 +121,7 @@ function describeReach({ cells }: TableRow): string {
 function describeChange(
   change: EventGroup<'change'>[number],
   group: EventGroup<'change'>,
-  table: ExampleTable,
+  table: History,
 ): string {
   const nodes = [...new Set(group.map(({ node }) => node))]
   const act = (verb: string) => `${listNodes(nodes)} ${verb}${nodes.length === 1 ? 's' : ''}`
@@ -146,7 +146,7 @@ function describeChange(
 function describeSend(
   { body, values, isReply }: EventGroup<'send'>[number],
   group: EventGroup<'send'>,
-  table: ExampleTable,
+  table: History,
 ): string {
   const senders = [...new Set(group.map(({ from }) => from))]
   const receivers = listNodes([...new Set(group.map(({ to }) => to))])
