@@ -1,11 +1,15 @@
-import { buildExampleHistory, type TableViolation } from '../analysis/history/example-history.ts'
-import type { History } from '../analysis/history/history.ts'
+import {
+  buildExampleHistory,
+  type ExampleHistory,
+  type ExampleViolation,
+} from '../analysis/history/example-history.ts'
 import { buildNetworkView, hasReplicaState, type NetworkView } from '../analysis/propagation/network-view.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import type { Task } from '../course/track/task.ts'
 import { evaluateCheck, listViolations } from '../grading/evaluate/evaluate.ts'
 import { runAndCheck } from '../grading/evaluate/run-and-check.ts'
 import { runProblemDesign } from '../grading/lesson/run-problem.ts'
+import { getFailureHeading } from '../report/failure-heading.ts'
 import { explainBuildError, explainExit, type FatalError } from '../report/fatal-error.ts'
 import { afterMalformedReply } from '../rules/checks/requests/replies.ts'
 import type { Run } from '../rules/checks/run.ts'
@@ -25,7 +29,7 @@ export type TableRun =
       network: NetworkView
       setup: string
       solutionNote?: string | undefined
-      table: History
+      table: ExampleHistory
       comparison: ExampleComparison
     }
   | { kind: 'error'; error: FatalError }
@@ -81,7 +85,10 @@ export async function measureEarlierDesign(
   return example.metrics.map(({ measure }) => measure(run))
 }
 
-function findBrokenRule({ checks, example, featuredScenario }: Grader, run: Run): TableViolation | undefined {
+function findBrokenRule(
+  { checks, example, featuredScenario }: Grader,
+  run: Run,
+): ExampleViolation | undefined {
   const findings = checks
     .filter(({ id }) => example?.checks?.includes(id))
     .map((check) => ({ check, finding: evaluateCheck(check, run) }))
@@ -95,6 +102,6 @@ function findBrokenRule({ checks, example, featuredScenario }: Grader, run: Run)
     ({ failingRun }) => failingRun.finding.skipsLaterChecks === afterMalformedReply,
   )
   const { check, failingRun } = malformed ?? first
-  const { at, message } = failingRun.finding
-  return { at, rule: { check: check.name }, message }
+  const { at, message, reason } = failingRun.finding
+  return { at, rule: getFailureHeading({ ...check, reason }), message }
 }

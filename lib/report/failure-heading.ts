@@ -19,6 +19,10 @@ const headingsByReason = new Map([
 ])
 
 /** Usually the check's name. "Follows the protocol" suggests a malformed reply, so a lost or wrong value has its own. */
-export function getFailureHeading({ id, name, reason = '' }: CheckResult): string {
+export function getFailureHeading({
+  id,
+  name,
+  reason = '',
+}: Pick<CheckResult, 'id' | 'name' | 'reason'>): string {
   return id === 'protocol' ? (headingsByReason.get(reason) ?? name) : name
 }

@@ -32,15 +32,17 @@ it('marks the nodes that a value never reached', async () => {
   const { table } = await runProgram('1.1', 'mistakes/never-forwards.ts')
   expect(table.rows.at(-1)?.cells.map(({ errors }) => errors)).toEqual([
     [],
-    ...Array(8).fill([{ kind: 'lacks', value: 42 }]),
+    ...Array(8).fill([{ kind: 'lacks', entry: { id: 42, value: 42 } }]),
   ])
 })
 
 it('marks a resurrected value in the row in which it comes back', async () => {
   const { table } = await runProgram('4.2', 'mistakes/no-tombstones.ts')
-  const row = table.rows.find(({ events }) => events.some(({ kind }) => kind === 'violation'))
-  expect(row?.events).toMatchObject([{ kind: 'change', isReturn: true }, { kind: 'violation' }])
-  expect(row?.cells.flatMap(({ errors }) => errors)).toEqual([{ kind: 'extra', value: 'x' }])
+  const row = table.rows.find(({ violation }) => violation)
+  expect(row?.events).toMatchObject([{ kind: 'change', isReturn: true }])
+  expect(row?.cells.flatMap(({ errors }) => errors)).toEqual([
+    { kind: 'extra', entry: { id: 'x', value: 'x' } },
+  ])
 })
 
 it.each([
@@ -49,9 +51,7 @@ it.each([
   ['4.2', 'no-tombstones'],
 ])('marks the rule of %s that %s breaks, once', async (task, mistake) => {
   const { table } = await runProgram(task, `mistakes/${mistake}.ts`)
-  expect(table.rows.flatMap(({ events }) => events).filter(({ kind }) => kind === 'violation')).toHaveLength(
-    1,
-  )
+  expect(table.rows.filter(({ violation }) => violation)).toHaveLength(1)
 })
 
 it('shows forward-once gossip missing a node, which breaks no rule', async () => {

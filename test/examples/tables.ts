@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { getFailureTime } from '../../lib/analysis/propagation/failure.ts'
 import { buildNetworkView, hasReplicaState } from '../../lib/analysis/propagation/network-view.ts'
 import { buildTableFrame } from '../../lib/analysis/table/build-frame.ts'
 import { downsample } from '../../lib/common/collections.ts'
@@ -6,10 +7,13 @@ import type { Task } from '../../lib/course/track/task.ts'
 import { paintPlain } from '../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../lib/render/format/symbols.ts'
 import { measureWidth } from '../../lib/render/format/text.ts'
+import { renderWholeHistory } from '../../lib/render/pictures/history/history-text.ts'
 import { buildNetworkPicture, hasNetworkPicture } from '../../lib/render/pictures/network/picture.ts'
 import { renderNetworkPicture } from '../../lib/render/pictures/network/picture-text.ts'
 import { renderRunTable } from '../../lib/render/pictures/table/run-table.ts'
+import { buildViewerHistory, hasHistory } from '../../lib/render/viewer/history-view.ts'
 import { createViewer, type RunViewerState } from '../../lib/render/viewer/viewer-state.ts'
+import { getFailureHeading } from '../../lib/report/failure-heading.ts'
 import type { CheckResult } from '../../lib/report/report.ts'
 import { observesReplicas } from '../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
@@ -39,6 +43,25 @@ function expectNetworkToFit(task: Task, viewer: RunViewerState): void {
   assert(renderNetworkPicture(buildNetworkPicture(viewer), canvas), "The network picture doesn't fit.")
 }
 
+/** The history ends where the check fails, under the report's heading, and marks each node that the check names. */
+function expectHistoryToAgree(viewer: RunViewerState, check: CheckResult): void {
+  const history = buildViewerHistory(viewer, 76)
+  const last = history.rows.at(-1)
+  assert.equal(last?.at, getFailureTime(check.at ?? 0, check.steps))
+  assert.equal(last.violation?.rule, getFailureHeading(check))
+  const marked = history.nodes.filter((_, column) => last.cells[column]?.errors.length)
+  assert(marked.length > 0, 'The history marks no node.')
+  for (const node of check.nodes ?? []) assert(marked.includes(node), `The history doesn't mark ${node}.`)
+  for (const width of [36, 76]) {
+    const style = { width, paint: paintPlain, symbols: unicodeSymbols }
+    const lines = renderWholeHistory(buildViewerHistory(viewer, width), style)
+    assert.deepEqual(
+      lines.filter((line) => measureWidth(line) > width),
+      [],
+    )
+  }
+}
+
 export function expectMarked(task: Task, trace: Trace, check: CheckResult): void {
   const viewer = createViewer(trace, check)
   expectNetworkToFit(task, viewer)
@@ -49,6 +72,7 @@ export function expectMarked(task: Task, trace: Trace, check: CheckResult): void
     'A plan must have a replica model exactly if it observes replicas.',
   )
   if (!hasReplicaState(viewer.network)) return
+  if (hasHistory(viewer)) expectHistoryToAgree(viewer, check)
   const { marks, rows } = buildTableFrame(viewer.network, viewer.at, { failure: viewer.focus })
   if (stateChecks.includes(check.id)) {
     assert(marks.length > 0, `The table has no mark for ${check.id}.`)

@@ -1,21 +1,32 @@
 import { findRemoval, presenceAt } from '../propagation/propagation.ts'
 import type { ReplicaComparison } from '../replicas/compare.ts'
 import type { CellError } from './history.ts'
+import { toEntry } from './moments.ts'
+import { belongsToSubject, type HistorySubject } from './subject.ts'
 
-/** The errors in a node's state. A table that follows one `member` ignores the node's view of the others. */
+/** The errors in the part of a node's state that the history follows. */
 export function listCellErrors(
   { network, at, items, running }: ReplicaComparison,
   node: string,
-  member: string | undefined,
+  subject: HistorySubject | undefined,
 ): CellError[] {
-  const shown = items.filter(({ label }) => member === undefined || label === member)
-  return shown.flatMap(({ replicas, entries, expected }): CellError | [] => {
-    const { mark, markedEntry: entry = entries[0] } = replicas[running.indexOf(node)] ?? {}
+  const shown = items.filter(({ label, entries }) =>
+    subject?.kind === 'member'
+      ? label === subject.member
+      : entries.some((entry) => belongsToSubject(entry, subject)),
+  )
+  return shown.flatMap(({ label, replicas, entries, expected }): CellError | [] => {
+    const { mark, markedEntry: value = entries[0] } = replicas[running.indexOf(node)] ?? {}
     if (mark === undefined) return []
     if (network.trace.plan.replicas?.kind === 'counter') return { kind: 'total', expected: expected || '0' }
-    if (entry === undefined || mark === 'diverged' || mark === 'duplicated') return { kind: 'other', mark }
-    const value = entry.record ? (entry.record.value ?? null) : entry.value
-    if (presenceAt(entry, node, at)) return { kind: mark === 'late' ? 'late' : 'extra', value }
-    return { kind: findRemoval(network.propagation, entry, node, at) ? 'lost' : 'lacks', value }
+    if (value === undefined) return { kind: 'member', member: label, isAlive: running.includes(label) }
+    const entry = toEntry(value)
+    if (mark === 'diverged') return { kind: 'diverged' }
+    if (mark === 'duplicated') return { kind: 'duplicated', entry }
+    if (!presenceAt(value, node, at))
+      return { kind: findRemoval(network.propagation, value, node, at) ? 'lost' : 'lacks', entry }
+    // Writes of equal values share one entry, so a node can appear to hold the write that it lost.
+    if (mark === 'lost') return { kind: 'lost-twin', entry }
+    return { kind: mark === 'late' ? 'late' : 'extra', entry }
   })
 }

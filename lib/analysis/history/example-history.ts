@@ -2,67 +2,86 @@ import { pairwise } from '../../common/collections.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { usesCustomEncoding } from '../../rules/checks/values/encoded-values.ts'
 import type { TableOptions } from '../../rules/grader/lesson.ts'
+import { harnessClientId, type Json, type Value } from '../../simulator/protocol/message.ts'
+import type { Operation } from '../../simulator/trace/trace-index.ts'
+import { formatStoreEntry } from '../../simulator/trace/writes.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import { compareReplicas } from '../replicas/compare.ts'
 import { buildTableFrame } from '../table/build-frame.ts'
 import { listCellErrors } from './cell-errors.ts'
-import type { History, HistoryEvent, HistoryRow, NodeState, TableRule } from './history.ts'
-import { emptyState, type HistoryMoment, listMoments } from './moments.ts'
+import type { History, Violation } from './history.ts'
+import { type HistoryMoment, isWrite, listColumns, listMoments } from './moments.ts'
+import { addViolation, completeRow, foldRows, isLandmark, type RowDraft } from './rows.ts'
 
-/** A rule that the run breaks at the simulated time `at`. `message` says how. */
-export type TableViolation = { at: number; rule: TableRule; message: string }
+/** `message` says how the run breaks the rule. */
+export type ExampleViolation = Violation & { message: string }
 
-type RowDraft = { at: number; events: HistoryEvent[]; states: NodeState[] }
+/** `violation` describes the first rule that the run breaks. */
+export type ExampleHistory = History & { violation: string | undefined }
 
-/** After this many rows, a table keeps only requests, faults, a violation and its last row. */
-const maxRows = 24
+/** A program that gossips without end has thousands of rows, which are too many to compare with the model. */
+const maxComparedRows = 24
 const maxEntriesPerCell = 6
 /** Gossip may never stop. After the last change, this many messages, or rows of totals, are enough to show that. */
 const idleMessages = 4
 const idleSteps = 2
 
-/** Tells a finished run that has replica state. `failedCheck` is the first violation that the task's checks found in it. */
+/** Tells a task's example, which has replica state. `failedCheck` is the first violation that the task's checks found in it. */
 export function buildExampleHistory(
   network: NetworkView,
   options: TableOptions,
-  failedCheck?: TableViolation,
-): History {
+  failedCheck?: ExampleViolation,
+): ExampleHistory {
   const run = new Run(network.trace, network.index)
-  const all = listMoments(run, options)
+  const { member, stepMs } = options
+  const subject = member === undefined ? undefined : ({ kind: 'member', member } as const)
+  const all = listMoments(network, {
+    ...options,
+    events: run.trace.events,
+    until: Infinity,
+    subject,
+    pickedMessages: options.pickMessages?.(run) ?? [],
+    showsRequest: (operation) => !isRoutine(operation, run),
+    versions: listVersions(run),
+  })
   const moments = trimIdleMoments(all)
-  const drafts = groupIntoRows(moments, options.stepMs)
-  if (options.messages === 'totals' && options.stepMs) addTotals(drafts, options.stepMs, run)
+  const drafts = groupIntoRows(moments, stepMs)
+  if (options.messages === 'totals' && stepMs) addTotals(drafts, stepMs, run)
   const broken = failedCheck ?? findBrokenReplica(network, drafts)
-  if (broken) {
-    const states = all.findLast(({ at }) => at <= broken.at)?.states ?? run.nodes.map(() => emptyState)
-    const position = drafts.findLastIndex(({ at }) => at <= broken.at) + 1
-    const event: HistoryEvent = { kind: 'violation', rule: broken.rule }
-    const previous = drafts[position - 1]
-    if (previous?.at === broken.at) previous.events.push(event)
-    else drafts.splice(position, 0, { at: Math.max(0, broken.at), events: [event], states })
-  }
-
-  const rows: HistoryRow[] = []
-  let omittedBefore = 0
-  for (const [index, draft] of drafts.entries()) {
-    const isKept = index < maxRows || index === drafts.length - 1 || draft.events.some(isLandmark)
-    if (isKept) rows.push({ ...completeRow(draft, network, run, options), omittedBefore })
-    omittedBefore = isKept ? 0 : omittedBefore + 1
-  }
-  const model = run.plan.replicas?.kind ?? 'value-set'
+  const cellKind = chooseCellKind(run, moments, options)
+  // Crosses for late arrivals would hide how the value goes on spreading.
+  const listErrors = (node: string, at: number) =>
+    listCellErrors(compareReplicas(network, at), node, subject).filter(
+      ({ kind }) => kind !== 'late' || cellKind !== 'symbol',
+    )
   return {
-    nodes: run.nodes,
-    model,
-    cellKind: chooseCellKind(run, moments, options),
-    stepMs: options.stepMs,
-    rows,
+    nodes: listColumns(network),
+    model: run.plan.replicas?.kind ?? 'value-set',
+    cellKind,
+    stepMs,
+    rows: foldRows(broken ? addViolation(drafts, broken, all) : drafts).map((row) =>
+      completeRow(row, network, (node) => listErrors(node, row.at)),
+    ),
     violation: broken?.message,
   }
 }
 
-/** A landmark starts a row, and is never left out. */
-function isLandmark({ kind }: HistoryEvent): boolean {
-  return ['request', 'partition', 'heal', 'crash', 'restart', 'violation'].includes(kind)
+/** Setup and the final reads aren't part of an example. A read is, if its client also writes. */
+function isRoutine({ client, request }: Operation, run: Run): boolean {
+  if (client === harnessClientId) return true
+  const alsoWrites = run.requests().some((other) => other.client === client && isWrite(other.request))
+  return request.type === run.plan.observe?.request.type && !alsoWrites
+}
+
+/** Maps each store entry to the timestamp or vector that its write was given, so an example's values must be distinct. */
+function listVersions(run: Run): Map<Value, Json | undefined> {
+  const writes = run.exchanges().filter(({ request }) => request.value !== undefined)
+  return new Map(
+    writes.map(({ request, reply }) => [
+      formatStoreEntry(String(request.key), request.value ?? null),
+      reply.ts ?? reply.vc,
+    ]),
+  )
 }
 
 /** Drops what precedes the first request or fault, and most of the messages that follow the last change. */
@@ -104,40 +123,14 @@ function addTotals(rows: RowDraft[], stepMs: number, run: Run): void {
 }
 
 /** The first moment at which a replica differs from the task's model in a way that can't be excused. */
-function findBrokenReplica(network: NetworkView, rows: RowDraft[]): TableViolation | undefined {
+function findBrokenReplica(network: NetworkView, rows: RowDraft[]): ExampleViolation | undefined {
   const repeat = network.trace.events.find((event) => event.kind === 'repeat')
-  if (repeat)
-    return {
-      at: repeat.at,
-      rule: { mark: 'duplicated' },
-      message: `${repeat.node} returned a value twice.`,
-    }
-  for (const at of [...rows.slice(0, maxRows).map((row) => row.at), network.propagation.end]) {
+  if (repeat) return { at: repeat.at, message: `${repeat.node} returned a value twice.` }
+  for (const at of [...rows.slice(0, maxComparedRows).map((row) => row.at), network.propagation.end]) {
     const { marks, headline } = buildTableFrame(network, at)
-    if (marks[0]) return { at, rule: { mark: marks[0].mark }, message: `${headline}.` }
+    if (marks[0]) return { at, message: `${headline}.` }
   }
   return undefined
-}
-
-function completeRow(
-  { at, events, states }: RowDraft,
-  network: NetworkView,
-  run: Run,
-  { member }: TableOptions,
-) {
-  const blocks = (node: string, peer: string) => states[run.nodes.indexOf(node)]?.blocked.includes(peer)
-  const cuts = pairwise(run.nodes).filter(
-    ([src, dest]) => run.partitionAt(at, { src, dest }) || blocks(src, dest) || blocks(dest, src),
-  )
-  return {
-    at,
-    events,
-    cells: run.nodes.map((node, index) => ({
-      ...(states[index] ?? emptyState),
-      errors: listCellErrors(compareReplicas(network, at), node, member),
-    })),
-    cutBefore: cuts.map(([, node]) => node),
-  }
 }
 
 function chooseCellKind(run: Run, moments: HistoryMoment[], options: TableOptions): History['cellKind'] {

@@ -1,8 +1,10 @@
 import type { Body, Json } from '../../simulator/protocol/message.ts'
+import type { PartitionLinks } from '../../simulator/trace/event.ts'
+import type { Latency } from '../../simulator/trace/plan.ts'
 import type { ReplicaSpec } from '../../simulator/trace/replica-spec.ts'
-import type { Mark } from '../replicas/model.ts'
+import type { HistorySubject } from './subject.ts'
 
-/** A whole run as one table, with a column for each node. Time runs down, and each row says what happened. */
+/** A run as one table, with a column for each node. Time runs down, and each row says what happened. */
 export type History = {
   nodes: string[]
   model: ReplicaSpec['kind']
@@ -10,9 +12,17 @@ export type History = {
   cellKind: 'symbol' | 'copies' | 'entries' | 'size'
   /** Set if a row gathers the events of this many ms. */
   stepMs?: number | undefined
+  /** Set if a row can gather one change on several nodes, at different times. */
+  hasMergedRows?: boolean
+  /** Set if the history must say that it has only some of the messages. */
+  omitsMessages?: boolean
+  /** Set if the cells show more than one of a store's keys. */
+  hasSeveralKeys?: boolean
+  /** Set if the history must say what it follows. An example's setup says that itself. */
+  subject?: HistorySubject | undefined
+  /** How many writes have no row, because they aren't about the subject. */
+  omittedWrites?: number
   rows: HistoryRow[]
-  /** The first rule that the run breaks. */
-  violation: string | undefined
 }
 
 export type HistoryRow = {
@@ -22,17 +32,22 @@ export type HistoryRow = {
   cells: HistoryCell[]
   /** The nodes that a partition separates from the previous column's node. */
   cutBefore: string[]
-  /** How many rows were left out just before this one. */
-  omittedBefore: number
+  /** The rows that were left out just before this one. With `isRepeat`, each had the same events as an earlier row. */
+  omitted?: { count: number; isRepeat: boolean }
+  violation?: Violation
 }
+
+/** The run goes wrong at the simulated time `at`. Without a failed check's `rule`, only the cells' errors say how. */
+export type Violation = { at: number; rule?: string | undefined; isStar?: boolean }
 
 export type HistoryCell = NodeState & { errors: CellError[] }
 
-/** One way in which a node's state breaks the task's rules. */
+/** One way in which a node breaks the task's rules. `named` is a node that the failed check blames for something other than its state. */
 export type CellError =
-  | { kind: 'lacks' | 'lost' | 'extra' | 'late'; value: Json }
+  | { kind: 'lacks' | 'lost' | 'lost-twin' | 'extra' | 'late' | 'duplicated'; entry: HistoryEntry }
   | { kind: 'total'; expected: string }
-  | { kind: 'other'; mark: Mark }
+  | { kind: 'member'; member: string; isAlive: boolean }
+  | { kind: 'diverged' | 'named' }
 
 export type NodeState = {
   isDown: boolean
@@ -48,31 +63,37 @@ export type NodeState = {
   blocked: string[]
 }
 
-/** `version` is the timestamp or version vector in the reply to the entry's write. */
-export type HistoryEntry = { id: number | string; value: Json; version: Json | undefined }
+/** `version` is the timestamp or version vector in the reply to a store entry's write, or a member's incarnation. */
+export type HistoryEntry = { id: number | string; value: Json; key?: string; version?: Json | undefined }
 
 export type HistoryEvent =
-  /** `quoted` is the part of the reply that the example is about. */
+  /** `quoted` is the part of the reply that an example is about. Other runs get the whole `reply`, and their `key`. */
   | {
       kind: 'request'
       client: string
       node: string
       body: Body
       outcome: RequestOutcome
-      quoted: Json | undefined
+      quoted?: Json | undefined
+      key?: Json | undefined
+      reply?: Body | undefined
     }
   /** `from` is the peer whose message caused the change, and `via` is that message's type. */
   | {
       kind: 'change'
       node: string
-      gained: Json[]
-      dropped: Json[]
+      gained: HistoryEntry[]
+      dropped: HistoryEntry[]
       isReturn: boolean
+      /** A read lists the gained entries twice. */
+      isRepeat: boolean
       keepsOthers: boolean
       from: string | undefined
+      /** Whether that peer has ever had the gained entries. If not, they didn't come from it. */
+      isPassedOn: boolean
       via: string | undefined
     }
-  /** Only a message that the example picked can have a `failure`. For the others, see `drop`. */
+  /** Only a message that was picked can have a `failure`. For the others, see `drop`. */
   | {
       kind: 'send'
       from: string
@@ -81,21 +102,24 @@ export type HistoryEvent =
       values: Json[]
       isReply: boolean
       failure: SendFailure | undefined
+      /** Whether the two nodes have the same values, if the example asks. */
+      setsMatch?: boolean | undefined
     }
   /** A message with values that its receiver lacked was dropped. */
   | { kind: 'drop'; from: string; to: string; values: Json[]; isFiltered: boolean }
   | { kind: 'duplicate' }
   | { kind: 'traffic'; messages: number }
-  | { kind: 'partition'; sides: string[][] }
-  | { kind: 'heal' }
-  | { kind: 'crash' | 'restart'; node: string }
-  | { kind: 'violation'; rule: TableRule }
+  | { kind: 'partition'; links: PartitionLinks }
+  | { kind: 'heal'; isLast: boolean }
+  | { kind: 'crash' | 'restart' | 'pause' | 'resume'; node: string }
+  /** `skew` is a clock's offset at the start, and `clock` is a later jump. */
+  | { kind: 'skew' | 'clock'; node: string; ms: number }
+  | { kind: 'loss'; probability: number }
+  | { kind: 'latency'; latency: Latency }
+  | { kind: 'drop-message' | 'duplicate-message'; message: string }
 
 /** Why a message never arrived. */
 export type SendFailure = 'lost' | 'too-large' | 'discarded'
 
-/** A failed check, by its name, or the way in which a replica differs from the task's model. */
-export type TableRule = { check: string } | { mark: Mark }
-
 /** `no-change` is a write after which the node's reads stayed the same. */
-export type RequestOutcome = 'ok' | 'no-change' | 'error' | 'no-reply'
+export type RequestOutcome = 'ok' | 'no-change' | 'error' | 'no-reply' | 'pending'

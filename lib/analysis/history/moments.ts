@@ -1,19 +1,43 @@
-// Reads a trace from start to end, and keeps the events that a table shows.
+// Reads a trace from start to end, and keeps the events that a history shows.
 
-import { groupBy } from '../../common/collections.ts'
-import type { Run } from '../../rules/checks/run.ts'
+import { uniqBy } from 'es-toolkit/array'
+import { compareNaturally, groupBy } from '../../common/collections.ts'
+import { Run } from '../../rules/checks/run.ts'
 import type { TableOptions } from '../../rules/grader/lesson.ts'
-import { type Body, isClient, type Json, type Value } from '../../simulator/protocol/message.ts'
+import {
+  type Body,
+  isClient,
+  isRecord,
+  type Json,
+  type Value,
+  valueKey,
+} from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
 import { containsValue, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
-import { formatStoreEntry } from '../../simulator/trace/writes.ts'
+import type { NetworkView } from '../propagation/network-view.ts'
+import { healthAt } from '../propagation/propagation.ts'
 import { isAck } from '../propagation/traffic.ts'
 import type { HistoryEntry, HistoryEvent, NodeState, RequestOutcome, SendFailure } from './history.ts'
+import { belongsToSubject, type HistorySubject, type Observed } from './subject.ts'
 
-/** An event, and the state of each node just after it, in the plan's order. */
+/** An event, and the state of each node just after it, in the order of the columns. */
 export type HistoryMoment = { at: number; event: HistoryEvent; states: NodeState[] }
 
-type StateChange = EventOf<'learn' | 'forget' | 'repeat'>
+/** What a history tells of its run. */
+type MomentOptions = Pick<TableOptions, 'countsCopies' | 'messages' | 'replyField' | 'comparesSets'> & {
+  /** The events to read, in any order. The causes of their changes are read too. */
+  events: TraceEvent[]
+  /** Simulated ms. Nothing later is told, not even a reply. */
+  until: number
+  subject: HistorySubject | undefined
+  pickedMessages: SentMessage[]
+  showsRequest(operation: Operation): boolean
+  /** Gives each request its key and its reply. */
+  spellsOutRequests?: true
+  /** The version to show beside each entry, by its ID. */
+  versions?: Map<Value, Json | undefined>
+}
 
 export const emptyState: NodeState = {
   isDown: false,
@@ -24,38 +48,46 @@ export const emptyState: NodeState = {
   blocked: [],
 }
 
-/** The moments of a run that has replica state, including those of its startup. */
-export function listMoments(run: Run, options: TableOptions): HistoryMoment[] {
+export const listColumns = ({ trace }: NetworkView) => trace.plan.nodes.toSorted(compareNaturally)
+
+/** The moments of a run that has a replica model, including those of its startup. */
+export function listMoments(network: NetworkView, options: MomentOptions): HistoryMoment[] {
+  const { until, subject, pickedMessages, versions } = options
+  const run = new Run(network.trace, network.index)
+  const nodes = listColumns(network)
   const states = new Map<string, NodeState>()
   const getState = (node: string) => states.get(node) ?? emptyState
   const update = (node: string, fields: Partial<NodeState>) =>
     states.set(node, { ...getState(node), ...fields })
   const has = (node: string, value: Value) => getState(node).entries.some(({ id }) => id === value)
+  const hasEverHad = (node: string, value: Value, before: TraceEvent) =>
+    (run.index.replicaState.get(valueKey(value))?.learned.get(node)?.id ?? Infinity) < before.id
 
-  const changes = run
-    .events('learn', 'forget', 'repeat')
-    .filter(({ record }) => options.member === undefined || record?.node === options.member)
-  const changesByCause = groupBy(changes, ({ cause, id }) => cause ?? id)
-  const versions = listVersions(run)
+  const events = options.events.filter(({ at }) => at <= until)
+  const changes = events.filter(
+    (event) => event.kind === 'learn' || event.kind === 'forget' || event.kind === 'repeat',
+  )
+  const changesByCause = groupBy(changes, (change) => {
+    const cause = run.trace.events[change.cause ?? -1]
+    return cause?.at === change.at ? cause : change
+  })
+  const isFollowed = (change: Observed) => belongsToSubject(change, subject)
+  const operations = new Map(run.requests().map((operation) => [operation.sent.event.message, operation]))
   // Only a grow-only set's values can be followed in messages. Elsewhere, a message may name a value to remove it.
   const values =
-    run.plan.replicas?.kind === 'value-set' ? [...new Set(changes.map(({ value }) => value))] : []
+    run.plan.replicas?.kind === 'value-set'
+      ? [...new Set(changes.filter(isFollowed).map(({ value }) => value))]
+      : []
   const findValues = (body: Body) => values.filter((value) => containsValue(body, value))
   const blockedValues = new Map(run.nodes.map((node) => [node, new Set<Value>()]))
-  const pickedMessages = options.pickMessages?.(run) ?? []
-
-  function toEntry({ value: id, record }: StateChange): HistoryEntry {
-    const value = record === undefined ? id : (record.value ?? record.state ?? null)
-    return { id, value, version: versions.get(id) }
-  }
 
   function applyChanges(cause: TraceEvent): HistoryEvent | undefined {
-    const own = changesByCause.get(cause.id)
-    if (own === undefined) return undefined
+    const own = changesByCause.get(cause)?.filter(isFollowed) ?? []
+    if (own[0] === undefined) return undefined
     const [{ node }] = own
     const before = getState(node)
-    const gained = own.filter(({ kind }) => kind !== 'forget').map(toEntry)
-    const dropped = own.filter(({ kind }) => kind === 'forget').map(toEntry)
+    const gained = own.filter(({ kind }) => kind !== 'forget').map((change) => toEntry(change, versions))
+    const dropped = own.filter(({ kind }) => kind === 'forget').map((change) => toEntry(change))
     const kept = without(before.entries, dropped)
     const stillDropped = without(before.dropped, gained)
     update(node, { entries: [...kept, ...gained], dropped: [...stillDropped, ...dropped] })
@@ -63,25 +95,34 @@ export function listMoments(run: Run, options: TableOptions): HistoryMoment[] {
     return {
       kind: 'change',
       node,
-      gained: gained.map(({ value }) => value),
-      dropped: dropped.map(({ value }) => value),
+      gained: uniqBy(gained, ({ id }) => id),
+      dropped,
+      isRepeat: own.every(({ kind }) => kind === 'repeat'),
       isReturn: stillDropped.length < before.dropped.length,
-      keepsOthers: kept.length > 0,
+      keepsOthers: gained.every(({ key }) => key !== undefined && kept.some((other) => other.key === key)),
       from: message?.src,
+      isPassedOn: gained.every(({ id }) => hasEverHad(message?.src ?? '', id, cause)),
       via: options.messages === 'types' ? message?.body.type : undefined,
     }
   }
 
-  function readRequest(event: EventOf<'deliver'>, hasChanged: boolean): HistoryEvent | undefined {
-    const operation = run.requests().find(({ sent }) => sent.event.message === event.message)
-    if (operation === undefined || isRoutine(operation, run)) return undefined
-    const { client, node, request: body, reply } = operation
-    const outcome = getOutcome(operation, hasChanged)
-    if (isWrite(body)) update(node, { isOrigin: true })
-    if (body.type === 'partition' || body.type === 'heal')
-      update(node, { blocked: (body.blocked ?? []) as string[] })
-    const quoted = options.replyField === undefined ? undefined : reply?.body[options.replyField]
-    return { kind: 'request', client, node, body, outcome, quoted }
+  function readRequest(event: TraceEvent & { message: number }): HistoryEvent | undefined {
+    const operation = operations.get(event.message)
+    if (operation === undefined || !options.showsRequest(operation)) return undefined
+    const { client, node, request: body, sent, invokedAt } = operation
+    // A request to a crashed or paused node is told when it's sent, because it may never arrive.
+    const isHeld = healthAt(network.propagation, node, invokedAt) !== 'up'
+    if (event !== ((!isHeld && sent.deliveries[0]) || sent.event)) return undefined
+    const reply = (sent.reply?.event.at ?? Infinity) <= until ? operation.reply?.body : undefined
+    const isIneffective = !isHeld && isWrite(body) && isObserved(body, run.plan) && !changesByCause.has(event)
+    const outcome = getOutcome(reply, isIneffective, (operation.timedOutAt ?? Infinity) > until)
+    if (changesByCause.get(event)?.some((change) => change.kind === 'learn' && isFollowed(change)))
+      update(node, { isOrigin: true })
+    if (outcome === 'ok' && (body.type === 'partition' || body.type === 'heal'))
+      update(node, { blocked: Array.isArray(body.blocked) ? body.blocked.map(String) : [] })
+    const request = { kind: 'request', client, node, body, outcome } as const
+    if (options.spellsOutRequests) return { ...request, key: body.key, reply }
+    return { ...request, quoted: options.replyField === undefined ? undefined : reply?.[options.replyField] }
   }
 
   function countCopy(event: EventOf<'deliver'>, hasChanged: boolean): HistoryEvent | undefined {
@@ -98,34 +139,44 @@ export function listMoments(run: Run, options: TableOptions): HistoryMoment[] {
     const named = findValues(body)
     if (!picked && options.messages === 'values' && named.length === 0) return undefined
     const failure = picked && findFailure(picked)
-    return { kind: 'send', from, to, body, values: named, isReply: body.in_reply_to !== undefined, failure }
+    const isReply = body.in_reply_to !== undefined
+    const isDigest = options.comparesSets && named.length === 0 && !isAck(body)
+    const setsMatch = isDigest ? values.every((value) => has(from, value) === has(to, value)) : undefined
+    return { kind: 'send', from, to, body, values: named, isReply, failure, setsMatch }
   }
 
   /** A partition or a crash drops every retry too, so only a value's first such drop for each receiver is told. */
   function readDrop(event: EventOf<'drop'>): HistoryEvent | undefined {
     const { src: from, dest: to, reason } = event
-    const news = findValues(run.messageOf(event).event.body).filter(
-      (value) => has(from, value) && !has(to, value) && !blockedValues.get(to)?.has(value),
-    )
+    const message = run.messageOf(event)
+    const news = values
+      .filter((value) => has(from, value) && !has(to, value) && !blockedValues.get(to)?.has(value))
+      .filter((value) => containsValue(message.event.body, value))
     if (news.length === 0) return undefined
     if (reason !== 'loss') for (const value of news) blockedValues.get(to)?.add(value)
+    // A picked message's own row says that it was dropped.
+    if (pickedMessages.includes(message)) return undefined
     return { kind: 'drop', from, to, values: news, isFiltered: isFiltered(event) }
   }
 
   function readMessage(event: Extract<TraceEvent, { src: string }>, change: HistoryEvent | undefined) {
     if (isClient(event.dest)) return change
-    if (event.kind === 'deliver') {
-      if (isClient(event.src)) return readRequest(event, change !== undefined) ?? change
-      if (options.countsCopies) return countCopy(event, change !== undefined) ?? change
-    }
-    if (isClient(event.src)) return change
+    if (isClient(event.src)) return readRequest(event) ?? change
+    if (event.kind === 'deliver' && options.countsCopies)
+      return countCopy(event, change !== undefined) ?? change
     if (event.kind === 'send') return readSend(event)
     return event.kind === 'drop' ? readDrop(event) : change
   }
 
   function readFault(event: TraceEvent): HistoryEvent | undefined {
-    if (event.kind === 'partition') return { kind: 'partition', sides: event.links.map(({ from }) => from) }
-    if (event.kind === 'heal') return { kind: 'heal' }
+    if (event.kind === 'partition') return { kind: 'partition', links: event.links }
+    if (event.kind === 'heal') {
+      const isLast = !network.partitions.some(({ from, to }) => from < event.at && event.at < to)
+      return { kind: 'heal', isLast }
+    }
+    if (event.kind === 'clock') return { kind: 'clock', node: event.node, ms: event.stepMs }
+    if ((event.kind === 'pause' || event.kind === 'resume') && !getState(event.node).isDown)
+      return { kind: event.kind, node: event.node }
     if (event.kind === 'crash') {
       update(event.node, { ...emptyState, isDown: true })
       return { kind: 'crash', node: event.node }
@@ -137,18 +188,25 @@ export function listMoments(run: Run, options: TableOptions): HistoryMoment[] {
     return undefined
   }
 
-  return run.trace.events.flatMap((traced) => {
+  const inOrder = [...new Set([...events, ...changesByCause.keys()])].sort((a, b) => a.id - b.id)
+  return inOrder.flatMap((traced) => {
     const change = applyChanges(traced)
     const event = 'src' in traced ? readMessage(traced, change) : (readFault(traced) ?? change)
-    return event ? { at: traced.at, event, states: run.nodes.map(getState) } : []
+    return event ? { at: traced.at, event, states: nodes.map(getState) } : []
   })
+}
+
+export function toEntry({ value: id, record }: Observed, versions?: MomentOptions['versions']): HistoryEntry {
+  if (record === undefined) return { id, value: id }
+  if (record.key === undefined) return { id, value: record.state ?? null, version: record.incarnation }
+  return { id, value: record.value ?? null, key: String(record.key), version: versions?.get(id) }
 }
 
 const isFiltered = ({ reason }: EventOf<'drop'>) => reason === 'filter' || reason === 'unhandled'
 
 function findFailure({ deliveries, drops: [drop] }: SentMessage): SendFailure | undefined {
+  if (drop && isFiltered(drop)) return 'discarded'
   if (drop === undefined || deliveries.length > 0) return undefined
-  if (isFiltered(drop)) return 'discarded'
   return drop.reason === 'too-large' ? 'too-large' : 'lost'
 }
 
@@ -158,31 +216,23 @@ function without(entries: HistoryEntry[], others: HistoryEntry[]): HistoryEntry[
 
 /** The value, element or delta that a client's request writes, if any. */
 export function getWritten(body: Body): Json | undefined {
-  return body.message ?? body.element ?? body.elements ?? body.value ?? body.delta
-}
-
-const isWrite = (body: Body) => getWritten(body) !== undefined
-
-/** Setup and the final reads aren't part of the table. A read is, if its client also writes. */
-function isRoutine({ client, request }: Operation, run: Run): boolean {
-  if (client === 'c0') return true
-  const alsoWrites = run.requests().some((other) => other.client === client && isWrite(other.request))
-  return request.type === run.plan.observe?.request.type && !alsoWrites
-}
-
-function getOutcome({ request, reply }: Operation, hasChanged: boolean): RequestOutcome {
-  if (reply === undefined) return 'no-reply'
-  if (reply.body.type === 'error') return 'error'
-  return isWrite(request) && !hasChanged ? 'no-change' : 'ok'
-}
-
-/** Maps each store entry to the timestamp or vector that its write was given, so an example's values must be distinct. */
-function listVersions(run: Run): Map<Value, Json | undefined> {
-  const writes = run.exchanges().filter(({ request }) => request.value !== undefined)
-  return new Map(
-    writes.map(({ request, reply }) => [
-      formatStoreEntry(String(request.key), request.value ?? null),
-      reply.ts ?? reply.vc,
-    ]),
+  return [body.message, body.element, body.elements, body.value, body.delta].find(
+    (field) => field !== undefined,
   )
+}
+
+/** Includes a merge of another replica's state. */
+export const isWrite = (body: Body) => getWritten(body) !== undefined || body.type.endsWith('merge')
+
+/** A large store is observed through only a few of its keys. */
+export function isObserved({ key, entries }: Body, { observe }: Plan): boolean {
+  if (observe === undefined || !('keys' in observe) || observe.isSingle) return true
+  const keys = isRecord(entries) ? Object.keys(entries) : [String(key)]
+  return keys.every((written) => observe.keys.includes(written))
+}
+
+function getOutcome(reply: Body | undefined, isIneffective: boolean, isWaiting: boolean): RequestOutcome {
+  if (reply === undefined) return isWaiting ? 'pending' : 'no-reply'
+  if (reply.type === 'error') return 'error'
+  return isIneffective ? 'no-change' : 'ok'
 }

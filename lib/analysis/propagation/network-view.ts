@@ -21,12 +21,6 @@ export function buildNetworkView(trace: Trace): NetworkView {
   return createView(trace, indexTrace(trace), false)
 }
 
-/** Labels a finished playground run as it was labeled live, with clock skew, cut links and lost writes. */
-export function toPlaygroundView(network: NetworkView): NetworkView {
-  // A live view has a propagation table even if it's empty.
-  return createView(network.trace, network.index, network.propagation.values.length > 0)
-}
-
 const liveRuns = new WeakMap<TraceIndex, { readIndex(trace: Trace): TraceIndex; lastEvent: TraceEvent }>()
 
 /**

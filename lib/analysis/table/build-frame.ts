@@ -1,6 +1,5 @@
 import { estimateWidth } from '../../common/abbreviate.ts'
 import { formatDuration } from '../../common/format.ts'
-import { formatClockSkew } from '../propagation/active-faults.ts'
 import type { LocatedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import type { PropagatedValue } from '../propagation/propagation.ts'
@@ -140,7 +139,6 @@ function layOutByNode(comparison: ReplicaComparison, options: LayoutOptions): La
   const nodeRows = nodes.visible.map(
     (node): FrameRow => ({
       ...node,
-      label: `${node.label} ${formatClockSkew(network, node.label, at)}`.trimEnd(),
       divider: hasDividers ? node.divider : undefined,
       cells: [
         ...visible.map((item) => buildCell(comparison, item, node.label)),

@@ -17,6 +17,7 @@ import { recordAttack } from '../../playground/challenges/explain-attack.ts'
 import { saveAttack, saveRepairAttack } from '../../playground/challenges/saved-attacks.ts'
 import { createSimulator } from '../../playground/challenges/search.ts'
 import { serializePlanFile } from '../../playground/play/plan-file.ts'
+import { addOpeningWrite } from '../../playground/play/requests.ts'
 import { createPlaygroundPlan, preparePlanForPlayground } from '../../playground/play/setup.ts'
 import { recordRepair } from '../../playground/repair/open-repair.ts'
 import { formatPath } from '../../render/format/text.ts'
@@ -41,7 +42,7 @@ export async function loadPlayground(task: Task, options: SetupOptions): Promise
   const grader = await loadGrader(findPackageRoot(), task)
   const plan = run
     ? preparePlanForPlayground(addReplicaModel(run.plan, grader))
-    : createPlaygroundPlan(grader, { seed, ...(nodes !== undefined && { nodes }) })
+    : addOpeningWrite(grader, createPlaygroundPlan(grader, { seed, nodes }))
   const source = ownFile && withDiskErrors(ownFile, () => readFileSync(ownFile, 'utf8'))
   return {
     task,

@@ -136,7 +136,8 @@ const lists = `
 .source pre span { display: block; }
 .source pre span::before { content: attr(data-line); display: inline-block; width: 4ch; margin-right: 2ch;
   color: var(--muted); text-align: right; }
-.events [aria-current], .source [aria-current] { background: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
+.history td:last-child { min-width: 16rem; white-space: normal; }
+.events [aria-current], .history [aria-current], .source [aria-current] { background: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
 .columns > .propagation { flex-basis: 22rem; } .columns > .wide { flex-basis: 100%; } .columns > .source { flex-basis: 36rem; }
 .propagation table { min-width: min(19rem, 100%); font-size: .875rem; white-space: nowrap; border-collapse: separate; border-spacing: 2px; }
 .propagation .caption { margin: .25rem 0 0; color: var(--muted); font-size: .8125rem; }

@@ -35,6 +35,15 @@ export function listRequests(grader: Grader, plan: Plan, node: string): Body[] {
     .map((type) => createDefaultRequest(grader, plan, { type, node, key }))
 }
 
+/** Gives a new playground something to show, if its task has writes that spread. */
+export function addOpeningWrite(grader: Grader, plan: Plan): Plan {
+  const [node = ''] = plan.nodes
+  const [key = ''] = listObservedKeys(plan)
+  if (plan.replicas === undefined || plan.replicas.kind === 'membership') return plan
+  const type = getMainRequestType(grader)
+  return sendRequest(grader, plan, node, createDefaultRequest(grader, plan, { type, node, key }))
+}
+
 /** Sends a request as the task's clients would. Prefer it to a `request` action, which never reads before writing. */
 export function sendRequest(grader: Grader, plan: Plan, node: string, body: Body, isTraffic = false): Plan {
   const request = {

@@ -62,4 +62,4 @@ export function describeAction(action: LiveAction, nodes: string[]): string {
 }
 
 /** A plan identifies a message as "n1>n2#3". */
-const describeMessage = (id: string) => id.replace(/^(.+)>(.+)#(\d+)$/, 'message #$3 from $1 to $2')
+export const describeMessage = (id: string) => id.replace(/^(.+)>(.+)#(\d+)$/, 'message #$3 from $1 to $2')

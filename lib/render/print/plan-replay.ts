@@ -1,15 +1,11 @@
-import {
-  buildNetworkView,
-  hasReplicaState,
-  type NetworkView,
-  toPlaygroundView,
-} from '../../analysis/propagation/network-view.ts'
+import { hasReplicaState, type NetworkView } from '../../analysis/propagation/network-view.ts'
 import { compareReplicas, hasMarks } from '../../analysis/replicas/compare.ts'
 import { formatList, formatTime } from '../../common/format.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { JudgedReplay } from '../../playground/challenges/judge.ts'
 import { listActions } from '../../playground/play/actions.ts'
 import { isFailedOutcome, type PlanOutcome, settleMs } from '../../playground/play/replay-plan.ts'
+import { Run } from '../../rules/checks/run.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace } from '../../simulator/trace/trace-index.ts'
 import { describeAction } from '../format/actions.ts'
@@ -17,6 +13,7 @@ import type { RenderOptions } from '../format/render-options.ts'
 import {
   formatDuration,
   formatPath,
+  joinParagraphs,
   pluralize,
   sanitize,
   truncate,
@@ -24,9 +21,12 @@ import {
   wrapIndented,
 } from '../format/text.ts'
 import { renderExplanation } from '../pictures/explanation/explanation.ts'
+import { hasHistory } from '../viewer/history-view.ts'
+import { createLiveViewer } from '../viewer/live-viewer.ts'
+import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { describeChallengeVerdict } from '../wording/challenge-wording.ts'
 import { describeVerdict } from '../wording/verdict-wording.ts'
-import { renderFinalState } from './final-state.ts'
+import { renderPrintedTable } from './printed-table.ts'
 import { renderFatalError } from './report-text.ts'
 
 /** More consecutive requests than this are shown as a count. */
@@ -42,8 +42,8 @@ export function renderPlanReplay(
   const { paint, symbols, width, base } = style
   const { outcome, featuredRun: trace, explanation } = result
   const errorReplies = trace ? renderErrorReplies(trace, style) : []
-  const network = trace && toPlaygroundView(buildNetworkView(trace))
-  const agreesOnWrongState = outcome.kind === 'agree' && network !== undefined && endsWrong(network)
+  const viewer = trace && createLiveViewer(trace, new Run(trace).endsAt)
+  const agreesOnWrongState = outcome.kind === 'agree' && viewer !== undefined && endsWrong(viewer.network)
   const headline = agreesOnWrongState
     ? 'The replicas agree, but not on the expected state.'
     : describeOutcome(outcome)
@@ -55,8 +55,7 @@ export function renderPlanReplay(
   const tone = isFailedOutcome(outcome) ? 'bad' : isInconclusive ? 'warn' : 'good'
   const glyph = { bad: symbols.failed, warn: symbols.bullet, good: symbols.passed }[tone]
   const sections = [
-    trace ? renderActions(trace, style) : [],
-    network ? renderFinalState(network, style) : [],
+    viewer ? renderRun(viewer, style) : [],
     [
       ...wrapIndented(paint(tone, `${glyph} ${task.number} `), paint('strong', sanitize(headline)), width),
       ...wrap(paint('quiet', formatPath(sanitize(file), base)), width),
@@ -66,9 +65,17 @@ export function renderPlanReplay(
     result.challenge ? renderChallenge(result.challenge, style) : [],
     explanation ? renderExplanation(explanation, style, { hasHeadline: false }) : [],
   ]
-  return sections
-    .filter((lines) => lines.length > 0)
-    .flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines))
+  return joinParagraphs(sections)
+}
+
+/** A history has a row for each action. Any other table follows a list of them. */
+function renderRun(viewer: RunViewerState, style: RenderOptions): string[] {
+  const { trace, propagation } = viewer.network
+  const title = style.paint('title', `${pluralize(trace.plan.nodes.length, 'node')}, seed ${trace.plan.seed}`)
+  // Empty cells would claim that the nodes have nothing, even if their state couldn't be read.
+  const table = propagation.values.length > 0 || viewer.chart ? renderPrintedTable(viewer, style) : []
+  if (hasHistory(viewer) && table.length > 0) return [title, ...table]
+  return joinParagraphs([[title, ...renderActions(trace, style)], table])
 }
 
 function renderChallenge(
@@ -114,12 +121,9 @@ function renderActions({ plan, end }: Trace, { paint, symbols, width }: RenderOp
   rows.push(
     endedEarly ? { at: end.at, text: 'The run stops early' } : { at: plan.until, text: 'The plan ends' },
   )
-  return [
-    paint('title', `${pluralize(plan.nodes.length, 'node')}, seed ${plan.seed}`),
-    ...rows.map(({ at, text }) =>
-      truncate(`${paint('quiet', formatTime(at).padStart(9))}  ${sanitize(text)}`, width, symbols.ellipsis),
-    ),
-  ]
+  return rows.map(({ at, text }) =>
+    truncate(`${paint('quiet', formatTime(at).padStart(9))}  ${sanitize(text)}`, width, symbols.ellipsis),
+  )
 }
 
 function describeOutcome(outcome: PlanOutcome): string {

@@ -3,7 +3,7 @@ import type { TableProgram, TableRun } from '../../demos/table-run.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderTable } from '../format/simple-table.ts'
 import { joinParagraphs, sanitize, wrap } from '../format/text.ts'
-import { renderHistory } from '../pictures/history/history-text.ts'
+import { renderWholeHistory } from '../pictures/history/history-text.ts'
 import { describeVerdict } from '../wording/verdict-wording.ts'
 import { renderFatalError } from './report-text.ts'
 
@@ -51,13 +51,11 @@ export function renderTableRun(
   const { paint, symbols, width } = style
   const renderFailure = (text: string) => wrap(paint('bad', `${symbols.failed} ${sanitize(text)}`), width)
   switch (run.kind) {
-    case 'finished': {
-      const { header, rows, legend } = renderHistory(run.table, style)
+    case 'finished':
       return joinParagraphs([
-        [...header, ...rows.flat(), ...legend],
+        renderWholeHistory(run.table, style),
         renderTableEnding(program, run, earlier, style),
       ])
-    }
     case 'error': {
       const { fatalError, frame = '', endedIn } = run.error
       const description = [fatalError, ...(endedIn?.circumstances ?? [])].join(' ')

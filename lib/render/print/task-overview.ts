@@ -4,7 +4,7 @@ import type { ProblemProgram, ProblemRun } from '../../grading/lesson/run-proble
 import { type Paint, paintPlain } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { measureWidth, sanitize, wrap, wrapIndented } from '../format/text.ts'
-import { renderHistory } from '../pictures/history/history-text.ts'
+import { renderWholeHistory } from '../pictures/history/history-text.ts'
 
 /** Longer lines of prose are hard to read. */
 export const maxLessonWidth = 80
@@ -73,9 +73,7 @@ export function renderProblemOutcome(
 
 /** Empty if the task has no example. */
 export function renderProblemTable({ example }: LoadedProblem, style: RenderOptions): string[] {
-  if (example === undefined) return []
-  const { header, rows, legend } = renderHistory(example.table, toDemonstrationStyle(style))
-  return [...header, ...rows.flat(), ...legend]
+  return example ? renderWholeHistory(example.table, toDemonstrationStyle(style)) : []
 }
 
 export function describeNewerStub(task: string): string {

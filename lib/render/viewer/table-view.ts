@@ -1,8 +1,7 @@
 import { hasReplicaState } from '../../analysis/propagation/network-view.ts'
-import { compareReplicas, hasMarks } from '../../analysis/replicas/compare.ts'
 import { buildTableFrame, type FrameOptions } from '../../analysis/table/build-frame.ts'
 import type { TableFrame } from '../../analysis/table/frame.ts'
-import { type RunViewerState, seek } from './viewer-state.ts'
+import type { RunViewerState } from './viewer-state.ts'
 
 /** `overview` picks the table that suits the run, `nodes` has a row for each node, and `chart` is the task's own chart. */
 export type TableMode = 'overview' | 'nodes' | 'chart'
@@ -37,12 +36,4 @@ export function getFrameOptions({
     isFollowing: isFollowing ?? isPlaying,
     itemCount: valueCount,
   }
-}
-
-/** For a table without a clock: the end of the run or, if the replicas recover by then, the failure. */
-export function findClearestMoment(viewer: RunViewerState): RunViewerState {
-  const { network, focus } = viewer
-  const end = Math.max(viewer.at, network.propagation.end)
-  const isMarked = (at: number) => hasReplicaState(network) && hasMarks(compareReplicas(network, at, focus))
-  return seek(viewer, [end, focus?.at ?? end].find(isMarked) ?? end)
 }

@@ -1,11 +1,15 @@
+import { listColumns } from '../../analysis/history/moments.ts'
 import { listNodesAsShown } from '../../analysis/table/nodes.ts'
 import { createRunChart } from '../chart/create-chart.ts'
-import { findAdjacentKeyframe, positionToTime, timeToPosition } from './timeline.ts'
+import { buildViewerHistory, hasHistory } from './history-view.ts'
+import { buildTimeline, findAdjacentKeyframe, positionToTime, timeToPosition } from './timeline.ts'
 import { goToFailure, type RunViewerState, seek, selectValue } from './viewer-state.ts'
 
 export type RunViewerAction =
   | { kind: 'play' | 'go-to-violation' }
   | { kind: 'step' | 'value' | 'node'; by: 1 | -1 }
+  /** Moves between the rows of a history that is `width` columns wide. */
+  | { kind: 'step-row'; by: 1 | -1; width: number }
   | { kind: 'clock'; to: 'first' | 'last' }
 
 export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): RunViewerState {
@@ -15,17 +19,21 @@ export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): R
       return togglePlayback(viewer)
     case 'step':
       return seek(viewer, findAdjacentKeyframe(timeline, viewer.at, action.by))
+    case 'step-row': {
+      const rows = buildTimeline(buildViewerHistory(viewer, action.width).rows.map(({ at }) => at))
+      const current = rows.findLast(({ at }) => at <= viewer.at)?.at ?? viewer.at
+      return seek(viewer, findAdjacentKeyframe(rows, current, action.by))
+    }
     case 'clock':
       return seek(viewer, timeline.at(action.to === 'first' ? 0 : -1)?.at ?? 0)
     case 'go-to-violation':
       return goToFailure(viewer)
     case 'value':
       return (viewer.chart ? cycleChartSubject : cycleValue)(viewer, action.by)
-    case 'node':
-      return {
-        ...viewer,
-        node: cycle(listNodesAsShown(network), viewer.node, action.by) ?? viewer.node,
-      }
+    case 'node': {
+      const nodes = network.isLive && hasHistory(viewer) ? listColumns(network) : listNodesAsShown(network)
+      return { ...viewer, node: cycle(nodes, viewer.node, action.by) ?? viewer.node }
+    }
   }
 }
 

@@ -2,12 +2,14 @@ import { isDeepStrictEqual } from 'node:util'
 import { type LocatedFailure, locateFailure } from '../../analysis/propagation/failure.ts'
 import { buildNetworkView, type NetworkView } from '../../analysis/propagation/network-view.ts'
 import {
+  getLastChange,
   hasUnusualKey,
   listHolders,
   type PropagatedValue,
   valuesAt,
 } from '../../analysis/propagation/propagation.ts'
 import { buildValueFlow, type ValueFlow } from '../../analysis/propagation/value-flow.ts'
+import { maxBy } from '../../common/collections.ts'
 import type { CheckResult } from '../../report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { RunChart } from '../chart/chart-model.ts'
@@ -51,7 +53,7 @@ export function createViewer(
   const network = buildNetworkView(trace)
   const focus = check && locateFailure(check, network)
   const chart = createRunChart(network, focus)
-  const value = chart ? undefined : (focus?.value ?? pickFeaturedValue(network, focus?.at))
+  const value = chart ? undefined : pickValue(network, focus)
   const viewer = selectValue(
     {
       network,
@@ -149,19 +151,26 @@ function findLastReceiver(value: PropagatedValue | undefined): string | undefine
   return value && [...value.presence.keys()].at(-1)
 }
 
+/** A failure that names no value, such as a crash, is most likely about the one that changed last. */
+function pickValue(network: NetworkView, focus: LocatedFailure | undefined): PropagatedValue | undefined {
+  if (focus === undefined) return pickFeaturedValue(network)
+  const { propagation } = network
+  const { value, at } = focus
+  return (
+    value ?? maxBy(valuesAt(propagation, at), (other) => getLastChange(other, at)) ?? propagation.values[0]
+  )
+}
+
 /**
- * The most instructive value written by `until`: the first of those that reached the most nodes. If the run has
+ * The most instructive value: the first of those that reached the most nodes. If the run has
  * faults, it's the slowest of them instead, because that value had to survive one. A value that was overwritten
  * or removed comes last, because it would make a correct run look like data loss.
  */
-function pickFeaturedValue(
-  { propagation, trace }: NetworkView,
-  until = propagation.end,
-): PropagatedValue | undefined {
-  const ranked = valuesAt(propagation, until)
+function pickFeaturedValue({ propagation, trace }: NetworkView): PropagatedValue | undefined {
+  const ranked = propagation.values
     .map((value) => ({
       value,
-      survives: listHolders(value, until).length > 0,
+      survives: listHolders(value, propagation.end).length > 0,
       reach: value.presence.size,
       latency: trace.plan.faults.length > 0 ? measureLatency(value) : 0,
     }))
@@ -172,7 +181,7 @@ function pickFeaturedValue(
         b.reach - a.reach ||
         b.latency - a.latency,
     )
-  return ranked[0]?.value ?? propagation.values[0]
+  return ranked[0]?.value
 }
 
 function measureLatency({ presence }: PropagatedValue): number {

@@ -58,6 +58,8 @@ export type TableOptions = {
    * others too. `totals` counts the messages of each row, and needs `stepMs`.
    */
   messages?: 'types' | 'values' | 'all' | 'totals'
+  /** For each message without values, such as a digest, says whether the two nodes' sets match. */
+  comparesSets?: true
   /** Picks the few messages to show, where `messages` would show too many. The setup should say which they are. */
   pickMessages?(run: Run): SentMessage[]
   /** Gathers the events of this many ms into one row. */

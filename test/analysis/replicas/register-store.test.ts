@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { buildNetworkView, toPlaygroundView } from '../../../lib/analysis/propagation/network-view.ts'
+import { buildLiveNetworkView, buildNetworkView } from '../../../lib/analysis/propagation/network-view.ts'
 import { getAgreement } from '../../../lib/analysis/replicas/agreement.ts'
 import { buildTableFrame } from '../../../lib/analysis/table/build-frame.ts'
 import { findCell } from '../../support/frames.ts'
@@ -15,7 +15,7 @@ describe('a write that arrives last and correctly loses a tie', () => {
   }
 
   it.each(['n1', 'n2'])("isn't an error or a lost write, if it was sent to %s", (node) => {
-    const frame = buildTableFrame(toPlaygroundView(simulate(node)), 2000)
+    const frame = buildTableFrame(buildLiveNetworkView(simulate(node).trace), 2000)
     expect(frame.marks).toEqual([])
     for (const id of ['n1', 'n2'])
       expect(findCell(frame, id, '"x"')).toMatchObject({

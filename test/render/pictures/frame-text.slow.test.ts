@@ -12,7 +12,7 @@ import { paintPlain } from '../../../lib/render/format/paint.ts'
 import { asciiSymbols } from '../../../lib/render/format/symbols.ts'
 import { renderFrame } from '../../../lib/render/pictures/table/frame-text.ts'
 import { renderRunTable } from '../../../lib/render/pictures/table/run-table.ts'
-import { renderFinalState } from '../../../lib/render/print/final-state.ts'
+import { renderPrintedTable } from '../../../lib/render/print/printed-table.ts'
 import { createViewer } from '../../../lib/render/viewer/viewer-state.ts'
 import { findCell } from '../../support/frames.ts'
 import { runPlan, simulateProgram } from '../../support/run.ts'
@@ -124,7 +124,7 @@ it.each([
   ['5-beyond-the-track/4-last-seat', /^(\d+ of \d+ seats sold|$)/],
 ])('%s prints no table', async (folder, expected) => {
   for (const network of await simulateTask(folder))
-    expect(renderFinalState(network, style).join('\n')).toMatch(expected)
+    expect(renderPrintedTable(createViewer(network.trace, undefined), style).join('\n')).toMatch(expected)
 })
 
 it("shows each node's value of a counter, and compares it with the sum of the adds", async () => {

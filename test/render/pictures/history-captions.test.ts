@@ -27,8 +27,8 @@ it("doesn't describe several packets by the first one's contents or failure", ()
   })
   const events = [send([1]), send([2, 3]), send([4, 5, 6], 'too-large')]
   const captions = listCaptions(
-    { at: 0, events, cells: [], cutBefore: [], omittedBefore: 0 },
-    { nodes: ['n1', 'n2'], model: 'register-store', cellKind: 'size', rows: [], violation: undefined },
+    { at: 0, events, cells: [], cutBefore: [] },
+    { nodes: ['n1', 'n2'], model: 'register-store', cellKind: 'size', rows: [] },
   )
   expect(captions).toEqual(['n1 sends 2 "repair" messages to n2', 'n1 sends 3 entries to n2: too large'])
 })

@@ -1,13 +1,16 @@
-import { type Example, format, type Problem } from '#checks'
+import { type Example, type ExampleMetric, format, type Problem } from '#checks'
 import { broadcastDefaults, broadcastRequest, definePlans, fullMeshTopology } from '#scenarios'
-import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
-import { messagesUntil, nodesReached } from '../../../shared/metrics.ts'
+import { checkNoLostValues, usesCustomEncoding, broadcastWorkload as workload } from '#sets'
+import { nodesReached } from '../../../shared/metrics.ts'
 
-/** Gossip never stops, so a count of all messages would mostly measure the length of the run. */
-const messagesToSpread = messagesUntil(
-  'messages while a node lacked it',
-  (run) => run.events('learn')[run.nodes.length - 1]?.at ?? Infinity,
-)
+/** Gossip never stops, and many of its messages are empty, so a count of all messages would say little. */
+const copiesSent: ExampleMetric = {
+  heading: 'copies sent in 1 s',
+  measure(run) {
+    if (usesCustomEncoding(run)) return "can't be counted"
+    return format.number(run.messages({ carrying: 42 }).filter(({ event }) => event.at < 1100).length)
+  },
+}
 
 export const example: Example = {
   setup:
@@ -27,7 +30,7 @@ export const example: Example = {
   // With this step, a round's losses and its arrivals, 10 ms later, share a row.
   table: { stepMs: 80 },
   earlierDesign: 'Spanning tree (1.2)',
-  metrics: [nodesReached, messagesToSpread],
+  metrics: [nodesReached, copiesSent],
 }
 
 export const problem: Problem = {

@@ -16,7 +16,8 @@ const idleCopies: ExampleMetric = {
 
 export const example: Example = {
   setup: 'Two nodes start with different values. Later, n1 gets one more.',
-  solutionNote: 'A node starts an exchange every 400 ms.',
+  solutionNote:
+    "A node starts an exchange every 400 ms. Its digest matches the peer's only if their sets match.",
   plan: () =>
     definePlans({ contract, observe: broadcastObserver })({
       nodes: nodeIds(2),
@@ -30,7 +31,7 @@ export const example: Example = {
       until: 5100,
     }),
   expects: { convergesByEnd: true },
-  table: { messages: 'all' },
+  table: { messages: 'all', comparesSets: true },
   earlierDesign: 'Sending the whole set (2.3)',
   metrics: [idleCopies],
 }

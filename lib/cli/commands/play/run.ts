@@ -95,5 +95,5 @@ async function resolveSetup({ args: [name], options, context }: PlayInvocation):
     seed,
     run: saved && { plan: saved.plan, at: saved.plan.until },
   })
-  return () => ({ ...setup, hasTraffic: name === undefined })
+  return () => setup
 }

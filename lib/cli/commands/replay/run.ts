@@ -1,6 +1,5 @@
 import { explainFailure } from '../../../analysis/explain/explain.ts'
 import { listTimeline } from '../../../analysis/explain/timeline.ts'
-import { buildNetworkView } from '../../../analysis/propagation/network-view.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { findTask } from '../../../course/track/find.ts'
 import { findAnswer } from '../../../course/track/find-answer.ts'
@@ -15,9 +14,9 @@ import { renderExplanation } from '../../../render/pictures/explanation/explanat
 import { renderTimeline } from '../../../render/pictures/explanation/timeline.ts'
 import { renderAnswer } from '../../../render/print/answer-text.ts'
 import { renderFullReport } from '../../../render/print/brief-report.ts'
-import { renderFailureTable, renderFinalState } from '../../../render/print/final-state.ts'
 import { renderLogs } from '../../../render/print/logs-text.ts'
 import { renderPlanReplay } from '../../../render/print/plan-replay.ts'
+import { renderPrintedTable } from '../../../render/print/printed-table.ts'
 import {
   renderProblemOutcome,
   renderProblemTable,
@@ -52,8 +51,8 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
     ? inspectReplay(resolved, invocation)
     : resolved.rerun())
   if (featuredRun) printDetails(report.task, featuredRun, invocation)
-  const finalState = featuredRun ? renderTable(report, featuredRun, context.style) : []
-  if (finalState.length > 0) context.print(...finalState, '')
+  const table = featuredRun ? renderTable(report, featuredRun, context.style) : []
+  if (table.length > 0) context.print(...table, '')
   const explanation = report.explanation ?? explainMissedStar(report, featuredRun)
   context.print(
     ...renderFullReport(
@@ -87,9 +86,7 @@ function explainMissedStar(report: Report, trace: Trace | undefined): Explanatio
 
 function renderTable(report: Report, trace: Trace, style: RenderOptions): string[] {
   const check = createCrashCheck(report, trace) ?? findLeadingCheck(report)
-  return check
-    ? renderFailureTable(createViewer(trace, check), style)
-    : renderFinalState(buildNetworkView(trace), style)
+  return renderPrintedTable(createViewer(trace, check), style)
 }
 
 /** The run is expected to fall short, so this succeeds. */
@@ -107,7 +104,7 @@ async function replayProblem(name: string, invocation: ReplayInvocation): Promis
   printDetails(task.number, trace, invocation)
   const table = problem.example
     ? renderProblemTable(problem, style)
-    : renderFailureTable(createViewer(trace, failure), style)
+    : renderPrintedTable(createViewer(trace, failure), style)
   const explanation = renderExplanation(explainFailure(failure, new Run(trace)), style, {
     hasHeadline: false,
   })

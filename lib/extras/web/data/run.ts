@@ -2,6 +2,7 @@ import { findPartitionSides } from '../../../analysis/propagation/partition-side
 import { listHolders } from '../../../analysis/propagation/propagation.ts'
 import { downsample } from '../../../common/collections.ts'
 import type { ChartPlot } from '../../../render/chart/chart-model.ts'
+import { hasHistory } from '../../../render/viewer/history-view.ts'
 import { findKeyframes } from '../../../render/viewer/keyframes.ts'
 import { buildTimeline } from '../../../render/viewer/timeline.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
@@ -11,7 +12,7 @@ import { pickPageEvents } from './events.ts'
 import { buildPageNetwork } from './network.ts'
 import { formatValueName, sampleSeries, sortTimes } from './sampling.ts'
 import { listPageSources } from './sources.ts'
-import { buildPageTable, maxRows } from './table.ts'
+import { buildPageHistory, buildPageTable, maxRows } from './table.ts'
 
 type RunDataInput = {
   viewer: RunViewerState
@@ -56,7 +57,8 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   // JSON has no Infinity.
   const never = Math.max(network.trace.end.at, timeline.at(-1)?.at ?? 0) + 1
   const times = timeline.map(({ at }) => at)
-  const table = buildPageTable(viewer, times, omit)
+  const history = hasHistory(viewer) ? buildPageHistory(viewer) : undefined
+  const table = history ? undefined : buildPageTable(viewer, times, omit)
   return {
     timeline,
     initial: { at: viewer.at },
@@ -75,6 +77,7 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
       (at) => findPartitionSides(network, at),
     ),
     network: buildPageNetwork(viewer),
+    history,
     table,
     chart: plot && trimPlot(plot, until, omit),
     sources: listPageSources(bundle, steps, omit),

@@ -1,11 +1,16 @@
+import { zip } from 'es-toolkit/array'
 import { hasPropagation, hasReplicaState } from '../../../analysis/propagation/network-view.ts'
 import { buildTableFrame } from '../../../analysis/table/build-frame.ts'
 import type { FrameCell, FrameLine } from '../../../analysis/table/frame.ts'
 import { abbreviateLine, abbreviateValue } from '../../../common/abbreviate.ts'
 import { downsample } from '../../../common/collections.ts'
+import { unicodeSymbols } from '../../../render/format/symbols.ts'
+import { describeSubject, listLegend } from '../../../render/pictures/history/cells.ts'
+import { listRowTexts } from '../../../render/pictures/history/history-text.ts'
+import { buildViewerHistory } from '../../../render/viewer/history-view.ts'
 import { getFrameOptions } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
-import type { PageTable } from '../player/run-data.ts'
+import type { PageHistory, PageTable } from '../player/run-data.ts'
 import { sampleSeries, sortTimes } from './sampling.ts'
 
 export const maxRows = 25
@@ -13,7 +18,27 @@ export const maxRows = 25
 const maxEvaluations = 100_000
 const maxSamples = 400
 
-/** Records the table's frames. It's exact at `anchors`, and at every change of a replica if the run is small. */
+/** About as many characters as fit across the page. */
+const pageColumns = 110
+
+/** The rows that the terminal shows. */
+export function buildPageHistory(viewer: RunViewerState): PageHistory {
+  const history = buildViewerHistory(viewer, pageColumns)
+  const { nodes } = history
+  const rows = zip(history.rows, listRowTexts(history, unicodeSymbols)).map(
+    ([{ at, cutBefore, cells }, text]) => ({
+      ...text,
+      at,
+      cutBefore,
+      wrongNodes: nodes.filter((_, column) => cells[column]?.errors.length),
+    }),
+  )
+  // The page draws a partition as a dashed line.
+  const symbols = { ...unicodeSymbols, network: { ...unicodeSymbols.network, partition: unicodeSymbols.gap } }
+  return { nodes, subject: describeSubject(history), rows, legend: listLegend(history, symbols) }
+}
+
+/** Records a busy run's snapshots. They're exact at `anchors`, and at as many changes of a replica as the limits allow. */
 export function buildPageTable(
   viewer: RunViewerState,
   anchors: number[],

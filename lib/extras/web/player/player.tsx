@@ -2,6 +2,7 @@ import { useEffect } from 'react'
 import type { PageElement } from './browser.ts'
 import { Chart } from './chart.tsx'
 import { ClockBar } from './clock-bar.tsx'
+import { HistoryTable } from './history.tsx'
 import { Events, Source } from './lists.tsx'
 import { Network } from './network.tsx'
 import { type RunData, sampleAt } from './run-data.ts'
@@ -16,7 +17,7 @@ export function RunPlayer({
   run: RunData
   explanation?: PageElement | null | undefined
 }) {
-  const { steps, events, chart, sources, omissions, status, network, table } = run
+  const { steps, events, chart, sources, omissions, status, network, history, table } = run
   const clock = useClock(run)
   const { at, seek } = clock
   useEffect(() => {
@@ -47,6 +48,7 @@ export function RunPlayer({
       </div>
       {hasDuration && chart && <Chart run={run} chart={chart} at={at} />}
       <div className="columns">
+        {history && <HistoryTable history={history} at={at} />}
         {table && <PropagationTable table={table} at={at} node={step?.node} />}
         {source && <Source source={source} current={line} anchor={lastCitation?.line} />}
       </div>

@@ -1,5 +1,6 @@
 import type { FrameCell, FrameColumn, FrameRow, TableFrame } from '../../../analysis/table/frame.ts'
 import type { ChartPlot } from '../../../render/chart/chart-model.ts'
+import type { RowText } from '../../../render/pictures/history/history-text.ts'
 import type { Timeline } from '../../../render/viewer/timeline.ts'
 import type { ExplainedEvent } from '../../../report/explanation.ts'
 
@@ -25,6 +26,8 @@ export type RunData = {
   /** The nodes, grouped by their side of a partition. */
   sides: TimeSeries<string[][]>
   network: PageNetwork | undefined
+  /** A small run has a history, and a busy one a table of snapshots. */
+  history: PageHistory | undefined
   table: PageTable | undefined
   chart: ChartPlot | undefined
   sources: PageSource[]
@@ -61,6 +64,13 @@ export type PageNetwork = {
   edges: [string, string][]
   /** The link on which each node first got the followed value, and when. */
   deliveries: { from: string; to: string; at: number }[]
+}
+
+export type PageHistory = {
+  nodes: string[]
+  subject: string | undefined
+  rows: (RowText & { at: number; cutBefore: string[]; wrongNodes: string[] })[]
+  legend: string[]
 }
 
 /** Frames mostly repeat each other, so they refer to their parts by index. */

@@ -1,17 +1,19 @@
-import type { History, HistoryEvent, HistoryRow } from '../../../analysis/history/history.ts'
-import { getWritten } from '../../../analysis/history/moments.ts'
+import type { History, HistoryEntry, HistoryEvent, HistoryRow } from '../../../analysis/history/history.ts'
+import { isWrite } from '../../../analysis/history/moments.ts'
 import { isAck } from '../../../analysis/propagation/traffic.ts'
-import { conjugateMark } from '../../../analysis/replicas/model.ts'
-import { compareNaturally, groupBy } from '../../../common/collections.ts'
-import { formatMetric, pluralize } from '../../../common/format.ts'
+import { groupBy } from '../../../common/collections.ts'
+import { formatOffset, formatSkew, pluralize } from '../../../common/format.ts'
 import { sanitize } from '../../../common/sanitize.ts'
-import { isRecord, type Json } from '../../../simulator/protocol/message.ts'
+import type { Json } from '../../../simulator/protocol/message.ts'
+import { withoutIds } from '../../../simulator/protocol/message.ts'
+import type { PartitionLinks } from '../../../simulator/trace/event.ts'
+import { describeMessage, formatLatency, formatPercent } from '../../format/actions.ts'
 import { describeFields, quoteName } from './fields.ts'
-import { formatTableValue } from './values.ts'
+import { describeRequest } from './requests.ts'
+import { conjugate, formatEntry, formatTableValue, listBriefly, listNodes } from './values.ts'
 
 type EventGroup<Kind extends HistoryEvent['kind']> = Extract<HistoryEvent, { kind: Kind }>[]
 
-const maxNamedNodes = 4
 /** In a larger cluster, a caption counts nodes and messages instead of naming them. */
 export const maxSmallTableNodes = 12
 
@@ -19,7 +21,7 @@ export const maxSmallTableNodes = 12
 export function listCaptions(row: HistoryRow, table: History): string[] {
   const groups = groupBy(row.events, (event) => JSON.stringify([event.kind, getGroupKey(event, table)]))
   const rank = ([{ kind }]: [HistoryEvent, ...HistoryEvent[]]) =>
-    ['change', 'duplicate', 'drop', 'send', 'traffic', 'violation'].indexOf(kind)
+    ['change', 'duplicate', 'drop', 'send', 'traffic'].indexOf(kind)
   return [...groups.values()]
     .sort((a, b) => rank(a) - rank(b))
     .map((group) => sanitize(describeGroup(group, row, table)))
@@ -27,24 +29,23 @@ export function listCaptions(row: HistoryRow, table: History): string[] {
 
 function getGroupKey(event: HistoryEvent, { cellKind, nodes }: History): unknown {
   if (event.kind === 'change')
-    return [event.gained, event.dropped, event.isReturn, event.keepsOthers, event.via]
+    return [event.gained, event.dropped, event.isReturn, event.isRepeat, event.keepsOthers, event.via]
   // Acks converge on one node, and other messages fan out from one.
   if (event.kind === 'send')
     return [event.body.type, event.values, event.failure, isAck(event.body) ? event.to : event.from]
   if (event.kind === 'request' && cellKind === 'size') return [event.node, event.body.type, event.outcome]
-  return event.kind === 'drop' && nodes.length > maxSmallTableNodes ? event.isFiltered : event
+  if (event.kind === 'request' && !isWrite(event.body) && event.body.key === undefined)
+    return [withoutIds(event.body), event.outcome, event.quoted, event.reply && withoutIds(event.reply)]
+  if (event.kind === 'drop' && nodes.length > maxSmallTableNodes) return event.isFiltered
+  if (event.kind === 'drop' && !event.isFiltered) return event.from
+  return event.kind === 'pause' || event.kind === 'resume' ? undefined : event
 }
 
 function describeGroup(group: [HistoryEvent, ...HistoryEvent[]], row: HistoryRow, table: History): string {
   const [event] = group
   switch (event.kind) {
-    case 'request': {
-      const request =
-        group.length > 1
-          ? `${pluralize(group.length, event.body.type)} at ${event.node}`
-          : describeRequest(event)
-      return request + outcomes[event.outcome]
-    }
+    case 'request':
+      return describeRequest(event, getNodes(group))
     case 'change':
       if (
         table.nodes.length > maxSmallTableNodes &&
@@ -57,59 +58,72 @@ function describeGroup(group: [HistoryEvent, ...HistoryEvent[]], row: HistoryRow
         (event.via ? `, via "${event.via}"` : '')
       )
     case 'send':
-      return (
-        describeSend(event, group as EventGroup<'send'>, table) +
-        (event.failure ? failures[event.failure] : '')
-      )
+      return describeSend(event, group as EventGroup<'send'>, table) + describeSendOutcome(event)
     case 'drop':
-      if (table.nodes.length > maxSmallTableNodes)
-        return `${group.length} ${event.isFiltered ? 'discarded' : 'lost'}`
-      if (event.isFiltered) return `${event.to} discards ${listValues(event.values)} from ${event.from}`
-      return `${event.from}'s message to ${event.to} is lost`
+      return describeDrop(event, group as EventGroup<'drop'>, table)
     case 'duplicate':
       return pluralize(group.length, 'duplicate')
     case 'traffic':
       return `${pluralize(event.messages, 'message')} sent`
     case 'partition':
-      if (table.nodes.length > 2 && event.sides.flat().length === 2)
-        return `the link between ${event.sides.join(' and ')} breaks`
-      return `partition: ${event.sides
-        .map((side) => side.join(' '))
-        .sort()
-        .join(' | ')}`
+      return describePartition(event.links, table)
     case 'heal':
-      return 'the partition heals'
+      return event.isLast ? 'the partition heals' : 'one of the partitions heals'
     case 'crash':
       return `${event.node} crashes`
     case 'restart':
       return `${event.node} restarts`
-    case 'violation':
-      if ('check' in event.rule) return `breaks the rule "${event.rule.check}"`
-      return `${table.model === 'membership' ? 'a member' : 'a value'} ${conjugateMark(event.rule.mark)}`
+    case 'pause':
+    case 'resume':
+      return conjugate(getNodes(group), event.kind)
+    case 'skew':
+      return `${event.node}'s clock is ${formatSkew(Math.abs(event.ms))} ${event.ms < 0 ? 'behind' : 'ahead'}`
+    case 'clock':
+      return `${event.node}'s clock jumps by ${formatOffset(event.ms)}`
+    case 'loss':
+      return `the loss rate is now ${formatPercent(event.probability)}`
+    case 'latency':
+      return `the latency is now ${formatLatency(event.latency)}`
+    case 'drop-message':
+      return `drop ${describeMessage(event.message)}`
+    case 'duplicate-message':
+      return `duplicate ${describeMessage(event.message)}`
   }
 }
 
-const outcomes = { ok: '', 'no-change': ': no visible change', error: ': rejected', 'no-reply': ': no reply' }
+const getNodes = (group: HistoryEvent[]) => group.flatMap((event) => ('node' in event ? event.node : []))
+
 const failures = { lost: ': lost', 'too-large': ': too large', discarded: ': discarded' }
 
-function describeRequest({ client, node, body, quoted }: EventGroup<'request'>[number]): string {
-  if (Array.isArray(body.blocked)) return `${node} is told to block ${body.blocked.join(', ')}`
-  if (body.type === 'heal') return `${node} is told to heal`
-  if (quoted !== undefined) return `${node} reports ${describeMetrics(quoted)}`
-  // A store's requests have a prefix, as in vv_write.
-  const verb = body.type.replace(/^[a-z]+_/, '')
-  const written = getWritten(body)
-  const action = written === undefined ? '' : ` ${formatTableValue(written)}`
-  // A version vector counts each client's writes, so there it matters which client this is.
-  return body.type.startsWith('vv_') ? `${client} ${verb}s${action}` : `${verb}${action} at ${node}`
+function describeSendOutcome({ failure, setsMatch }: EventGroup<'send'>[number]): string {
+  if (failure) return failures[failure]
+  return setsMatch === undefined ? '' : `: their sets ${setsMatch ? 'match' : 'differ'}`
 }
 
-function describeMetrics(metrics: Json): string {
-  if (!isRecord(metrics)) return formatTableValue(metrics)
-  const format = (value: Json) => (typeof value === 'number' ? formatMetric(value) : formatTableValue(value))
-  return Object.entries(metrics)
-    .map(([name, value]) => `${name} = ${format(value as Json)}`)
-    .join(', ')
+function describeDrop(
+  { from, to, values, isFiltered }: EventGroup<'drop'>[number],
+  group: EventGroup<'drop'>,
+  { nodes }: History,
+): string {
+  if (nodes.length > maxSmallTableNodes) return `${group.length} ${isFiltered ? 'discarded' : 'lost'}`
+  if (isFiltered) return `${to} discards ${listValues(values)} from ${from}`
+  if (group.length === 1) return `${from}'s message to ${to} is lost`
+  return `${from}'s messages to ${listNodes(group.map((drop) => drop.to))} are lost`
+}
+
+/** Draws sides only if the links divide the whole cluster, in both directions. */
+function describePartition(links: PartitionLinks, { nodes }: History): string {
+  const isCut = (a: string, b: string) =>
+    a !== b && links.some(({ from, to }) => from.includes(a) && to.includes(b))
+  const sides = [...groupBy(nodes, (node) => nodes.filter((other) => isCut(node, other)).join()).values()]
+  const isSplit = sides.every((side) => nodes.every((node) => side.includes(node) !== isCut(side[0], node)))
+  const formatSide = (side: string[]) =>
+    nodes.length > maxSmallTableNodes ? listNodes(side) : side.join(' ')
+  if (isSplit) return `partition: ${sides.map(formatSide).join(' | ')}`
+  const ends = nodes.filter((node) => nodes.some((other) => isCut(node, other) || isCut(other, node)))
+  const [a = '', b = ''] = ends
+  if (ends.length === 2 && isCut(a, b) && isCut(b, a)) return `the link between ${a} and ${b} breaks`
+  return links.map(({ from, to }) => `${listNodes(from)} can't send to ${listNodes(to)}`).join('; ')
 }
 
 /** For a run with one value. The total shows how fast it grows, which is hard to see in a row of many cells. */
@@ -123,23 +137,25 @@ function describeChange(
   group: EventGroup<'change'>,
   table: History,
 ): string {
-  const nodes = [...new Set(group.map(({ node }) => node))]
-  const act = (verb: string) => `${listNodes(nodes)} ${verb}${nodes.length === 1 ? 's' : ''}`
+  const act = (verb: string) => conjugate(getNodes(group), verb)
   const hasOneSource = change.from !== undefined && group.every(({ from }) => from === change.from)
-  const from = hasOneSource ? ` from ${change.from}` : ''
-  const onHearing = from && `, on hearing${from}`
-  const list = (values: Json[]) =>
-    table.cellKind === 'size' ? pluralize(values.length, 'value') : listValues(values)
+  const onHearing = hasOneSource ? `, on hearing from ${change.from}` : ''
+  const from = hasOneSource && change.isPassedOn ? ` from ${change.from}` : onHearing
+  const list = (entries: HistoryEntry[]) =>
+    table.cellKind === 'size'
+      ? pluralize(entries.length, 'value')
+      : listBriefly(entries.map((entry) => formatEntry(entry, table)))
   const gained = list(change.gained)
   const dropped = list(change.dropped)
 
+  if (change.isRepeat) return `${act('now list')} ${gained} twice${onHearing}`
   if (table.model === 'counter' && gained) return `${act('now read')} ${gained}${onHearing}`
   if (table.model === 'membership')
     return gained ? `${act('list')} it as ${gained}${onHearing}` : `${act('drop')} it${onHearing}`
   if (change.gained.length === 0) return `${act('drop')} ${dropped}${onHearing}`
   if (change.dropped.length > 0) return `${act('replace')} ${dropped} with ${gained}`
   if (change.isReturn) return `${act('get')} ${gained} back${from}`
-  const isSibling = table.model === 'register-store' && table.cellKind === 'entries' && change.keepsOthers
+  const isSibling = table.cellKind === 'entries' && change.keepsOthers
   return isSibling ? `${act('keep')} ${gained} too` : `${act('learn')} ${gained}${from}`
 }
 
@@ -148,23 +164,20 @@ function describeSend(
   group: EventGroup<'send'>,
   table: History,
 ): string {
-  const senders = [...new Set(group.map(({ from }) => from))]
-  const receivers = listNodes([...new Set(group.map(({ to }) => to))])
-  const isSingle = senders.length === 1
-  const sends = `${listNodes(senders)} ${isSingle ? 'sends' : 'send'}`
+  const senders = group.map(({ from }) => from)
+  const receivers = listNodes(group.map(({ to }) => to))
+  const sends = conjugate(senders, 'send')
   // A ping or an ack matters because it arrives, whatever it carries.
   if (table.model === 'membership') return `${sends} ${quoteName(body.type)} to ${receivers}`
   // Several messages are only counted, because their fields may differ.
   const summary =
     group.length === 1 ? describeFields(body) : `${group.length} ${quoteName(body.type)} messages`
   const content = values.length > 0 ? listValues(values) : summary
-  if (isReply) return `${listNodes(senders)} ${isSingle ? 'replies' : 'reply'} with ${content}`
-  if (isAck(body)) return `${listNodes(senders)} ${isSingle ? 'acks' : 'ack'} to ${receivers}`
+  if (isReply) return `${conjugate(senders, 'reply', 'replies')} with ${content}`
+  if (isAck(body)) return `${conjugate(senders, 'ack')} to ${receivers}`
+  const isRepeated = values.length > 0 && new Set(group.map(({ to }) => to)).size < group.length
+  if (isRepeated) return `${sends} ${content} to ${receivers}, in ${group.length} messages`
   return `${sends} ${content} to ${receivers}${values.length > 1 ? ', in one message' : ''}`
 }
 
-function listNodes(nodes: string[]): string {
-  return nodes.length > maxNamedNodes ? `${nodes.length} nodes` : nodes.sort(compareNaturally).join(', ')
-}
-
-const listValues = (values: Json[]) => values.map(formatTableValue).sort(compareNaturally).join(', ')
+const listValues = (values: Json[]) => listBriefly(values.map(formatTableValue))

@@ -1,87 +1,139 @@
-import type { CellError, History, HistoryCell, HistoryEntry } from '../../../analysis/history/history.ts'
+import { isDeepStrictEqual } from 'node:util'
+import { differenceWith } from 'es-toolkit/array'
+import type { CellError, History, HistoryCell, HistoryRow } from '../../../analysis/history/history.ts'
 import { compareNaturally, groupBy } from '../../../common/collections.ts'
-import { pluralize } from '../../../common/format.ts'
-import { sanitize } from '../../../common/sanitize.ts'
+import { formatKey, formatObserved, pluralize } from '../../../common/format.ts'
 import { isVersionVector } from '../../../simulator/protocol/version-vector.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { maxSmallTableNodes } from './captions.ts'
-import { formatTableValue } from './values.ts'
+import { conjugate, formatEntry, formatVersion, listBriefly, listNodes } from './values.ts'
 
-const maxNamedValues = 2
-
-/** The lines of a cell: its state, with a line for each of a store's siblings, and then what's wrong with it. */
+/** The lines of a cell: one, or one for each of a store's entries. A wrong node gets a cross, which its row explains. */
 export function formatCell(cell: HistoryCell, table: History, symbols: Symbols): string[] {
-  const { isDown, entries, isOrigin, copies, errors } = cell
-  const { down, origin, present } = symbols.network
-  if (isDown) return [down]
+  const [first, ...rest] = formatState(cell, table, symbols)
+  if (cell.errors.length === 0) return [first ?? symbols.empty, ...rest]
+  const isAlone = first === undefined || table.nodes.length > maxSmallTableNodes
+  return isAlone ? [symbols.failed] : [`${first}${hasSymbols(table) ? '' : ' '}${symbols.failed}`, ...rest]
+}
+
+/** No lines if the node has nothing. */
+export function formatState(cell: HistoryCell, table: History, { network }: Symbols): string[] {
+  const { isDown, entries, isOrigin, copies } = cell
+  if (isDown) return [network.down]
+  if (table.cellKind === 'size') return [pluralize(entries.length, 'value')]
+  if (entries.length === 0) return []
   if (hasSymbols(table)) {
-    if (entries.length === 0) return [errors.length > 0 ? symbols.failed : symbols.empty]
-    const glyph = isOrigin ? origin : present
+    const glyph = isOrigin ? network.origin : network.present
     return [table.cellKind === 'copies' && copies > 0 ? glyph + copies : glyph]
   }
-  const texts =
-    table.cellKind === 'size'
-      ? [pluralize(entries.length, 'value')]
-      : entries.map(formatEntry).sort(compareNaturally)
-  const state = table.model === 'register-store' ? texts : [texts.join(' ')]
-  const notes = [...groupBy(errors, ({ kind }) => kind).values()].map((group) =>
-    `${symbols.failed} ${describeErrors(group)}`.trim(),
-  )
-  const lines = [...state, ...notes].filter(Boolean)
-  return lines.length > 0 ? lines : [symbols.empty]
+  if (table.model === 'register-store')
+    return entries
+      .map((entry) => formatEntry(entry, table) + formatVersion(entry.version))
+      .sort(compareNaturally)
+  return [
+    entries
+      .map((entry) => formatEntry(entry, table))
+      .sort(compareNaturally)
+      .join(' '),
+  ]
+}
+
+/** What has gone wrong since the previous row, such as "n1, n2 lack 8". Nodes with the same errors share a phrase. */
+export function describeNewErrors(
+  row: HistoryRow,
+  previous: HistoryRow | undefined,
+  table: History,
+): string[] {
+  const findings = table.nodes.flatMap((node, column) => {
+    const added = differenceWith(
+      row.cells[column]?.errors ?? [],
+      previous?.cells[column]?.errors ?? [],
+      isDeepStrictEqual,
+    )
+    return [...groupBy(added, ({ kind }) => kind).values()].map((errors) => ({ node, errors }))
+  })
+  return [...groupBy(findings, ({ errors }) => JSON.stringify(errors)).values()].flatMap((group) => {
+    const nodes = group.map(({ node }) => node)
+    return describeError(group[0].errors, nodes, table) ?? []
+  })
 }
 
 /** Describes errors of one kind. */
-function describeErrors(errors: [CellError, ...CellError[]]): string {
+function describeError(errors: [CellError, ...CellError[]], nodes: string[], table: History) {
   const [first] = errors
-  const values = errors.flatMap((error) => ('value' in error ? formatTableValue(error.value) : []))
-  const list = values.length > maxNamedValues ? `${values[0]} and more` : values.join(', ')
+  const names = listNodes(nodes)
+  const values = listBriefly(
+    errors.flatMap((error) => ('entry' in error ? formatEntry(error.entry, table) : [])),
+  )
   switch (first.kind) {
     case 'lacks':
-      return `lacks ${list}`
+      return `${conjugate(nodes, 'lack')} ${values}`
     case 'lost':
-      return `lost ${list}`
+      return `${names} lost ${values}`
+    case 'lost-twin':
+      return `${names} lost another write of ${values}`
     case 'extra':
-      return `shouldn't have ${list}`
+      return `${names} shouldn't have ${values}`
     case 'late':
-      return `got ${list} late`
+      return `${names} got ${values} late`
+    case 'duplicated':
+      return `${names} should list ${values} only once`
     case 'total':
-      return `should be ${first.expected}`
-    case 'other':
-      return first.mark === 'still listed' ? 'overdue' : first.mark
+      return `${names} should read ${first.expected}`
+    case 'member':
+      return `${names} should ${first.isAlive ? `list ${first.member} as alive` : `have dropped ${first.member}`}`
+    case 'diverged':
+      return 'the nodes picked different winners'
+    case 'named':
+      return undefined
   }
 }
 
 export const hasSymbols = ({ cellKind }: History) => cellKind === 'symbol' || cellKind === 'copies'
 
-function formatEntry({ value, version }: HistoryEntry): string {
-  const text = formatTableValue(value)
-  // Rounding hides the noise of floating-point addition, but not a step of a microsecond.
-  if (typeof version === 'number') return `${text} @${Number(version.toFixed(9))}`
-  if (!isVersionVector(version)) return text
-  const counts = Object.entries(version).map(([client, count]) => `${sanitize(client)}:${count}`)
-  return `${text} {${counts.sort().join(',')}}`
+/** Says which part of the state the cells show, if they don't show all of it. */
+export function describeSubject({ subject, omittedWrites }: History): string | undefined {
+  const omission = omittedWrites ? `, and leaves out ${pluralize(omittedWrites, 'other write')}` : ''
+  switch (subject?.kind) {
+    case undefined:
+      return undefined
+    case 'value':
+      return `This table follows only the value ${formatObserved(subject)}${omission}.`
+    case 'key':
+      return `This table follows only the key ${formatKey(subject.key)}${omission}.`
+    case 'member':
+      return `Each cell is that node's view of ${subject.member}.`
+  }
 }
 
 /** Explains each notation that the table's cells use. */
-export function listLegend(table: History, { network, failed }: Symbols): string[] {
+export function listLegend(table: History, { network }: Symbols): string[] {
   const cells = table.rows.flatMap((row) => row.cells)
-  const versions =
-    table.cellKind === 'entries' ? cells.flatMap(({ entries }) => entries.map(({ version }) => version)) : []
-  const hasDrops = table.rows.some(({ events }) => events.some(({ kind }) => kind === 'drop'))
+  const events = table.rows.flatMap((row) => row.events)
+  const versions = [
+    ...(table.cellKind === 'entries' ? cells : []).flatMap(({ entries }) =>
+      entries.map(({ version }) => version),
+    ),
+    ...events.map((event) => (event.kind === 'request' ? (event.reply?.ts ?? event.reply?.vc) : undefined)),
+  ]
+  const isStore = table.model === 'register-store'
+  const hasMerges = events.some((event) => event.kind === 'request' && 'entries' in event.body)
+  const hasTimestamps = isStore && (hasMerges || versions.some((version) => typeof version === 'number'))
+  const hasDrops = events.some(({ kind }) => kind === 'drop')
   const symbolCells = hasSymbols(table) ? cells : []
   const holders = symbolCells.filter(({ entries }) => entries.length > 0)
-  const hasCrosses = symbolCells.some(({ entries, errors }) => entries.length === 0 && errors.length > 0)
   const hasCounts = table.cellKind === 'copies' && holders.some(({ copies }) => copies > 0)
   return [
     holders.some(({ isOrigin }) => isOrigin) && `${network.origin} written here`,
     holders.some(({ isOrigin }) => !isOrigin) && `${network.present} has it`,
     hasCounts && 'a number counts the copies received',
-    hasCrosses && `${failed} should have it`,
     cells.some(({ isDown }) => isDown) && `${network.down} down`,
     table.nodes.length > maxSmallTableNodes && hasDrops && 'losses count only if the receiver lacked it',
     table.stepMs !== undefined && `a row covers up to ${table.stepMs} ms`,
-    versions.some((version) => typeof version === 'number') && "@ the write's timestamp, in seconds",
+    table.omitsMessages === true && 'not every message is shown',
+    table.hasMergedRows === true && 'a row is timed by its last event',
+    table.model === 'membership' && versions.some(Boolean) && '# incarnation',
+    hasTimestamps && "@ the write's timestamp, in seconds",
     versions.some(isVersionVector) && "{ } the write's version vector",
     table.rows.some(({ cutBefore }) => cutBefore.length > 0) && `${network.partition} partition`,
   ].filter((entry) => entry !== false)

@@ -28,10 +28,10 @@ const countItems = (value: Json) =>
 
 export const quoteName = (name: string) => abbreviateValue(formatJson(name), maxNameLength, '...')
 
-/** A message's fields, except for the empty ones: `digest 5f3a09c`, `counts {n1: 3}` or `64 items in "buckets"`. */
-export function describeFields(body: Body): string {
+/** A message's fields, by default without the empty ones: `digest 5f3a09c`, `counts {n1: 3}` or `64 items in "buckets"`. */
+export function describeFields(body: Body, { keepsEmpty = false } = {}): string {
   const fields = Object.entries(body).filter(
-    ([name, value = null]) => !isHeader(name) && countItems(value) !== 0,
+    ([name, value = null]) => !isHeader(name) && (keepsEmpty || countItems(value) !== 0),
   )
   if (fields.length === 0) return `an empty ${quoteName(body.type)}`
   const phrases = fields.slice(0, maxFields).map(([name, value = null]) => describeField(name, value))
@@ -49,7 +49,7 @@ function describeField(name: string, value: Json): string {
   return `${formatContents(name)} ${text}`
 }
 
-function formatContents(value: Json): string {
+export function formatContents(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(formatContents).join(', ')}]`
   if (isRecord(value)) {
     const pairs = Object.entries(value).map(

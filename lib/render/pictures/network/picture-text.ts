@@ -29,15 +29,17 @@ export function formatNetworkHeadline(
   return joinWithin(clauses, symbols.separator, width)
 }
 
-/** The graph above one line of legend. Returns undefined if the links don't fit. */
+/** The graph above one line of legend. Returns undefined if the links don't fit, or if the picture is a list. */
 export function renderNetworkPicture(
   picture: NetworkPicture,
   canvas: Canvas,
   { isCentered = false } = {},
 ): string[] | undefined {
+  if (picture.shape.kind === 'list') return undefined
   const space = { ...canvas, height: canvas.height - 1 }
   const graph = renderGraph(picture, space)
-  const omission = picture.omitsLinks && 'some links not drawn'
+  const omission =
+    picture.omitsLinks && (picture.isRoute ? 'a route, not the topology' : 'some links not drawn')
   return graph && addLegend(isCentered ? center(graph, space) : graph, picture, omission, canvas)
 }
 
@@ -47,19 +49,29 @@ function center(lines: string[], { width, height }: Canvas): string[] {
   return Array.from({ length: height }, (_, row) => (indent + (lines[row - top] ?? '')).trimEnd())
 }
 
-/** The nodes in rows, for a canvas that is too small for their links. */
+/** The nodes in rows, without links. If there's room, a list says where each node got the value. */
 export function renderNodesOnly(picture: NetworkPicture, canvas: Canvas): string[] {
-  const labels = picture.nodes.map((node) => formatNodeLabel(node, '', canvas))
-  const columnWidth = Math.max(...labels.map(({ text }) => text.length)) + 1
-  const columns = Math.max(1, Math.floor((canvas.width + 1) / columnWidth))
-  const cells = labels.map(({ text, tone }) => padEnd(canvas.paint(tone, text), columnWidth))
+  const { nodes, shape, hasMarks, selectedNode } = picture
+  const { paint } = canvas
+  const nameWidth = Math.max(...nodes.map(({ id }) => id.length)) + Number(hasMarks)
+  const sourcedWidth = 2 * nameWidth + '*  from   '.length
+  const sourcedColumns = Math.ceil(nodes.length / Math.max(1, canvas.height - 1))
+  const hasSources = shape.kind === 'list' && sourcedColumns * sourcedWidth <= canvas.width
+  const columnWidth = hasSources ? sourcedWidth : nameWidth + '* '.length
+  const columns = hasSources ? sourcedColumns : Math.max(1, Math.floor((canvas.width + 1) / columnWidth))
+  const cells = nodes.map((node) => {
+    const { text, tone } = formatNodeLabel(node, hasSources ? ' ' : '', canvas)
+    const label = node.id === selectedNode ? paint('selected', paint(tone, text)) : paint(tone, text)
+    return padEnd(hasSources && node.source ? `${label} from ${node.source}` : label, columnWidth)
+  })
   const rows = Array.from({ length: Math.ceil(cells.length / columns) }, (_, row) =>
     cells
       .slice(row * columns, (row + 1) * columns)
       .join('')
       .trimEnd(),
   )
-  return addLegend(rows, { ...picture, links: [] }, 'no room for the links', canvas)
+  const omission = shape.kind === 'list' ? 'links not drawn' : 'no room for the links'
+  return addLegend(rows, { ...picture, links: [] }, omission, canvas)
 }
 
 /** The legend has only the glyphs on display. In a narrow canvas, it keeps those that are the hardest to guess. */
@@ -94,7 +106,10 @@ export function describeNetworkPicture({ nodes, links, omitsLinks }: NetworkPict
     'Nodes that lack the value': listNodes(({ state }) => state === 'absent'),
     'Nodes that are down': listNodes(({ state }) => state === 'down'),
     'Nodes that failed the check': listNodes(({ isMarked }) => isMarked),
-    'Links that carried the value': listLinks('hasCarried'),
+    'Links that carried the value': [
+      ...listLinks('hasCarried'),
+      ...nodes.flatMap(({ id, source }) => (source ? `${source}-${id}` : [])),
+    ],
     'Cut links': listLinks('isCut'),
   }
   const sentences = Object.entries(lists).flatMap(([name, items]) =>

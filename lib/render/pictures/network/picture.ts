@@ -1,7 +1,12 @@
 import { listCutLinks } from '../../../analysis/propagation/active-faults.ts'
 import type { NetworkView } from '../../../analysis/propagation/network-view.ts'
 import { healthAt, type PropagatedValue, presenceAt } from '../../../analysis/propagation/propagation.ts'
-import { type DirectedLink, getPairKey, listFirstDeliveries } from '../../../analysis/propagation/route.ts'
+import {
+  type DirectedLink,
+  findPath,
+  getPairKey,
+  listFirstDeliveries,
+} from '../../../analysis/propagation/route.ts'
 import type { ValueFlow } from '../../../analysis/propagation/value-flow.ts'
 import { formatObserved } from '../../../common/format.ts'
 import { buildAdjacency, Forest } from '../../../rules/checks/network/graph.ts'
@@ -14,6 +19,8 @@ export type PictureNode = {
   state: 'origin' | 'present' | 'absent' | 'down'
   /** The failed check names this node. */
   isMarked: boolean
+  /** In a list, the peer that the node got the value from. */
+  source?: string | undefined
 }
 
 /** A link has no direction. It's cut if a partition blocks either one. */
@@ -23,12 +30,17 @@ export type PictureLink = DirectedLink & { hasCarried: boolean; isCut: boolean }
 export type NetworkPicture = {
   at: number
   valueLabel: string | undefined
-  /** The links of a tree may leave some nodes unconnected. It has a root if it shows a value's route. */
-  shape: { kind: 'line' | 'ring' } | { kind: 'grid'; columns: number } | { kind: 'tree'; root?: string }
+  /** The links of a tree may leave some nodes unconnected. It has a root if it shows a value's route. A list has no links. */
+  shape:
+    | { kind: 'line' | 'ring' | 'list' }
+    | { kind: 'grid'; columns: number }
+    | { kind: 'tree'; root?: string }
   /** Along a line or a ring, or row by row in a grid. */
   nodes: PictureNode[]
   links: PictureLink[]
   omitsLinks: boolean
+  /** Set if the links follow one value, and so aren't the cluster's topology. */
+  isRoute: boolean
   /** Whether any node is marked at some time in the run. */
   hasMarks: boolean
   isPartitioned: boolean
@@ -47,15 +59,16 @@ export function hasNetworkPicture({ network }: RunViewerState): boolean {
 
 /** The user can cut a playground's links, so it also shows a grid or a tree that isn't the lesson. */
 export function hasPlaygroundPicture(plan: Plan): boolean {
-  const { teachesTopology, nodes, topology } = plan
-  return hasDrawableSize(plan) && (teachesTopology || detectShape(nodes, topology).kind !== 'circle')
+  const { teachesTopology, nodes, topology, allowsAnyLink } = plan
+  const hasDrawableLinks = !allowsAnyLink && detectShape(nodes, topology).kind !== 'circle'
+  return hasDrawableSize(plan) && (teachesTopology || hasDrawableLinks)
 }
 
 const hasDrawableSize = ({ nodes }: Plan) => nodes.length > 1 && nodes.length <= maxNodes
 
 export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
   const { network, flow, at, node: selectedNode } = viewer
-  const { shape, order, links } = chooseShape(network, flow)
+  const { shape, order, links, isRoute = false } = chooseShape(network, flow)
   const marked = listMarkedNodes(viewer)
   const carried = new Set(listCarryingLinks(flow, at).map(getPairKey))
   const cuts = new Set(listCutLinks(network, at).map(getPairKey))
@@ -66,10 +79,12 @@ export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
     at,
     valueLabel: flow.value && formatObserved(flow.value),
     shape,
+    isRoute,
     nodes: order.map((id) => ({
       id,
       state: getNodeState(network, flow.value, id, at),
       isMarked: marked.includes(id),
+      source: shape.kind === 'list' ? findPath(flow.value, id, at).at(-2) : undefined,
     })),
     links: links.map(({ from, to }) => {
       const key = getPairKey({ from, to })
@@ -85,22 +100,24 @@ export function buildNetworkPicture(viewer: RunViewerState): NetworkPicture {
 
 /**
  * The topology, if it's a grid or a tree and the value follows it. Otherwise, the tree of the value's first deliveries.
- * The choice covers the whole run, so that nodes don't move during playback.
+ * The choice covers the whole run, so that nodes don't move during playback. A playground's future is unknown,
+ * so it never follows a value: if its topology can't be drawn, it lists the nodes.
  */
 function chooseShape(
   network: NetworkView,
   { value, links: sendsByLink }: ValueFlow,
-): { shape: NetworkPicture['shape']; order: string[]; links: DirectedLink[] } {
+): { shape: NetworkPicture['shape']; order: string[]; links: DirectedLink[]; isRoute?: true } {
   const { nodes } = network.propagation
   const topology = getRunShape(network)
   const { kind, order, columns = 1 } = topology
   const edges = listEdges(topology)
   const edgeKeys = new Set(edges.map(getPairKey))
   const deliveries = listFirstDeliveries(value)
-  if (kind !== 'circle' && deliveries.every((link) => edgeKeys.has(getPairKey(link)))) {
+  if (kind !== 'circle' && (network.isLive || deliveries.every((link) => edgeKeys.has(getPairKey(link))))) {
     if (kind === 'tree' || kind === 'star') return { shape: { kind: 'tree' }, order: nodes, links: edges }
     return { shape: kind === 'grid' ? { kind, columns } : { kind }, order, links: edges }
   }
+  if (network.isLive) return { shape: { kind: 'list' }, order: nodes, links: [] }
   // A node that the value never reaches hangs from a node that tried to send it, or else from a neighbor.
   const candidates = [...deliveries, ...[...sendsByLink.values()].flatMap(([first]) => first ?? []), ...edges]
   const forest = new Forest()
@@ -117,9 +134,9 @@ function chooseShape(
       links.map(({ from, to }) => [from, to]),
     ),
   )
-  if (route.kind === 'line') return { shape: { kind: 'line' }, order: route.order, links }
+  if (route.kind === 'line') return { shape: { kind: 'line' }, order: route.order, links, isRoute: true }
   const [root] = value?.presence.keys() ?? []
-  return { shape: { kind: 'tree', ...(root && { root }) }, order: nodes, links }
+  return { shape: { kind: 'tree', ...(root && { root }) }, order: nodes, links, isRoute: true }
 }
 
 const listEdges = ({ edges }: TopologyShape) => edges.map(([from, to]) => ({ from, to }))

@@ -17,10 +17,11 @@ export type TopologyShape = {
   columns?: number
 }
 
-/** A topology that the task lets nodes ignore counts only if they follow it. */
+/** A topology that the task lets nodes ignore counts only if they follow it, which a playground can't know in advance. */
 export const getRunShape = memoizePerRun((network: NetworkView) => {
   const { nodes, topology, allowsAnyLink } = network.trace.plan
-  return detectShape(nodes, allowsAnyLink ? getTopologyInUse(network) : topology)
+  if (!allowsAnyLink) return detectShape(nodes, topology)
+  return detectShape(nodes, network.isLive ? undefined : getTopologyInUse(network))
 })
 
 export function detectShape(nodes: string[], topology: Topology | undefined): TopologyShape {

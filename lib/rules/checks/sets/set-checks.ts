@@ -137,9 +137,10 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
   const node = wrongNodes.find((id) => id === deviation?.node) ?? wrongNodes[0] ?? ''
   const lastChange = changes.findLast((change) => change.node === node)
   const [firstUpdate] = updates
+  const when = changes.some(({ at }) => at > deadline) ? 'At or after' : 'At'
   const failure = {
     reason,
-    message: `At the ${formatTime(deadline)} deadline, ${detail}`,
+    message: `${when} the ${formatTime(deadline)} deadline, ${detail}`,
     at: deadline,
     value,
   }

@@ -5,12 +5,14 @@ import { formatExactTime } from '../../../common/format.ts'
 import type { RunChart } from '../../../render/chart/chart-model.ts'
 import { renderRunChart } from '../../../render/chart/task-chart.ts'
 import type { Canvas } from '../../../render/format/render-options.ts'
+import { hasHistory } from '../../../render/viewer/history-view.ts'
 import type { TableMode } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { Paragraph } from '../components/text.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
+import { HistoryTable } from './history.tsx'
 import { PropagationTable } from './propagation-table.tsx'
 
 /** The replica table. A run without replica state shows the task's chart in every mode. */
@@ -20,13 +22,15 @@ export function TablePane({ viewer, mode }: { viewer: RunViewerState; mode: Tabl
     return <ChartPane viewer={viewer} chart={chart} />
   return (
     <Pane title="Propagation table" isFocused>
-      {hasReplicaState(network) ? (
-        <PropagationTable viewer={viewer} mode={mode} />
-      ) : (
-        <Paragraph>This run has no replica state.</Paragraph>
-      )}
+      <ReplicaTable viewer={viewer} mode={mode} />
     </Pane>
   )
+}
+
+function ReplicaTable({ viewer, mode }: { viewer: RunViewerState; mode: TableMode }) {
+  if (!hasReplicaState(viewer.network)) return <Paragraph>This run has no replica state.</Paragraph>
+  if (mode === 'overview' && hasHistory(viewer)) return <HistoryTable viewer={viewer} />
+  return <PropagationTable viewer={viewer} mode={mode} />
 }
 
 function ChartPane({ viewer: { network, node, at }, chart }: { viewer: RunViewerState; chart: RunChart }) {

@@ -7,11 +7,10 @@ import {
   describeChallengeVerdict,
   describeMoveCount,
 } from '../../../render/wording/challenge-wording.ts'
-import { Lines, Paragraph } from '../../kit/components/text.tsx'
+import { Paragraph } from '../../kit/components/text.tsx'
 import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
-import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import type { ChallengeState } from '../../kit/store/playground-services.ts'
-import { listActionLines, listUserActions } from './action-log.ts'
+import { listUserActions } from './action-log.ts'
 import { getActionsKey, getClock, getVerdict, isClockRunning, type PlayState } from './state.ts'
 
 type ChallengeProps = { play: PlayState; challenge: ChallengeState }
@@ -63,22 +62,6 @@ export function ChallengeBrief({ play, challenge }: ChallengeProps) {
     </Box>
   )
 }
-
-/** The latest actions, without a border, in the rows that the table doesn't need. */
-export function ChallengeLog({ play }: { play: PlayState }) {
-  const theme = useTheme()
-  const { rows } = useWindowSize()
-  const count = Math.max(1, Math.min(maxLogRows, rows - fixedRows - play.plan.nodes.length))
-  return (
-    <Box flexShrink={0} height={count} overflowY="hidden">
-      <Lines lines={listActionLines(play, theme, count)} />
-    </Box>
-  )
-}
-
-const maxLogRows = 8
-/** Everything on the screen but this list and the table's nodes. */
-const fixedRows = 18
 
 /** The verdict of a miss, or else what to do next. It never says how to meet the goal. */
 export function suggestChallengeAction({ play, challenge }: ChallengeProps): string {

@@ -8,7 +8,6 @@ import { getExitReason } from '../../../report/exit-reason.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { Paragraph } from '../../kit/components/text.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
-import { listUserActions } from './action-log.ts'
 import { suggestChallengeAction } from './challenge.tsx'
 import { getFaults } from './reduce.ts'
 import {
@@ -112,8 +111,8 @@ function describeFeedback(feedback: PlayFeedback, nodes: string[]): string {
       return `Wrote ${feedback.file}. Run: ${localizeCommands(feedback.command)}`
     case 'reloaded':
       return feedback.isIdentical
-        ? 'Replayed your actions with the new code. Nothing changed.'
-        : `Replayed your actions. Before: ${describeRun(feedback.before)}. Now: ${describeRun(feedback.after)}.`
+        ? 'Replayed the run with the new code. Nothing changed.'
+        : `Replayed the run. Before: ${describeRun(feedback.before)}. Now: ${describeRun(feedback.after)}.`
   }
 }
 
@@ -145,8 +144,7 @@ function suggestNextAction(play: PlayState, isScreenReader: boolean): string {
     return isQuiet
       ? 'Press enter to send a request to a node on each side. Then b heals.'
       : 'Watch which nodes fall behind, then press b to heal the network.'
-  const actions = listUserActions(play)
-  if (isQuiet && actions.length === 0)
+  if (isQuiet && play.history.length === 0)
     return `Try it: press enter to send a request to ${node}, or t for steady traffic.`
   if (plan.nodes.length > 1 && !plan.faults.some(({ kind }) => kind === 'partition'))
     return `Try it: press b, then enter, to cut ${node} off from the other nodes.`

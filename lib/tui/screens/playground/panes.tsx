@@ -7,7 +7,7 @@ import { hasTable } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
-import { Lines, Paragraph } from '../../kit/components/text.tsx'
+import { Lines } from '../../kit/components/text.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { LogsPane, MessagesPane } from '../../kit/panes/messages.tsx'
@@ -17,8 +17,10 @@ import { TablePane } from '../../kit/panes/table.tsx'
 import { Why } from '../../kit/panes/why.tsx'
 import { listActionLines } from './action-log.ts'
 import type { PlayState } from './state.ts'
+import { needsSideNetwork } from './state.ts'
 
 export const minSideBySideColumns = 72
+const minHistoryColumns = 80
 
 export const measureSideNetwork = (columns: number) => Math.round(columns * 0.4)
 
@@ -41,15 +43,17 @@ export function TabPanes({ play }: { play: PlayState }) {
       // The challenge's brief states the symptom.
       return why && <Why why={why} hasHeadline={false} />
     }
-    case 'Cluster':
+    case 'Cluster': {
+      const spare = needsSideNetwork(play) ? Infinity : columns - minHistoryColumns
+      const width = Math.min(measureSideNetwork(columns), spare)
+      const hasRoom = width >= measureSideNetwork(minSideBySideColumns) && !isScreenReader
       return (
         <>
           <StatePane viewer={viewer} />
-          {columns >= minSideBySideColumns && !isScreenReader && hasNetworkPicture(viewer) && (
-            <NetworkPane viewer={viewer} width={measureSideNetwork(columns)} />
-          )}
+          {hasRoom && hasNetworkPicture(viewer) && <NetworkPane viewer={viewer} width={width} />}
         </>
       )
+    }
     case 'Table':
       return <StatePane viewer={viewer} />
     case 'Chart':
@@ -73,13 +77,7 @@ export function TabPanes({ play }: { play: PlayState }) {
 }
 
 function StatePane({ viewer }: { viewer: RunViewerState }) {
-  if (hasTable(viewer)) return <TablePane viewer={viewer} mode="overview" />
-  if (!viewer.network.trace.plan.replicas) return <MessagesPane viewer={viewer} />
-  return (
-    <Pane title="Propagation table" isFocused>
-      <Paragraph>No node has stored anything yet. Each value appears here.</Paragraph>
-    </Pane>
-  )
+  return hasTable(viewer) ? <TablePane viewer={viewer} mode="overview" /> : <MessagesPane viewer={viewer} />
 }
 
 function NodePane({ viewer }: { viewer: RunViewerState }) {

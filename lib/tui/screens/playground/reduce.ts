@@ -115,7 +115,13 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'why-recorded':
       return reduceChallenge(play, action)
     case 'play-program':
-      return { ...reload(play), isReference: action.isReference, picker: undefined }
+      // The learner hasn't seen the stub's run, so the new one isn't compared with it.
+      return {
+        ...reload(play),
+        viewer: picker?.kind === 'stub' ? undefined : viewer,
+        isReference: action.isReference,
+        picker: undefined,
+      }
     case 'play-reload':
       return reload(play)
     case 'play-clock':
@@ -211,6 +217,7 @@ function showTrace(
   { trace, plan, revision }: PlayAction & { kind: 'play-trace' },
 ): PlayState {
   const previous = play.viewer
+  if (previous === undefined && revision !== play.revision) return play
   const endsAt = trace.end.kind === 'finished' ? plan.until : trace.end.at
   const at = Math.min(play.at, endsAt)
   const isReload = previous && play.shown?.revision !== revision && !play.error

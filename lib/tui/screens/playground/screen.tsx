@@ -9,7 +9,7 @@ import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
 import { useWindowSize } from '../../kit/hooks/use-window-size.ts'
 import { listOffered } from '../../kit/keys/keymap.ts'
 import { TimeAxis } from '../../kit/panes/playback-bar.tsx'
-import { ChallengeBrief, ChallengeLog, formatChallengeTitle, formatScore } from './challenge.tsx'
+import { ChallengeBrief, formatChallengeTitle, formatScore } from './challenge.tsx'
 import { getShownViewer } from './challenge-state.ts'
 import {
   createAttackCodeLoader,
@@ -23,7 +23,15 @@ import { ErrorPane, Feedback } from './messages.tsx'
 import { RecentActions, TabPanes } from './panes.tsx'
 import { PickerPane } from './picker-pane.tsx'
 import { playSlot } from './reduce.ts'
-import { getClock, getVerdict, hasError, isClockRunning, listPlayTabs, type PlayState } from './state.ts'
+import {
+  getClock,
+  getVerdict,
+  hasError,
+  isClockRunning,
+  listPlayTabs,
+  type PlayState,
+  showsHistory,
+} from './state.ts'
 import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.ts'
 
 export const playScreen = defineScreen(playSlot, {
@@ -33,7 +41,7 @@ export const playScreen = defineScreen(playSlot, {
   opensOn: { playground: loadPlayground, challenge: loadChallenge },
 })
 
-const minRowsForHistory = 22
+const minRoomyRows = 22
 const minRoomyChallengeRows = 32
 
 function PlayScreen({ screen: play, state }: ScreenProps<PlayState>) {
@@ -53,8 +61,8 @@ function PlayScreen({ screen: play, state }: ScreenProps<PlayState>) {
   // The status line's padding and gap take 4 columns.
   const faultList = formatFaultList(faults, columns - 4 - measureWidth(clusterStatus), symbols.separator)
   // A challenge needs rows for its goal, and its table shows the same faults.
-  const isRoomy = rows >= (challenge ? minRoomyChallengeRows : minRowsForHistory)
-  const showsActions = !picker && play.tab === 'Cluster' && !hasError(play)
+  const isRoomy = rows >= (challenge ? minRoomyChallengeRows : minRoomyRows)
+  const showsActions = !picker && play.tab === 'Cluster' && !hasError(play) && !showsHistory(play)
   const hasRoomForProgramName = columns >= 80 || isScreenReader
   const showsStatus = !challenge || isRoomy || isScreenReader
   return (
@@ -74,8 +82,7 @@ function PlayScreen({ screen: play, state }: ScreenProps<PlayState>) {
         )}
       </Box>
       {!picker && <ErrorPane play={play} />}
-      {showsActions && isRoomy && <RecentActions play={play} />}
-      {showsActions && !isRoomy && challenge && <ChallengeLog play={play} />}
+      {showsActions && rows >= minRoomyRows && <RecentActions play={play} />}
       {viewer && showsStatus && (
         <StatusLine left={faults.length === 0 ? noFaults : paint('warn', faultList)} right={clusterStatus} />
       )}

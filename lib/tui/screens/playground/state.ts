@@ -3,6 +3,7 @@ import type { ChallengeVerdict } from '../../../playground/challenges/judge.ts'
 import type { BrokenRule } from '../../../playground/challenges/rules.ts'
 import { listActions } from '../../../playground/play/actions.ts'
 import { hasPlaygroundPicture } from '../../../render/pictures/network/picture.ts'
+import { hasHistory } from '../../../render/viewer/history-view.ts'
 import type { ClusterStatus } from '../../../render/viewer/live-viewer.ts'
 import { listLogs } from '../../../render/viewer/logs.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
@@ -88,12 +89,25 @@ function getOpeningPicker({ challenge, isStub, isReference }: PlaygroundSetup): 
   return isStub && !isReference ? { kind: 'stub', index: 0 } : undefined
 }
 
-/** Logs appears once the program has logged something. Network includes the node's details, and Table a lone chart. */
+/** A history has a row for each action, so it needs no list of them. */
+export const showsHistory = ({ viewer, plan }: PlayState) =>
+  viewer ? hasHistory(viewer) : plan.replicas !== undefined
+
+/** Whether Cluster gives part of even a narrow window to the network. A challenge is often about its links. */
+export function needsSideNetwork(play: PlayState): boolean {
+  return hasPlaygroundPicture(play.plan) && (play.challenge !== undefined || !showsHistory(play))
+}
+
+/**
+ * Table is Cluster without the other panes, so it appears only if those crowd it. Logs appears once the program has logged
+ * something. Network includes the node's details.
+ */
 export function listPlayTabs(play: PlayState) {
   const { viewer, challenge, plan } = play
   const hasNetwork = hasPlaygroundPicture(plan)
   return playTabs
     .filter((tab) => tab !== (hasNetwork ? 'Node' : 'Network'))
+    .filter((tab) => tab !== 'Table' || needsSideNetwork(play) || !showsHistory(play))
     .filter((tab) => tab !== 'Chart' || (plan.chart && plan.replicas))
     .filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
     .filter((tab) => tab !== 'Why' || getVerdict(play)?.kind === 'won')

@@ -1,5 +1,6 @@
 import { hasReplicaState } from '../../../analysis/propagation/network-view.ts'
 import { hasItemRows } from '../../../analysis/table/build-frame.ts'
+import { buildViewerHistory, hasHistory } from '../../../render/viewer/history-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import {
   bind,
@@ -48,7 +49,13 @@ export const hasPassed = (run: RunState | undefined) => getReport(run)?.verdict 
 /** Bindings are in footer order. */
 export function getRunKeymap(run: RunState, state: AppState, own?: OwnKeys): Keymap {
   const bindings = run.overlay
-    ? [closeOverlay, stepClock, ...(own?.overlayKeys ?? []), ...scrolling]
+    ? [
+        closeOverlay,
+        stepClock,
+        ...(run.viewer?.network.propagation.nodes.length === 1 ? [] : [nextNode]),
+        ...(own?.overlayKeys ?? []),
+        ...scrolling,
+      ]
     : listRunKeys(run, state, own)
   if (!showsGrading(run)) return { bindings: [...bindings, ...appKeys] }
   const label = run.viewer?.focus ? 'see why' : 'look at a run'
@@ -70,6 +77,10 @@ export function findProblemStep({ run, answer, nextStep }: RunScreenState): KeyB
     : nextStep
 }
 
+/** A pane's border and padding, in columns. */
+const paneMargin = 4
+
+const nextNode = bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node')
 const stepClock = bindPair('step', (by) => sendToRun({ kind: 'step', by }), 'step')
 const closeOverlay = bind(
   'back',
@@ -137,6 +148,25 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
       'value',
     ),
   )
+  function listTableKeys(): KeyBinding[] {
+    const isOverview = run.tableMode === 'overview' && hasReplicaState(network)
+    if (isOverview && hasHistory(viewer)) {
+      const width = state.size.columns - paneMargin
+      const showsEverything = buildViewerHistory(viewer, width).subject === undefined
+      return [
+        bindPair('step', (by) => sendToRun({ kind: 'step-row', by, width }), 'step'),
+        unless(showsEverything && 'The table already shows every value.', nextValue),
+        scrollRows,
+      ]
+    }
+    // In a snapshot, the arrow keys always move between rows, and `v` between columns.
+    if (!isOverview || !hasItemRows(network)) return [selectNode, nextValue, stepClock]
+    return [
+      withValues(bindPair('move', (by) => sendToRun({ kind: 'value', by }), 'row')),
+      nextNode,
+      stepClock,
+    ]
+  }
   switch (getActiveTab(run)) {
     case 'Debrief':
     case 'Checks':
@@ -151,18 +181,10 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
           run.tableMode === mode ? 'The table already shows this.' : reason,
           bindAction(sendToRun({ kind: 'table-mode', mode }), description, mode),
         )
-      const hasRows = run.tableMode === 'overview' && hasReplicaState(network) && hasItemRows(network)
       return [
         play,
         bindMode('overview', "Return to the table's overview"),
-        // The arrow keys always move between rows, and `v` between columns.
-        ...(hasRows
-          ? [
-              withValues(bindPair('move', (by) => sendToRun({ kind: 'value', by }), 'row')),
-              bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node'),
-            ]
-          : [selectNode, nextValue]),
-        stepClock,
+        ...listTableKeys(),
         stepThrough,
         hide(details),
         bindMode(

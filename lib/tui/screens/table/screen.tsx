@@ -125,7 +125,7 @@ function renderPage(result: TableState['result'], earlier: string[], rowCount: n
   const intro = [...wrap(describeTableSetup(program, run), style.width), '']
   if (run.kind !== 'finished')
     return { intro, header: [], body: renderTableRun(program, run, earlier, style) }
-  const { header, rows, legend } = renderHistory(run.table, style, rowCount)
+  const { header, rows, legend } = renderHistory(run.table, style, { revealedRows: rowCount })
   const ending =
     rowCount > rows.length
       ? ['', ...renderTableEnding(program, run, earlier, style), ...renderAnswer(answer, style)]

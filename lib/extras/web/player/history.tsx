@@ -1,0 +1,54 @@
+import { Panel, Scroller } from './panel.tsx'
+import type { PageHistory } from './run-data.ts'
+import { Legend } from './states.tsx'
+
+/** Every row, with the clock's own highlighted. */
+export function HistoryTable({ history, at }: { history: PageHistory; at: number }) {
+  const { nodes, subject, rows, legend } = history
+  const current = rows.findLastIndex((row) => row.at <= at)
+  const renderNote = (text: string | undefined, className: string) =>
+    text && (
+      <tr>
+        <td colSpan={nodes.length + 2} className={className}>
+          {text}
+        </td>
+      </tr>
+    )
+  return (
+    <Panel name="propagation history wide" title="Propagation table" caption={subject}>
+      <Scroller label="Propagation table" current={current}>
+        <table>
+          <thead>
+            <tr>
+              {['ms', ...nodes, 'What happened'].map((heading) => (
+                <th key={heading} scope="col">
+                  {heading}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          {rows.map((row, index) => (
+            <tbody key={index}>
+              {renderNote(row.omission, 'muted')}
+              <tr aria-current={index === current || undefined}>
+                <th scope="row">{row.time}</th>
+                {nodes.map((node, column) => (
+                  <td
+                    key={node}
+                    className={row.wrongNodes.includes(node) ? 'bad' : undefined}
+                    data-divider={row.cutBefore.includes(node) ? 'cut' : 'open'}
+                  >
+                    {row.cells[column]?.join(', ')}
+                  </td>
+                ))}
+                <td>{[...row.captions, ...row.errors].join('; ')}</td>
+              </tr>
+              {renderNote(row.verdict, 'bad')}
+            </tbody>
+          ))}
+        </table>
+      </Scroller>
+      <Legend entries={legend} />
+    </Panel>
+  )
+}

@@ -1,0 +1,84 @@
+import type { HistoryEvent } from '../../../analysis/history/history.ts'
+import { getWritten, isWrite } from '../../../analysis/history/moments.ts'
+import { formatMetric, pluralize } from '../../../common/format.ts'
+import { type Body, isHeader, isRecord, type Json } from '../../../simulator/protocol/message.ts'
+import { describeFields, formatContents } from './fields.ts'
+import {
+  conjugate,
+  formatKeyed,
+  formatTableKey,
+  formatTableValue,
+  formatVersion,
+  listBriefly,
+  listNodes,
+} from './values.ts'
+
+type RequestEvent = Extract<HistoryEvent, { kind: 'request' }>
+
+const keyNotFound = 20
+
+/** The caption of a client's request, or of several similar ones. `nodes` has the receiver of each. */
+export function describeRequest(request: RequestEvent, nodes: string[]): string {
+  return describeAction(request, nodes) + describeOutcome(request)
+}
+
+function describeAction({ client, body, quoted, key, reply }: RequestEvent, nodes: string[]): string {
+  const where = `at ${listNodes(nodes)}`
+  const areTold = conjugate(nodes, 'are told', 'is told')
+  if (nodes.length > 1 && isWrite(body)) return `${pluralize(nodes.length, body.type)} ${where}`
+  if (Array.isArray(body.blocked)) return `${areTold} to block ${body.blocked.join(', ') || 'no peers'}`
+  if (body.type === 'heal') return `${areTold} to heal`
+  if (quoted !== undefined) return `${conjugate(nodes, 'report')} ${describeMetrics(quoted)}`
+  // A store's requests have a prefix, as in vv_write.
+  const verb = body.key === undefined ? body.type : body.type.replace(/^[a-z]+_/, '')
+  // A version vector counts each client's writes, so there it matters which client this is.
+  const action = body.type.startsWith('vv_') ? `${client} ${verb}s` : verb
+  return [action, describeArguments(body, key, reply), where].filter(Boolean).join(' ')
+}
+
+function describeArguments(body: Body, key: Json | undefined, reply: Body | undefined): string {
+  if (isRecord(body.entries))
+    return listBriefly(Object.entries(body.entries).map(describeMergedEntry)) || 'nothing'
+  if (Array.isArray(body.elements)) return listBriefly(body.elements.map(formatTableValue)) || 'nothing'
+  const written = getWritten(body)
+  if (written !== undefined) return formatKeyed(key, written) + formatVersion(reply?.ts ?? reply?.vc)
+  if (body.key !== undefined) return key === undefined ? '' : formatTableKey(key)
+  return hasFields(body) ? `with ${describeFields(body)}` : ''
+}
+
+/** The writer's ID breaks a tie between timestamps. */
+function describeMergedEntry([key, entry = null]: [string, Json | undefined]): string {
+  if (!isRecord(entry)) return formatKeyed(key, entry)
+  const writer = entry.node === undefined ? '' : ` by ${formatContents(entry.node)}`
+  return formatKeyed(key, entry.value ?? null) + formatVersion(entry.ts) + writer
+}
+
+function describeOutcome({ outcome, body, reply }: RequestEvent): string {
+  switch (outcome) {
+    case 'ok':
+      return reply && !isWrite(body) ? describeReply(reply) : ''
+    case 'no-change':
+      return ': no visible change'
+    case 'error':
+      return reply?.code === keyNotFound ? ': not found' : ': rejected'
+    case 'pending':
+      return ': no reply yet'
+    case 'no-reply':
+      return ': no reply'
+  }
+}
+
+/** The request's caption already has the key. */
+function describeReply({ key: _, ...reply }: Body): string {
+  return hasFields(reply) ? `: returns ${describeFields(reply, { keepsEmpty: true })}` : ''
+}
+
+const hasFields = (body: Body) => Object.keys(body).some((name) => !isHeader(name))
+
+function describeMetrics(metrics: Json): string {
+  if (!isRecord(metrics)) return formatTableValue(metrics)
+  const format = (value: Json) => (typeof value === 'number' ? formatMetric(value) : formatTableValue(value))
+  return Object.entries(metrics)
+    .map(([name, value]) => `${name} = ${format(value as Json)}`)
+    .join(', ')
+}

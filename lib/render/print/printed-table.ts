@@ -1,0 +1,34 @@
+import { hasReplicaState } from '../../analysis/propagation/network-view.ts'
+import { buildTableFrame } from '../../analysis/table/build-frame.ts'
+import { formatExactTime } from '../../common/format.ts'
+import { renderRunChart } from '../chart/task-chart.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { renderWholeHistory } from '../pictures/history/history-text.ts'
+import { renderFrame } from '../pictures/table/frame-text.ts'
+import { buildViewerHistory, hasHistory, renderNotice } from '../viewer/history-view.ts'
+import type { RunViewerState } from '../viewer/viewer-state.ts'
+
+const chartHeight = 12
+
+/** A run's table, for printing: its history, a snapshot of its failure or its end, the task's chart, or no lines. */
+export function renderPrintedTable(viewer: RunViewerState, style: RenderOptions): string[] {
+  const { network, focus, chart } = viewer
+  const { end, nodes } = network.propagation
+  if (hasHistory(viewer))
+    return [
+      ...renderWholeHistory(buildViewerHistory(viewer, style.width), style),
+      ...renderNotice(viewer, style),
+    ]
+  if (hasReplicaState(network)) {
+    const at = focus?.at ?? end
+    const frame = buildTableFrame(network, at, { failure: focus, item: focus?.value, isFollowing: true })
+    const time = at < end ? ` at ${formatExactTime(at)}` : ''
+    return renderFrame({ ...frame, headline: frame.headline + time }, { ...style, height: Infinity })
+  }
+  if (chart === undefined) return []
+  const observer = nodes.find((node) => node !== chart.subject) ?? ''
+  return [
+    style.paint('strong', chart.summary(end, observer)),
+    ...renderRunChart(chart, end, observer, { ...style, height: chartHeight }),
+  ]
+}
