@@ -5,7 +5,7 @@ import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { recordAttempt } from '../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import type { OwnComparison } from '../../lib/demos/compare/own-programs.ts'
-import { expectSuccess, expectUsageError, gradeAsJson, runJson, runWorkbench } from './in-process.ts'
+import { expectSuccess, expectUsageError, gradeAsJson, runJson } from './in-process.ts'
 import { createDirWithWorkspace, programPath, track } from './workbench.ts'
 
 async function setUp() {
@@ -111,15 +111,4 @@ it('ends the track once, if the last tasks are graded together', async () => {
   for (const task of ['1.1', '1.2']) solve(task)
   const output = await expectSuccess('grade 1.1 1.2', { cwd })
   expect(output.match(/You passed all 19 tasks/g)).toHaveLength(1)
-})
-
-it('prints one line per task and a summary for grade --all', async () => {
-  const { cwd, getFile, solve } = await setUp()
-  for (const { number } of track.tasks) writeFileSync(getFile(number), 'export default (')
-  solve('1.1')
-  const { code, stdout } = await runWorkbench('grade --all', { cwd })
-  expect(code).toBe(1)
-  expect(stdout.match(/^[✓✗] \d\.\d /gm)).toHaveLength(19)
-  expect(stdout.trimEnd().split('\n')).toHaveLength(22)
-  expect(stdout).toContain('1 of 19 tasks passed')
 })

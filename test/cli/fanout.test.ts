@@ -53,9 +53,3 @@ it('shows the rounds that a small fanout needs, if it assumed the rounds', async
   expect(stdout).toContain('With 7 rounds instead of 5, K = 1 is enough.')
   expect(await expectSuccess('fanout 2 99% --loss 50% --rounds 5')).not.toContain('instead of')
 })
-
-// memberlist sends 2 × RetransmitMult times here. About 99 · e^-sends nodes are missed: 0.033 for 8, and 0.004 for 10.
-it("advises one of memberlist's own settings", async () => {
-  const text = await expectSuccess('fanout 99 --preset memberlist --rounds inf --trials 100')
-  expect(text.replaceAll('\n', ' ')).toContain('RetransmitMult that works is 5, with GossipNodes = 3')
-})

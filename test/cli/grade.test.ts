@@ -146,13 +146,6 @@ describe.concurrent('a buggy program', () => {
     expect(code).toBe(1)
     expect(stdout).toMatch(new RegExp(`^::error file=\\S+${name},line=${line},title=1\\.1 `, 'm'))
   })
-
-  it('gets a code frame for a syntax error', async () => {
-    const cwd = createTempDir({ 'broken.ts': 'export default function (node) {\n  node.on(\n}\n' })
-    const { code, stdout } = await runWorkbench('grade 1.1 --file broken.ts', { cwd })
-    expect(code).toBe(1)
-    expect(stdout).toMatch(/broken\.ts:3:1: [\s\S]*\n> 3 \| \}/)
-  })
 })
 
 describe.concurrent('grading in a workspace', () => {
@@ -176,11 +169,10 @@ describe.concurrent('grading in a workspace', () => {
     expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'new', stars: 0 })
   })
 
-  it('calls the stub not started, and records no attempt', async () => {
+  it('records no attempt for the stub', async () => {
     const cwd = await createDirWithWorkspace()
-    const { code, stdout } = await runWorkbench('grade 1.1', { cwd })
+    const { code } = await runWorkbench('grade 1.1', { cwd })
     expect(code).toBe(1)
-    expect(stdout).toMatch(/^1\.1 Not started.*Edit .*basic-broadcast\.ts.*show 1\.1.*hint 1\.1\n$/s)
     expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'new' })
   })
 

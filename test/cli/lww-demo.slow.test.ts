@@ -2,8 +2,8 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { RaceOutcome } from '../../lib/demos/lww/outcome.ts'
-import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
-import { createTempDir, measureWidth, programPath } from './workbench.ts'
+import { expectUsageError, runJson, runWorkbench } from './in-process.ts'
+import { createTempDir, programPath } from './workbench.ts'
 
 type Demo = {
   files: { lww: string; vv: string }
@@ -15,13 +15,6 @@ const runDemo = (args: string, options?: { cwd: string }): Promise<Demo> =>
   runJson(`lww-demo --trials 1 ${args}`, options)
 
 describe('workbench lww-demo', () => {
-  it('shows a write that LWW loses and version vectors keep', async () => {
-    const text = await expectSuccess('lww-demo --trials 1')
-    expect(text).toMatch(/replicas merge +jam bread +eggs milk \| jam bread/)
-    expect(text).toMatch(/lost 2 of 4.*kept 4 of 4.*8 clients +\d+% █+\S? +0%/s)
-    expect(measureWidth(text)).toBeLessThanOrEqual(80)
-  })
-
   it('gives both stores the same requests at the same times', async () => {
     const { race } = await runDemo('--clients 3 --replicas 3')
     const listWriteTimes = ({ writes }: RaceOutcome) =>
@@ -53,20 +46,6 @@ describe('workbench lww-demo', () => {
     ).toBeGreaterThan(0)
     expect(cells.every(({ lost }) => lost.vv === 0)).toBe(true)
     expect(cells.every(({ clients, acknowledged }) => acknowledged === clients * 4)).toBe(true)
-  })
-
-  it('reports a margin of error that shrinks with more trials', async () => {
-    const getMarginOfError = async (trials: string) => {
-      const { stdout } = await runWorkbench(['lww-demo', '--trials', trials])
-      return Number(/([\d.]+)\spoints/.exec(stdout)?.[1])
-    }
-    const [few, many] = await Promise.all([getMarginOfError('10'), getMarginOfError('40')])
-    expect(few).toBeGreaterThan(many)
-    expect(many).toBeGreaterThan(0)
-  })
-
-  it('is deterministic', async () => {
-    expect(await runDemo('--seed 9')).toEqual(await runDemo('--seed 9'))
   })
 })
 

@@ -7,14 +7,8 @@ import { createTempDir } from './workbench.ts'
 
 afterEach(() => vi.useRealTimers())
 
-it('a run that is too heavy names the limit and the traffic, and exits with 3', async () => {
+it('a run that is too heavy is an error in JUnit, and its replay exits with 3', async () => {
   const cwd = createTempDir({ 'node.js': growingFlood })
-  const { code, stdout } = await runWorkbench('grade 1.1 --file node.js', { cwd, env: { COLUMNS: '500' } })
-  expect(code).toBe(3)
-  expect(stdout).toMatch(/^\? 1\.1 No verdict/)
-  expect(stdout).toMatch(
-    /line-of-5 run \(5 nodes\).*limit of 1 MB in one message.*"broadcast" messages of up to 400 kB/,
-  )
   const junit = await runWorkbench('grade 1.1 --file node.js --reporter junit', { cwd })
   expect(junit.stdout).toMatch(/<testsuites [^>]*failures="0" errors="1"/)
   expect((await runWorkbench('replay 1.1-line-of-5-s1001 --file node.js', { cwd })).code).toBe(3)

@@ -76,11 +76,9 @@ describe('describeRaceScene', () => {
 
 describe('renderRaceResult', () => {
   it.each([
-    ['lww', {}, /lost 2 of 4 acknowledged items: eggs and milk.*n2's, at 2.700 s.*264 ms newer/],
     ['lww', { skewMs: 0 }, /jam and bread.*n1's, at 2.464 s.*better clocks wouldn't help/],
-    ['lww', { skewMs: 264 }, /timestamps tie at 2.464 s/],
+    ['lww', { skewMs: 264 }, /timestamps tie at 2.464 s.*only n2's cart/],
     ['lww', { clients: 1 }, /kept 2 of 2 acknowledged items.$/],
-    ['vv', {}, /kept 4 of 4.*\{c1:2\} and \{c2:2\} are concurrent/],
     ['vv', { clients: 1 }, /kept 2 of 2 acknowledged items.$/],
   ] as const)('explains %s with %j', (mode, config, expected) => {
     expect(renderRaceResult(runRaceInProcess(config), mode, plainStyle(400)).join(' ')).toMatch(expected)

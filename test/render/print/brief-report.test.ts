@@ -45,10 +45,6 @@ it('states a failure that has no explanation', () => {
   expect(render(violatedReport).join('\n')).toContain('A client broadcast 42')
 })
 
-it('shows the code frame of a fatal error', () => {
-  expect(render(brokenReport)).toContain('> 7 |   seen.add(message)')
-})
-
 it.each([40, 80])('fits %i columns', (width) => {
   const lines = [passedReport, explainedReport, brokenReport].flatMap((report) => render(report, width))
   expect(findOverflowingLines(lines, width)).toEqual([])

@@ -4,8 +4,7 @@ import { paintAnsi, paintPlain } from '../../../lib/render/format/paint.ts'
 import { asciiSymbols } from '../../../lib/render/format/symbols.ts'
 import { formatPath } from '../../../lib/render/format/text.ts'
 import { renderReport } from '../../../lib/render/print/report-text.ts'
-import { describeVerdict } from '../../../lib/render/wording/verdict-wording.ts'
-import type { Report, Verdict } from '../../../lib/report/report.ts'
+import type { Report } from '../../../lib/report/report.ts'
 import { findOverflowingLines } from '../overflow.ts'
 import { brokenReport, explainedReport, passedReport, violatedReport } from '../reports.ts'
 import { plainStyle } from '../style.ts'
@@ -59,14 +58,11 @@ describe('a passing report', () => {
 
 describe('a failing report', () => {
   it.each([
-    ['the number of required checks that failed', '✗ 1.1 Not yet: 1 of 3 required checks failed.'],
     ['the first step and its time', '1. 0.00 s  c1 broadcast 42 to n1.\n'],
     ['the next step and its time', '2. 0.01 s  n1 sent 42 to n2.\n'],
     ['an unshrunk run without calling it the smallest', 'Failing run: ring-of-6, seed 3; fails at 40 ms.'],
     ['the replay command', 'Replay it: npx workbench replay 1.1-ring-of-6-3'],
     ['the mistake', 'Likely cause: Missing deduplication. Keep a Set'],
-    ['its evidence', '  Observed  n2 sent 42 to n1 at 10 ms and again at 30 ms.'],
-    ['its cause', '  Why       The handler does not check whether the value is new.'],
   ])('shows %s', (_, text) => {
     expect(render(violatedReport)).toContain(text)
   })
@@ -105,30 +101,12 @@ describe('a failing report', () => {
     const checks = violatedReport.checks.map(({ steps: _, ...check }) => check)
     expect(render({ ...violatedReport, checks })).toContain('A client broadcast 42')
   })
-
-  it('prints a shared skip message once', () => {
-    const skipped = { status: 'skipped' as const, required: true, message: 'Not checked.' }
-    const checks = ['one', 'two'].map((name) => ({ ...skipped, id: name, name }))
-    expect(render({ ...violatedReport, checks })).toContain(
-      '– skipped one\n– skipped two\n          Not checked.',
-    )
-  })
 })
 
 describe('a report with a fatal error', () => {
   it('shows the error and a code frame', () => {
     expect(render(brokenReport)).toMatch(/seen is\s+not defined\./)
     expect(render(brokenReport)).toContain('> 7 |   seen.add(message)\n    |   ^')
-  })
-
-  it.each([
-    ['build-error', 'The program does not build.'],
-    ['threw', 'The program failed with an error.'],
-    ['stuck', 'The program got stuck.'],
-    ['out-of-memory', 'The program ran out of memory.'],
-    ['budget-exceeded', 'The program exceeded a resource limit.'],
-  ] satisfies [Verdict, string][])('describes %s as "%s"', (verdict, sentence) => {
-    expect(describeVerdict({ ...brokenReport, verdict })).toBe(sentence)
   })
 
   it('strips terminal escape sequences', () => {

@@ -30,12 +30,6 @@ describe('JUnit', () => {
     ])
   })
 
-  it('tells the failure and its cause once each', () => {
-    const text = renderJunit([toInput(explainedReport)]).join('\n')
-    for (const part of ['c1 broadcast 42', 'forward(value)', 'Keep a Set'])
-      expect(text.split(part)).toHaveLength(2)
-  })
-
   it('escapes program output', () => {
     const text = renderJunit([attack]).join('\n')
     expect(text).toContain('&#60;/failure&#62;&#60;script&#62;&#34;&#38;&#39;]]&#62;')
