@@ -122,7 +122,7 @@ describe.concurrent('a buggy program', () => {
     const rerun = await runWorkbench(['replay', replay, '--file', solutionPath('mistakes/never-forwards.ts')])
     expect(rerun.code).toBe(1)
     expect(collapseWhitespace(rerun.stdout)).toContain(collapseWhitespace(message))
-    expect(rerun.stdout).toMatch(/^✗ Value 1111 is missing on n2/)
+    expect(rerun.stdout).toMatch(/✗ +n2 lacks 1111/)
   })
 
   it('gets the same report from the same seed in another process', async () => {

@@ -53,14 +53,9 @@ const retries = programPath('1.5', 'variants/batched-acks.ts')
 
 describe.concurrent('a plan file', () => {
   it.each([
-    [
-      'partition',
-      floods,
-      1,
-      /Block messages from n1 to n2.*n1: broadcast.*Heal.*0 of 1 value on all nodes.*didn't converge.* n2/,
-    ],
-    ['partition', retries, 0, /1 of 1 value on all nodes.*replicas agree/],
-    ['copies', retries, 0, /2 of 2 values on all nodes.*replicas agree/],
+    ['partition', floods, 1, /n1 can't send to n2.*broadcast 7 at n1.*heals.*didn't converge.* n2/],
+    ['partition', retries, 0, /n2 learns 7.*replicas agree/],
+    ['copies', retries, 0, /n2 learns 100, 200.*replicas agree/],
     ['plans/short', floods, 0, /differ so far/],
     ['partition', 'throws.ts', 1, /last words.*failed with an error.*throws\.ts:3:\d+: Error: boom/],
     [

@@ -33,7 +33,7 @@ describe.concurrent('a shrunk run', () => {
     for (const { stdout } of [before, after]) expect(stdout).toMatch(/^ +n1 +n2\n.*n1 started/)
     const replayed = await replay()
     expect(replayed).toMatchObject({ code: 0, stderr: after.stderr })
-    expect(replayed.stdout).toMatch(/1 of 1 value on all nodes.*✓ 1\.1/s)
+    expect(replayed.stdout).toMatch(/n2 learns 1111.*✓ 1\.1/s)
   })
 
   it('of the workspace file can be replayed with a fixed copy', async () => {
@@ -43,7 +43,7 @@ describe.concurrent('a shrunk run', () => {
       cwd,
     })
     expect(code).toBe(0)
-    expect(stdout).toContain('1 of 1 value on all nodes')
+    expect(stdout).toContain('n2 learns 1111')
   })
 
   it("is shrunk again with a warning if it isn't saved", async () => {

@@ -80,6 +80,23 @@ describe('lww-demo', () => {
   })
 })
 
+describe('replay', () => {
+  it.each([
+    ['1.5', 'fire-and-forget', '1.5-partitioned-line-s1001-min'],
+    ['4.2', 'no-tombstones', '4.2-in-flight-s1001-min'],
+    ['4.3', 'ignores-remote-timestamps', '4.3-clock-jump-s1001-min'],
+    ['4.4', 'duplicate-versions', '4.4-in-flight-s1001-min'],
+    ['5.5', 'double-counting', '5.5-mid-exchange-s1001-min'],
+    ['5.6', 'unbounded-message', '5.6-few-packets-s1001-min'],
+  ])('%s %s', (task, slug, run) =>
+    expectStored(
+      `replay-${task}`,
+      `replay ${run} --file node.ts`,
+      createTempDir({ 'node.ts': readMistake(task, slug) }),
+    ),
+  )
+})
+
 describe('grade', () => {
   const expectReport = (name: string, args: string, source: string) =>
     expectStored(`grade-${name}`, `grade ${args} --file node.ts`, createTempDir({ 'node.ts': source }))

@@ -21,8 +21,8 @@ import {
   wrapIndented,
 } from '../format/text.ts'
 import { renderExplanation } from '../pictures/explanation/explanation.ts'
-import { hasHistory } from '../viewer/history-view.ts'
 import { createLiveViewer } from '../viewer/live-viewer.ts'
+import { hasHistory } from '../viewer/table-view.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { describeChallengeVerdict } from '../wording/challenge-wording.ts'
 import { describeVerdict } from '../wording/verdict-wording.ts'

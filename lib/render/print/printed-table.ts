@@ -4,8 +4,9 @@ import { formatExactTime } from '../../common/format.ts'
 import { renderRunChart } from '../chart/task-chart.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderWholeHistory } from '../pictures/history/history-text.ts'
+import { buildViewerHistory, renderNotice } from '../pictures/history/viewer-history.ts'
 import { renderFrame } from '../pictures/table/frame-text.ts'
-import { buildViewerHistory, hasHistory, renderNotice } from '../viewer/history-view.ts'
+import { hasHistory } from '../viewer/table-view.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 
 const chartHeight = 12

@@ -1,3 +1,4 @@
+import { isSmallRun } from '../../analysis/history/run-history.ts'
 import { hasReplicaState } from '../../analysis/propagation/network-view.ts'
 import { buildTableFrame, type FrameOptions } from '../../analysis/table/build-frame.ts'
 import type { TableFrame } from '../../analysis/table/frame.ts'
@@ -10,7 +11,10 @@ export function hasTable({ network, chart }: RunViewerState): boolean {
   return hasReplicaState(network) || chart !== undefined
 }
 
-/** The table at the viewer's clock, with its selection in view. */
+/** Whether the run's table is a history. A busy run gets a snapshot instead. */
+export const hasHistory = ({ network }: RunViewerState) => hasReplicaState(network) && isSmallRun(network)
+
+/** The snapshot at the viewer's clock, with its selection in view. */
 export function buildViewerFrame(viewer: RunViewerState, mode: TableMode, maxRows: number): TableFrame {
   const { network, at } = viewer
   return buildTableFrame(network, at, {

@@ -1,15 +1,15 @@
 import { listColumns } from '../../analysis/history/moments.ts'
 import { listNodesAsShown } from '../../analysis/table/nodes.ts'
 import { createRunChart } from '../chart/create-chart.ts'
-import { buildViewerHistory, hasHistory } from './history-view.ts'
+import { hasHistory } from './table-view.ts'
 import { buildTimeline, findAdjacentKeyframe, positionToTime, timeToPosition } from './timeline.ts'
 import { goToFailure, type RunViewerState, seek, selectValue } from './viewer-state.ts'
 
 export type RunViewerAction =
   | { kind: 'play' | 'go-to-violation' }
   | { kind: 'step' | 'value' | 'node'; by: 1 | -1 }
-  /** Moves between the rows of a history that is `width` columns wide. */
-  | { kind: 'step-row'; by: 1 | -1; width: number }
+  /** Moves through a history that has rows at these `times`. */
+  | { kind: 'step-row'; by: 1 | -1; times: number[] }
   | { kind: 'clock'; to: 'first' | 'last' }
 
 export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): RunViewerState {
@@ -20,7 +20,7 @@ export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): R
     case 'step':
       return seek(viewer, findAdjacentKeyframe(timeline, viewer.at, action.by))
     case 'step-row': {
-      const rows = buildTimeline(buildViewerHistory(viewer, action.width).rows.map(({ at }) => at))
+      const rows = buildTimeline(action.times)
       const current = rows.findLast(({ at }) => at <= viewer.at)?.at ?? viewer.at
       return seek(viewer, findAdjacentKeyframe(rows, current, action.by))
     }

@@ -71,7 +71,7 @@ it('draws a grid, and closes a ring with an odd number of nodes', () => {
 
 it('says if it omits links', () => {
   const picture = build(fullMeshTopology(5), 200)
-  expect(renderNetworkPicture(picture, canvas)?.at(-1)).toContain('some links not drawn')
+  expect(renderNetworkPicture(picture, canvas)?.at(-1)).toContain('a route, not the topology')
   const small = { ...canvas, width: 24, height: 2 }
   expect(renderNetworkPicture(picture, small)).toBeUndefined()
   expect(renderNodesOnly(picture, small)).toEqual(['◆n1 ●n2 ●n3 ●n4 ●n5', 'no room for the links'])

@@ -197,11 +197,7 @@ test('active faults show in the table and the network, and not before they begin
   )
   const { partition, rows } = buildViewerFrame(viewer, 'nodes', 10)
   expect(partition).toMatch(/^cut n2 to n1 \(one way\) since/)
-  expect(rows.slice(1, 4)).toMatchObject([
-    { label: 'n1 -2 s' },
-    { label: 'n2', isPaused: true },
-    { label: 'n3' },
-  ])
+  expect(rows.slice(1, 4)).toMatchObject([{ label: 'n1' }, { label: 'n2', isPaused: true }, { label: 'n3' }])
   expect(buildViewerFrame({ ...viewer, at: 50 }, 'nodes', 10)).toMatchObject({
     partition: undefined,
     rows: [{}, { label: 'n1' }, { isPaused: false }, {}, {}],

@@ -1,6 +1,7 @@
 import { hasReplicaState } from '../../../analysis/propagation/network-view.ts'
 import { hasItemRows } from '../../../analysis/table/build-frame.ts'
-import { buildViewerHistory, hasHistory } from '../../../render/viewer/history-view.ts'
+import { buildViewerHistory } from '../../../render/pictures/history/viewer-history.ts'
+import { hasHistory } from '../../../render/viewer/table-view.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import {
   bind,
@@ -151,11 +152,11 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
   function listTableKeys(): KeyBinding[] {
     const isOverview = run.tableMode === 'overview' && hasReplicaState(network)
     if (isOverview && hasHistory(viewer)) {
-      const width = state.size.columns - paneMargin
-      const showsEverything = buildViewerHistory(viewer, width).subject === undefined
+      const { rows, subject } = buildViewerHistory(viewer, state.size.columns - paneMargin)
+      const times = rows.map(({ at }) => at)
       return [
-        bindPair('step', (by) => sendToRun({ kind: 'step-row', by, width }), 'step'),
-        unless(showsEverything && 'The table already shows every value.', nextValue),
+        bindPair('step', (by) => sendToRun({ kind: 'step-row', by, times }), 'step'),
+        unless(!subject && 'The table already shows every value.', nextValue),
         scrollRows,
       ]
     }

@@ -49,6 +49,8 @@ export const tableScreen = defineScreen(tableSlot, {
   },
 })
 
+const minRowsForIntro = 20
+
 function TableScreen({ screen: table, state: { isScreenReader } }: ScreenProps<TableState>) {
   const theme = useTheme()
   const { paint, symbols } = theme
@@ -94,7 +96,8 @@ function ExampleView({
   isScreenReader: boolean
 }) {
   const theme = useTheme()
-  const width = useWindowSize().columns - 2
+  const { columns, rows } = useWindowSize()
+  const width = columns - 2
   const rowCount = playback && !isScreenReader ? Math.floor(playback.position) + 1 : Infinity
   const { intro, header, body } = useMemo(
     () => renderPage(result, earlier ?? [], rowCount, { ...theme, width }),
@@ -102,9 +105,14 @@ function ExampleView({
   )
   const lines = [...intro, ...header, ...body]
   if (isScreenReader) return <Text>{lines.join('\n')}</Text>
-  // Once the header reaches the top, it stays there and the rows scroll under it.
-  const slice = (start: number, end: number) =>
-    start > intro.length ? [...header, ...lines.slice(start + header.length, end)] : lines.slice(start, end)
+  // The rows scroll under the introduction. If they or a prediction's answer need its room, it gives way as a whole.
+  const showsAnswer =
+    result?.kind === 'loaded' && result.answer && playback?.position === playback?.table.rows.length
+  const keepsIntro = rows >= minRowsForIntro && !showsAnswer
+  function slice(start: number, end: number): string[] {
+    if (keepsIntro || start === 0) return [...intro, ...header, ...body.slice(start)].slice(0, end - start)
+    return [...header, ...body.slice(Math.max(0, start - intro.length))].slice(0, end - start)
+  }
   return (
     <Box flexGrow={1} flexBasis={0} paddingX={1}>
       <ScrollText

@@ -275,6 +275,14 @@ describe('the program', () => {
   })
 })
 
+it("doesn't compare our solution with a stub that the learner never ran", async () => {
+  const { press, play } = await startPlayground({ isStub: true })
+  await press('enter')
+  expect(play()).toMatchObject({ isReference: true, viewer: expect.anything(), feedback: undefined })
+  await press(':switch')
+  expect(play().feedback?.kind).toBe('reloaded')
+})
+
 it('asks before esc discards actions', async () => {
   const { press, session } = await startPlayground()
   await press('x', 'esc', 'esc', 'esc')

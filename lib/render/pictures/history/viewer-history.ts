@@ -1,23 +1,19 @@
-import type { History } from '../../analysis/history/history.ts'
-import { isObserved, isWrite } from '../../analysis/history/moments.ts'
-import { buildRunHistory, isSmallRun } from '../../analysis/history/run-history.ts'
-import type { HistorySubject } from '../../analysis/history/subject.ts'
-import { hasReplicaState } from '../../analysis/propagation/network-view.ts'
-import { compareReplicas } from '../../analysis/replicas/compare.ts'
-import { getFailureHeading } from '../../report/failure-heading.ts'
-import type { RenderOptions } from '../format/render-options.ts'
-import { wrap } from '../format/text.ts'
-import { maxSmallTableNodes } from '../pictures/history/captions.ts'
-import { measureCells } from '../pictures/history/history-text.ts'
-import type { RunViewerState } from './viewer-state.ts'
+import type { History } from '../../../analysis/history/history.ts'
+import { isObserved, isWrite } from '../../../analysis/history/moments.ts'
+import { buildRunHistory } from '../../../analysis/history/run-history.ts'
+import type { HistorySubject } from '../../../analysis/history/subject.ts'
+import { compareReplicas } from '../../../analysis/replicas/compare.ts'
+import { getFailureHeading } from '../../../report/failure-heading.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrap } from '../../format/text.ts'
+import type { RunViewerState } from '../../viewer/viewer-state.ts'
+import { maxSmallTableNodes } from './captions.ts'
+import { measureCells } from './history-text.ts'
 
 /** The room that the cells should leave for their captions. */
 const captionWidth = 24
 /** A store's cell takes a line for each entry. */
 const maxCellLines = 3
-
-/** Whether the run's table is a history. A busy run gets a snapshot instead. */
-export const hasHistory = ({ network }: RunViewerState) => hasReplicaState(network) && isSmallRun(network)
 
 /**
  * The history with the most state that fits in `width` columns. A playground's ends at its clock, and any other at its
