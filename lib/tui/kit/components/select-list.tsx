@@ -5,15 +5,30 @@ import { padEnd, truncate } from '../../../render/format/text.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { ScrollText } from './scroll-view.tsx'
 
-/** One item per row, scrolled to keep the selection in view. The keymap moves the selection. */
-export function SelectList({ items, selected }: { items: string[]; selected: number }) {
-  const render = ({ width, paint, symbols }: RenderOptions) =>
-    items.map((item, index) => {
-      if (index !== selected) return truncate(` ${item}`, width, symbols.ellipsis)
-      const row = truncate(symbols.pointer + stripVTControlCharacters(item), width, symbols.ellipsis)
-      return paint('selected', padEnd(row, width))
+/** A heading can't be selected. */
+export type ListRow = string | { heading: string }
+
+type SelectListProps = { items: ListRow[]; selected: number; hasMarkerInBorder?: boolean }
+
+/** One item per row, scrolled to keep the selection in view. The keymap moves `selected`, which doesn't count headings. */
+export function SelectList({ items, selected, hasMarkerInBorder = false }: SelectListProps) {
+  const itemRows = [...items.keys()].filter((row) => typeof items[row] === 'string')
+  const focusRow = itemRows[selected]
+  function render({ width, paint, symbols }: RenderOptions) {
+    const lines = items.map((item, row) => {
+      const text = typeof item === 'string' ? item : paint('title', item.heading)
+      if (row !== focusRow) return truncate(` ${text}`, width, symbols.ellipsis)
+      const line = truncate(symbols.pointer + stripVTControlCharacters(text), width, symbols.ellipsis)
+      return paint('selected', padEnd(line, width))
     })
-  return <ScrollText render={render} focusRow={selected} isActive={false} />
+    // A heading on the last visible row would have nothing under it.
+    const slice = (start: number, end: number) =>
+      typeof items[end - 1] === 'object' ? [...lines.slice(start, end - 1), ''] : lines.slice(start, end)
+    return { length: lines.length, slice }
+  }
+  return (
+    <ScrollText render={render} focusRow={focusRow} isActive={false} hasMarkerInBorder={hasMarkerInBorder} />
+  )
 }
 
 /** A `SelectList` that announces only its selection to a screen reader. */

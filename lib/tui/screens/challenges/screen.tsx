@@ -33,8 +33,8 @@ function ChallengesScreen({ screen, state }: ScreenProps<ChallengesState>) {
           <Text>{entry && `${entry.task.number} ${entry.spec.title}, ${entry.status}`}</Text>
         ) : (
           <SelectList
-            items={rows.map(({ text }) => text)}
-            selected={rows.findIndex((row) => row.entry === entry)}
+            items={rows.map((row) => (row.entry ? row.text : { heading: row.text }))}
+            selected={screen.selected}
           />
         )}
       </Pane>

@@ -158,11 +158,11 @@ function ItemList({
   if (topCount === 0) return <SelectList items={titles} selected={index} />
   const others = titles.slice(topCount)
   const rows = [
-    paint('strong', 'Top five'),
+    { heading: 'Top five' },
     ...titles.slice(0, topCount),
-    ...(others.length === 0 ? [] : [paint('strong', 'Other mistakes'), ...others]),
+    ...(others.length === 0 ? [] : [{ heading: 'Other mistakes' }, ...others]),
   ]
-  return <SelectList items={rows} selected={index + (index < topCount ? 1 : 2)} />
+  return <SelectList items={rows} selected={index} />
 }
 
 type ReaderProps = {

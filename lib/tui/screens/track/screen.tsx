@@ -11,9 +11,10 @@ import {
 import { Pane } from '../../kit/components/pane.tsx'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
-import { SearchField, SelectList } from '../../kit/components/select-list.tsx'
+import { type ListRow, SearchField, SelectList } from '../../kit/components/select-list.tsx'
 import { Paragraph } from '../../kit/components/text.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { useBoxSize } from '../../kit/hooks/use-box-size.ts'
 import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
 import { SessionContext } from '../../kit/hooks/use-session.ts'
 import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
@@ -41,6 +42,8 @@ export const trackScreen = defineScreen(trackSlot, {
 const listWidth = 74
 /** The pane's border and padding, and the pointer. */
 const listMargin = 5
+/** Inside the compact preview. Most summaries fit the minimum, so the list keeps its height as the selection moves. */
+const previewRows = { min: 3, max: 5 }
 
 function TrackScreen({ screen: track, state }: ScreenProps<TrackState>) {
   const { size, isScreenReader } = state
@@ -85,17 +88,16 @@ function TrackScreen({ screen: track, state }: ScreenProps<TrackState>) {
 
 function TaskList({ track, width, isSpaced }: { track: TrackState; width: number; isSpaced: boolean }) {
   const theme = useTheme()
-  const { paint } = theme
-  const rows = listVisibleEntries(track).flatMap((entry, index, entries) => {
-    const { task } = entry
-    const row = { number: task.number, text: formatEntry(addSavedFailure(entry, track), width, theme) }
-    if (entries[index - 1]?.task.subtrack.number === task.subtrack.number) return [row]
-    const heading = paint('title', task.subtrack.title)
-    const headings = isSpaced && index > 0 ? ['', heading] : [heading]
-    return [...headings.map((text) => ({ number: '', text })), row]
+  const entries = listVisibleEntries(track)
+  const rows = entries.flatMap((entry, index): ListRow[] => {
+    const { number, title } = entry.task.subtrack
+    const row = formatEntry(addSavedFailure(entry, track), width, theme)
+    if (entries[index - 1]?.task.subtrack.number === number) return [row]
+    const gap = isSpaced && index > 0 ? [{ heading: '' }] : []
+    return [...gap, { heading: title }, row]
   })
-  const selected = rows.findIndex(({ number }) => number === track.selected)
-  return <SelectList items={rows.map(({ text }) => text)} selected={selected} />
+  const selected = entries.findIndex(({ task }) => task.number === track.selected)
+  return <SelectList items={rows} selected={selected} hasMarkerInBorder />
 }
 
 /** Shortens the title rather than the status, because "passed, then failed" must not end at "passed". */
@@ -156,6 +158,7 @@ function TaskPreview({ track, task, isCompact }: { track: TrackState; task: Task
   const theme = useTheme()
   const session = useContext(SessionContext)
   const text = useMemo(() => session?.previewTask(task), [session, task])
+  const [summaryRef, { height: summaryRows }] = useBoxSize()
   // Starts the import now, so that it's done by the time a task is opened.
   useMarkdown()
   if (!text) return null
@@ -164,14 +167,15 @@ function TaskPreview({ track, task, isCompact }: { track: TrackState; task: Task
   // A failure needs the room, and the learner has already read the task.
   const hasFailed = report ? report.verdict !== 'passed' : result?.kind === 'error'
   const summary = (
-    <Box flexDirection="column" flexShrink={0}>
+    <Box ref={summaryRef} flexDirection="column" flexShrink={0}>
       {result && <Paragraph>{formatLastResult(result, theme)}</Paragraph>}
       {!hasFailed && <FirstParagraph markdown={text.opening} />}
     </Box>
   )
+  const height = 2 + Math.max(previewRows.min, Math.min(previewRows.max, summaryRows))
   const tags = [task.number, task.level, task.builds.length > 0 && `builds on ${task.builds.join(', ')}`]
   return (
-    <Pane title={tags.filter(Boolean).join(theme.symbols.separator)} {...(isCompact && { height: 7 })}>
+    <Pane title={tags.filter(Boolean).join(theme.symbols.separator)} {...(isCompact && { height })}>
       <ScrollView isActive={false}>
         {isCompact ? (
           summary

@@ -66,3 +66,10 @@ it('marks a task whose last save failed, whether or not it is selected', async (
   expect(await press()).toContain('▸✗ 1.1')
   expect(await press('down')).toContain(' ✗ 1.1')
 })
+
+it('shows nine tasks at 80×24, and never ends on a heading', async () => {
+  const { press } = await renderApp()
+  const listRows = (frame: string) => frame.split('╰')[0]?.match(/^│ +[^ │].*/gm) ?? []
+  expect(listRows(await press('home')).filter((row) => /\d\.\d/.test(row))).toHaveLength(9)
+  for (let count = 0; count < 12; count++) expect(listRows(await press('down')).at(-1)).toMatch(/\d\.\d/)
+})
