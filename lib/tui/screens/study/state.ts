@@ -8,6 +8,7 @@ import { getDebrief, getReport } from '../run/state.ts'
 import type { TaskState } from '../task/state.ts'
 import {
   isAboutTask,
+  isQuestion,
   isTopMistake,
   matchesQuery,
   ownComparison,
@@ -103,7 +104,7 @@ function reduceStudy(state: StudyState, action: StudyAction): StudyState {
     case 'study-search':
       return { ...state, query: action.query, focus: action.focus }
     case 'study-rated': {
-      // A rating reorders the list, and the next sitting should start at its top.
+      // Without a selection, the list points to the question that should be practiced next.
       const { interview: _, ...selected } = state.selected
       return { ...state, history: action.history, selected }
     }
@@ -117,12 +118,11 @@ export function getStudyList({ texts, history, tab, task, query, selected }: Stu
   const items = listItems(texts, tab, history)
     .filter((item) => (task === undefined || isAboutTask(item, task)) && matchesQuery(item, query))
     .sort((a, b) => Number(isTopMistake(b)) - Number(isTopMistake(a)))
-  const selection = selected[tab]
+  const selection = selected[tab] ?? orderForPractice(items.filter(isQuestion), history)[0]
   return { items, index: selection ? Math.max(0, items.indexOf(selection)) : 0 }
 }
 
 function listItems(texts: StudyTexts, tab: StudyTab, history: PracticeHistory): StudyItem[] {
-  if (tab === 'interview') return orderForPractice(texts.interview, history)
   if (tab !== 'comparisons') return texts[tab]
   // Until the first pass, the learner has nothing to compare.
   return history.passedTasks.size > 0
