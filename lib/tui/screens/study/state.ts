@@ -1,4 +1,5 @@
 import { orderForPractice, type PracticeHistory } from '../../../course/study/practice-order.ts'
+import { hasComparableTasks } from '../../../course/track/task.ts'
 import type { ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
@@ -8,6 +9,7 @@ import { getDebrief, getReport } from '../run/state.ts'
 import type { TaskState } from '../task/state.ts'
 import {
   isAboutTask,
+  isQuestion,
   isTopMistake,
   matchesQuery,
   ownComparison,
@@ -63,11 +65,12 @@ export function openStudy(
   last: StudyState | undefined,
 ): StudyState {
   const related: StudyState['selected'] = {}
+  const debrief = getDebrief(task?.run)
   const mistake = texts.mistakes.find(({ slug }) => slug === getReport(task?.run)?.mistakes[0]?.slug)
-  const question = texts.interview.find((item) => item.question === getDebrief(task?.run)?.question)
+  const question = texts.interview.find((item) => item.question === debrief?.question)
   if (mistake) related.mistakes = mistake
   if (question) related.interview = question
-  if (getDebrief(task?.run)) related.comparisons = ownComparison
+  if (debrief?.isComparable || debrief?.completesTrack) related.comparisons = ownComparison
   const isOpenedDirectly = tab === 'mistakes' && mistake !== undefined
   const selected = { ...last?.selected, ...related }
   return {
@@ -103,7 +106,7 @@ function reduceStudy(state: StudyState, action: StudyAction): StudyState {
     case 'study-search':
       return { ...state, query: action.query, focus: action.focus }
     case 'study-rated': {
-      // A rating reorders the list, and the next sitting should start at its top.
+      // Without a selection, the list points to the question that should be practiced next.
       const { interview: _, ...selected } = state.selected
       return { ...state, history: action.history, selected }
     }
@@ -117,15 +120,13 @@ export function getStudyList({ texts, history, tab, task, query, selected }: Stu
   const items = listItems(texts, tab, history)
     .filter((item) => (task === undefined || isAboutTask(item, task)) && matchesQuery(item, query))
     .sort((a, b) => Number(isTopMistake(b)) - Number(isTopMistake(a)))
-  const selection = selected[tab]
+  const selection = selected[tab] ?? orderForPractice(items.filter(isQuestion), history)[0]
   return { items, index: selection ? Math.max(0, items.indexOf(selection)) : 0 }
 }
 
 function listItems(texts: StudyTexts, tab: StudyTab, history: PracticeHistory): StudyItem[] {
-  if (tab === 'interview') return orderForPractice(texts.interview, history)
   if (tab !== 'comparisons') return texts[tab]
-  // Until the first pass, the learner has nothing to compare.
-  return history.passedTasks.size > 0
+  return hasComparableTasks(history.passedTasks)
     ? [ownComparison, ...texts.comparisons]
     : [...texts.comparisons, ownComparison]
 }

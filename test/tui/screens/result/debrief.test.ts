@@ -3,7 +3,7 @@ import type { CheckResult, Report } from '../../../../lib/report/report.ts'
 import type { Debrief } from '../../../../lib/rules/grader/lesson.ts'
 import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
 import { ownComparison } from '../../../render/own-comparison.ts'
-import { debrief, debriefedReport, gradeEvents } from '../../fakes.ts'
+import { debrief, debriefedReport, fakeServices, gradeEvents } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { track } from '../../track.ts'
 import { studyTexts } from '../study/texts.ts'
@@ -79,6 +79,17 @@ it('opens our solution, and each of the other designs', async () => {
   expect(await press('esc')).toContain('[Debrief]')
 })
 
+it('pages through a solution with Enter, and then returns to the debrief', async () => {
+  const revealSolution: TuiServices['revealSolution'] = (task) => {
+    const { own, designs } = fakeServices().revealSolution(task)
+    return { own, designs: [{ ...designs[0], source: `${'step()\n'.repeat(25)}finish()` }] }
+  }
+  const { press } = await renderPass({}, { revealSolution })
+  expect(await press('o')).toContain('enter more')
+  expect(await press('enter')).toContain('finish()')
+  expect(await press('enter')).toContain('[Debrief]')
+})
+
 it('offers a key for its demo, which returns to the debrief', async () => {
   assert(debrief.findings.kind === 'measured')
   const { press } = await renderPass({ findings: { ...debrief.findings, demo: 'lost-write' } })
@@ -101,7 +112,7 @@ it('opens the question that it asks', async () => {
     { question: 'Why both?' },
     { studyTexts: async () => ({ ...studyTexts, interview }) },
   )
-  expect(await press('s')).toMatch(/▸ · 1\.1 Why both\?/)
+  expect(await press('s')).toMatch(/▸ · +3\. Why both\?/)
   expect(await press('esc')).toContain('[Debrief]')
 })
 
@@ -137,7 +148,7 @@ describe('the ending', () => {
 
   it('follows the ending after the last pass', async () => {
     const { press } = await renderPass({ isComparable: false, completesTrack: true }, { compare })
-    expect(await press()).toContain('completes the track')
+    expect(await press()).toContain('The track is complete')
     expect(await press('c', 'enter')).toContain('[Broadcast cost]')
     const progress = await press('shift-tab')
     expect(progress).toContain('You passed all 19 tasks, with 0 of 19 stars.')
