@@ -86,6 +86,7 @@ describe('replay', () => {
     ['4.2', 'no-tombstones', '4.2-in-flight-s1001-min'],
     ['4.3', 'ignores-remote-timestamps', '4.3-clock-jump-s1001-min'],
     ['4.4', 'duplicate-versions', '4.4-in-flight-s1001-min'],
+    ['5.3', 'timestamps-instead-of-tags', '5.3-partition-s1001-min'],
     ['5.5', 'double-counting', '5.5-mid-exchange-s1001-min'],
     ['5.6', 'unbounded-message', '5.6-few-packets-s1001-min'],
   ])('%s %s', (task, slug, run) =>

@@ -106,7 +106,7 @@ export type HistoryEvent =
       setsMatch?: boolean | undefined
     }
   /** A message with values that its receiver lacked was dropped. */
-  | { kind: 'drop'; from: string; to: string; values: Json[]; isFiltered: boolean }
+  | { kind: 'drop'; from: string; to: string; values: Json[]; failure: SendFailure }
   | { kind: 'duplicate' }
   | { kind: 'traffic'; messages: number }
   | { kind: 'partition'; links: PartitionLinks }
@@ -119,7 +119,7 @@ export type HistoryEvent =
   | { kind: 'drop-message' | 'duplicate-message'; message: string }
 
 /** Why a message never arrived. */
-export type SendFailure = 'lost' | 'too-large' | 'discarded'
+export type SendFailure = 'lost' | 'too-large' | 'discarded' | 'no-such-node'
 
 /** `no-change` is a write after which the node's reads stayed the same. */
 export type RequestOutcome = 'ok' | 'no-change' | 'error' | 'no-reply' | 'pending'

@@ -156,7 +156,7 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     if (reason !== 'loss') for (const value of news) blockedValues.get(to)?.add(value)
     // A picked message's own row says that it was dropped.
     if (pickedMessages.includes(message)) return undefined
-    return { kind: 'drop', from, to, values: news, isFiltered: isFiltered(event) }
+    return { kind: 'drop', from, to, values: news, failure: classifyDrop(event) }
   }
 
   function readMessage(event: Extract<TraceEvent, { src: string }>, change: HistoryEvent | undefined) {
@@ -202,12 +202,15 @@ export function toEntry({ value: id, record }: Observed, versions?: MomentOption
   return { id, value: record.value ?? null, key: String(record.key), version: versions?.get(id) }
 }
 
-const isFiltered = ({ reason }: EventOf<'drop'>) => reason === 'filter' || reason === 'unhandled'
+function classifyDrop({ reason }: EventOf<'drop'>): SendFailure {
+  if (reason === 'filter' || reason === 'unhandled') return 'discarded'
+  return reason === 'too-large' || reason === 'no-such-node' ? reason : 'lost'
+}
 
+/** A node discards a message after its delivery. Any other drop counts only if no copy arrived. */
 function findFailure({ deliveries, drops: [drop] }: SentMessage): SendFailure | undefined {
-  if (drop && isFiltered(drop)) return 'discarded'
-  if (drop === undefined || deliveries.length > 0) return undefined
-  return drop.reason === 'too-large' ? 'too-large' : 'lost'
+  const failure = drop && classifyDrop(drop)
+  return failure === 'discarded' || deliveries.length === 0 ? failure : undefined
 }
 
 function without(entries: HistoryEntry[], others: HistoryEntry[]): HistoryEntry[] {

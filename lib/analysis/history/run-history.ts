@@ -1,7 +1,7 @@
 // The history of a run that wasn't written to be shown: a graded run, or a playground's.
 
 import { isDeepStrictEqual } from 'node:util'
-import { pairwise } from '../../common/collections.ts'
+import { countPrefix, pairwise } from '../../common/collections.ts'
 import { memoizeFold } from '../../rules/checks/memoize-per-run.ts'
 import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
@@ -78,7 +78,8 @@ export function buildRunHistory(network: NetworkView, options: RunHistoryOptions
     spellsOutRequests: true,
   })
   const moments = addSettings(told, network.trace.plan, until)
-  const instants = groupByInstant(dropStartup(moments))
+  // Membership has no writes, so its history would be empty until the first fault.
+  const instants = groupByInstant(subject?.kind === 'member' ? moments : dropStartup(moments))
   const merged = instants.length > maxUnmergedRows ? mergeSpreads(instants) : instants
   // The replica model sees only the end of an instant.
   const errors = markNamedNodes(endId === Infinity ? findErrors(network, options) : new Map(), failure)
@@ -88,7 +89,7 @@ export function buildRunHistory(network: NetworkView, options: RunHistoryOptions
     isStar: failure?.check.required === false,
   }
   const drafts = foldRows(failure || errors.size > 0 ? addViolation(merged, violation, moments) : merged)
-  const shownMessages = moments.filter(({ event }) => event.kind === 'send').length
+  const shownMessages = moments.filter(({ event }) => event.kind === 'send' || event.kind === 'drop').length
   const writes = network.index.operations.filter(
     ({ request, invokedAt }) => isWrite(request) && invokedAt <= until,
   )
@@ -102,7 +103,7 @@ export function buildRunHistory(network: NetworkView, options: RunHistoryOptions
     hasSeveralKeys: subject === undefined && keys.size > 1,
     omitsMessages:
       shownMessages > 0 &&
-      network.index.serverMessages.filter(({ event }) => event.at <= until).length > shownMessages,
+      countPrefix(network.index.serverMessages, ({ event }) => event.at <= until) > shownMessages,
     hasMergedRows: merged.length < instants.length,
     rows: drafts.map((row) => completeRow(row, network, (node) => (row.violation && errors.get(node)) || [])),
   }
@@ -148,7 +149,7 @@ function groupByInstant(moments: HistoryMoment[]): RowDraft[] {
     const previous = last?.events.at(-1)
     const isNewKind = isLandmark(event) && event.kind !== previous?.kind
     const startsRow = isNewKind || isWriteEvent(event) || (isLandmark(event) && isWriteEvent(previous))
-    if (last?.at === at && !startsRow) {
+    if (last && (last.at === at || at < 0) && !startsRow) {
       last.events.push(event)
       last.states = states
     } else rows.push({ at, events: [event], states })

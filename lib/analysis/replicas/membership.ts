@@ -45,6 +45,11 @@ function compareMember(member: string, spec: MembershipSpec, { network, at, fail
       return isOverdue ? 'still listed' : undefined
     }
     if (state !== 'dropped') return isNamed(failure, member, observer) ? 'wrongly suspected' : undefined
+    // A playground can isolate a node, which its peers can't tell from a crash.
+    const wasPartitioned = network.partitions.some(
+      ({ from, to }) => from <= at && at < to + spec.rejoinWithinMs,
+    )
+    if (network.isLive && wasPartitioned && failure === undefined) return undefined
     const isOverdue = observer !== member && at >= since + spec.rejoinWithinMs
     return outageAt === undefined || isOverdue ? 'wrongly removed' : undefined
   }

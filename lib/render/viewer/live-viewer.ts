@@ -1,3 +1,4 @@
+import { isSmallRun } from '../../analysis/history/run-history.ts'
 import { buildLiveNetworkView, type NetworkView } from '../../analysis/propagation/network-view.ts'
 import { type PropagatedValue, valuesAt } from '../../analysis/propagation/propagation.ts'
 import { type Agreement, getAgreement } from '../../analysis/replicas/agreement.ts'
@@ -48,14 +49,20 @@ function showRun(selection: Selection, network: NetworkView, at: number): RunVie
   )
 }
 
-/** The node that crashed or paused most recently, or else the first node. */
-function findLastFaultyNode({ propagation: { health, nodes } }: NetworkView, at: number): string | undefined {
+/** The node that crashed, paused or was cut off most recently, or else the first node. */
+function findLastFaultyNode(
+  { propagation: { health, nodes }, trace }: NetworkView,
+  at: number,
+): string | undefined {
   const faults = [...health].flatMap(([node, changes]) =>
     changes
       .filter((change) => change.state !== 'up' && change.at <= at)
       .map((change) => ({ node, at: change.at })),
   )
-  return faults.sort((a, b) => a.at - b.at).at(-1)?.node ?? nodes[0]
+  const cuts = trace.plan.faults.flatMap((fault) =>
+    fault.kind === 'partition' && fault.from <= at ? { node: fault.links[0]?.from[0], at: fault.from } : [],
+  )
+  return [...faults, ...cuts].sort((a, b) => a.at - b.at).at(-1)?.node ?? nodes[0]
 }
 
 /** Writes that follow each other this closely count as steady traffic. */
@@ -63,8 +70,9 @@ const maxTrafficGapMs = 600
 const holdMs = 2000
 
 /** The newest value. In steady traffic, it holds each value for a while, so that the user can watch it spread. */
-function pickFollowedValue({ propagation }: NetworkView, at: number): PropagatedValue | undefined {
-  const values = valuesAt(propagation, at)
+function pickFollowedValue(network: NetworkView, at: number): PropagatedValue | undefined {
+  const values = valuesAt(network.propagation, at)
+  if (isSmallRun(network)) return values.findLast(({ written }) => written) ?? values.at(-1)
   let followed: PropagatedValue | undefined
   let previousAt = -Infinity
   for (const value of values) {

@@ -36,8 +36,8 @@ function getGroupKey(event: HistoryEvent, { cellKind, nodes }: History): unknown
   if (event.kind === 'request' && cellKind === 'size') return [event.node, event.body.type, event.outcome]
   if (event.kind === 'request' && !isWrite(event.body) && event.body.key === undefined)
     return [withoutIds(event.body), event.outcome, event.quoted, event.reply && withoutIds(event.reply)]
-  if (event.kind === 'drop' && nodes.length > maxSmallTableNodes) return event.isFiltered
-  if (event.kind === 'drop' && !event.isFiltered) return event.from
+  if (event.kind === 'drop' && nodes.length > maxSmallTableNodes) return event.failure
+  if (event.kind === 'drop' && event.failure === 'lost') return event.from
   return event.kind === 'pause' || event.kind === 'resume' ? undefined : event
 }
 
@@ -93,7 +93,12 @@ function describeGroup(group: [HistoryEvent, ...HistoryEvent[]], row: HistoryRow
 
 const getNodes = (group: HistoryEvent[]) => group.flatMap((event) => ('node' in event ? event.node : []))
 
-const failures = { lost: ': lost', 'too-large': ': too large', discarded: ': discarded' }
+const failures = {
+  lost: ': lost',
+  'too-large': ': too large',
+  discarded: ': discarded',
+  'no-such-node': ': no such node',
+}
 
 function describeSendOutcome({ failure, setsMatch }: EventGroup<'send'>[number]): string {
   if (failure) return failures[failure]
@@ -101,12 +106,14 @@ function describeSendOutcome({ failure, setsMatch }: EventGroup<'send'>[number])
 }
 
 function describeDrop(
-  { from, to, values, isFiltered }: EventGroup<'drop'>[number],
+  { from, to, values, failure }: EventGroup<'drop'>[number],
   group: EventGroup<'drop'>,
   { nodes }: History,
 ): string {
-  if (nodes.length > maxSmallTableNodes) return `${group.length} ${isFiltered ? 'discarded' : 'lost'}`
-  if (isFiltered) return `${to} discards ${listValues(values)} from ${from}`
+  if (nodes.length > maxSmallTableNodes)
+    return `${group.length} ${failure === 'discarded' ? 'discarded' : 'lost'}`
+  if (failure === 'discarded') return `${to} discards ${listValues(values)} from ${from}`
+  if (failure !== 'lost') return `${from}'s message to ${to}${failures[failure]}`
   if (group.length === 1) return `${from}'s message to ${to} is lost`
   return `${from}'s messages to ${listNodes(group.map((drop) => drop.to))} are lost`
 }
@@ -150,10 +157,13 @@ function describeChange(
 
   if (change.isRepeat) return `${act('now list')} ${gained} twice${onHearing}`
   if (table.model === 'counter' && gained) return `${act('now read')} ${gained}${onHearing}`
+  const member = table.subject?.kind === 'member' ? table.subject.member : 'it'
   if (table.model === 'membership')
-    return gained ? `${act('list')} it as ${gained}${onHearing}` : `${act('drop')} it${onHearing}`
+    return gained
+      ? `${act('list')} ${member} as ${gained}${onHearing}`
+      : `${act('drop')} ${member}${onHearing}`
   if (change.gained.length === 0) return `${act('drop')} ${dropped}${onHearing}`
-  if (change.dropped.length > 0) return `${act('replace')} ${dropped} with ${gained}`
+  if (change.dropped.length > 0) return `${act('replace')} ${dropped} with ${gained}${from}`
   if (change.isReturn) return `${act('get')} ${gained} back${from}`
   const isSibling = table.cellKind === 'entries' && change.keepsOthers
   return isSibling ? `${act('keep')} ${gained} too` : `${act('learn')} ${gained}${from}`

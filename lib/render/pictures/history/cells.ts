@@ -69,7 +69,7 @@ function describeError(errors: [CellError, ...CellError[]], nodes: string[], tab
     case 'lacks':
       return `${conjugate(nodes, 'lack')} ${values}`
     case 'lost':
-      return `${names} lost ${values}`
+      return `${names} should have ${values}`
     case 'lost-twin':
       return `${names} lost another write of ${values}`
     case 'extra':
@@ -130,7 +130,7 @@ export function listLegend(table: History, { network }: Symbols): string[] {
     cells.some(({ isDown }) => isDown) && `${network.down} down`,
     table.nodes.length > maxSmallTableNodes && hasDrops && 'losses count only if the receiver lacked it',
     table.stepMs !== undefined && `a row covers up to ${table.stepMs} ms`,
-    table.omitsMessages === true && 'not every message is shown',
+    table.omitsMessages === true && 'some messages not shown',
     table.hasMergedRows === true && 'a row is timed by its last event',
     table.model === 'membership' && versions.some(Boolean) && '# incarnation',
     hasTimestamps && "@ the write's timestamp, in seconds",

@@ -106,10 +106,12 @@ export function renderHistory(table: History, style: RenderOptions, view: Histor
     const { time, omission, verdict } = text
     const row = rows[index] as HistoryRow
     const cells = text.cells.map((lines, column) =>
-      lines.map((line) => {
-        if (row.cells[column]?.errors.length) return paint('bad', line)
+      lines.map((line, number) => {
+        // The node's own entries may well be right.
+        if (number === 0 && row.cells[column]?.errors.length)
+          return line.slice(0, -1) + paint('bad', symbols.failed)
         if (line === symbols.empty) return paint('quiet', line)
-        return texts[index - 1]?.cells[column]?.includes(line) ? line : paint('title', line)
+        return index === 0 || texts[index - 1]?.cells[column]?.includes(line) ? line : paint('title', line)
       }),
     )
     const beside = isBeside ? renderCaption(text, { ...style, width: captionWidth }) : []

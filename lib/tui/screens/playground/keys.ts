@@ -50,6 +50,7 @@ export function getPlayKeymap(play: PlayState, state: AppState): Keymap {
     'nextValue',
     send({ kind: 'play-value', by: 1 }),
     'Follow the next value, or member in a chart',
+    !play.challenge && (play.viewer?.network.propagation.values.length ?? 0) > 1 ? 'follow' : undefined,
   )
   const why = play.tab === 'Why' ? play.challenge?.result?.why : undefined
   if (why?.isZoomed) return { bindings: [...listZoomedKeys(send), ...appKeys] }
@@ -65,7 +66,7 @@ export function getPlayKeymap(play: PlayState, state: AppState): Keymap {
     ...(isStandalone ? [] : [confirmDiscard(play, 'Leave', back)]),
     ...listPlanBindings(state, play),
     // A screen has at most 20 keys.
-    play.challenge ? withoutKey(nextValue) : nextValue,
+    play.challenge ? withoutKey(nextValue) : { ...nextValue, place: 'above-footer' as const },
     scrollPages,
     ...appKeys,
   ]

@@ -64,7 +64,7 @@ function PlayScreen({ screen: play, state }: ScreenProps<PlayState>) {
   const isRoomy = rows >= (challenge ? minRoomyChallengeRows : minRoomyRows)
   const showsActions = !picker && play.tab === 'Cluster' && !hasError(play) && !showsHistory(play)
   const hasRoomForProgramName = columns >= 80 || isScreenReader
-  const showsStatus = !challenge || isRoomy || isScreenReader
+  const showsStatus = picker?.kind !== 'stub' && (!challenge || isRoomy || isScreenReader)
   return (
     <Screen title={title} status={score + formatClock(play, theme)}>
       {challenge && <ChallengeBrief play={play} challenge={challenge} />}

@@ -155,7 +155,10 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
       const { rows, subject } = buildViewerHistory(viewer, state.size.columns - paneMargin)
       const times = rows.map(({ at }) => at)
       return [
-        bindPair('step', (by) => sendToRun({ kind: 'step-row', by, times }), 'step'),
+        unless(
+          times[0] === times.at(-1) && 'Every row of this table has the same time.',
+          bindPair('step', (by) => sendToRun({ kind: 'step-row', by, times }), 'step'),
+        ),
         unless(!subject && 'The table already shows every value.', nextValue),
         scrollRows,
       ]

@@ -30,8 +30,8 @@ describe('a failure', () => {
 
   it('shares one clock between the tabs', async () => {
     const { press } = await renderGraded([failing], wide)
-    expect(await press('tab', 'left')).toMatch(/\[Table].*at 20 ms/s)
-    expect(await press('tab', 'tab')).toMatch(/\[Network].*at 20 ms/s)
+    expect(await press('tab', 'tab', 'tab', 'left')).toMatch(/\[Network].*at 20 ms/s)
+    expect(await press('tab', 'tab')).toMatch(/\[Table].*at 20 ms/s)
   })
 
   it('scrolls the selected event into view', async () => {
