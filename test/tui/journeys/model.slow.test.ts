@@ -337,7 +337,7 @@ const commands: fc.Arbitrary<Command>[] = [
       ({ screen }) => ['track', 'study', 'practice'].includes(screen),
       async (_, world) => {
         await escapeToTrack(world)
-        await press(world, 's', 'home', 'enter')
+        await press(world, 's', 'enter')
         const missed = [...world.practice.ratings].flatMap(([id, isKnown]) => (isKnown ? [] : id))
         const first = observePractice(world.session)
         assert(first)

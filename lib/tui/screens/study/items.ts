@@ -24,10 +24,10 @@ export function isTopMistake(item: StudyItem): boolean {
   return 'whyItMatters' in item
 }
 
-/** An item may belong to several tasks. It's labeled with `task` if the list is limited to that one. */
+/** A mistake may belong to several tasks. It's labeled with `task` if the list is limited to that one. */
 export function getTitle(item: StudyItem, task?: string): string {
   if (isComparison(item)) return item.title
-  if ('question' in item) return `${task ?? item.tasks[0]} ${item.question}`
+  if ('question' in item) return `${String(item.number).padStart(2)}. ${item.question}`
   if ('slug' in item) return `${task ?? item.task.number} ${item.title}`
   if ('term' in item) return item.term
   return 'order' in item ? 'How the tasks build on each other' : item.title

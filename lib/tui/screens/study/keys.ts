@@ -1,4 +1,5 @@
 import { localizeCommands } from '../../../course/launcher.ts'
+import { orderForPractice } from '../../../course/study/practice-order.ts'
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap, unless } from '../../kit/keys/keymap.ts'
 import { addNextStep, noNextStep } from '../../kit/keys/next-step.ts'
 import { appKeys, back, bindChallenge, bindSelection, scrolling } from '../../kit/keys/shared-bindings.ts'
@@ -42,8 +43,11 @@ function bindOpen(study: StudyState, state: AppState): KeyBinding {
   if (items[index] === ownComparison) return requireCourse(state, bindEnding(listTrackEntries(state)))
   const open = (intent: Intent) =>
     bind('open', intent, 'Open the selected item', openLabels[study.tab] ?? 'read')
-  const questions = [...items.slice(index, index + 1), ...items.toSpliced(index, 1)].filter(isQuestion)
-  if (questions.length > 0) return requireCourse(state, open({ kind: 'practice', questions }))
+  const item = items[index]
+  if (item && isQuestion(item)) {
+    const others = orderForPractice(items.toSpliced(index, 1).filter(isQuestion), study.history)
+    return requireCourse(state, open({ kind: 'practice', questions: [item, ...others] }))
+  }
   return unless(
     items.length === 0 && 'Nothing is selected.',
     open(send({ kind: 'study-focus', focus: 'reader' })),

@@ -2,6 +2,7 @@ import { Box, Text } from 'ink'
 import { useCallback } from 'react'
 import { getQuestionStatus, type PracticeHistory } from '../../../course/study/practice-order.ts'
 import type { PredictionAnswer } from '../../../course/track/find-answer.ts'
+import type { Subtrack } from '../../../course/track/task.ts'
 import type { Comparison } from '../../../demos/compare/comparison.ts'
 import type { RenderOptions } from '../../../render/format/render-options.ts'
 import { hardWrap, sanitize, wrap } from '../../../render/format/text.ts'
@@ -23,11 +24,12 @@ import { renderTaskOrder } from '../../../render/study/task-order-text.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
-import { SearchField, SelectList } from '../../kit/components/select-list.tsx'
+import { type ListRow, SearchField, SelectList } from '../../kit/components/select-list.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
 import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { getOpenAnswer } from '../task/state.ts'
+import { trackSlot } from '../track/state.ts'
 import { createComparisonLoader, loadStudy, openComparison } from './effects.ts'
 import { getTitle, isComparison, isQuestion, isTopMistake, type StudyItem } from './items.ts'
 import { getStudyKeymap } from './keys.ts'
@@ -88,7 +90,7 @@ function StudyScreen({ screen: study, state }: ScreenProps<StudyState>) {
             {!item && (
               <Text>{query ? 'No matches. Press esc to clear the search.' : `Task ${task} has none.`}</Text>
             )}
-            {!isScreenReader && <ItemList items={items} index={index} task={task} history={history} />}
+            {!isScreenReader && <ItemList study={study} parts={trackSlot.find(state)?.subtracks ?? []} />}
           </Pane>
         )}
         {item && showsReader && (
@@ -119,7 +121,7 @@ function StudyScreen({ screen: study, state }: ScreenProps<StudyState>) {
   )
 }
 
-/** A question keeps the number that `interview` gives it, however the list is sorted or filtered. */
+/** A question keeps the number that `interview` gives it, however the list is filtered. */
 function formatPosition(item: StudyItem, items: StudyItem[], { texts }: StudyState): string {
   if (isQuestion(item)) return `${item.number} of ${texts.interview.length}`
   return `${items.indexOf(item) + 1} of ${items.length}`
@@ -132,36 +134,31 @@ function countStatuses(items: StudyItem[], history: PracticeHistory): string {
     .join(', ')
 }
 
-/** Headings set the top mistakes apart from the rest. */
-function ItemList({
-  items,
-  index,
-  history,
-  task,
-}: {
-  task: string | undefined
-  items: StudyItem[]
-  index: number
-  history: PracticeHistory
-}) {
+/** Groups the questions by part, unless they're one task's, and sets the top mistakes apart from the rest. */
+function listHeadings(items: StudyItem[], { task }: StudyState, parts: Subtrack[]): (string | undefined)[] {
+  if (items.some(isTopMistake))
+    return items.map((item) => (isTopMistake(item) ? 'Top five' : 'Other mistakes'))
+  if (task !== undefined) return []
+  return items
+    .filter(isQuestion)
+    .map(({ tasks }) => parts.find(({ number }) => tasks[0]?.startsWith(`${number}.`))?.title)
+}
+
+function ItemList({ study, parts }: { study: StudyState; parts: Subtrack[] }) {
+  const { items, index } = getStudyList(study)
   const { paint, symbols } = useTheme()
   const glyphs = {
     missed: paint('bad', symbols.failed),
     unrated: paint('quiet', symbols.empty),
     known: paint('good', symbols.passed),
   }
-  const titles = items.map(
-    (item) =>
-      `${isQuestion(item) ? ` ${glyphs[getQuestionStatus(item, history)]}` : ''} ${getTitle(item, task)}`,
-  )
-  const topCount = items.filter(isTopMistake).length
-  if (topCount === 0) return <SelectList items={titles} selected={index} />
-  const others = titles.slice(topCount)
-  const rows = [
-    { heading: 'Top five' },
-    ...titles.slice(0, topCount),
-    ...(others.length === 0 ? [] : [{ heading: 'Other mistakes' }, ...others]),
-  ]
+  const headings = listHeadings(items, study, parts)
+  const rows = items.flatMap((item, position): ListRow[] => {
+    const glyph = isQuestion(item) ? ` ${glyphs[getQuestionStatus(item, study.history)]}` : ''
+    const row = `${glyph} ${getTitle(item, study.task)}`
+    const heading = headings[position]
+    return heading && heading !== headings[position - 1] ? [{ heading }, row] : [row]
+  })
   return <SelectList items={rows} selected={index} />
 }
 

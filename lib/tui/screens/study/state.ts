@@ -8,6 +8,7 @@ import { getDebrief, getReport } from '../run/state.ts'
 import type { TaskState } from '../task/state.ts'
 import {
   isAboutTask,
+  isQuestion,
   isTopMistake,
   matchesQuery,
   ownComparison,
@@ -54,7 +55,7 @@ export type StudyAction =
   | { kind: 'study-rated'; history: PracticeHistory }
   | { kind: 'study-measured'; measurement: Measurement | undefined }
 
-/** Opens on the item that the task's result points to. Otherwise, each tab keeps its selection from `last`. */
+/** Opens on the item that the task's result points to. Otherwise, most tabs keep their selection from `last`. */
 export function openStudy(
   texts: StudyTexts,
   history: PracticeHistory,
@@ -69,7 +70,9 @@ export function openStudy(
   if (question) related.interview = question
   if (getDebrief(task?.run)) related.comparisons = ownComparison
   const isOpenedDirectly = tab === 'mistakes' && mistake !== undefined
-  const selected = { ...last?.selected, ...related }
+  // The questions open on the one that should be practiced next.
+  const { interview: _, ...kept } = last?.selected ?? {}
+  const selected = { ...kept, ...related }
   return {
     texts,
     history,
@@ -103,7 +106,7 @@ function reduceStudy(state: StudyState, action: StudyAction): StudyState {
     case 'study-search':
       return { ...state, query: action.query, focus: action.focus }
     case 'study-rated': {
-      // A rating reorders the list, and the next sitting should start at its top.
+      // Without a selection, the list points to the question that should be practiced next.
       const { interview: _, ...selected } = state.selected
       return { ...state, history: action.history, selected }
     }
@@ -117,12 +120,11 @@ export function getStudyList({ texts, history, tab, task, query, selected }: Stu
   const items = listItems(texts, tab, history)
     .filter((item) => (task === undefined || isAboutTask(item, task)) && matchesQuery(item, query))
     .sort((a, b) => Number(isTopMistake(b)) - Number(isTopMistake(a)))
-  const selection = selected[tab]
+  const selection = selected[tab] ?? orderForPractice(items.filter(isQuestion), history)[0]
   return { items, index: selection ? Math.max(0, items.indexOf(selection)) : 0 }
 }
 
 function listItems(texts: StudyTexts, tab: StudyTab, history: PracticeHistory): StudyItem[] {
-  if (tab === 'interview') return orderForPractice(texts.interview, history)
   if (tab !== 'comparisons') return texts[tab]
   // Until the first pass, the learner has nothing to compare.
   return history.passedTasks.size > 0

@@ -101,7 +101,7 @@ it('opens the question that it asks', async () => {
     { question: 'Why both?' },
     { studyTexts: async () => ({ ...studyTexts, interview }) },
   )
-  expect(await press('s')).toMatch(/▸ · 1\.1 Why both\?/)
+  expect(await press('s')).toMatch(/▸ · +3\. Why both\?/)
   expect(await press('esc')).toContain('[Debrief]')
 })
 

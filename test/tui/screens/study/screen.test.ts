@@ -33,7 +33,7 @@ it('searches titles and keywords', async () => {
   const { press, session } = await renderApp()
   await press('s', '/')
   session.paste('FLOODING both')
-  expect(await press()).toMatch(/▸ · \S+ Why both.*Question 3 of 3/s)
+  expect(await press()).toMatch(/▸ · +3\. Why both.*Question 3 of 3/s)
   expect(await press()).not.toMatch(/Why (flood|gossip)/)
   expect(await press('q', 'enter')).toContain('Nothing is selected.')
   expect(await press('backspace', 'enter', 'esc', 'esc')).toMatch(/Why flood.*Question 3 of 3/s)
@@ -149,4 +149,15 @@ it('starts a new search empty', async () => {
   await press('tab', '/', 'e', 'enter')
   expect(await press('esc')).toContain('/ e')
   expect(await press('/')).toContain('type to filter')
+})
+
+const afterPassing = (...tasks: string[]): Partial<TuiServices> => ({
+  readPracticeHistory: () => ({ ratings: new Map(), passedTasks: new Set(tasks) }),
+})
+
+it("lists the questions by part, but practices a passed task's first", async () => {
+  const { press, session } = await renderApp(afterPassing('2.1'))
+  expect(await press('s')).toMatch(/Naive broadcast.*1\. Why flood.*Gossip protocol.*▸ · +2\. .*3\. /s)
+  await press('enter')
+  expect(inspect(session).practice?.sitting.questions.map(({ number }) => number)).toEqual([2, 3, 1])
 })
