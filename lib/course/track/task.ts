@@ -29,3 +29,9 @@ const optionalParts = [0, 5]
 export function isOptional({ subtrack }: Pick<Task, 'subtrack'>): boolean {
   return optionalParts.includes(subtrack.number)
 }
+
+/** Whether two of these task numbers are in the same part, so that their programs are worth comparing. */
+export function hasComparableTasks(numbers: ReadonlySet<string>): boolean {
+  const parts = new Set([...numbers].map((number) => number.split('.')[0]))
+  return parts.size < numbers.size
+}

@@ -4,7 +4,7 @@ import { findFeaturedQuestion, loadInterviewQuestions } from '../../course/study
 import { allTasks, loadTrack, type Track } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { solutionsFolder } from '../../course/track/solutions.ts'
-import { isOptional, type Task } from '../../course/track/task.ts'
+import { hasComparableTasks, isOptional, type Task } from '../../course/track/task.ts'
 import { getExitReason } from '../../report/exit-reason.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
@@ -30,12 +30,13 @@ type DebriefInput = {
 export async function buildDebrief(input: DebriefInput): Promise<Debrief> {
   const { task, grader, passed } = input
   const track = loadTrack()
+  const passedNow = new Set([...passed.keys(), task.number])
   const next = findNextTask(track, task, passed)
   return {
     findings: await measureFindings(input),
     question: findFeaturedQuestion(loadInterviewQuestions(findPackageRoot(), track), task)?.question ?? '',
     ...(grader.challenges?.[0] && { challenge: grader.challenges[0].slug }),
-    isComparable: 'broadcast' in grader.contract,
+    isComparable: 'broadcast' in grader.contract && hasComparableTasks(passedNow),
     completesTrack:
       track.tasks.every(({ number }) => passed.has(number) !== (number === task.number)) && !isOptional(task),
     ...(next && { next: { number: next.number, title: next.title } }),

@@ -137,7 +137,7 @@ export type Debrief = {
   challenge?: string
   /** A `Rematch`, as `--json` prints it. `outcome` is the challenge's own message, and is only displayed. */
   rematch?: { task: string; isBroken: boolean; outcome: string } | undefined
-  /** Whether `compare --mine` has a row for this task. */
+  /** Whether `compare --mine` has a row for this task, and others to compare it with. */
   isComparable: boolean
   /** Whether this pass is the first of the last required task that was left. */
   completesTrack: boolean

@@ -434,7 +434,7 @@ const routes: Record<string, string[]> = {
   solution: ['enter', 'g', 'tab', 'o'],
   study: ['s'],
   practice: ['enter', 's', 'enter'],
-  ending: ['enter', 'g', 'c', 'enter'],
+  ending: ['enter', 'g', 'c', 'end', 'enter'],
   fanout: ['enter', 'g', 'f'],
   play: ['enter', 'p'],
   challenges: ['a'],

@@ -1,4 +1,5 @@
 import { orderForPractice, type PracticeHistory } from '../../../course/study/practice-order.ts'
+import { hasComparableTasks } from '../../../course/track/task.ts'
 import type { ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
@@ -64,11 +65,12 @@ export function openStudy(
   last: StudyState | undefined,
 ): StudyState {
   const related: StudyState['selected'] = {}
+  const debrief = getDebrief(task?.run)
   const mistake = texts.mistakes.find(({ slug }) => slug === getReport(task?.run)?.mistakes[0]?.slug)
-  const question = texts.interview.find((item) => item.question === getDebrief(task?.run)?.question)
+  const question = texts.interview.find((item) => item.question === debrief?.question)
   if (mistake) related.mistakes = mistake
   if (question) related.interview = question
-  if (getDebrief(task?.run)) related.comparisons = ownComparison
+  if (debrief?.isComparable || debrief?.completesTrack) related.comparisons = ownComparison
   const isOpenedDirectly = tab === 'mistakes' && mistake !== undefined
   // The questions open on the one that should be practiced next.
   const { interview: _, ...kept } = last?.selected ?? {}
@@ -126,8 +128,7 @@ export function getStudyList({ texts, history, tab, task, query, selected }: Stu
 
 function listItems(texts: StudyTexts, tab: StudyTab, history: PracticeHistory): StudyItem[] {
   if (tab !== 'comparisons') return texts[tab]
-  // Until the first pass, the learner has nothing to compare.
-  return history.passedTasks.size > 0
+  return hasComparableTasks(history.passedTasks)
     ? [ownComparison, ...texts.comparisons]
     : [...texts.comparisons, ownComparison]
 }

@@ -161,3 +161,16 @@ it("lists the questions by part, but practices a passed task's first", async () 
   await press('enter')
   expect(inspect(session).practice?.sitting.questions.map(({ number }) => number)).toEqual([2, 3, 1])
 })
+
+it.each([
+  [['1.1'], 'study'],
+  [['0.1', '1.1', '4.3'], 'study'],
+  [['1.1', '1.2'], 'ending'],
+])("leads with the learner's own programs only if two are comparable: %j", async (tasks, screen) => {
+  const { press, session } = await renderApp({
+    ...afterPassing(...tasks),
+    getProgress: () => ({ status: 'passed', stars: 0, attempts: 1, hints: [] }),
+  })
+  await press('c', 'enter')
+  expect(inspect(session).screen).toBe(screen)
+})
