@@ -1,4 +1,5 @@
 import { calculateFanout } from '../../lib/demos/fanout/calculate.ts'
+import { runGossip } from '../../lib/demos/fanout/gossip-run.ts'
 import type { ProblemRun } from '../../lib/grading/lesson/run-problem.ts'
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import { type CheckResult, failedChecks, type Report } from '../../lib/report/report.ts'
@@ -48,6 +49,7 @@ export function fakeServices(
     studyTexts: async () => studyTexts,
     readPracticeHistory: () => ({ ratings: new Map(ratings), passedTasks: new Set() }),
     recordRating: ({ id, ...rating }) => ratings.set(id, { ...rating, at: '2026-01-01T00:00:00.000Z' }),
+    runGossip: async (gossip) => runGossip(gossip, 1),
     race: async (config) => runRaceInProcess(config),
     getFile: () => passedReport.file,
     isStarted: () => false,

@@ -23,7 +23,7 @@ export async function pauseForInput(): Promise<void> {
   })
 }
 
-async function waitUntilQuiet(): Promise<void> {
+export async function waitUntilQuiet(): Promise<void> {
   for (let count = 0; count < maxWaits; count++) {
     const before = performance.eventLoopUtilization()
     await sleep(quietMs)

@@ -24,6 +24,7 @@ import { startWatching } from '../../course/workspace/watch.ts'
 import { assertWorkspaceExists, taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { loadComparisons } from '../../demos/compare/load.ts'
 import { calculateInWorker } from '../../demos/fanout/calculate-in-worker.ts'
+import { runGossip } from '../../demos/fanout/gossip-run.ts'
 import { runRace } from '../../demos/lww/demo.ts'
 import { getReferenceStore } from '../../demos/lww/stores.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
@@ -38,7 +39,7 @@ import { recordGrading, tryToRecord } from '../../submission/record-grading.ts'
 import type { TuiServices } from '../../tui/kit/store/services.ts'
 import type { CliContext } from '../process/context.ts'
 import { openSandbox } from '../programs/open-sandbox.ts'
-import { pauseForInput } from './pause.ts'
+import { pauseForInput, waitUntilQuiet } from './pause.ts'
 import { createPlaygroundServices } from './playground.ts'
 
 type ServiceScope = { context: CliContext; track: Track; workspace: Workspace; getSandbox(): Sandbox }
@@ -188,6 +189,13 @@ function createStudyServices({ context, track, workspace, getSandbox }: ServiceS
     },
     readPracticeHistory: () => readPracticeHistory(workspace),
     recordRating: (rating) => recordRating(workspace, { ...rating, at: context.date() }),
+    async runGossip(gossip) {
+      // The run blocks this thread. The loading screen has to be drawn first, and must get the keys pressed meanwhile.
+      await waitUntilQuiet()
+      const run = runGossip(gossip, defaultSeed)
+      await waitUntilQuiet()
+      return run
+    },
     race(config) {
       const reference = getReferenceStore(track)
       return runRace(config, { lww: reference, vv: reference }, getSandbox())

@@ -24,7 +24,7 @@ export function ScrollMarkdown({ text }: { text: string }) {
   return <ScrollText resetKey={text} render={useRenderer(text)} />
 }
 
-function useMarkdownLines(text: string, width: number): string[] {
+export function useMarkdownLines(text: string, width: number): string[] {
   const theme = useTheme()
   const render = useRenderer(text)
   return useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])

@@ -6,24 +6,31 @@ import { type ScrollOptions, useScroll } from '../hooks/use-scroll.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { Lines } from './text.tsx'
 
-type ScrollViewProps = ScrollOptions & { children: ReactNode }
+type ScrollViewProps = ScrollOptions & {
+  children: ReactNode
+  /** The last rows of the content, which stay hidden until all of them are in view. */
+  unbrokenRows?: number
+}
 
 /** Fills the remaining space, and scrolls its children if they're taller. Change its `key` to return to the top. */
-export function ScrollView({ children, ...options }: ScrollViewProps) {
+export function ScrollView({ children, unbrokenRows = 0, ...options }: ScrollViewProps) {
   const [ref, { height }] = useBoxSize()
   const [contentRef, content] = useBoxSize()
   const visibleRows = countVisibleRows(content.height, height)
   const first = useScroll(content.height, visibleRows, options)
+  const below = content.height - first - visibleRows
+  const wouldBreak = below > 0 && below < unbrokenRows && unbrokenRows <= visibleRows
+  const heldRows = wouldBreak ? unbrokenRows - below : 0
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
-      <Box flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
+      <Box flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden" marginBottom={heldRows}>
         <Box ref={contentRef} flexDirection="column" flexShrink={0} minHeight="100%" marginTop={-first}>
           {children}
         </Box>
       </Box>
       {/* A screen reader gets all of the content. */}
       <Box aria-hidden flexDirection="column" flexShrink={0}>
-        <OverflowMarker above={first} below={content.height - first - visibleRows} />
+        <OverflowMarker above={first} below={below + heldRows} />
       </Box>
     </Box>
   )

@@ -11,6 +11,7 @@ import type { TaskSections } from '../../../course/track/task-sections.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import type { Comparison, ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import type { FanoutQuery, FanoutResults } from '../../../demos/fanout/calculate.ts'
+import type { GossipRun } from '../../../demos/fanout/gossip-run.ts'
 import type { RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { TableProgram, TableRun } from '../../../demos/table-run.ts'
@@ -52,6 +53,8 @@ export type TuiServices = {
   readPracticeHistory(): PracticeHistory
   /** Returns once the rating is on disk. */
   recordRating(rating: Rating): void
+  /** Simulates plain gossip with the default seed. */
+  runGossip(gossip: PlainGossip): Promise<GossipRun>
   /** Runs the lost write demo on the reference stores. */
   race(config: RaceConfig): Promise<LwwDemo>
   /** The learner's file, as an absolute path. */

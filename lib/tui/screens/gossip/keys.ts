@@ -18,12 +18,13 @@ import {
 import type { AppState } from '../../kit/store/state.ts'
 import { bindPage } from '../task/bindings.ts'
 import { getOpenAnswer } from '../task/state.ts'
-import { type GossipState, getLastRound, gossipSlot } from './state.ts'
+import { type GossipPlayback, type GossipState, getLastRound, gossipSlot } from './state.ts'
 
 const { send } = gossipSlot
 
-export function getGossipKeymap(screen: GossipState, state: AppState): Keymap {
-  const { isPlaying } = screen
+export function getGossipKeymap({ playback }: GossipState, state: AppState): Keymap {
+  if (playback === undefined) return { bindings: [back, ...appKeys] }
+  const { isPlaying } = playback
   const { isScreenReader, stack } = state
   const bindings = [
     bindPair('step', (by) => send({ kind: 'gossip-step', by }), 'step'),
@@ -38,11 +39,11 @@ export function getGossipKeymap(screen: GossipState, state: AppState): Keymap {
     scrollPages,
     ...appKeys,
   ]
-  return addNextStep({ bindings }, findNextStep(screen, state))
+  return addNextStep({ bindings }, findNextStep(playback, state))
 }
 
 /** Only a prediction's run has a next step. */
-function findNextStep({ gossipRun, round }: GossipState, state: AppState): KeyBinding | undefined {
+function findNextStep({ gossipRun, round }: GossipPlayback, state: AppState): KeyBinding | undefined {
   if (!getOpenAnswer(state, { kind: 'gossip', ...gossipRun.gossip })) return undefined
   if (round === getLastRound(gossipRun)) return bindPage('Goal')
   return bindSkipToAnswer(send({ kind: 'gossip-step', by: Infinity }))

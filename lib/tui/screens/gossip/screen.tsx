@@ -1,6 +1,5 @@
 import { Box, Text } from 'ink'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
-import { runGossip } from '../../../demos/fanout/gossip-run.ts'
 import {
   buildGossipFrame,
   describeGossipOutcome,
@@ -13,26 +12,34 @@ import { renderAnswer } from '../../../render/print/answer-text.ts'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
+import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { getOpenAnswer } from '../task/state.ts'
-import { createRoundTicker } from './effects.ts'
+import { createGossipLoader, createRoundTicker } from './effects.ts'
 import { getGossipKeymap } from './keys.ts'
-import { type GossipState, getLastRound, gossipSlot, openGossip } from './state.ts'
+import { type GossipPlayback, type GossipState, getLastRound, gossipSlot, pushGossip } from './state.ts'
 
 export const gossipScreen = defineScreen(gossipSlot, {
   View: GossipScreen,
   getKeymap: getGossipKeymap,
   opensOn: {
-    'open-gossip': ({ nodes, fanout, loss }, { dispatch, getState }) =>
-      dispatch(openGossip(runGossip({ nodes, fanout, loss }, defaultSeed), getState())),
+    'open-gossip': ({ nodes, fanout, loss }, { dispatch }) =>
+      dispatch(pushGossip({ gossip: { nodes, fanout, loss } })),
   },
-  effects: [createRoundTicker],
+  effects: [createGossipLoader, createRoundTicker],
 })
 
 /** The rule, a blank line, the headline and the headings. A narrow window has one more, which still keeps the round in view. */
 const linesAboveRounds = 5
 
-function GossipScreen({ screen, state }: ScreenProps<GossipState>) {
-  const { gossipRun, round } = screen
+function GossipScreen({ screen: { playback }, state }: ScreenProps<GossipState>) {
+  const { symbols } = useTheme()
+  if (playback === undefined)
+    return (
+      <Screen title="Push gossip">
+        <Text> Running the simulation{symbols.ellipsis}</Text>
+      </Screen>
+    )
+  const { gossipRun, round } = playback
   const hasEnded = round === getLastRound(gossipRun)
   const answer =
     hasEnded && gossipRun.seed === defaultSeed
@@ -44,7 +51,7 @@ function GossipScreen({ screen, state }: ScreenProps<GossipState>) {
       <Box flexDirection="column" flexGrow={1} flexBasis={0} paddingX={1}>
         {state.isScreenReader ? (
           <Text>
-            {describeScreen(screen)}
+            {describeScreen(playback)}
             {answer && `\nAnswer to the prediction: ${answer.text}`}
           </Text>
         ) : (
@@ -58,7 +65,7 @@ function GossipScreen({ screen, state }: ScreenProps<GossipState>) {
   )
 }
 
-function describeScreen({ gossipRun, round }: GossipState): string {
+function describeScreen({ gossipRun, round }: GossipPlayback): string {
   const table = describeFrame(buildGossipFrame(gossipRun, round))
   return [describeGossipRule(gossipRun), table, ...describeGossipOutcome(gossipRun)].join(' ')
 }

@@ -1,29 +1,44 @@
 import { type GossipRun, runGossip } from '../../../demos/fanout/gossip-run.ts'
+import type { PlainGossip } from '../../../rules/grader/grader.ts'
 import { createSlot } from '../../kit/store/slot.ts'
-import type { AppState, ScreenState } from '../../kit/store/state.ts'
+import type { AppState } from '../../kit/store/state.ts'
 
-/** `round` is the last one on display. */
-export type GossipState = { gossipRun: GossipRun; round: number; isPlaying: boolean }
+export type GossipPlayback = {
+  gossipRun: GossipRun
+  /** The last round on display. */
+  round: number
+  isPlaying: boolean
+}
+
+/** `playback` is undefined while the run is being simulated. */
+export type GossipState = { gossip: PlainGossip; playback?: GossipPlayback | undefined }
 
 type GossipAction =
   | { kind: 'gossip-play' | 'gossip-tick' | 'gossip-seed' }
   | { kind: 'gossip-step'; by: number }
 
-export const gossipSlot = createSlot('gossip', reduceGossip)
+export const gossipSlot = createSlot<GossipState, GossipAction>('gossip', ({ playback }, action) => ({
+  playback: playback && { ...playback, ...reducePlayback(playback, action) },
+}))
 
 export const getLastRound = ({ rounds }: GossipRun) => rounds.length - 1
 
 /** A screen reader has no playback, so it starts at the end. */
-export function openGossip(gossipRun: GossipRun, { isScreenReader }: AppState) {
-  const round = isScreenReader ? getLastRound(gossipRun) : 0
-  const closePrevious = (stack: ScreenState[]) => stack.filter((screen) => !gossipSlot.is(screen))
-  return gossipSlot.push({ gossipRun, round, isPlaying: !isScreenReader }, closePrevious)
+export function startPlayback(gossipRun: GossipRun, { isScreenReader }: AppState): GossipPlayback {
+  return { gossipRun, round: isScreenReader ? getLastRound(gossipRun) : 0, isPlaying: !isScreenReader }
 }
 
-function reduceGossip(
-  { gossipRun, round, isPlaying }: GossipState,
+/** Closes any earlier run. */
+export const pushGossip = (opened: GossipState) =>
+  gossipSlot.push(opened, (stack) => stack.filter((screen) => !gossipSlot.is(screen)))
+
+export const openGossip = (gossipRun: GossipRun, state: AppState) =>
+  pushGossip({ gossip: gossipRun.gossip, playback: startPlayback(gossipRun, state) })
+
+function reducePlayback(
+  { gossipRun, round, isPlaying }: GossipPlayback,
   action: GossipAction,
-): Partial<GossipState> {
+): Partial<GossipPlayback> {
   const last = getLastRound(gossipRun)
   switch (action.kind) {
     case 'gossip-play':

@@ -18,7 +18,7 @@ import {
   renderProblemTable,
 } from '../../../render/print/task-overview.ts'
 import type { Report } from '../../../report/report.ts'
-import { Markdown, ScrollMarkdown } from '../../kit/components/markdown.tsx'
+import { Markdown, ScrollMarkdown, useMarkdownLines } from '../../kit/components/markdown.tsx'
 import { Pane } from '../../kit/components/pane.tsx'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
@@ -105,10 +105,12 @@ function renderDemonstration(problem: TaskState['problem'], style: RenderOptions
   return joinParagraphs([renderProblemOutcome(run, style), events])
 }
 
-function IdeaPage({ task: { text } }: PageProps) {
+function IdeaPage({ task: { text }, width }: PageProps) {
+  const idea = text.prediction ? offerPredictionKey(text.idea, 'enter') : text.idea
+  const question = useMarkdownLines(idea.split('\n\n').at(-1) ?? '', width)
   return (
-    <ScrollView>
-      <Markdown text={text.prediction ? offerPredictionKey(text.idea, 'enter') : text.idea} />
+    <ScrollView unbrokenRows={question.length}>
+      <Markdown text={idea} />
     </ScrollView>
   )
 }

@@ -57,6 +57,20 @@ describe('the Idea page', () => {
     expect(await findOut({ kind: 'gossip', nodes: 40, fanout: 4, loss: 0 })).toMatch(/40 nodes.*fanout 4/)
   })
 
+  it('says that gossip is being simulated, and ignores Enter meanwhile', async () => {
+    const runGossip = vi.fn<TuiServices['runGossip']>(() => new Promise(() => {}))
+    const press = await openIdea({ kind: 'gossip', nodes: 40, fanout: 4, loss: 0 }, { runGossip })
+    expect(await press('enter', 'enter', 'enter')).toContain('Running the simulation')
+    expect(runGossip).toHaveBeenCalledOnce()
+  })
+
+  it("doesn't split the question between two pages", async () => {
+    const idea = `${'A paragraph.\n\n'.repeat(8)}Predict: ${'how many, '.repeat(20)}and why?`
+    const { press } = await renderApp({ readTask: () => ({ ...text, idea }) })
+    expect(await press('enter', 'shift-tab')).not.toContain('Predict')
+    expect(await press('enter')).toMatch(/Predict.*why\?/s)
+  })
+
   it('plays the problem', async () => {
     expect(await findOut({ kind: 'problem', task: '1.1' })).toContain('1.1 The problem')
   })
