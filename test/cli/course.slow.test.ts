@@ -102,6 +102,7 @@ it('ends the track with the last pass, in whatever order the tasks were solved',
   const ending = /You passed all 19 tasks, with 2 of \d+ stars/
   expect(await expectSuccess('grade 1.1', { cwd })).toMatch(ending)
   expect(await expectSuccess('grade 1.1', { cwd })).not.toMatch(ending)
+  expect((await gradeAsJson('1.1', { cwd })).report.debrief?.completesTrack).toBe(true)
   expect(await expectSuccess('status', { cwd })).toMatch(ending)
 })
 

@@ -37,8 +37,7 @@ export async function buildDebrief(input: DebriefInput): Promise<Debrief> {
     question: findFeaturedQuestion(loadInterviewQuestions(findPackageRoot(), track), task)?.question ?? '',
     ...(grader.challenges?.[0] && { challenge: grader.challenges[0].slug }),
     isComparable: 'broadcast' in grader.contract && hasComparableTasks(passedNow),
-    completesTrack:
-      track.tasks.every(({ number }) => passed.has(number) !== (number === task.number)) && !isOptional(task),
+    completesTrack: !isOptional(task) && track.tasks.every(({ number }) => passedNow.has(number)),
     ...(next && { next: { number: next.number, title: next.title } }),
   }
 }

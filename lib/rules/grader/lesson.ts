@@ -139,7 +139,7 @@ export type Debrief = {
   rematch?: { task: string; isBroken: boolean; outcome: string } | undefined
   /** Whether `compare --mine` has a row for this task, and others to compare it with. */
   isComparable: boolean
-  /** Whether this pass is the first of the last required task that was left. */
+  /** Whether this task is required, and every other required task has passed too. */
   completesTrack: boolean
   /** The next task that the learner hasn't passed. */
   next?: { number: string; title: string } | undefined

@@ -28,10 +28,13 @@ type Attention =
 export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEffect[] {
   const { services, dispatch, getState } = store
   let activity: Activity = 'opened'
+  /** Whether a screen such as the prediction's run covered the Idea at the last save. Enter then promises the Goal. */
+  let wasPredicting = false
   const unwatchByTask = new Map<string, () => void>()
 
   function gradeSave(isTyping: boolean): void {
     activity = isTyping ? 'typing' : 'saved'
+    wasPredicting = getOpenTask(getState()).page === 'Idea' && !taskSlot.isOnTop(getState())
     // As after a key, an earlier notice such as "The file is unchanged" may stop being true.
     if (taskSlot.isOnTop(getState()) || resultSlot.isOnTop(getState())) store.notify('')
     grading.startInBackground(getOpenTask(getState()).task, 'save', sync)
@@ -78,7 +81,7 @@ export function createSaveEffects(store: AppStore, grading: TuiGrading): StoreEf
     if (resultSlot.isOnTop(getState())) return 'on-result'
     if (!taskSlot.isOnTop(getState())) return 'elsewhere'
     if (activity === 'opened' || (task.staysOnPage && !hasPassed(next))) return 'reading-task'
-    return 'awaiting-result'
+    return wasPredicting && task.page === 'Goal' ? 'reading-task' : 'awaiting-result'
   }
 
   /** A quick grading appears in one frame. A slow one shows its progress after a pause, if the learner would see it. */

@@ -86,7 +86,7 @@ function renderSuggestions(
 ) {
   const renderSuggestion = (key: string, label: string, text: string) =>
     wrapIndented(`${paint('title', key)}  ${paint('strong', padEnd(label, 11))}`, sanitize(text), width)
-  const ending = renderSuggestion('c', 'Finish', 'That completes the track. Which design should you use?')
+  const ending = renderSuggestion('c', 'Finish', 'The track is complete. Which design should you use?')
   const hasDemo = findings.kind === 'measured' && findings.demo === 'lost-write'
   const renderKey = (key: string, label: string) =>
     makeNonBreaking(`${paint('title', key)}  ${paint('strong', label)}`)

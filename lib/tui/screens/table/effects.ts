@@ -5,7 +5,7 @@ import { openGossip } from '../gossip/state.ts'
 import { restoreRun } from '../run/reduce.ts'
 import { runSlot } from '../run/slot.ts'
 import { trackSlot } from '../track/state.ts'
-import { getOwnFile, openTable, showTableRun, tableSlot } from './state.ts'
+import { getOwnFile, openTable, showsPrediction, showTableRun, tableSlot } from './state.ts'
 
 /** Runs the example only while the table is on display, because the screens above it are about the last run. */
 export function createTableLoader({ services, dispatch, getState, notify }: AppStore) {
@@ -52,7 +52,7 @@ export function createEarlierDesignLoader({ services, dispatch, getState, notify
   )
 }
 
-/** A save plays the learner's program, even if our solution was on display. */
+/** A save plays the learner's program, even if our solution was on display. It doesn't interrupt a prediction. */
 export function createTableWatcher({ services, dispatch, getState, tryOrNotify }: AppStore) {
   const replay = tableSlot.update(({ request }) => ({
     request: { ...request, isReference: false },
@@ -60,7 +60,7 @@ export function createTableWatcher({ services, dispatch, getState, tryOrNotify }
     failure: undefined,
   }))
   return createEffect(
-    () => tableSlot.find(getState())?.request.file,
+    () => !showsPrediction(getState()) && tableSlot.find(getState())?.request.file,
     (file, signal) => {
       const unwatch = tryOrNotify(() => services.watch(file, () => dispatch(replay)))
       if (unwatch) stopOnAbort(signal, unwatch)

@@ -21,7 +21,6 @@ import { toRun } from '../../kit/panes/to-run.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { openStepper, stepperSlot } from '../stepper/state.ts'
 import { bindPage } from '../task/bindings.ts'
-import { getOpenAnswer } from '../task/state.ts'
 import { openFailure } from './effects.ts'
 import {
   getOwnFile,
@@ -29,6 +28,7 @@ import {
   hasNetworkTab,
   openTable,
   showsNetwork,
+  showsPrediction,
   type TablePlayback,
   type TableState,
   tableSlot,
@@ -55,9 +55,8 @@ export function getTableKeymap(table: TableState, state: AppState): Keymap {
 
 /** Only a prediction's table has a next step. */
 function findNextStep(table: TableState, state: AppState): KeyBinding | undefined {
-  const { request, result, playback } = table
-  if (!request.isReference || !getOpenAnswer(state, { kind: 'table', task: request.task.number }))
-    return undefined
+  const { result, playback } = table
+  if (!showsPrediction(state)) return undefined
   if (result === undefined) return noNextStep
   if (playback === undefined || state.isScreenReader) return bindPage('Goal')
   const end = playback.table.rows.length

@@ -7,6 +7,8 @@ import { createViewer, type RunViewerState } from '../../../render/viewer/viewer
 import type { SavedResult } from '../../../submission/load-runs.ts'
 import type { LoadedTable, TableRequest } from '../../kit/store/services.ts'
 import { createSlot } from '../../kit/store/slot.ts'
+import type { AppState } from '../../kit/store/state.ts'
+import { getOpenAnswer } from '../task/state.ts'
 
 export type TableState = {
   request: TableRequest
@@ -108,4 +110,11 @@ export const showsNetwork = (table: TableState) => table.tab === 'Network' && ha
 /** The program on display, if it's the learner's. */
 export function getOwnFile({ result }: TableState): string | undefined {
   return result?.kind === 'loaded' && result.program.kind === 'own' ? result.program.file : undefined
+}
+
+/** Whether the table plays the run that the open task's prediction asks about. */
+export function showsPrediction(state: AppState): boolean {
+  const request = tableSlot.find(state)?.request
+  if (!request?.isReference) return false
+  return getOpenAnswer(state, { kind: 'table', task: request.task.number }) !== undefined
 }

@@ -137,7 +137,7 @@ describe('the ending', () => {
 
   it('follows the ending after the last pass', async () => {
     const { press } = await renderPass({ isComparable: false, completesTrack: true }, { compare })
-    expect(await press()).toContain('completes the track')
+    expect(await press()).toContain('The track is complete')
     expect(await press('c', 'enter')).toContain('[Broadcast cost]')
     const progress = await press('shift-tab')
     expect(progress).toContain('You passed all 19 tasks, with 0 of 19 stars.')

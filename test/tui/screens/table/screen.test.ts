@@ -95,6 +95,16 @@ it("replays the learner's program on a save, and stays open after an error", asy
   expect(await save()).toContain('broadcast 7')
 })
 
+it("keeps a prediction's run after a save, and continues to the Goal", async () => {
+  const service = vi.fn(runTable)
+  const { press, save, session } = await renderWatched({ runTable: service })
+  await press('enter', 'shift-tab', 'enter')
+  await save()
+  await press('enter', 'enter')
+  expect(service).toHaveBeenCalledOnce()
+  expect(inspect(session)).toMatchObject({ screen: 'task', task: { page: 'Goal' } })
+})
+
 it('offers a failed grading only for the program that it graded', async () => {
   const findCurrentFailure = vi.fn<TuiServices['findCurrentFailure']>(async () => ({
     report: violatedReport,
