@@ -48,7 +48,7 @@ describe.each(tasks)('task $number', (task) => {
     expect(trace.plan.operations.filter(({ body }) => !(body.type in contract))).toEqual([])
   })
 
-  it('has a measured debrief that prints its interview question, even with every star missed', async () => {
+  it('has a measured debrief that leads to its interview question, even with every star missed', async () => {
     const grader = await loadGrader(findPackageRoot(), task)
     // `dev check` runs the other scenarios.
     const runs = planRuns(grader, 1).filter(({ scenario }) =>
@@ -62,6 +62,6 @@ describe.each(tasks)('task $number', (task) => {
     expect(reportSchema.safeParse(report).error).toBeUndefined()
     const checks = report.checks.map((check) => ({ ...check, status: check.required ? 'passed' : 'failed' }))
     const lines = renderBriefReport({ ...report, checks } as Report, style)
-    expect(lines.join('\n')).toMatch(/^Interview +(?!npx)\S/m)
+    expect(lines.join('\n')).toMatch(/^Interview +\S/m)
   })
 })

@@ -8,24 +8,32 @@ import { formatSummaryWithCommand } from '../wording/commands.ts'
 import { renderDebriefTable } from '../wording/debrief-table.ts'
 import { formatPassStands } from '../wording/verdict-wording.ts'
 
-/** Leaves one row of a 24-row terminal for the prompt. */
-const visibleLines = 23
+/** Output that goes to a pipe or a file is laid out for a terminal of this height. */
+const defaultHeight = 24
 
-/** A passing report, below its `verdict` lines. If those would scroll out of view, it ends with them too. */
+/**
+ * A passing report, below its `verdict` lines. If it's taller than the terminal, it suggests only three commands. If
+ * the verdict still scrolls out of view, the report ends with it too.
+ */
 export function renderDebrief(
   verdict: string[],
   report: Report,
   debrief: Debrief,
-  style: RenderOptions,
+  { height = Infinity, ...style }: RenderOptions & { height?: number },
 ): string[] {
-  const lines = joinParagraphs([
+  // The shell's prompt takes a row too.
+  const fits = (lines: string[]) => lines.length < (Number.isFinite(height) ? height : defaultHeight)
+  const body = joinParagraphs([
     verdict,
     renderNotes(report, style),
     ...renderFindings(debrief, style),
     renderMissedStars(report, style),
-    renderLinks(report, debrief, style),
   ])
-  return lines.length > visibleLines ? joinParagraphs([lines, verdict]) : lines
+  const links = renderLinks(report, debrief, style)
+  const full = joinParagraphs([body, links.full])
+  if (fits(full)) return full
+  const short = joinParagraphs([body, links.short])
+  return fits(short) ? short : joinParagraphs([short, verdict])
 }
 
 export function renderNotes(report: Report, { width, paint }: RenderOptions): string[] {
@@ -77,7 +85,7 @@ function renderLinks(
   report: Report,
   { challenge, question, isComparable, next }: Debrief,
   { width, paint }: RenderOptions,
-): string[] {
+) {
   const link = (label: string, command: string, text?: string) => {
     const prefix = paint('strong', padEnd(label, 11))
     const painted = paint('accent', localizeCommands(`npx workbench ${command}`))
@@ -86,15 +94,23 @@ function renderLinks(
       : [...wrapIndented(prefix, text, width), ' '.repeat(11) + painted]
   }
   const { task } = report
-  const hint = listMissedStars(report).some(({ status }) => status === 'failed')
-    ? link('Star hint', `hint ${task}`)
-    : []
-  return [
-    ...hint,
-    ...(challenge ? link('Challenge', `play ${task} --challenge`) : []),
-    ...link('Solutions', `solution ${task}`),
-    ...(question === '' ? [] : link('Interview', `interview --task ${task}`, question)),
-    ...(isComparable ? link('Compare', 'compare --mine') : []),
-    ...(next ? link('Next', `show ${next.number}`, `${next.number} ${next.title}`) : []),
-  ]
+  const hasMissedStar = listMissedStars(report).some(({ status }) => status === 'failed')
+  const hint = hasMissedStar ? link('Star hint', `hint ${task}`) : []
+  const solutions = link('Solutions', `solution ${task}`)
+  const interview = `interview --task ${task}`
+  return {
+    full: [
+      ...hint,
+      ...(challenge ? link('Challenge', `play ${task} --challenge`) : []),
+      ...solutions,
+      ...(question === '' ? [] : link('Interview', interview, question)),
+      ...(isComparable ? link('Compare', 'compare --mine') : []),
+      ...(next ? link('Next', `show ${next.number}`, `${next.number} ${next.title}`) : []),
+    ],
+    short: [
+      ...(hasMissedStar ? hint : solutions),
+      ...(question === '' ? [] : link('Interview', interview)),
+      ...(next ? link('Next', `show ${next.number}`) : []),
+    ],
+  }
 }

@@ -5,22 +5,30 @@ import { renderBriefReport } from '../../../lib/render/print/brief-report.ts'
 import { reportSchema } from '../../../lib/report/report-schema.ts'
 import { debrief, debriefedReport } from '../../tui/fakes.ts'
 
-function render(changes: object): string {
+function render(changes: object, height = Infinity): string {
   const findings = { ...debrief.findings, ...changes }
   const report = reportSchema.parse({ ...debriefedReport, debrief: { ...debrief, findings } })
-  return renderBriefReport(report, { width: 80, paint: paintPlain, symbols: unicodeSymbols, base: '/' }).join(
-    '\n',
-  )
+  return renderBriefReport(report, {
+    width: 80,
+    paint: paintPlain,
+    symbols: unicodeSymbols,
+    base: '/',
+    height,
+  }).join('\n')
 }
 
-it('keeps every link, and repeats the verdict only if it would scroll out of view', () => {
-  expect(render({})).toMatch(/Solutions.*Why flood.*Compare.*Next/s)
+const createTable = (rows: number) => ({ columns: [{ heading: 'nodes' }], rows: Array(rows).fill([25]) })
+
+it('suggests only three commands if the report would be taller than the terminal', () => {
+  const table = createTable(11)
+  expect(render({ table }, 40)).toMatch(/Solutions.*Why flood.*Compare.*Next/s)
+  expect(render({ table })).toMatch(/Still breaks.*\n\nSolutions.*\nInterview.*\nNext.*$/)
+  expect(render({ table }).split('\n')).toHaveLength(23)
+})
+
+it('repeats the verdict only if it would scroll out of view', () => {
   expect(render({}).match(/passed/gi)).toHaveLength(1)
-  const table = { columns: [{ heading: 'nodes' }], rows: Array(12).fill([25]) }
-  expect(render({ table })).toMatch(
-    /\n\nYou sent.*\n\n +nodes\n( +25\n)+No faults\.\n\nStill breaks.*\n\nSolutions/,
-  )
-  expect(render({ table })).toMatch(/Why flood.*Compare.*Next.*passed/is)
+  expect(render({ table: createTable(12) })).toMatch(/Next.*passed/is)
 })
 
 it('reads a report that version 1.2.0 saved without a method', () => {
