@@ -1,4 +1,5 @@
 import { bind, bindPair, type Keymap, unless } from '../../kit/keys/keymap.ts'
+import { bindNextStep } from '../../kit/keys/next-step.ts'
 import { appKeys, scrolling } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { bindEdit, bindGrade, bindNextTask } from '../task/bindings.ts'
@@ -21,6 +22,8 @@ export function getSolutionKeymap(
   )
   return {
     bindings: [
+      // The action list already has a row for Esc.
+      bindNextStep(close.intent, '', 'result'),
       switchDesign,
       close,
       bindNextTask(task, state),

@@ -3,7 +3,7 @@ import type { CheckResult, Report } from '../../../../lib/report/report.ts'
 import type { Debrief } from '../../../../lib/rules/grader/lesson.ts'
 import type { TuiServices } from '../../../../lib/tui/kit/store/services.ts'
 import { ownComparison } from '../../../render/own-comparison.ts'
-import { debrief, debriefedReport, gradeEvents } from '../../fakes.ts'
+import { debrief, debriefedReport, fakeServices, gradeEvents } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { track } from '../../track.ts'
 import { studyTexts } from '../study/texts.ts'
@@ -77,6 +77,17 @@ it('opens our solution, and each of the other designs', async () => {
   expect(await press('tab')).toMatch(/▸tree.*tree\.js.*other = 3/s)
   expect(await press('tab')).toContain('ours = 2')
   expect(await press('esc')).toContain('[Debrief]')
+})
+
+it('pages through a solution with Enter, and then returns to the debrief', async () => {
+  const revealSolution: TuiServices['revealSolution'] = (task) => {
+    const { own, designs } = fakeServices().revealSolution(task)
+    return { own, designs: [{ ...designs[0], source: `${'step()\n'.repeat(25)}finish()` }] }
+  }
+  const { press } = await renderPass({}, { revealSolution })
+  expect(await press('o')).toContain('enter more')
+  expect(await press('enter')).toContain('finish()')
+  expect(await press('enter')).toContain('[Debrief]')
 })
 
 it('offers a key for its demo, which returns to the debrief', async () => {
