@@ -55,6 +55,8 @@ export type KeyBinding = {
   isPinned?: boolean
   /** The row in the action list, without a final period. */
   description?: string
+  /** The row in the help, if the key table's is too general for this screen. */
+  help?: string | undefined
   /** Use a function if the intent depends on which key was pressed. */
   intent: Intent | ((key: KeyName) => Intent)
   /** An unavailable binding leaves the footer. Its intent is a notice that gives the reason. */

@@ -10,6 +10,7 @@ import { createSlot } from '../../kit/store/slot.ts'
 import { uncover } from '../../kit/store/state.ts'
 import { playSlot } from '../playground/reduce.ts'
 import { showsRun } from '../result/state.ts'
+import { stepperSlot } from '../stepper/state.ts'
 import { listRunGlyphs, listStatusGlyphs, renderHelp } from './text.ts'
 
 /** These go below the glyphs, so that the help fits 24 rows. */
@@ -34,9 +35,9 @@ function HelpScreen({ state, getCoveredKeymap }: OverlayProps<object>) {
     .map(([name, { keys, help }]) => ({
       isGlobal: globalMeanings.includes(name),
       label: theme.paint('title', formatKeys(keys, theme.symbols)),
-      text: help,
+      text: bindings.find(({ meaning }) => meaning === name)?.help ?? help,
     }))
-  const hasRun = showsRun(uncover(state)) || playSlot.find(state)
+  const hasRun = showsRun(uncover(state)) || stepperSlot.isOnTop(uncover(state)) || playSlot.find(state)
   const glyphs = [...listStatusGlyphs(theme), ...(hasRun ? listRunGlyphs(theme) : [])]
   const left = keys.filter(({ isGlobal }) => !isGlobal)
   const right = [...glyphs, { label: '', text: '' }, ...keys.filter(({ isGlobal }) => isGlobal)]

@@ -1,3 +1,4 @@
+import type { KeyMeaning } from '../../kit/keys/key-table.ts'
 import {
   bind,
   bindAction,
@@ -20,6 +21,15 @@ import {
 } from './state.ts'
 
 const { send } = stepperSlot
+
+const help: Partial<Record<KeyMeaning, string>> = {
+  open: "Go to a variable's last change",
+  move: 'Previous or next event',
+  step: "Step through this node's events",
+  page: 'Scroll the code or a variable',
+  ends: 'First or last event',
+  nextValue: 'Show the next variable in full',
+}
 
 export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap {
   const { entries, index, variable, code } = stepper
@@ -77,6 +87,6 @@ export function getStepperKeymap(stepper: StepperState, state: AppState): Keymap
       scrollPages,
       bindPair('ends', (by) => send({ kind: 'stepper-move', by: by * Infinity })),
       ...appKeys,
-    ],
+    ].map((binding) => ({ ...binding, help: binding.meaning && help[binding.meaning] })),
   }
 }

@@ -139,3 +139,10 @@ it('plays plain gossip for a task that has no cluster, and goes back to the list
   expect(await press('w')).toContain('Push gossip: 25 nodes')
   expect(await press('esc')).toContain('w propagation table')
 })
+
+it("describes the stepper's own keys in its help, on one screen", async () => {
+  const { press } = await renderApp({ runTable })
+  const help = await press('w', 'enter', '?')
+  expect(help).toMatch(/enter .*last change.*next event.*this node's events.*next variable/s)
+  expect(help).not.toMatch(/\d+ more/)
+})
