@@ -40,7 +40,7 @@ export type AppOptions = TerminalStreams & {
   gossip?: GossipRun
   env: { readonly [name: string]: string | undefined }
   /** Emits signals and uncaught errors. It's `process`, except in tests. */
-  signals: Pick<EventEmitter, 'on' | 'off'>
+  signals: Pick<EventEmitter, 'on' | 'off' | 'emit'>
 }
 
 type ExitReason =
@@ -87,6 +87,8 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
   const onError = (error: unknown) => exits.put({ kind: 'error', error })
   try {
     for (;;) {
+      // A suspended job isn't told about a resize. This makes Node.js read the window's size again.
+      options.signals.emit('SIGWINCH')
       terminal.enter()
       onResize()
       const ink = render(createElement(App, { session, theme }), {

@@ -211,6 +211,16 @@ describe.skipIf(isWindows)('under a shell with job control', () => {
     }`,
   )
 
+  it('the UI fits a window that was resized while it was suspended', async () => {
+    const env = { HARNESS: 'violated', PS1: '$ ', HISTFILE: '/dev/null' }
+    const terminal = startInTerminal('bash', ['--norc', '-i'], { columns: 100, rows: 30 }, env)
+    await terminal.pressAndWait(`"${process.execPath}" "${harness}"\r`, 'Gossip Workbench')
+    await terminal.pressAndWait(keys.ctrlZ, 'Stopped')
+    terminal.resize({ columns: 80, rows: 24 })
+    terminal.press('fg\r')
+    await terminal.waitForFrame((frame) => frame.size.columns === 80 && fitsWindow(frame, 'Gossip Workbench'))
+  })
+
   // `sh` stands in for npx, which stops at once and so hands the terminal back to the shell early.
   it.each([
     ['Ctrl-Z', 'exec'],
