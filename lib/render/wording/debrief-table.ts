@@ -14,8 +14,11 @@ export function renderDebriefTable({ table, plot }: DebriefFindings, style: Rend
   const formatted = formatDebriefTable(table)
   const lines = renderTable(formatted, style.width, style.paint)
   if (plot === undefined || style.symbols.span === '') return lines
-  const { plotted, notes } = renderPlot(table, plot, style)
-  const caption = notes.length > 0 ? wrap(style.paint('quiet', notes.join(' ')), style.width) : []
+  const { plotted, omitted } = renderPlot(table, plot, style)
+  const caption =
+    omitted.length > 0
+      ? wrap(style.paint('quiet', `The plot has no room for ${formatList(omitted)}.`), style.width)
+      : []
   const tableWidth = Math.max(
     ...renderTable(formatted, Infinity, (_, text) => text).map(({ length }) => length),
   )
@@ -33,30 +36,18 @@ function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderO
   const x = createScale(table, plot.x, plotColumns)
   const y = createScale(table, plot.y, plotRows)
   const shade = symbols.shades[1] as string
-  const cells = Array.from({ length: plotRows }, (_, row) =>
-    Array.from({ length: plotColumns }, (_, column) =>
-      row < y.limitCells && column < x.limitCells ? shade : ' ',
-    ),
-  )
-  const usedCells = new Set<string>()
-  const hidden: string[] = []
-  const offScale: string[] = []
-  for (const row of table.rows) {
-    const label = sanitize(String(row[0])).charAt(0)
-    const column = x.locate(row)
-    const line = cells[y.locate(row) ?? -1]
-    if (column === undefined || line === undefined) {
-      offScale.push(label)
-      continue
-    }
-    const cell = `${column} ${y.locate(row)}`
-    if (usedCells.has(cell)) hidden.push(label)
-    else line[column] = label
-    usedCells.add(cell)
-  }
-  const notes: string[] = []
-  if (hidden.length > 0) notes.push(`In the plot, other points cover ${formatList(hidden)}.`)
-  if (offScale.length > 0) notes.push(`The plot's scale doesn't reach ${formatList(offScale)}.`)
+  const points = table.rows
+    .filter((row) => x.locate(row) !== undefined)
+    .sort((a, b) => Number(a[plot.x.column]) - Number(b[plot.x.column]))
+    .map((row) => ({ label: getLabel(row), column: x.locate(row) ?? 0, row: y.locate(row) }))
+  const cells = Array.from({ length: plotRows }, (_, row) => {
+    const inRow = points.filter((point) => point.row === row)
+    return [
+      ...placePoints(inRow, 0, x.limitCells, row < y.limitCells ? shade : ' '),
+      ...placePoints(inRow, x.limitCells, plotColumns, ' '),
+    ]
+  })
+  const omitted = table.rows.map(getLabel).filter((label) => !cells.flat().includes(label))
   // A row is labeled with its upper edge.
   const labels = new Map([
     [plotRows - 1, y.max],
@@ -78,7 +69,20 @@ function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderO
     `${' '.repeat(margin)} ${corner}${axis.join('')}`,
     fitsMax ? ticks + x.max.padStart(margin + 2 + plotColumns - ticks.length) : ticks,
   ]
-  return { plotted, notes }
+  return { plotted, omitted }
+}
+
+const getLabel = (row: DebriefTable['rows'][number]) => sanitize(String(row[0])).charAt(0)
+
+/** The cells from column `start` up to `end`. Points that would share a cell go side by side, and keep their order. */
+function placePoints(points: { label: string; column: number }[], start: number, end: number, fill: string) {
+  const inRange = points.filter(({ column }) => column >= start && column < end)
+  let cells = ''
+  for (const [index, { label, column }] of inRange.entries()) {
+    const remaining = inRange.length - index
+    cells = cells.padEnd(Math.min(column, end - remaining) - start, fill) + label
+  }
+  return cells.padEnd(end - start, fill).slice(0, end - start)
 }
 
 /** Starts at 0, and gives the range under the limit between a fifth and two thirds of the cells. */

@@ -23,14 +23,18 @@ it('shades a point only if it is under both limits', () => {
   expect(text).toMatch(/│C *\n.* 30 │░{14}AB/)
 })
 
-it('never hides the first point, and says which others are missing', () => {
+it('puts close points side by side, in order, and on their own side of the limit', () => {
   const text = render([
-    ['A', 1, 100],
-    ['B', 1, 101],
-    ['C', 1, '> 2 s'],
+    ['A', 2, 399],
+    ['B', 1, 398],
+    ['C', 1, 402],
+    ['D', 1, 401],
   ])
-  expect(text).toContain("In the plot, other points cover B. The plot's scale doesn't reach C.")
-  expect(text).toMatch(/│░+A░/)
+  expect(text).toMatch(/│░{13}BADC/)
+})
+
+it('says which points are missing', () => {
+  expect(render([['A', 1, '> 2 s']])).toContain('The plot has no room for A.')
 })
 
 it('moves below the table in a narrow window, and is omitted for a screen reader', () => {
