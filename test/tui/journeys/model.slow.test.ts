@@ -337,7 +337,7 @@ const commands: fc.Arbitrary<Command>[] = [
       ({ screen }) => ['track', 'study', 'practice'].includes(screen),
       async (_, world) => {
         await escapeToTrack(world)
-        await press(world, 's', 'home', 'enter')
+        await press(world, 's', 'enter')
         const missed = [...world.practice.ratings].flatMap(([id, isKnown]) => (isKnown ? [] : id))
         const first = observePractice(world.session)
         assert(first)
@@ -434,7 +434,7 @@ const routes: Record<string, string[]> = {
   solution: ['enter', 'g', 'tab', 'o'],
   study: ['s'],
   practice: ['enter', 's', 'enter'],
-  ending: ['enter', 'g', 'c', 'enter'],
+  ending: ['enter', 'g', 'c', 'end', 'enter'],
   fanout: ['enter', 'g', 'f'],
   play: ['enter', 'p'],
   challenges: ['a'],

@@ -56,7 +56,7 @@ export type StudyAction =
   | { kind: 'study-rated'; history: PracticeHistory }
   | { kind: 'study-measured'; measurement: Measurement | undefined }
 
-/** Opens on the item that the task's result points to. Otherwise, each tab keeps its selection from `last`. */
+/** Opens on the item that the task's result points to. Otherwise, most tabs keep their selection from `last`. */
 export function openStudy(
   texts: StudyTexts,
   history: PracticeHistory,
@@ -72,7 +72,9 @@ export function openStudy(
   if (question) related.interview = question
   if (debrief?.isComparable || debrief?.completesTrack) related.comparisons = ownComparison
   const isOpenedDirectly = tab === 'mistakes' && mistake !== undefined
-  const selected = { ...last?.selected, ...related }
+  // The questions open on the one that should be practiced next.
+  const { interview: _, ...kept } = last?.selected ?? {}
+  const selected = { ...kept, ...related }
   return {
     texts,
     history,
