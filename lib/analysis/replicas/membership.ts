@@ -45,14 +45,15 @@ function compareMember(member: string, spec: MembershipSpec, { network, at, fail
       return isOverdue ? 'still listed' : undefined
     }
     if (state !== 'dropped') return isNamed(failure, member, observer) ? 'wrongly suspected' : undefined
-    // A playground can isolate a node, which its peers can't tell from a crash.
-    const wasPartitioned = network.partitions.some(
-      ({ from, to }) => from <= at && at < to + spec.rejoinWithinMs,
-    )
-    if (network.isLive && wasPartitioned && failure === undefined) return undefined
     const isOverdue = observer !== member && at >= since + spec.rejoinWithinMs
     return outageAt === undefined || isOverdue ? 'wrongly removed' : undefined
   }
+
+  // A playground can isolate a node, which its peers can't tell from a crash.
+  const wasPartitioned = network.partitions.some(
+    ({ from, to }) => from <= at && at < to + spec.rejoinWithinMs,
+  )
+  const isExcused = network.isLive && wasPartitioned && failure === undefined
 
   return {
     label: member,
@@ -69,7 +70,7 @@ function compareMember(member: string, spec: MembershipSpec, { network, at, fail
       return {
         state: entry.state === 'alive' ? listed : entry.state === 'suspect' ? 'suspect' : 'absent',
         isExpected,
-        mark: isExpected ? undefined : findMark(entry),
+        mark: isExpected || isExcused ? undefined : findMark(entry),
         detail: entry.incarnation > 0 && entry.state !== 'dropped' ? `#${entry.incarnation}` : undefined,
       }
     },
