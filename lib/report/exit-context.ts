@@ -8,7 +8,7 @@ import type { LoggedStackTrace, RepeatedMessage, Trace } from '../simulator/trac
 
 /** Context that a stack trace doesn't show: the message being handled, a lack of peers, a restart, or a loop's log. */
 export function describeExitContext(trace: Trace): string[] {
-  const { plan, events, end } = trace
+  const { events, end } = trace
   if (trace.messageLoop?.length) return [describeMessageLoop(trace.messageLoop)]
   if (!('node' in end) || end.node === '') return []
   const { node } = end
@@ -28,11 +28,18 @@ export function describeExitContext(trace: Trace): string[] {
     notes.push(
       `The last message it got was ${formatValue(last.body)} from ${last.src}, at ${formatTime(last.at)}.`,
     )
-  if (plan.nodes.length === 1) notes.push(`${node} is alone in this run: it has no peers.`)
-  else if (plan.topology?.[node]?.length === 0) notes.push(`${node} has no neighbors in this topology.`)
+  notes.push(...describeMissingPeers(trace))
   if (start?.kind === 'start' && start.isRestart)
     notes.push(`${node} restarted at ${formatTime(start.at)} with empty state.`)
   return [...notes, ...describeLoopLog(trace)]
+}
+
+/** Says nothing if shrinking removed the peers, because the error also happens with them. */
+export function describeMissingPeers({ plan, end }: Trace): string[] {
+  const { nodes, topology, shrunkFrom } = plan
+  if (!('node' in end) || end.node === '' || (shrunkFrom?.nodes ?? 0) > nodes.length) return []
+  if (nodes.length === 1) return [`${end.node} is alone in this run: it has no peers.`]
+  return topology?.[end.node]?.length === 0 ? [`${end.node} has no neighbors in this topology.`] : []
 }
 
 /** What a node logged as it got stuck. A retry loop often logs the very error that keeps it going. */

@@ -154,7 +154,7 @@ export const reportSchema = z.object({
     .optional(),
   /** In declaration order. */
   checks: z.array(check),
-  /** Explains the leading check, unless there's a fatal error. */
+  /** Explains the uncaught error, or else the leading check. */
   explanation: explanationSchema.optional(),
   /** At most one: the likely cause of the fatal error or, without one, of the leading check. */
   mistakes: z.array(diagnosis),

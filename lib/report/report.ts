@@ -24,9 +24,12 @@ export type RunOutcome =
   /** The program crashed, hung or, in real time, caused a storm. */
   | 'fatal'
 
-/** The failure that every view leads with, and that `explanation` is about. There's none after a fatal error. */
+/** The failure that every view leads with. There's none after a fatal error, and it's a star only in a replay. */
 export function findLeadingCheck(report: Report): CheckResult | undefined {
-  return report.fatalError === '' ? failedChecks(report)[0] : undefined
+  if (report.fatalError !== '') return undefined
+  return (
+    failedChecks(report)[0] ?? report.checks.find(({ isLeading, status }) => isLeading && status === 'failed')
+  )
 }
 
 /** Excludes stars, which can't fail a task. The leading check comes first. Traffic rules come last, because correctness matters more. */

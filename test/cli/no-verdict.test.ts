@@ -11,6 +11,7 @@ it('a run that is too heavy is an error in JUnit, and its replay exits with 3', 
   const cwd = createTempDir({ 'node.js': growingFlood })
   const junit = await runWorkbench('grade 1.1 --file node.js --reporter junit', { cwd })
   expect(junit.stdout).toMatch(/<testsuites [^>]*failures="0" errors="1"/)
+  expect(junit.stdout).toContain('<error ')
   expect((await runWorkbench('replay 1.1-line-of-5-s1001 --file node.js', { cwd })).code).toBe(3)
 })
 

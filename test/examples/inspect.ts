@@ -3,7 +3,7 @@ import type { ExampleProgram } from '../../lib/authoring/audit/verify-programs.t
 import { sum } from '../../lib/common/collections.ts'
 import { formatBytes, formatNumber } from '../../lib/common/format.ts'
 import { starsFile } from '../../lib/course/track/solutions.ts'
-import { createCrashCheck } from '../../lib/render/wording/crash-check.ts'
+import { createCrashCheck } from '../../lib/report/crash-check.ts'
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import { failedChecks } from '../../lib/report/report.ts'
 import { isGeneratedPlan } from '../../lib/rules/grader/planned-runs.ts'

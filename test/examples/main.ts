@@ -1,20 +1,25 @@
 // Runs `dev check` on one seed, and applies inspect.ts to the same gradings, so that no program is graded twice.
 // Usage: npm run examples -- [--task 1.5] [--counts <file>]
+
 import { writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
-import { parseArgs } from 'node:util'
+import { isDeepStrictEqual, parseArgs } from 'node:util'
 import { setFlagsFromString } from 'node:v8'
 import { runDevCheck } from '../../lib/authoring/audit/dev-check.ts'
 import type { ExampleProgram } from '../../lib/authoring/audit/verify-programs.ts'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { replay } from '../../lib/grading/grade/replay.ts'
 import { paintPlain } from '../../lib/render/format/paint.ts'
 import { unicodeSymbols } from '../../lib/render/format/symbols.ts'
 import { renderDevCheck } from '../../lib/render/print/dev-check-text.ts'
 import type { GradeEvent } from '../../lib/report/grade-event.ts'
+import type { Report } from '../../lib/report/report.ts'
 import { jitFlags } from '../../lib/runtime/sandbox/jit-flags.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import type { Plan } from '../../lib/simulator/trace/plan.ts'
+import { describeLead, getOfferedRun } from '../support/lead.ts'
 import { selectTasks } from '../support/select-tasks.ts'
 import { listInspections } from './inspect.ts'
 
@@ -25,12 +30,36 @@ const root = findPackageRoot()
 const tasks = selectTasks(values.task ?? [])
 const inspections: { file: string; claim: string; holds: boolean; message: string }[] = []
 
+/** What each mistake's report leads with, and the plan that a workspace would save for its replay. */
+const offeredReplays: { program: ExampleProgram; report: Report; plan: Plan | undefined }[] = []
+
+async function inspectReplays(): Promise<void> {
+  for (const { program, report, plan } of offeredReplays) {
+    const options = { ...program, seed: 1, sandbox, now: () => 0 }
+    // Without a saved plan, a replay repeats the whole grading.
+    for (const saved of process.env.ALL_PROGRAMS === '1' ? [plan, undefined] : [plan]) {
+      const replayed = await replay(options, getOfferedRun(report), saved)
+      const leads = [report, replayed.report].map(describeLead)
+      const file = path.relative(root, program.file)
+      const holds = isDeepStrictEqual(leads[0], leads[1])
+      inspections.push({
+        file,
+        claim: 'the replay repeats the report',
+        holds,
+        message: JSON.stringify(leads),
+      })
+    }
+  }
+}
+
 /** Records each claim's first error, because throwing it would end the grading. */
 function observe(program: ExampleProgram) {
   const file = path.relative(root, program.file)
   const pending = listInspections(program)
   const errors = new Map<string, string>()
   return (event: GradeEvent) => {
+    if (event.kind === 'done' && program.kind === 'mistake')
+      offeredReplays.push({ program, report: event.report, plan: event.featuredRun?.plan })
     for (const { claim, onEvent } of pending) {
       try {
         if (!errors.has(claim)) onEvent(event)
@@ -46,7 +75,9 @@ function observe(program: ExampleProgram) {
 setFlagsFromString(jitFlags.join(' '))
 const sandbox = new Sandbox(path.join(root, 'dist'), Math.min(availableParallelism(), 4))
 const options = { root, track: loadTrack(root), tasks, seeds: 1, sandbox, now: () => 0, observe }
-const report = await runDevCheck(options).finally(() => sandbox.close())
+const report = await runDevCheck(options)
+  .finally(inspectReplays)
+  .finally(() => sandbox.close())
 
 /** An entry passes if all its boolean fields are true. */
 function hasFailed(entry: object): boolean {

@@ -71,6 +71,7 @@ export function fakeServices(
       ],
     }),
     lastResult: () => undefined,
+    replayStar: async (report) => ({ report }),
     reproduceRun: async () => undefined,
     isCurrent: async () => true,
     watchRecord: () => () => {},

@@ -5,6 +5,7 @@ import type { CodeLine, RecordedCall } from '../../runtime/program/code-recordin
 import type { CallIndex } from './calls.ts'
 import { type IndexedLine, listSkippedRanges, maxLineLength } from './source-index.ts'
 import { removesSubject, type Subject } from './subject.ts'
+import { findThrowSite } from './throw-site.ts'
 import { annotateCall, describeCall, describeTimer } from './wording.ts'
 
 const maxNotesPerLine = 4
@@ -29,11 +30,15 @@ function buildExcerpt(call: RecordedCall, subject: Subject, calls: CallIndex): C
   const { source, recording } = calls
   const timer = calls.firedTimer(call)
   const timerLine = timer?.line && source.get(timer.line)
-  const keyLine = subject.isLate && timerLine ? timerLine : findKeyLine(call, subject, calls)
+  const thrown = findThrowSite(calls)
+  const errorLine = thrown?.call === call ? thrown.line : undefined
+  const keyLine = errorLine ?? (subject.isLate && timerLine ? timerLine : findKeyLine(call, subject, calls))
   if (keyLine === undefined) return undefined
   const ran = source.expand(call.lines)
   const functions = source.listFunctions(call)
-  const notes = annotateCall(call, calls, subject).filter(({ kind }) => kind !== 'value')
+  // Any value may be the one that caused an error.
+  const notes = annotateCall(call, calls, subject).filter(({ kind }) => errorLine || kind !== 'value')
+  if (errorLine) notes.unshift({ line: errorLine, text: 'threw here', kind: 'effect' })
 
   // In `node.every(200, round)`, the interval is part of the handler, although it's outside the function.
   if (timer && timerLine && !ran.has(timerLine)) {

@@ -3,6 +3,7 @@ import type { ExplainedEvent, Explanation, NodeChange } from '../../report/expla
 import { getFailureHeading } from '../../report/failure-heading.ts'
 import type { CheckResult, Diagnosis } from '../../report/report.ts'
 import { addSlipToExplanation } from '../../report/slip.ts'
+import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findCauseStep } from '../../rules/checks/steps.ts'
 import type { RecordedCall, RecordedCode } from '../../runtime/program/code-recording.ts'
@@ -23,7 +24,8 @@ export const maxRecordedEvents = 6000
 const maxEventsToReachCause = 20_000
 
 /** How many events to record. The code of the blamed event is worth a longer wait. */
-export function getRecordingLimit({ steps = [] }: CheckResult): number {
+export function getRecordingLimit({ id, steps = [] }: CheckResult): number {
+  if (id === crashCheckId) return maxEventsToReachCause
   const causeId = findCauseStep(steps)?.eventId ?? 0
   const needsMore = causeId >= maxRecordedEvents && causeId < maxEventsToReachCause
   return needsMore ? maxEventsToReachCause : maxRecordedEvents
@@ -60,7 +62,8 @@ export function explainFailure(
   const joined = joinMessages(entries, opening, subject, run)
   const events = joined.map(({ event }) => prioritizeEvent(dateCode(event), subject, run))
   const explanation = {
-    title: getFailureHeading(check),
+    // An error's own text comes first.
+    title: check.id === crashCheckId ? '' : getFailureHeading(check),
     headline: check.message,
     isStar: !check.required,
     picture: buildPicture(check, subject, events, run),

@@ -4,6 +4,7 @@ import type { CallIndex } from './calls.ts'
 import { findRemoval } from './related-call.ts'
 import { hasNoHandler } from './stray-messages.ts'
 import { editsOtherLink, type Subject } from './subject.ts'
+import { findThrowSite } from './throw-site.ts'
 
 /** Which calls an explanation shows. */
 export type CallSelection = {
@@ -27,7 +28,8 @@ export function selectCalls(subject: Subject, calls: CallIndex): CallSelection {
     // A check may blame the receiver of a message that it cites.
     const blamesReceiver =
       step === cause && step.kind === 'send' && step.node !== undefined && step.node === step.link?.to
-    if (step.at >= until) byStep.push(undefined)
+    if (step === cause && calls.run.trace.end.kind === 'threw') byStep.push(findThrowSite(calls)?.call)
+    else if (step.at >= until) byStep.push(undefined)
     else if (own && !blamesReceiver) byStep.push(own)
     else byStep.push(findStandIn(step, byStep, subject, calls))
   }

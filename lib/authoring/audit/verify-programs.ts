@@ -188,9 +188,7 @@ async function verifyBuggy(audit: TaskAudit, file: string): Promise<BuggyProgram
     }
   }
   const gradeOptions = { ...getGradeOptions(audit, file, 1), onEvent }
-  // A detector needs neither shrinking nor reruns, which are slow.
-  const hasDetector = grader.mistakes.some((mistake) => mistake.slug === slug)
-  const { report } = await (hasDetector ? gradeRuns(gradeOptions, planRuns(grader, 1)) : grade(gradeOptions))
+  const { report } = await grade(gradeOptions)
   const failed = report.verdict !== 'passed'
   const diagnoses = getMistakeSlugs(report)
   onProgram(`${task.number} ${slug}`)

@@ -1,12 +1,13 @@
 import { sanitize } from '../../common/sanitize.ts'
 import type { CheckResult } from '../../report/report.ts'
+import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { CliContext } from '../process/context.ts'
 
 const defaultIntervalSeconds = 5
 
 /**
  * Prints the latest status on stderr at an interval, so that a long grading in a pipe or in CI doesn't look hung.
- * A missed budget's numbers are printed at once, because a learner who is tuning needs nothing else.
+ * A missed budget's numbers are printed at once, because a learner who is tuning needs nothing else. So is an error.
  * `WORKBENCH_PROGRESS_SECONDS` sets the interval, and 0 turns the lines off.
  */
 export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' | 'now' | 'notify'>) {
@@ -14,13 +15,13 @@ export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' |
   const intervalMs = 1000 * (seconds >= 0 ? Math.min(seconds, 3600) : defaultIntervalSeconds)
   let latest = ''
   let timer: NodeJS.Timeout | undefined
-  let hasPrintedBudget = false
+  let hasPrintedFailure = false
   return {
     show({ status, failure }: { status: string; failure?: CheckResult | undefined }): void {
       latest = status.trim().replace(/([^.])$/, '$1.')
       if (intervalMs === 0) return
-      if (failure?.traffic && !hasPrintedBudget) {
-        hasPrintedBudget = true
+      if ((failure?.traffic || failure?.id === crashCheckId) && !hasPrintedFailure) {
+        hasPrintedFailure = true
         notify(`Still grading. ${sanitize(failure.message)}`)
       }
       if (timer !== undefined) return
@@ -31,7 +32,7 @@ export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' |
     clear(): void {
       clearInterval(timer)
       timer = undefined
-      hasPrintedBudget = false
+      hasPrintedFailure = false
     },
   }
 }

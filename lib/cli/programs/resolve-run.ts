@@ -25,7 +25,7 @@ export async function resolveRun({
   args: [id = ''],
   options,
   context,
-}: Invocation<{ file?: string }>): Promise<ResolvedRun> {
+}: Invocation<{ file?: string; star?: string }>): Promise<ResolvedRun> {
   const run = parseRunId(id)
   if (run === undefined)
     throw new UserError(
@@ -51,7 +51,7 @@ export async function resolveRun({
     async rerun() {
       const grader = await loadGrader(findPackageRoot(), task)
       const job = { task, grader, file, seed: run.seed, sandbox: openSandbox(context), now: context.now }
-      const result = await replay(job, run, saved?.plan)
+      const result = await replay({ ...job, star: options.star }, run, saved?.plan)
       context.signal.throwIfAborted()
       return result
     },

@@ -168,6 +168,14 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
       (await import('../../submission/compiler/check-names.ts')).checkNames(program, signal),
     lastResult: ({ number }) => loadLastResult(requireTask(track, number, context.cwd), workspace),
     reproduceRun: async (result) => (await reproduceRun(getSandbox(), result))?.featuredRun,
+    async replayStar({ task: number, file }, { id: star, scenario = '', seed = 0 }) {
+      const { replay } = await import('../../grading/grade/replay.ts')
+      const { loadGrader } = await import('../../rules/grader/load-grader.ts')
+      const task = requireTask(track, number, context.cwd)
+      const grader = await loadGrader(findPackageRoot(), task)
+      const options = { task, grader, file, seed, star, sandbox: getSandbox(), now: context.now }
+      return replay(options, { task: number, scenario, seed })
+    },
     isCurrent: isCurrentResult,
     findCurrentFailure: (task, file) => findCurrentFailure(task, file, workspace),
   } satisfies Partial<TuiServices>

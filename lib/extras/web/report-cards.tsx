@@ -3,6 +3,7 @@ import { paintPlain } from '../../render/format/paint.ts'
 import { unicodeSymbols } from '../../render/format/symbols.ts'
 import { describeRun, getCheckBadge } from '../../render/wording/check-wording.ts'
 import {
+  formatCheckReplay,
   formatExerciseCommand,
   formatMistakeCommand,
   formatReplayCommand,
@@ -58,7 +59,7 @@ export function VerdictCard({
       <div className="columns">
         {cause && !cause.unusualData && <LikelyCause cause={cause} slug={mistake?.slug} />}
         <div>
-          {frame && <pre className="frame">{frame}</pre>}
+          {frame && !explanation && <pre className="frame">{frame}</pre>}
           {check && <CheckContext check={check} />}
           {replay && <Command label="Replay it" command={formatReplayCommand(replay, fileArg)} />}
           {overBudget &&
@@ -173,7 +174,7 @@ export function Checks({ report, isExplained, fileArg }: CardProps & { isExplain
                     </ol>
                     <CheckContext check={check} />
                     {check.replay && (
-                      <Command label="Replay it" command={formatReplayCommand(check.replay, fileArg)} />
+                      <Command label="Replay it" command={formatCheckReplay(check, fileArg)} />
                     )}
                   </details>
                 )}

@@ -2,11 +2,12 @@ import { basename } from 'node:path'
 import { renderToString } from 'react-dom/server'
 import { explainFailure } from '../../analysis/explain/explain.ts'
 import { createViewer } from '../../render/viewer/viewer-state.ts'
-import { createCrashCheck } from '../../render/wording/crash-check.ts'
+import { createCrashCheck } from '../../report/crash-check.ts'
 import type { ExplainedEvent, Explanation } from '../../report/explanation.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
 import { findLeadingCheck } from '../../report/report.ts'
 import { Run } from '../../rules/checks/run.ts'
+import { findCauseStep } from '../../rules/checks/steps.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { buildRunData } from './data/run.ts'
@@ -40,7 +41,7 @@ export function renderReportSection({
   const check = crash ?? findLeadingCheck(input.report)
   const reported = bundle && isShipped(bundle.file) ? undefined : input.report.explanation
   const explanation = reported ?? (trace && explainReport(input.report, trace))
-  const steps = crash ? [toCrashStep(crash, report)] : (explanation?.events.map(toPageStep) ?? [])
+  const steps = explanation?.events.map(toPageStep) ?? (crash ? [toCrashStep(crash, report)] : [])
   const run = trace && buildRunData({ viewer: createViewer(trace, check), steps, bundle })
   const notes: string[] = []
   const [source] = run ? [] : sanitizeData(listPageSources(bundle, [], (note) => notes.push(note)))
@@ -77,5 +78,9 @@ function toPageStep({ at, node, arrow, calls }: ExplainedEvent): PageStep {
 }
 
 function toCrashStep({ at = 0, steps }: CheckResult, { file, line }: Report): PageStep {
-  return { at, node: steps?.[0]?.node, source: line ? { file: basename(file), line } : undefined }
+  return {
+    at,
+    node: findCauseStep(steps ?? [])?.node,
+    source: line ? { file: basename(file), line } : undefined,
+  }
 }

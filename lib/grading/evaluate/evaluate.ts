@@ -5,6 +5,7 @@ import { describeLimit } from '../../report/limit-reached.ts'
 import type { CheckResult } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { addContextSteps } from '../../rules/checks/context-steps.ts'
+import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import { addErrorSteps } from '../../rules/checks/error-steps.ts'
 import { type Finding, fail, skip, type Violation } from '../../rules/checks/finding.ts'
 import { explainStorm } from '../../rules/checks/network/storm-loop.ts'
@@ -23,12 +24,12 @@ export type RunEvaluation = {
   findings: { check: Check; finding: Finding }[]
 }
 
-export function canEvaluate({ scenarios, modes, deadlineMs }: Check, run: Run): boolean {
+export function canEvaluate({ id, scenarios, modes, deadlineMs }: Check, run: Run): boolean {
   const { plan, end } = run.trace
   if (!scenarios.includes(plan.scenario)) return false
   // A storm swamps real processes, so their late replies and missing values say nothing more.
   if (run.trace.messageLoop?.length && !modes.includes('traffic')) return false
-  if (!hasHitLimit(run)) return end.kind === 'finished'
+  if (!hasHitLimit(run)) return end.kind === 'finished' || id === crashCheckId
   return modes.includes('partial-runs') || (deadlineMs !== undefined && hasSettledFor(run, deadlineMs))
 }
 

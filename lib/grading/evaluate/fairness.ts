@@ -58,9 +58,12 @@ export async function restrictGraderToPlan(
 ): Promise<Grader> {
   if (plan.shrunkFrom === undefined) return grader
   const ours = await trySolution({ grader, sandbox, program: await bundleSolution(task) }, plan)
+  // Looking into a missed star must not cost a program its pass.
+  const isForStar = grader.checks.some(({ id, isStar }) => isStar && id === plan.shrunkFor?.check)
+  const applies = (check: Check) => ours.passes(check) && (check.isStar || !isForStar)
   return {
     ...grader,
-    checks: grader.checks.map((check) => (ours.passes(check) ? check : { ...check, scenarios: [] })),
+    checks: grader.checks.map((check) => (applies(check) ? check : { ...check, scenarios: [] })),
     scenarios: grader.scenarios.map((scenario) => ({ ...scenario, coverageGoals: [] })),
   }
 }

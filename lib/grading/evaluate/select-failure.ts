@@ -20,6 +20,8 @@ export type FeaturedFailure = FailedCheck & {
   /** A missed goal is blamed on a check, but rerunning that check doesn't reproduce it. */
   kind: 'violation' | 'missed-goal'
   mistake: Mistake | undefined
+  /** Set if a replay asked for this failure, so that no earlier one takes the lead. */
+  isChosen?: true
 }
 
 /** All the runs, and the one counterexample that stands for its check. */

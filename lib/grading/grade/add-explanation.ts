@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises'
+import { createCrashCheck } from '../../report/crash-check.ts'
 import { type CheckResult, findLeadingCheck } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { addSlipToReport, mayHaveSlip } from '../../report/slip.ts'
+import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import { Run } from '../../rules/checks/run.ts'
 import type { RecordedCode } from '../../runtime/program/code-recording.ts'
 import type { GradingJob } from './job.ts'
@@ -17,8 +19,16 @@ export async function addExplanation(job: GradingJob, result: GradeResult): Prom
   if (failedInOtherRun || hasNothingToExplain) return result
   // The index of a run can take twice the memory of its trace, so both functions share one.
   const run = new Run(trace)
-  const explained = check ? await explainCheck(job, result, check, run) : result
+  const explained = await (check ? explainCheck(job, result, check, run) : explainCrash(job, result, run))
   return mayHaveSlip(report) ? addMessageSlip(job, explained, check, run) : explained
+}
+
+/** If the line that threw can't be recorded, as in Go, the report's code frame says more than an explanation would. */
+async function explainCrash(job: GradingJob, result: GradeResult, run: Run): Promise<GradeResult> {
+  const crash = run.trace.end.kind === 'threw' && createCrashCheck(result.report, run.trace)
+  const explained = crash ? await explainCheck(job, result, crash, run) : result
+  const { explanation } = explained.report
+  return explanation?.events[explanation.opensOn]?.calls ? explained : result
 }
 
 /** Repeats the run with instrumentation, to get the code. */
@@ -34,7 +44,7 @@ async function explainCheck({ sandbox }: GradingJob, result: GradeResult, check:
     })
     if (recorded.kind === 'recorded') recording = recorded
   }
-  const diagnosis = report.mistakes.find((mistake) => mistake.check === check.id)
+  const diagnosis = report.mistakes.find((mistake) => (mistake.check ?? crashCheckId) === check.id)
   return amendReport(result, { explanation: explainFailure(check, run, { recording, diagnosis }) })
 }
 

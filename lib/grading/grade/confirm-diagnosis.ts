@@ -31,6 +31,7 @@ export async function confirmDiagnosis(
   const unshrunk = singleRun.original && (await tallyRuns(job, singleRun, [singleRun.original]))
   // An edited program may no longer fail the original run.
   const diagnosed = unshrunk && selectFailure(unshrunk)?.check.id === failure.check.id ? unshrunk : tally
+  if (selectFailure(diagnosed)?.check.id !== failure.check.id) return judgment
   let mistake = selectFailure(diagnosed)?.mistake
   if (mistake?.isRefutedBy) mistake = selectFailure(await withWitnesses(diagnosed))?.mistake
   return { ...judgment, failure: { ...failure, mistake } }

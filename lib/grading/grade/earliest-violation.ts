@@ -24,6 +24,7 @@ export async function findEarlierFailure(
 ): Promise<FeaturedFailure | undefined> {
   const { tally, failure } = judgment
   if (failure?.kind !== 'violation' || tally.fatalRun || isTrafficRule(failure.check)) return undefined
+  if (failure.isChosen) return undefined
   const earlier = await findEarlierViolation(job, judgment, failure)
   if (earlier === undefined) return undefined
   const { failingRun } = earlier

@@ -1,34 +1,48 @@
 // The stages that replace a judgment's counterexample with one that's easier to read, or rerun it to find its cause.
 
+import { explainExit } from '../../report/fatal-error.ts'
+import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
-import { buildFailedResult, type FailingRun } from '../evaluate/evaluate.ts'
+import { buildFailedResult, type FailedCheck, type FailingRun } from '../evaluate/evaluate.ts'
 import { bundleSolution } from '../evaluate/fairness.ts'
 import { diagnoseSelection, type FeaturedFailure } from '../evaluate/select-failure.ts'
 import { addScheduleSteps } from '../explore/describe-schedule.ts'
 import { addCounterfactual } from '../shrink/counterfactuals.ts'
+import { findCrashFailure } from '../shrink/crash-failure.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
 import { diagnoseData } from '../unusual-data/diagnose-data.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './verdict.ts'
 
-export function shrinkCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
+/** Shrinks the run that crashed, or else the leading check's. */
+export async function shrinkCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
+  const { bundled, grader } = job
+  const crash = judgment.fatalError?.isUnsupported ? undefined : findCrashFailure(judgment.tally)
+  if (crash === undefined || bundled.kind !== 'built')
+    return replaceCounterexample(job, judgment, (failure, program) => shrink(job, failure, program))
+  const { run } = await shrink(
+    { ...job, grader: { ...grader, checks: [crash.check] } },
+    crash,
+    bundled.bundle,
+  )
+  const fatalError = await explainExit(run, bundled.bundle, job)
+  return { ...judgment, tally: { ...judgment.tally, fatalRun: run }, fatalError }
+}
+
+async function shrink(
+  job: GradingJob,
+  failure: FailedCheck | FeaturedFailure,
+  program: Bundle,
+): Promise<FailingRun> {
   const { task, grader, sandbox, onEvent, shrinkSignal } = job
-  return replaceCounterexample(job, judgment, async (failure, program) => {
-    const onShrink = (failingRun: FailingRun) => {
-      const failed = buildFailedResult(failure.check, task.number, failingRun)
-      onEvent({ kind: 'shrinking', trace: failingRun.run.trace, failed })
-    }
-    return shrinkFailure({
-      ...failure,
-      task,
-      grader,
-      sandbox,
-      program,
-      reference: await bundleSolution(task),
-      onShrink,
-      shrinkSignal,
-    })
-  })
+  const onShrink = (failingRun: FailingRun) => {
+    const failed = buildFailedResult(failure.check, task.number, failingRun)
+    onEvent({ kind: 'shrinking', trace: failingRun.run.trace, failed })
+  }
+  // No earlier event has a crash's error, so it mustn't wait for our solution to build.
+  if (failure.check.id === crashCheckId) onShrink(failure.failingRun)
+  const reference = await bundleSolution(task)
+  return shrinkFailure({ ...failure, task, grader, sandbox, program, reference, onShrink, shrinkSignal })
 }
 
 /** Tests whether one unusual key or value decides the failure or the crash. */

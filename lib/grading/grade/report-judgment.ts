@@ -26,11 +26,27 @@ export async function reportJudgment(
   if (job.isStub) return amendReport(buildGradeResult(job, judged), { mistakes: [] })
   let judgment = singleRun ? await confirmDiagnosis(job, judged, singleRun) : judged
   const canRerun = job.execution.isRepeatable
-  const shrink = (current: Judgment) => (canRerun && shrinks ? shrinkCounterexample(job, current) : current)
-  judgment = await shrink(judgment)
-  // Shrinking can uncover an earlier violation, which then leads the report.
-  const earlier = await findEarlierFailure(job, judgment, singleRun)
-  if (earlier) judgment = await shrink({ ...judgment, failure: earlier })
+  if (canRerun && shrinks) judgment = await shrinkJudgment(job, judgment, singleRun)
+  else
+    judgment = {
+      ...judgment,
+      failure: (await findEarlierFailure(job, judgment, singleRun)) ?? judgment.failure,
+    }
   if (canRerun) judgment = await explainCounterexample(job, await addDataDiagnosis(job, judgment))
   return addExplanation(job, buildGradeResult(job, judgment))
+}
+
+/** Shrinking can uncover an earlier violation, which then leads the report, and is shrunk in turn. */
+export async function shrinkJudgment(
+  job: GradingJob,
+  judged: Judgment,
+  singleRun?: SingleRun,
+): Promise<Judgment> {
+  const shrunk = await shrinkCounterexample(job, judged)
+  const earlier = await findEarlierFailure(job, shrunk, singleRun)
+  if (earlier === undefined) return shrunk
+  // The plan may not shrink any further, so it has to be marked with its new failure here.
+  const { run, finding } = earlier.failingRun
+  if (run.plan.shrunkFor) run.plan.shrunkFor = { check: earlier.check.id, reason: finding.reason }
+  return shrinkCounterexample(job, { ...shrunk, failure: earlier })
 }

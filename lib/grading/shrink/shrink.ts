@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findEntryToken } from '../../rules/checks/store/explain.ts'
 import { getStoreHistory } from '../../rules/checks/store/history.ts'
@@ -72,8 +73,9 @@ async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
   return shrinker.best
 }
 
-/** Runs that end abnormally are slow, and no easier to read. A storm is the exception, because a lower cap makes it cheap. */
+/** Runs that end abnormally are slow, so only a crash or a storm may. A lower cap makes a storm cheap. */
 function canShrinkAfter({ kind }: RunEnd, check: Check): boolean {
+  if (kind === 'threw') return check.id === crashCheckId
   return kind === 'finished' || (kind === 'capped' && isStormRule(check))
 }
 
@@ -201,6 +203,7 @@ class Shrinker {
     const candidates = plans.map((plan) => ({
       ...(grader.repairPlan?.(plan) ?? plan),
       shrunkFrom: this.#shrunkFrom,
+      shrunkFor: { check: check.id, reason: this.best.finding.reason },
     }))
     const caps = getPlanCaps(plans[0] ?? this.#plan)
     const evaluations = await runAndCheckAll(this.#toSubject(program, caps), candidates)

@@ -13,6 +13,7 @@ export async function shrinkToThreshold(options: ShrinkOptions): Promise<Failing
   const withAmount = grader.scenarios.find((scenario) => scenario.name === name)?.limit?.withAmount
   if (limit === undefined || withAmount === undefined) return undefined
   const shrunkFrom = getRunSize(failingRun.run)
+  const shrunkFor = { check: check.id, reason: failingRun.finding.reason }
   let best = failingRun
   let low = 0
   let high = limit.amount
@@ -20,7 +21,7 @@ export async function shrinkToThreshold(options: ShrinkOptions): Promise<Failing
   while (high - low > 1 && !shrinkSignal?.aborted) {
     const amount = low === 0 ? 1 : Math.floor((low + high) / 2)
     const { limit: reached, ...plan } = buildSeededPlan({ name, plan: withAmount(amount) }, seed)
-    const candidate = { ...plan, ...(amount > 1 && reached && { limit: reached }), shrunkFrom }
+    const candidate = { ...plan, ...(amount > 1 && reached && { limit: reached }), shrunkFrom, shrunkFor }
     const evaluation = await runAndConfirm(options, candidate)
     if (evaluation === undefined) break
     const finding = evaluation.findings.find((other) => other.check === check)?.finding

@@ -161,6 +161,7 @@ function createPlanSchema(nodes: string[]) {
       .regex(/^\w{1,40}$/)
       .optional(),
     limit: z.strictObject({ quantity: z.enum(Object.keys(quantities)), amount: z.int().min(1) }).optional(),
+    shrunkFor: z.strictObject({ check: z.string(), reason: z.string() }).optional(),
     shrunkFrom: z.strictObject({ nodes: count, requests: count, faults: count, messages: count }).optional(),
     nodes: nodeIds,
     rngIds: z.record(node, nodeId).optional(),

@@ -19,6 +19,7 @@ import { formatReplayCommand, formatTuningCommand } from '../wording/commands.ts
 import type { ReportRenderOptions } from './check-text.ts'
 import { renderDebrief, renderNotes } from './debrief-text.ts'
 import {
+  renderCrashReplay,
   renderExerciseCommand,
   renderFatalError,
   renderHeader,
@@ -76,7 +77,9 @@ export function renderVerboseReport(report: Report, style: PrintOptions & { base
 /** The full report. It has a next step only if it's too tall, and so repeats a failure's reason. */
 export function renderFullReport(report: Report, style: PrintOptions & { base: string }): string[] {
   const lines = renderReport(report, style)
-  return report.verdict === 'passed' || fits(lines, style) ? lines : renderVerboseReport(report, style)
+  if (fits(lines, style)) return lines
+  if (report.verdict !== 'passed') return renderVerboseReport(report, style)
+  return report.explanation ? joinParagraphs([lines, renderReason(report, style)]) : lines
 }
 
 function renderNextStep(
@@ -110,8 +113,7 @@ function renderNextStep(
 
 /** For one of our example programs: only the failure that it demonstrates, and how to replay it. */
 export function renderExampleReport(report: Report, style: PrintOptions): string[] {
-  const first = findLeadingCheck(report)
-  const replay = first ? renderReplay(first, style) : []
+  const replay = renderReplay(report, style)
   const verdict = renderVerdict(report, style)
   const lines = [...verdict, ...joinParagraphs([renderLeadingFailure(report, style), replay])]
   if (fits(lines, style)) return lines
@@ -144,10 +146,9 @@ function renderReason(report: Report, style: ReportRenderOptions): string[] {
 }
 
 function renderCommands(report: Report, style: ReportRenderOptions): string[] {
-  const first = findLeadingCheck(report)
   return [
     ...renderExerciseCommand(report, style),
-    ...(first ? renderReplay(first, style) : []),
+    ...renderReplay(report, style),
     ...renderNextStep(report, style),
   ]
 }
@@ -169,7 +170,10 @@ function renderFinding(check: CheckResult, style: RenderOptions): string[] {
   return [...renderTitle(check, style), ...wrapIndented('  ', sanitize(check.message), style.width)]
 }
 
-function renderReplay(check: CheckResult, style: ReportRenderOptions): string[] {
+function renderReplay(report: Report, style: ReportRenderOptions): string[] {
+  const check = findLeadingCheck(report)
+  // Without an explanation, the fatal error has already given the command.
+  if (check === undefined) return report.explanation ? renderCrashReplay(report, style) : []
   const shrinking = describeShrinking(check)
   if (check.replay === undefined) return shrinking === '' ? [] : wrap(shrinking, style.width)
   return renderSuggestedCommand(

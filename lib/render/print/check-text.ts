@@ -8,7 +8,7 @@ import { unicodeSymbols } from '../format/symbols.ts'
 import { measureWidth, padEnd, sanitize, wrap, wrapIndented } from '../format/text.ts'
 import { renderComparison } from '../pictures/explanation/comparison.ts'
 import { describeRun, getCheckBadge } from '../wording/check-wording.ts'
-import { formatReplayCommand } from '../wording/commands.ts'
+import { formatCheckReplay } from '../wording/commands.ts'
 
 /** `fileArg` is the user's --file argument, which replay commands must repeat. `hintLevel` selects a hint for that program. */
 export type ReportRenderOptions = RenderOptions & {
@@ -72,8 +72,5 @@ export function renderReproduction(check: CheckResult, style: ReportRenderOption
   const run = describeRun(check)
   const lines = run === '' ? [] : wrap(style.paint('quiet', run), style.width)
   if (check.replay === undefined) return lines
-  return [
-    ...lines,
-    ...renderSuggestedCommand('Replay it:', formatReplayCommand(check.replay, style.fileArg), style),
-  ]
+  return [...lines, ...renderSuggestedCommand('Replay it:', formatCheckReplay(check, style.fileArg), style)]
 }

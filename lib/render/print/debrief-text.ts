@@ -3,10 +3,12 @@ import type { CheckResult, Report } from '../../report/report.ts'
 import type { Debrief } from '../../rules/grader/lesson.ts'
 import { paintCodeSpans } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
+import { renderSuggestedCommand } from '../format/suggested-command.ts'
 import { joinParagraphs, padEnd, sanitize, wrap, wrapIndented } from '../format/text.ts'
-import { formatSummaryWithCommand } from '../wording/commands.ts'
+import { formatCheckReplay, formatSummaryWithCommand } from '../wording/commands.ts'
 import { renderDebriefTable } from '../wording/debrief-table.ts'
 import { formatPassStands } from '../wording/verdict-wording.ts'
+import type { ReportRenderOptions } from './check-text.ts'
 
 /** Output that goes to a pipe or a file is laid out for a terminal of this height. */
 const defaultHeight = 24
@@ -19,7 +21,7 @@ export function renderDebrief(
   verdict: string[],
   report: Report,
   debrief: Debrief,
-  { height = Infinity, ...style }: RenderOptions & { height?: number },
+  { height = Infinity, ...style }: ReportRenderOptions & { height?: number },
 ): string[] {
   // The shell's prompt takes a row too.
   const fits = (lines: string[]) => lines.length < (Number.isFinite(height) ? height : defaultHeight)
@@ -70,14 +72,16 @@ export function listMissedStars({ checks }: Report): CheckResult[] {
   )
 }
 
-function renderMissedStars(report: Report, { width, paint, symbols }: RenderOptions): string[] {
-  return listMissedStars(report).flatMap(({ name, status, message }) => [
+function renderMissedStars(report: Report, style: ReportRenderOptions): string[] {
+  const { width, paint, symbols, fileArg } = style
+  return listMissedStars(report).flatMap((star) => [
     ...wrapIndented(
-      `${symbols.noStar} ${status === 'failed' ? 'Missed' : 'Not earned'}: `,
-      paint('strong', name),
+      `${symbols.noStar} ${star.status === 'failed' ? 'Missed' : 'Not earned'}: `,
+      paint('strong', star.name),
       width,
     ),
-    ...wrapIndented('  ', sanitize(message), width),
+    ...wrapIndented('  ', sanitize(star.message), width),
+    ...(star.replay ? renderSuggestedCommand('  Why:', formatCheckReplay(star, fileArg), style) : []),
   ])
 }
 

@@ -5,6 +5,7 @@ import type { RenderOptions } from '../format/render-options.ts'
 import { renderSuggestedCommand } from '../format/suggested-command.ts'
 import {
   formatPath,
+  joinParagraphs,
   padEnd,
   padStart,
   pluralize,
@@ -95,9 +96,10 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
   const sections = [
     explanation ? [] : renderUnusualData(report.mistakes[0], style),
     explanation ? [] : renderSlip(report.slip, style),
-    renderFatalError(report, style),
+    explanation ? [] : renderFatalError(report, style),
     [...(explanation ? renderExplanation(explanation, style) : []), ...renderDiagnoses(report, style)],
     explained ? [...renderCheckRule(explained, style), ...renderReproduction(explained, style)] : [],
+    explanation ? renderCrashReplay(report, style) : [],
     ...failed.filter((check) => check !== explained).map((check) => renderCheck(check, style)),
     renderExerciseCommand(report, style),
     renderNotes(report, style),
@@ -159,14 +161,20 @@ export function renderFatalError(
       ...renderSuggestedCommand('Grade it in real time, without the sandbox:', command, style),
     ]
   }
-  if (endedIn?.replay === undefined) return lines
+  return joinParagraphs([lines, renderCrashReplay({ endedIn }, style)])
+}
+
+export function renderCrashReplay(
+  { endedIn }: Pick<Report, 'endedIn'>,
+  style: ReportRenderOptions,
+): string[] {
+  if (endedIn?.replay === undefined) return []
   const { scenario, seed, replay } = endedIn
-  const command = renderSuggestedCommand(
+  return renderSuggestedCommand(
     `Replay it (${scenario}, seed ${seed}):`,
-    formatReplayCommand(replay, fileArg),
+    formatReplayCommand(replay, style.fileArg),
     style,
   )
-  return [...lines, '', ...command]
 }
 
 /** Leaves out the title and the fix if the explanation has them. */

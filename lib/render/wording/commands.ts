@@ -1,13 +1,22 @@
 import { formatBinOption } from '../../common/bin-option.ts'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { tuningModel } from '../../demos/fanout/tuning.ts'
-import type { Report } from '../../report/report.ts'
+import type { CheckResult, Report } from '../../report/report.ts'
 import type { DebriefFindings } from '../../rules/grader/lesson.ts'
 import { getRuntimeCommand, type OtherRuntime } from '../../runtime/program/other-runtimes.ts'
 import { sanitize } from '../format/text.ts'
 
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
   return `npx workbench replay ${quoteForShell(sanitize(replay))}${formatFileOption(fileArg)}`
+}
+
+/** The command for a failed check's run. One run can miss several stars, so a star is named. */
+export function formatCheckReplay(
+  { id, required, replay = '' }: CheckResult,
+  fileArg: string | undefined,
+): string {
+  const command = formatReplayCommand(replay, fileArg)
+  return required ? command : `${command} --star ${quoteForShell(sanitize(id))}`
 }
 
 /** The suffix that makes a suggested command use the same file as the current one. */

@@ -15,6 +15,8 @@ export type Plan = {
   shape?: string
   /** The size of the original run, if this plan was shrunk. */
   shrunkFrom?: RunSize
+  /** The failure that shrinking preserved. A small run may fail other checks too, but its replay leads with this one. */
+  shrunkFor?: { check: string; reason: string }
   /** Set for a limit run: the quantity that it pushes, and how far. It doesn't affect the run. */
   limit?: { quantity: string; amount: number }
   /** Node IDs, in the order that the nodes get them. */

@@ -162,7 +162,9 @@ test('the selection follows the newest value until the user picks one', () => {
 })
 
 test('in steady traffic the selection stays on one value for long enough to watch it spread', () => {
-  const viewer = openFlood(...[1, 2, 3, 4].flatMap((value) => [broadcast('n1', value), 100]))
+  const viewer = openFlood(
+    ...[1, 2, 3, 4].flatMap((value) => [{ ...broadcast('n1', value), isTraffic: true }, 100]),
+  )
   expect(viewer.flow.value?.value).toBe(1)
 })
 

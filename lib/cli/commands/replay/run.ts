@@ -23,8 +23,7 @@ import {
   toDemonstrationStyle,
 } from '../../../render/print/task-overview.ts'
 import { createViewer } from '../../../render/viewer/viewer-state.ts'
-import { createCrashCheck } from '../../../render/wording/crash-check.ts'
-import type { Explanation } from '../../../report/explanation.ts'
+import { createCrashCheck } from '../../../report/crash-check.ts'
 import type { Report } from '../../../report/report.ts'
 import { findLeadingCheck } from '../../../report/report.ts'
 import { Run } from '../../../rules/checks/run.ts'
@@ -53,12 +52,13 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
   if (featuredRun) printDetails(report.task, featuredRun, invocation)
   const table = featuredRun ? renderTable(report, featuredRun, context.style) : []
   if (table.length > 0) context.print(...table, '')
-  const explanation = report.explanation ?? explainMissedStar(report, featuredRun)
   context.print(
-    ...renderFullReport(
-      { ...report, ...(explanation && { explanation }) },
-      { ...context.style, base: context.cwd, fileArg: options.file, height: context.height },
-    ),
+    ...renderFullReport(report, {
+      ...context.style,
+      base: context.cwd,
+      fileArg: options.file,
+      height: context.height,
+    }),
   )
   return getExitCode([report])
 }
@@ -75,13 +75,6 @@ function findRunId({ args: [name = ''], context }: ReplayInvocation): string {
     'no-failure',
     `Task ${task.number} has no failed run to replay. A grading saves one when a run fails.`,
   )
-}
-
-/** A report explains only a required check, but a replay may be of the run that missed a star. */
-function explainMissedStar(report: Report, trace: Trace | undefined): Explanation | undefined {
-  if (trace === undefined || report.verdict !== 'passed') return undefined
-  const star = report.checks.find(({ status }) => status === 'failed')
-  return star && explainFailure(star, new Run(trace))
 }
 
 function renderTable(report: Report, trace: Trace, style: RenderOptions): string[] {

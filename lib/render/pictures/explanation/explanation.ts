@@ -178,7 +178,7 @@ function renderHeadline(
   { width, paint, symbols }: RenderOptions,
 ): string[] {
   const [glyph, tone] = isStar ? ([symbols.noStar, 'warn'] as const) : ([symbols.failed, 'bad'] as const)
-  if (!hasTitle)
+  if (!hasTitle || title === '')
     return wrapIndented(
       paint(tone, `${glyph} `),
       paintCodeSpans(attachUnits(sanitize(headline)), paint),

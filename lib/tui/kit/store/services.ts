@@ -22,7 +22,7 @@ import type { Ending } from '../../../render/print/ending-text.ts'
 import type { LoadedProblem } from '../../../render/print/task-overview.ts'
 import type { TrackEntry } from '../../../render/print/track-text.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
-import type { Report } from '../../../report/report.ts'
+import type { CheckResult, Report } from '../../../report/report.ts'
 import type { CompilerFindings } from '../../../report/slip.ts'
 import type { PlainGossip } from '../../../rules/grader/grader.ts'
 import type { KnownMistake } from '../../../rules/grader/known-mistakes.ts'
@@ -106,6 +106,8 @@ export type TuiServices = {
   lastResult(task: Pick<Task, 'number'>): SavedResult | undefined
   /** Resolves to undefined unless the run is the one that the saved report describes. */
   reproduceRun(result: SavedResult): Promise<Trace | undefined>
+  /** Repeats and shrinks the run in which the report's program missed this star. */
+  replayStar(report: Report, star: CheckResult): Promise<{ report: Report; featuredRun?: Trace | undefined }>
   /** Whether the program is unchanged since it was graded. */
   isCurrent(result: SavedResult): Promise<boolean>
   /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */

@@ -1,4 +1,5 @@
 import { getRecordingLimit } from '../../../analysis/explain/explain.ts'
+import type { CheckResult, Report } from '../../../report/report.ts'
 import { mayHaveSlip } from '../../../report/slip.ts'
 import { type AppStore, createEffect } from '../../kit/store/store.ts'
 import { hasFailed } from './failures.ts'
@@ -26,6 +27,17 @@ export function createWhyLoader({ services, dispatch, getState, events }: AppSto
       dispatch(sendToRun({ kind: 'why-recorded', check, recording }))
     },
   )
+}
+
+/** Shrinks a missed star's run only on request, so that a pass doesn't wait for it. */
+export function showMissedStar(report: Report, star: CheckResult, { services, open, getState }: AppStore) {
+  return open('Shrinking the run that missed this star.', async () => {
+    const { report: replayed, featuredRun: trace } = await services.replayStar(report, star)
+    const check = replayed.checks.find(({ id, status }) => id === star.id && status === 'failed')
+    const isCurrent = replayed.programHash === report.programHash && getReport(getRun(getState())) === report
+    if (isCurrent && check && trace) return sendToRun({ kind: 'show-star', trace, check })
+    return { kind: 'notice', text: 'This result is out of date. Press g to grade again.' }
+  })
 }
 
 /** Runs the compiler from a grading's first failure, until another grading replaces it. */

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { createCrashCheck } from '../../../render/wording/crash-check.ts'
+import { createCrashCheck } from '../../../report/crash-check.ts'
 import {
   type CheckResult,
   type Diagnosis,
@@ -28,16 +28,6 @@ export function listFailingRuns(run: RunState): Failure[] {
     return isFeatured ? [] : [{ check, trace }]
   })
   return [...featured, ...others]
-}
-
-/** The failures or, after a pass, the missed stars. */
-export function listRunsToExplain(run: RunState): Failure[] {
-  const report = getReport(run)
-  if (report?.verdict !== 'passed') return listFailingRuns(run)
-  return report.checks.flatMap((check) => {
-    const trace = run.completed.find((completed) => isSameRun(completed, check))?.trace
-    return check.status === 'failed' && trace ? [{ check, trace }] : []
-  })
 }
 
 /** Includes missed stars. The check on display comes first, after the unusual data that explains it. */
@@ -91,7 +81,7 @@ function findCounterexample(
 
 function listCrashes(run: RunState): Failure[] {
   const report = getReport(run)
-  const trace = run.completed.find(({ outcome }) => outcome === 'fatal')?.trace ?? run.smallest?.trace
+  const trace = run.smallest?.trace ?? run.completed.find(({ outcome }) => outcome === 'fatal')?.trace
   const check = report && trace && createCrashCheck(report, trace)
   return check && trace ? [{ check, trace }] : []
 }

@@ -2,7 +2,9 @@ import { hasReplicaState } from '../../../analysis/propagation/network-view.ts'
 import { hasItemRows } from '../../../analysis/table/build-frame.ts'
 import { buildViewerHistory } from '../../../render/pictures/history/viewer-history.ts'
 import { hasHistory } from '../../../render/viewer/table-view.ts'
+import { cycle } from '../../../render/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
+import type { Report } from '../../../report/report.ts'
 import {
   bind,
   bindAction,
@@ -10,6 +12,7 @@ import {
   hide,
   type KeyBinding,
   type Keymap,
+  unavailable,
   unless,
 } from '../../kit/keys/keymap.ts'
 import { bindSkipToAnswer } from '../../kit/keys/next-step.ts'
@@ -25,7 +28,8 @@ import { toRun } from '../../kit/panes/to-run.ts'
 import { listWhyKeys, listZoomedKeys } from '../../kit/panes/why.tsx'
 import type { AppState } from '../../kit/store/state.ts'
 import { openStepper, type StepperState, stepperSlot } from '../stepper/state.ts'
-import { listRunsToExplain } from './failures.ts'
+import { showMissedStar } from './effects.ts'
+import { listFailingRuns } from './failures.ts'
 import { showsGrading } from './preview.ts'
 import { type RunScreenState, runSlot, sendToRun } from './slot.ts'
 import { getActiveTab, getReport, isProblemRun, listPlaybackTabs, listTabs, type RunState } from './state.ts'
@@ -244,19 +248,33 @@ export function describeMissingViewer({ viewer, outcome }: RunState): string | f
   )
 }
 
+function bindNextStar(report: Report, run: RunState): KeyBinding {
+  const stars = report.checks.filter(({ status }) => status === 'failed')
+  const shownId = getActiveTab(run) === 'Debrief' ? undefined : run.viewer?.focus?.check.id
+  const next = cycle(
+    stars,
+    stars.find(({ id }) => id === shownId),
+    1,
+  )
+  const intent: KeyBinding['intent'] = next
+    ? { kind: 'explain-star', perform: (store) => showMissedStar(report, next, store) }
+    : unavailable('Nothing has failed.')
+  return unless(
+    next !== undefined && next.id === shownId && 'No other star was missed.',
+    bind('nextFailure', intent, 'Show why the next star was missed', 'missed star'),
+  )
+}
+
 function bindNextFailure(run: RunState): KeyBinding {
-  const findings = listRunsToExplain(run)
+  const report = getReport(run)
+  if (report?.verdict === 'passed') return bindNextStar(report, run)
+  const findings = listFailingRuns(run)
   const isOnlyOneShown =
     findings.length === 1 && run.viewer?.focus && findings[0]?.trace === run.viewer.network.trace
   const noOther =
     run.plannedRuns === 0 ? 'Only this run was saved. Press g to grade again.' : 'Nothing else has failed.'
   return unless(
     findings.length === 0 ? 'Nothing has failed.' : isOnlyOneShown && noOther,
-    bind(
-      'nextFailure',
-      sendToRun({ kind: 'cycle-failure', by: 1 }),
-      'Show the next failure or missed star',
-      hasPassed(run) ? 'missed star' : 'failure',
-    ),
+    bind('nextFailure', sendToRun({ kind: 'cycle-failure', by: 1 }), 'Show the next failure', 'failure'),
   )
 }

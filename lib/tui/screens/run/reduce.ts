@@ -10,9 +10,10 @@ import { createRerunViewer, createViewer, type RunViewerState } from '../../../r
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { CheckResult } from '../../../report/report.ts'
 import type { CompilerFindings } from '../../../report/slip.ts'
+import { crashCheckId } from '../../../rules/checks/crash-steps.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { WhyAction } from '../../kit/store/why-state.ts'
-import { findRequired, isSameRun, listFailingRuns, listRunsToExplain } from './failures.ts'
+import { findRequired, isSameRun, listFailingRuns } from './failures.ts'
 import { previewRun, skipPreview, tickPreview } from './preview.ts'
 import {
   getActiveTab,
@@ -32,6 +33,7 @@ export type RunAction =
   | { kind: 'table-mode'; mode: RunState['tableMode'] }
   | { kind: 'show-rerun' | 'skip-preview' | 'play-from-start' }
   | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
+  | { kind: 'show-star'; trace: Trace; check: CheckResult }
   | { kind: 'compiled'; findings: CompilerFindings }
   | WhyAction
   | RunViewerAction
@@ -114,13 +116,15 @@ function applyRunAction(run: RunState, action: RunAction): RunState {
     case 'show-rerun':
       return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Table', deferredRun: undefined }
     case 'cycle-failure': {
-      const findings = listRunsToExplain(run)
+      const findings = listFailingRuns(run)
       const shown = findings.find(
         ({ check, trace }) => check.id === viewer?.focus?.check.id && trace === viewer.network.trace,
       )
       const next = cycle(findings, shown, action.by)
       return next ? { ...pinRun(run, next.trace, next.check), tab: 'Why' } : run
     }
+    case 'show-star':
+      return { ...pinRun(run, action.trace, action.check), tab: 'Why' }
     case 'cycle-run': {
       const retained = run.completed.filter(({ trace }) => trace)
       const shown = retained.find((other) => isSameRun(other, viewer?.network.trace.plan))
@@ -173,8 +177,13 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
       return { ...run, earlyVerdict: event, stage: undefined }
     case 'stage':
       return { ...run, stage: event.stage }
-    case 'shrinking':
-      return { ...run, smallest: { trace: event.trace, check: event.failed } }
+    case 'shrinking': {
+      const { trace, failed: check } = event
+      const shrinking = { ...run, smallest: { trace, check } }
+      // This is the first event that has a crash's error.
+      const isNewCrash = check.id === crashCheckId && run.smallest === undefined
+      return isNewCrash ? { ...shrinking, preview: undefined, viewer: createViewer(trace, check) } : shrinking
+    }
     case 'done':
       // Grading skips the remaining runs after a failure.
       return showReport(

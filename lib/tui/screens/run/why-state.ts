@@ -1,6 +1,6 @@
 import { explainFailure } from '../../../analysis/explain/explain.ts'
-import { crashCheckId } from '../../../render/wording/crash-check.ts'
 import { findLeadingCheck } from '../../../report/report.ts'
+import { crashCheckId } from '../../../rules/checks/crash-steps.ts'
 import { toRun } from '../../kit/panes/to-run.ts'
 import { applyWhyAction, type WhyAction } from '../../kit/store/why-state.ts'
 import { getDiagnosis } from './failures.ts'
@@ -10,12 +10,16 @@ import { getReport, isProblemRun, type RunState } from './state.ts'
 export function syncWhy(run: RunState): RunState {
   const { viewer, why } = run
   const check = viewer?.focus?.check
-  if (viewer === undefined || check === undefined || check.id === crashCheckId)
+  const report = getReport(run)
+  const isReportedCrash =
+    report && check?.id === crashCheckId && viewer?.network.trace === run.smallest?.trace
+  // A fatal error without an explanation has a code frame instead.
+  if (viewer === undefined || check === undefined || (isReportedCrash && !report.explanation))
     return why ? { ...run, why: undefined } : run
   const diagnosis = getDiagnosis(run)
   if (why?.check === check && why.diagnosis === diagnosis) return run
-  const report = getReport(run)
-  const reported = report && findLeadingCheck(report) === check ? report.explanation : undefined
+  const reported =
+    report && (isReportedCrash || findLeadingCheck(report) === check) ? report.explanation : undefined
   const explanation = reported ?? explainFailure(check, toRun(viewer), { diagnosis })
   // The problem's program may be our solution, whose code would spoil a task.
   const isComplete = reported !== undefined || isProblemRun(run)

@@ -100,7 +100,9 @@ it('offers a key for its demo, which returns to the debrief', async () => {
 })
 
 it('explains a missed star in Why, and stays reachable', async () => {
-  const { press } = await renderPass({}, {}, [createMissedStar('Skips the sender')])
+  const featuredRun = gradeEvents(debriefedReport).find((event) => event.kind === 'run')?.trace
+  const replayStar = async (report: Report) => ({ report, featuredRun })
+  const { press } = await renderPass({}, { replayStar }, [createMissedStar('Skips the sender')])
   expect(await press()).toMatch(/☆ Skips the sender\s+It took 8 forwards/)
   expect(await press(']')).toMatch(/\[Why].*☆ Skips the sender\s+It took 8 forwards/s)
   expect(await press('shift-tab')).toContain('[Debrief]')

@@ -1,0 +1,44 @@
+import path from 'node:path'
+import type { RecordedCall } from '../../runtime/program/code-recording.ts'
+import { unhandledRejectionLabel } from '../../simulator/trace/event.ts'
+import type { CallIndex } from './calls.ts'
+import type { IndexedLine } from './source-index.ts'
+
+type ThrowSite = { call: RecordedCall; line: IndexedLine }
+
+/** The line of a run's uncaught error, and the call that ran it. Undefined if the recording can't tell. */
+export function findThrowSite(calls: CallIndex): ThrowSite | undefined {
+  const { run, source, recording } = calls
+  const { end } = run.trace
+  if (end.kind !== 'threw' || end.location === undefined || recording.until !== undefined) return undefined
+  const { location } = end
+  const isErrorLine = ({ file, line }: IndexedLine) =>
+    line === location.line && path.basename(file) === location.file
+  const listSites = (suspects: (RecordedCall | undefined)[]): ThrowSite[] =>
+    suspects.flatMap((call) => {
+      const line = call && [...source.expand(call.lines)].find(isErrorLine)
+      return call && line ? { call, line } : []
+    })
+  const own = calls.callsOf(end.node)
+  const last = own.at(-1)
+  // A line with an `await` starts in one call, and can throw in a later one.
+  if (end.while !== unhandledRejectionLabel)
+    return last?.at === end.at ? listSites([last, findRequester(last, calls)])[0] : undefined
+
+  // A rejection is noticed only when the run ends, so it could be from any call that ran the line.
+  const failedRpcs = own.filter((call) => (calls.messageOf(call)?.body.type ?? 'error') === 'error')
+  if (end.error.startsWith('NodeError'))
+    return listSites(failedRpcs.map((call) => findRequester(call, calls)))[0]
+  const sites = listSites(own)
+  return sites.length === 1 ? sites[0] : undefined
+}
+
+/** If `call` handles an RPC's reply or its timeout, the call that sent that RPC. */
+function findRequester(call: RecordedCall, calls: CallIndex): RecordedCall | undefined {
+  const timer = calls.firedTimer(call)
+  if (timer) return timer.line === undefined ? timer.setBy : undefined
+  const message = calls.messageOf(call)
+  const request =
+    message && calls.run.messages({ from: call.node }).find(({ reply }) => reply?.event === message)
+  return calls.callOf(request?.event)
+}

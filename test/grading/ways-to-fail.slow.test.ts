@@ -1,0 +1,88 @@
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { resolveTask } from '../../lib/course/track/resolve-task.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { grade } from '../../lib/grading/grade/grade.ts'
+import { replay } from '../../lib/grading/grade/replay.ts'
+import type { GradeEvent } from '../../lib/report/grade-event.ts'
+import { findLeadingCheck, type Report } from '../../lib/report/report.ts'
+import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
+import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import { createTempDir } from '../cli/workbench.ts'
+import { describeLead, getOfferedRun } from '../support/lead.ts'
+
+const root = findPackageRoot()
+const sandbox = new Sandbox(join(root, 'dist'), 1)
+afterAll(() => sandbox.close())
+
+async function getOptions(name: string, folder = join(root, 'test/programs')) {
+  const task = resolveTask(name.slice(0, 3), { cwd: root })
+  return {
+    task,
+    grader: await loadGrader(root, task),
+    file: join(folder, name),
+    seed: 1,
+    sandbox,
+    now: () => 0,
+  }
+}
+
+const listCalls = ({ explanation }: Report) => explanation?.events[explanation.opensOn]?.calls ?? []
+const listNotes = (report: Report) =>
+  listCalls(report).flatMap(({ functions }) =>
+    functions.flatMap(({ lines }) => lines.flatMap(({ notes }) => notes)),
+  )
+
+describe('a crash', () => {
+  it.each([
+    ['5.5-nan.ts', 'p.counts.n2 = NaN'],
+    ['4.1-rpc-no-catch.ts', 'peer = "n1"'],
+  ])('in %s is announced at once, and then shrunk and shown with its values', async (name, note) => {
+    const events: GradeEvent[] = []
+    const { report, featuredRun } = await grade({
+      ...(await getOptions(name)),
+      onEvent: (event) => events.push(event),
+    })
+    const first = events.find((event) => event.kind === 'shrinking')
+    expect(first?.trace.plan.shrunkFrom).toBeUndefined()
+    expect(first?.failed.message).toContain(`${name}:26:`)
+    expect(report).toMatchObject({ verdict: 'threw', line: 26 })
+    expect(featuredRun?.plan.nodes).toEqual(['n1', 'n2'])
+    expect(listCalls(report)[0]?.keyLine.line).toBe(26)
+    expect(listNotes(report)).toContain(note)
+  })
+
+  it('keeps its error and its line if no single call can be blamed', async () => {
+    const source = `export default function (node) {
+      node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo }))
+      const fail = async () => { throw new Error('oops') }
+      node.after(0, () => void fail())
+      node.after(0, () => void fail())
+    }`
+    const { report } = await grade(await getOptions('0.1.js', createTempDir({ '0.1.js': source })))
+    expect(report).toMatchObject({ verdict: 'threw', line: 3, frame: expect.any(String) })
+    expect(report.explanation).toBeUndefined()
+  })
+})
+
+it('shrinks and explains a missed star on request', async () => {
+  const options = await getOptions('2.3-swallowed-typeerror.ts')
+  const id = { task: '2.3', scenario: 'one-active', seed: 1001 }
+  const { report } = await replay({ ...options, star: 'pull' }, id)
+  expect(report.verdict).toBe('passed')
+  expect(findLeadingCheck(report)).toMatchObject({ id: 'pull', size: { nodes: 2 } })
+  expect(listNotes(report)).toContainEqual(expect.stringContaining('TypeError'))
+  await expect(replay({ ...options, star: 'push' }, id)).rejects.toMatchObject({ code: 'unknown-star' })
+})
+
+it.each(['5.4-transfer-signs.js', '4.4-shrinks-twice.js', '3.3-shrunk-run-fails-twice.ts', '5.5-nan.ts'])(
+  'the replay of %s repeats its report, with or without a saved plan',
+  async (name) => {
+    const options = await getOptions(name)
+    const { report, featuredRun } = await grade(options)
+    for (const plan of [featuredRun?.plan, undefined]) {
+      const replayed = await replay(options, getOfferedRun(report), plan)
+      expect(describeLead(replayed.report)).toEqual(describeLead(report))
+    }
+  },
+)
