@@ -61,11 +61,11 @@ type RunHistoryOptions = {
   subject?: HistorySubject | undefined
 }
 
-/** Tells a run for which `isSmallRun` holds. Only the violation's row has marks, so they agree with the failed check. */
+/** Tells a run for which `isSmallRun` holds. Only its last row has marks, so they agree with the failed check. */
 export function buildRunHistory(network: NetworkView, options: RunHistoryOptions): History {
   const { until, failure, subject } = options
   const cited = listCitedMessages(network, failure)
-  const endId = findNextWrite(network, failure)?.id ?? Infinity
+  const endId = (!network.isLive && findNextWrite(network, failure)?.id) || Infinity
   const showsRequest = (operation: Operation) =>
     cited.some((sent) => sent === operation.sent || sent === operation.sent.reply) ||
     isWorthTelling(operation, network, subject)
@@ -84,7 +84,7 @@ export function buildRunHistory(network: NetworkView, options: RunHistoryOptions
   // The replica model sees only the end of an instant.
   const errors = markNamedNodes(endId === Infinity ? findErrors(network, options) : new Map(), failure)
   const violation = {
-    at: failure?.at ?? until,
+    at: until,
     rule: failure?.rule,
     isStar: failure?.check.required === false,
   }
@@ -180,7 +180,7 @@ function haveSameEffect(a: HistoryEvent, b: HistoryEvent): boolean {
 
 /** The errors of each node whose state is wrong. */
 function findErrors(network: NetworkView, { until, failure, subject }: RunHistoryOptions) {
-  const comparison = compareReplicas(network, failure?.at ?? until, failure)
+  const comparison = compareReplicas(network, until, failure)
   const errors = new Map<string, CellError[]>()
   for (const node of comparison.running) {
     const own = listCellErrors(comparison, node, subject)

@@ -50,8 +50,8 @@ function buildHealingPlan(): Plan {
   return advancePlan(applyAction(advancePlan(plan, 1000), { kind: 'heal' }), 3000)
 }
 
-it("a small run's table has the terminal's frame at every event", () => {
-  const viewer = createViewer(simulate(buildHealingPlan()), undefined)
+it("a snapshot has the terminal's frame at every event, if there are few", () => {
+  const viewer = createViewer(simulate(advanceWithTraffic(grader, buildHealingPlan(), 2000, 1)), undefined)
   const { table, omissions } = buildRunData({ viewer, steps: [], bundle: undefined })
   expect(omissions).toEqual([])
   for (const { at } of viewer.network.trace.events) {
@@ -97,8 +97,8 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     await expect.poll(() => read('.network .link.cut')).toHaveLength(2)
     await page.getByRole('slider').press('End')
     await expect
-      .poll(() => read('.propagation tbody td'))
-      .toEqual([...Array(4).fill(expect.stringContaining('"old"')), ' 3/3'])
+      .poll(() => read('.history [aria-current] td'))
+      .toEqual(['old', 'old', 'old', expect.stringContaining('"<b>"')])
     expect(await read('.network .link.cut')).toEqual([])
     expect(await read('.network .legend li')).toContain('// cut link')
     expect(await read('.network .legend li')).not.toContain('/ cut one way')

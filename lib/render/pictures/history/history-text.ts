@@ -1,6 +1,6 @@
 import type { History, HistoryRow, Violation } from '../../../analysis/history/history.ts'
 import { groupBy } from '../../../common/collections.ts'
-import { startupTime } from '../../../common/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import { paintPlain } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { type Symbols, screenReaderSymbols, unicodeSymbols } from '../../format/symbols.ts'
@@ -34,6 +34,9 @@ type HistoryView = { revealedRows?: number; selectedNode?: string | undefined }
 /** With less room beside the cells, a caption goes on a line of its own, above them. */
 const minCaptionWidth = 18
 
+/** Startup has no time of its own, and a paused cluster can skip whole days. */
+const isInMs = (at: number) => at >= 0 && at < 2 * 86_400_000
+
 /** A row's text, before any layout. `errors` are those that the previous row didn't have. */
 export type RowText = {
   time: string
@@ -46,7 +49,7 @@ export type RowText = {
 
 export function listRowTexts(table: History, symbols: Symbols): RowText[] {
   return table.rows.map((row, index) => ({
-    time: row.at < 0 ? startupTime : String(Math.round(row.at)),
+    time: isInMs(row.at) ? String(Math.round(row.at)) : formatExactTime(row.at),
     omission:
       row.omitted &&
       `(${pluralize(row.omitted.count, row.omitted.isRepeat ? 'repeated row' : 'row')} left out)`,
@@ -173,7 +176,7 @@ function renderAsSentences(table: History, texts: RowText[], style: RenderOption
       ([text, nodes]) => `${listNodes(nodes)}: ${text}.`,
     )
     const clauses = [
-      time === startupTime ? 'At startup' : `At ${time} ms`,
+      isInMs(table.rows[index]?.at ?? 0) ? `At ${time} ms` : `At ${time}`,
       [...captions, ...errors].join('; '),
     ]
     const sentences = `${clauses.filter(Boolean).join(', ')}. ${states.join(' ')}`

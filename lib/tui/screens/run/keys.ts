@@ -27,6 +27,7 @@ import {
 import { toRun } from '../../kit/panes/to-run.ts'
 import { listWhyKeys, listZoomedKeys } from '../../kit/panes/why.tsx'
 import type { AppState } from '../../kit/store/state.ts'
+import type { AppStore } from '../../kit/store/store.ts'
 import { openStepper, type StepperState, stepperSlot } from '../stepper/state.ts'
 import { showMissedStar } from './effects.ts'
 import { listFailingRuns } from './failures.ts'
@@ -256,8 +257,8 @@ function bindNextStar(report: Report, run: RunState): KeyBinding {
     stars.find(({ id }) => id === shownId),
     1,
   )
-  const intent: KeyBinding['intent'] = next
-    ? { kind: 'explain-star', perform: (store) => showMissedStar(report, next, store) }
+  const intent = next
+    ? { kind: 'explain-star', perform: (store: AppStore) => showMissedStar(report, next, store) }
     : unavailable('Nothing has failed.')
   return unless(
     next !== undefined && next.id === shownId && 'No other star was missed.',

@@ -179,7 +179,7 @@ it.each([
 it('marks the write that lost, although its timestamp was older', async () => {
   const { perform } = await openChallenge('4.3 older-wins')
   await perform(`${solutions['4.3 older-wins']} g`)
-  expect(await perform('tab')).toContain('"x" = 2 was lost on every node')
+  expect(await perform('tab')).toMatch(/1 ✗ 1 ✗ 1 ✗.*Lost write: x = 2/)
 })
 
 it("shows the goal, the moves and the win of 1.2's first challenge", async () => {
@@ -189,8 +189,8 @@ it("shows the goal, the moves and the win of 1.2's first challenge", async () =>
   const screens = [await perform('n2 x'), await perform('n1 send:0'), await perform('g')].join()
   const lines = [
     'Make a value reach at least two live nodes, and miss at least two for good.',
-    '2.000 s Crash n2',
-    '2.001 s n1: broadcast {"message":1} → broadcast_ok',
+    '2000 · † · · · · n2 crashes',
+    '2001 ◆ † · · · · broadcast 1 at n1',
     '✓ Broken in 1 move.',
   ]
   for (const line of lines) expect(screens).toContain(line)
@@ -198,7 +198,7 @@ it("shows the goal, the moves and the win of 1.2's first challenge", async () =>
 
 it('shows a program healing, and lets the learner go on', async () => {
   const { getPlay, perform } = await openChallenge('3.2 lost-twice')
-  expect(await perform('send:0 drop:n3 g')).toMatch(/1 of 1 value on all nodes.*Goal not met/)
+  expect(await perform('send:0 drop:n3 g')).toMatch(/n3 learns 1 from n1.*Goal not met/)
   await perform('send:0 drop:n3 drop:n3 g')
   expect(getVerdict(getPlay())).toMatchObject({ kind: 'won', moves: 3 })
 })
@@ -370,7 +370,7 @@ it('reopens a repair that the learner breaks, and replays that attack from then 
   await perform('a esc :repair esc')
   expect(getActionsKey(getPlay())).toBe(moves)
 
-  expect(await perform(':wait end enter')).toMatch(/365 d \+ .*Pause every node for 365 days/)
+  expect(await perform(':wait end enter')).toMatch(/ pause .*365 d \+ .* resume/)
   await perform(`${':wait end enter '.repeat(3)}g`)
   expect([getVerdict(getPlay())?.kind, listRepaired()]).toEqual(['won', []])
   await checkAfter('esc')

@@ -38,8 +38,8 @@ describe('the playground in a real terminal', () => {
     const file = join(cwd, 'a.ts')
     copyFileSync(programPath('1.1', 'solution.ts'), file)
     const { terminal, press } = await startPaused(['1.1', '--file', 'a.ts', '--nodes', '2'], cwd)
-    await press(':link\r\r', 'Cut the link between n1 and n2')
-    await press(`\r\r${advance(1)}`, 'broadcast_ok')
+    await press(':link\r\r', 'partition: n1 | n2')
+    await press(`\r\r${advance(1)}`, 'broadcast 2 at n1')
     await press(`b${advance(5)}`, /paused at 7\.00.*No faults .*replicas differ/s)
 
     writeFileSync(
@@ -56,7 +56,7 @@ describe('the playground in a real terminal', () => {
     expect((await terminal.exited).exitCode).toBe(0)
 
     const reopened = await startPaused(['play-1.1-2.plan.json', '--file', 'a.ts'], cwd)
-    await reopened.press(':present\r', /paused at 7\.00.*Heal the partition.*replicas agree/s)
+    await reopened.press(':present\r', /paused at 7\.00.*the partition heals.*replicas agree/s)
   })
 
   it('loses the later write in 4.3 when a clock is skewed', async () => {
@@ -65,15 +65,16 @@ describe('the playground in a real terminal', () => {
       `\r${keys.down}\r${keys.end}${'\b'.repeat(80)}{"type":"write","key":"x","value":"${value}"}\r`
     await press(':skew\r\r', 'n1 clock +60 s')
     await press('b\r', 'cut n1')
-    await press(`${write('old')}${advance(1)}`, /"old".*write_ok/)
+    await press(`${write('old')}${advance(1)}`, /write x=old @/)
     await press(keys.down, /↓ n2/)
-    await press(`${write('new')}${advance(1)}`, /"new".*write_ok/)
-    await press(`b${advance(5)}`, /Lost write: x = "new".*n5 +● "old".*replicas agree/s)
+    await press(`${write('new')}${advance(1)}`, /write x=new @/)
+    await press(`b${advance(5)}`, /(old +){5}.*Lost write: x = "new".*replicas agree/s)
   })
 
   it('opens a running cluster without a workspace, and exits with 130 on Ctrl-C', async () => {
     const { terminal, press } = await startPaused([])
-    await press(`b\r${advance(5)}`, /Propagation table.*partitioned since.*replicas differ/s)
+    await terminal.waitForText('broadcast 1 at n1')
+    await press(`tb\r${advance(5)}`, /Propagation table.*partitioned since.*replicas differ/s)
     await press(`tb${advance(5)}`, /No faults .*replicas agree/)
     terminal.resize({ columns: 30, rows: 8 })
     await terminal.waitForText('too small')
