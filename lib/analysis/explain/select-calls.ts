@@ -3,7 +3,7 @@ import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import type { CallIndex } from './calls.ts'
 import { findRemoval } from './related-call.ts'
 import { hasNoHandler } from './stray-messages.ts'
-import { editsOtherLink, type Subject } from './subject.ts'
+import { editsOtherLink, findDiscardedReply, type Subject } from './subject.ts'
 
 /** Which calls an explanation shows. */
 export type CallSelection = {
@@ -43,6 +43,23 @@ function lacksHandler(node: string, { steps }: Subject, { run }: CallIndex): boo
   })
 }
 
+/** The call in which a node dropped the value, from a variable or in a discarded reply. */
+function findLoss(
+  node: string,
+  { link }: Step,
+  subject: Subject,
+  calls: CallIndex,
+): RecordedCall | undefined {
+  const removal = findRemoval(node, subject, calls)
+  if (removal === undefined)
+    return calls.callsOf(node).find((call) => findDiscardedReply(call, subject, calls.run))
+  // If a removal didn't cross a link, the node was right to drop the element.
+  const { replicas } = calls.run.plan
+  const wasRequested =
+    replicas?.kind === 'removable-set' && calls.messageOf(removal)?.body.type === replicas.workload.removeType
+  return link && wasRequested ? undefined : removal
+}
+
 /**
  * The code for a step that has no call of its own. If something didn't happen, it's the call that dropped the value, or
  * else the timer that could have acted. Otherwise, it's the node's last call.
@@ -55,8 +72,8 @@ function findStandIn(
 ): RecordedCall | undefined {
   const node = step.node ?? earlier.findLast(Boolean)?.node
   if (node === undefined || lacksHandler(node, subject, calls)) return undefined
-  const removal = step.kind === 'missing' ? findRemoval(node, subject, calls) : undefined
-  if (removal) return removal
+  const loss = step.kind === 'missing' ? findLoss(node, step, subject, calls) : undefined
+  if (loss) return loss
   const own = calls.callsOf(node).filter(({ lines }) => lines.length > 0)
   const previous = earlier.findLast((call) => call?.node === node)
   // At the deadline, the timers have already had their chance.

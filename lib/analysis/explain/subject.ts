@@ -2,6 +2,7 @@ import { formatJson } from '../../common/format.ts'
 import type { CheckResult } from '../../report/report.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findCauseStep, type Step } from '../../rules/checks/steps.ts'
+import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { type Body, isHeader, type Value, valueKey } from '../../simulator/protocol/message.ts'
 import { findFailedValue } from '../propagation/failure.ts'
 import { listEditedTexts, type RecordedEdit } from './variable-edits.ts'
@@ -63,6 +64,15 @@ export function findSubject(check: CheckResult, run: Run): Subject {
 
 function listWords(text: string): string[] {
   return text.match(/[\p{L}\p{N}_]+(\.\d+)?/gu) ?? []
+}
+
+/** A call's discarded reply that had the value, for a node that didn't get it in time. Other discarded replies are harmless. */
+export function findDiscardedReply(call: RecordedCall, { value, failsAt, isCarriedBy }: Subject, run: Run) {
+  if (value === undefined || call.at > failsAt) return undefined
+  const getsValueAt = (node: string) => run.replicas.learned(value).get(node)?.at ?? Infinity
+  return call.discardedReplies?.find(
+    ({ dest, body }) => getsValueAt(call.node) <= call.at && getsValueAt(dest) > failsAt && isCarriedBy(body),
+  )
 }
 
 export const editsSubject = (edit: RecordedEdit, subject: Subject) =>

@@ -16,7 +16,7 @@ import { startupLabel } from '../../simulator/trace/event.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import type { CallIndex, CodeTimer } from './calls.ts'
 import { selectLocals } from './locals.ts'
-import type { Subject } from './subject.ts'
+import { findDiscardedReply, type Subject } from './subject.ts'
 import { findPart, formatSnapshot, type RecordedEdit, type Snapshot } from './variable-edits.ts'
 
 const maxLabelLength = 30
@@ -127,7 +127,16 @@ function listEffects(call: RecordedCall, calls: CallIndex, subject: Subject | un
     const event = calls.run.trace.events[eventId]
     return event?.kind === 'send' ? { line, event } : []
   })
+  const discarded = subject && findDiscardedReply(call, subject, calls.run)
   return [
+    ...(discarded
+      ? [
+          {
+            line: discarded.line,
+            text: `reply discarded: ${discarded.dest} used send, and only rpc gets a reply`,
+          },
+        ]
+      : []),
     ...edits.map((edit) => ({ line: edit.line, text: describeEdit(edit, subject?.isMentionedIn) })),
     ...[...groupBy(sends, ({ line }) => line).entries()].map(([line, group]) => {
       const [{ event }] = group

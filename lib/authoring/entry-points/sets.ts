@@ -8,7 +8,7 @@ export {
 } from '../../rules/checks/sets/set-checks.ts'
 export { type ElementVerdict, judgeElements } from '../../rules/checks/sets/set-model.ts'
 export { describeReorderedRemoval } from '../../rules/checks/spread-patterns/describe.ts'
-export { findReorderedRemoval } from '../../rules/checks/spread-patterns/reordered-removal.ts'
+export { findReorderedRemoval, senderHadValue } from '../../rules/checks/spread-patterns/reordered-removal.ts'
 export { checkAckedWritesVisible, findAckedWrites } from '../../rules/checks/values/acked-writes.ts'
 export { getHappensBefore } from '../../rules/checks/values/causal-paths.ts'
 export {

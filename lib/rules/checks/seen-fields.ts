@@ -7,6 +7,7 @@ import type { StateComparison, StateRow } from './state-comparison.ts'
 /**
  * The observer sees only a replica's values, so a check takes their timestamps, writers and vectors from the original
  * writes. A buggy node may have stored others. This keeps a field only if a reply or a message had it beside the value.
+ * The version that a node had decides the merge, so that one stays, labeled as the write's.
  */
 export function omitUnseenFields(
   run: Run,
@@ -35,6 +36,7 @@ function keepSeenFields(row: StateRow, messages: EventOf<'send'>[]): StateRow {
   const kept = { ...row }
   for (const field of fields) {
     if (seen.some((other) => isDeepStrictEqual(other, row[field]))) continue
+    if (row.role === 'had') return { ...row, reason: 'as-written' }
     delete kept[field]
     // The reason compares these fields.
     delete kept.reason

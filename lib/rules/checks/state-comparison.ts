@@ -41,6 +41,7 @@ export type VersionOrder = (typeof versionOrders)[number]
 
 export const stateReasons = [
   ...versionOrders,
+  'as-written',
   'client-write',
   'context',
   'grow-only',

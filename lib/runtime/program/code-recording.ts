@@ -1,3 +1,5 @@
+import type { Body } from '../../simulator/protocol/message.ts'
+
 /** `file` is an absolute path, and `line` counts from 1. */
 export type CodeLine = { file: string; line: number }
 
@@ -29,7 +31,12 @@ export type RecordedCall = {
   timers?: TimerAction[]
   /** In order, once per pass of a short loop. Recorded only with `auditsWrites`, and not in the later part of a very long run. */
   locals?: LocalValue[]
+  /** Leaves out large replies, and those in the later part of a very long run. */
+  discardedReplies?: DiscardedReply[]
 }
+
+/** A reply to a one-way `send`. It never leaves the node, so the trace has no event for it. */
+export type DiscardedReply = { dest: string; body: Body; line?: CodeLine }
 
 /**
  * A parameter, declaration or assignment, or else an operand of a condition, whose `name` is its code. `value` is for

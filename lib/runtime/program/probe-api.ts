@@ -1,4 +1,4 @@
-import type { RecordedCall, TimerAction } from './code-recording.ts'
+import type { DiscardedReply, RecordedCall, TimerAction } from './code-recording.ts'
 
 /** The variable through which instrumented code reaches its `Probe`. */
 export const probeName = '__workbenchProbe'
@@ -70,5 +70,6 @@ export type ProbedCall = Pick<RecordedCall, 'node' | 'at' | 'activity' | 'eventI
   changes: [path: string, value: string | null, site: number][]
   caught: [site: number, error: string][]
   timers?: [action: TimerAction, site: number][]
+  discardedReplies?: [reply: DiscardedReply, site: number][]
   locals?: [site: number, value: string | null][]
 }

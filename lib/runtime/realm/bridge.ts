@@ -48,6 +48,8 @@ export type HostBridge = {
   loadLibrary: LibraryLoader
   fail(activity: string, error: string, stack: string): void
   dropMessage(reason: 'filter' | 'unhandled'): void
+  /** Set only while the program's code is being recorded. */
+  recordDiscardedReply: ((dest: string, body: Body, size: number) => void) | undefined
 }
 
 /** The npm packages behind the Node.js modules. bin/build/modules.mjs bundles them. */

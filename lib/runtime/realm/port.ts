@@ -11,6 +11,7 @@ const RangeErrorConstructor = RangeError
 // Avoids `instanceof`, which the program can override with Symbol.hasInstance.
 const isRealmObject = Object.prototype.isPrototypeOf.bind(Object.prototype)
 const stackOverflowMessage = 'Maximum call stack size exceeded'
+const maxDiscardedReplyBytes = 10_000
 
 /** A node's way out of the realm. It copies what it sends, so that the host never holds the program's objects. */
 export function createPort(
@@ -69,6 +70,15 @@ export function createPort(
       )
     },
     dropMessage: (reason) => callHost(() => bridge.dropMessage(reason)),
+    discardReply(request, body) {
+      if (bridge.recordDiscardedReply === undefined) return
+      try {
+        const copied = copyBody(body, maxDiscardedReplyBytes, jsonFactory)
+        if (copied.kind === 'copied') bridge.recordDiscardedReply(`${request.src}`, copied.body, copied.size)
+      } catch {
+        // An ordinary run never reads this reply, so a getter that throws mustn't end a recorded one.
+      }
+    },
   }
 }
 

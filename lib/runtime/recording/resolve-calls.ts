@@ -20,7 +20,7 @@ export function resolveCalls(calls: ProbedCall[], program: InstrumentedProgram):
     return local && sites[site] ? { ...local, value: value ?? undefined, line: sites[site] } : []
   }
   const variablesByNode = new Map<string, Variables>()
-  return calls.map(({ timers, locals, ...call }) => {
+  return calls.map(({ timers, locals, discardedReplies, ...call }) => {
     const variables: Variables = variablesByNode.get(call.node) ?? new Map()
     variablesByNode.set(call.node, variables)
     const lostInRestart = call.activity === startupLabel ? removeAll(variables) : []
@@ -31,6 +31,9 @@ export function resolveCalls(calls: ProbedCall[], program: InstrumentedProgram):
       ...call,
       ...(timers && { timers: timers.map(([action, site]) => locate(action, site)) }),
       ...(locals && { locals: locals.flatMap(resolveLocal) }),
+      ...(discardedReplies && {
+        discardedReplies: discardedReplies.map(([reply, site]) => locate(reply, site)),
+      }),
       lines: resolveLines(call.lines),
       sends: call.sends.map(([eventId, site]) => locate({ eventId }, site)),
       changes: [...lostInRestart, ...changes],

@@ -14,8 +14,9 @@ const callsPerBatch = 500
 const maxSize = 1_500_000
 /** Bounds the time spent on comparing variables to a few seconds. */
 const maxInspected = 40_000_000
-/** Locals have their own limit, so that they never make a run too large to record. */
+/** Locals and discarded replies have their own limits, so that they never make a run too large to record. */
 const maxLocals = 200_000
+const maxDiscardedBytes = 2_000_000
 
 let probeScript: vm.Script | undefined
 /** Evaluated once per realm, before any instrumented program, so that it captures the original built-ins. */
@@ -34,6 +35,7 @@ export class CodeRecorder implements Recorder {
   #size = 0
   #inspected = 0
   #localCount = 0
+  #discardedBytes = 0
 
   constructor(next: Recorder, usesStdio: boolean) {
     this.#next = next
@@ -103,6 +105,15 @@ export class CodeRecorder implements Recorder {
       site = control?.takeTimerSite()
     } else site = control?.getLastSite()
     call.timers.push([action, typeof site === 'number' ? site : -1])
+  }
+
+  recordDiscardedReply(dest: string, body: Body, size: number): void {
+    const call = this.#call
+    if (!this.#isRunning || call === undefined || this.#discardedBytes > maxDiscardedBytes) return
+    this.#discardedBytes += dest.length + size
+    const site = this.#controls.get(call.node)?.findMessageSite(body.type)
+    call.discardedReplies ??= []
+    call.discardedReplies.push([{ dest, body }, typeof site === 'number' ? site : -1])
   }
 
   end(end: RunEnd): void {

@@ -281,6 +281,7 @@ function createBridge(
         stack: truncateStack(stack),
       }),
     dropMessage: host.dropMessage,
+    recordDiscardedReply: codeRecorder?.recordDiscardedReply.bind(codeRecorder),
   }
 }
 

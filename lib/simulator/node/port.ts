@@ -21,4 +21,6 @@ export type NodePort = {
   fail(error: unknown, activity: string, registeredAt?: Error): void
   /** Reports that the current message was rejected by `node.filter` or has no handler. */
   dropMessage(reason: 'filter' | 'unhandled'): void
+  /** Reports a reply to a one-way message, which is never sent. */
+  discardReply?(request: { src: string }, body: unknown): void
 }

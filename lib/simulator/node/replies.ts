@@ -18,6 +18,7 @@ export function createReplier(port: NodePort) {
 
   function reply(message: Message, body: unknown): void {
     const msg_id = getOwnId(message.body, 'msg_id')
+    if (msg_id === undefined) port.discardReply?.(message, body)
     if (msg_id === undefined || hasReplied(message)) return
     // The program may have modified the request. `x - x` is 0 only for finite numbers.
     if (typeof msg_id !== 'number' || msg_id - msg_id !== 0) throw new TypeError(describeInvalidMsgId(msg_id))

@@ -9,6 +9,7 @@ import {
   type MergeLawsSpec,
   type RemovableSetSpec,
   type SetWorkload,
+  senderHadValue,
   usesCustomEncoding,
 } from '#sets'
 import { type Contract, containsValue, isAcknowledged, type Operation, type Value, valueKey } from '#trace'
@@ -169,6 +170,7 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   const received = run
     .messages({ to: node })
     .filter(({ event, deliveries }) => event.at >= ackAt && deliveries[0])
+    .filter((message) => !senderHadValue(run, message, value))
   if (received.length > 0 && usesCustomEncoding(run))
     return [notRemoved, step.note(deadline, customEncodingNote)]
   const reordered = findReorderedRemoval(run, value, removal, node)
@@ -177,6 +179,6 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
   if (lastMention?.deliveries[0])
     return [step.delivered(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
-  const text = `${removal.node}'s removal never reached ${node}, which received no later message that mentioned ${label}.`
+  const text = `After the removal, no message from ${removal.node} with ${label} reached ${node}.`
   return [step.missing(deadline, text, { node: removal.node, link: { from: removal.node, to: node }, value })]
 }

@@ -26,18 +26,25 @@ export function* reportsSmallLag(run: Run) {
         actual,
       })
     } else if (actual > maxLagMs && staysConnected(run, arrival.at - convergeWithinMs, replyEvent.at)) {
-      const paths = run.partitionAt(arrival.at) ? ', directly or through other nodes,' : ''
       yield failRequest(operation, {
         reason: 'lag-too-high',
         replyField: 'lag_ms',
         message:
           `${node} reported lag_ms: ${format.number(actual)}. Expected at most ${format.number(maxLagMs)}, ` +
-          `because all nodes had been connected${paths} for the last ${format.duration(convergeWithinMs)}.`,
+          `because all nodes had been connected for the last ${format.duration(convergeWithinMs)}.` +
+          describeBrokenLink(run, arrival.at),
         expected: maxLagMs,
         actual,
       })
     }
   }
+}
+
+/** A sentence to append if a link was broken, although the cluster was connected. */
+function describeBrokenLink(run: Run, at: number): string {
+  const [link] = run.partitionAt(at)?.links ?? []
+  if (link === undefined) return ''
+  return ` The link between ${format.list(link.split('>'))} was broken, but other nodes could relay their gossip.`
 }
 
 /** Whether every node has a path to every other node throughout the interval. */

@@ -218,7 +218,8 @@ export const findInitialShares = (run: Run) => findBalanceChanges(run).filter(is
 
 /** Looks up the balance that each node reported as of this event, or at the end. */
 export function getBalances(run: Run, asOf?: TraceEvent) {
-  const reports = run.events('learn').filter(({ id }) => !asOf || id <= asOf.id)
+  // The trace records a handler's new balance after its sends.
+  const reports = run.events('learn').filter(({ id, cause = id }) => !asOf || cause <= asOf.id)
   return (node: string) => Number(reports.findLast((report) => report.node === node)?.record?.value) || 0
 }
 

@@ -68,12 +68,14 @@ export function renderEvent(
     const { start, glyphColumn } = placeText(measureWidth(text), column, width)
     const parts = wrapSentence(text, width - start)
     const hidesLifelines = parts.length > 1 && lifelines.size > 0
+    // At the left edge, a request's glyph would seem to belong to the first node.
+    const isInOtherLane = kind === 'client' && glyphColumn !== column && column !== gutter
     for (const [index, part] of parts.entries()) {
       const row = hidesLifelines ? createRow(style) : startRow(lifelines, style)
       rows.push(row)
       const end = start + measureWidth(part)
       row.put(start - 1, end < width ? ` ${part} ` : ` ${part}`, tone)
-      if (index === 0) row.put(glyphColumn, glyph, kind === 'missing' ? 'bad' : 'accent')
+      if (index === 0 && !isInOtherLane) row.put(glyphColumn, glyph, kind === 'missing' ? 'bad' : 'accent')
       free = hidesLifelines ? width : Math.max(end, glyphColumn) + 2
     }
   }

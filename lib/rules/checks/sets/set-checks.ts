@@ -6,6 +6,7 @@ import type { Run } from '../run.ts'
 import { findSettledIntervals } from '../settled-intervals.ts'
 import type { StateRow } from '../state-comparison.ts'
 import { type Step, step } from '../steps.ts'
+import { getHappensBefore } from '../values/causal-paths.ts'
 import { explainMissingValue } from '../values/missing-values.ts'
 import { checkReads } from '../values/reads.ts'
 import { type ElementHistory, findElementHistories, hadElement } from './element-histories.ts'
@@ -155,7 +156,10 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
       ...faults.map(step.fault),
       ...describeUpdates(element),
       ...(deviation ? describeSetDeviation(run, element, deviation) : describeChange(run, lastChange)),
-      !deviation && outcome === 'absent' && describeLastChance(run, divergence, node, deadline),
+      !deviation &&
+        outcome === 'absent' &&
+        (describeLastChance(run, divergence, node, deadline) ??
+          describeUnsentRemoval(run, element, node, deadline)),
       step.missing(deadline, `${node} ${state} ${label}.`, { node, value }),
     ],
   })
@@ -180,6 +184,17 @@ function describeLastChance(run: Run, { element, others }: Divergence, node: str
       ),
     )
   )
+}
+
+/** Blames the node that handled a remove, if no chain of messages led from there to `node` by the deadline. */
+function describeUnsentRemoval(run: Run, { value, updates }: ElementHistory, node: string, deadline: number) {
+  const lastId = run.trace.events.findLastIndex(({ at }) => at <= deadline)
+  const from = updates.findLast(
+    ({ kind, arrival }) => kind === 'remove' && !getHappensBefore(run)(arrival, node, lastId),
+  )?.node
+  if (from === undefined) return undefined
+  const text = `${from}'s removal of ${formatValue(value)} hadn't reached ${node}.`
+  return step.cause(step.missing(deadline, text, { node: from, link: { from, to: node }, value }))
 }
 
 function describeOutcome({ element: { value, outcome }, holders, others }: Divergence) {

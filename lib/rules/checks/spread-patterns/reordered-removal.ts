@@ -22,14 +22,13 @@ export function findReorderedRemoval(
   const [removeRequest] = removal.sent.deliveries
   if (delivery?.kind !== 'deliver' || sent === undefined || removeRequest === undefined) return undefined
   const history = run.replicas
-  const senderHadValue = ({ event }: SentMessage) => history.has(event.src, value, findHandlerEnd(run, event))
-  if (!senderHadValue(sent)) return undefined
+  if (!senderHadValue(run, sent, value)) return undefined
   const senderOnceHadValue = ({ event }: SentMessage) =>
     history.spansOf(event.src, value).some(({ startEvent }) => startEvent.id < event.id)
   const followsRemoveRequest = ({ event }: SentMessage) =>
     event.src === removal.node && event.id > removeRequest.id
   const isRemoval = (message: SentMessage) =>
-    !senderHadValue(message) && (senderOnceHadValue(message) || followsRemoveRequest(message))
+    !senderHadValue(run, message, value) && (senderOnceHadValue(message) || followsRemoveRequest(message))
   for (const message of index.serverMessages) {
     const [arrival] = message.deliveries
     if (message.event.dest !== node || arrival === undefined || arrival.id >= delivery.id) continue
@@ -37,6 +36,11 @@ export function findReorderedRemoval(
       return { removed: { sent: message, delivery: arrival }, added: { sent, delivery } }
   }
   return undefined
+}
+
+/** Whether the sender's reads still included the element, in which case the message doesn't announce its removal. */
+export function senderHadValue(run: Run, { event }: SentMessage, value: Value): boolean {
+  return run.replicas.has(event.src, value, findHandlerEnd(run, event))
 }
 
 /** The last event from the handler that sent a message. The trace records state changes after sends. */

@@ -5,6 +5,7 @@ import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
+import { findRemovals } from './set-workload.ts'
 
 /** Tells `checkMergeLaws` how to interpret a task's requests. */
 export type MergeLawsSpec = {
@@ -49,15 +50,14 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
   const detail = isSameReplica
     ? `${first.node} went from ${firstState} to ${secondState} without receiving anything new.`
     : `After the same updates in isolation, ${first.node} has ${firstState} but ${second.node} has ${secondState}.`
-  // If a set only grows, the replica with fewer values is the one that's wrong.
-  const smaller = first.visibleValues.length < second.visibleValues.length ? first : second
-  const blamedAck = run.plan.replicas?.kind === 'value-set' ? smaller.steps.at(-1)?.ack : undefined
+  const value = [...first.visibleValues, ...second.visibleValues].find(
+    (other) => first.visibleValues.includes(other) !== second.visibleValues.includes(other),
+  )
+  const blamedAck = value === undefined ? undefined : findWrongState(run, violation, value).steps.at(-1)?.ack
   return fail({
     reason: `not-${law}`,
     message: `${detail} Merging must be ${law}: ${lawDescriptions[law]}.`,
-    value: [...first.visibleValues, ...second.visibleValues].find(
-      (value) => first.visibleValues.includes(value) !== second.visibleValues.includes(value),
-    ),
+    value,
     expected: first.visibleValues,
     actual: second.visibleValues,
     steps: (isSameReplica ? [second] : [first, second]).flatMap(({ node, steps }) =>
@@ -70,6 +70,16 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
       }),
     ),
   })
+}
+
+/** Only one of the states has `value`. That one is wrong if an update removed the value, and otherwise the other is. */
+function findWrongState(run: Run, { first, second }: MergeViolation, value: Value): MergeState {
+  const { replicas } = run.plan
+  const removals = replicas?.kind === 'removable-set' ? findRemovals(run, replicas.workload).get(value) : []
+  const wasRemoved = first.steps.some(({ ack }) =>
+    removals?.some(({ sent }) => sent.reply?.deliveries[0] === ack),
+  )
+  return first.visibleValues.includes(value) === wasRemoved ? first : second
 }
 
 /** Finds the violation with the fewest updates. `compared` is false if no two states had the same updates. */
