@@ -24,6 +24,7 @@ export type FatalError = Pick<
   | 'endedIn'
   | 'isUnsupported'
   | 'needsRuntime'
+  | 'growth'
   | 'dataRace'
   | 'isStorm'
 >
@@ -64,7 +65,7 @@ export async function explainExit(
   if (isHeavyTraffic(run))
     return {
       verdict: 'inconclusive',
-      fatalError: explainInconclusiveRun(run),
+      ...explainInconclusiveRun(run),
       endedIn: { ...endedIn, circumstances: [] },
     }
   // Only the entry file gets a code frame. A location in an imported file appears in `fatalError`.

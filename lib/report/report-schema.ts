@@ -26,6 +26,8 @@ const check = z.object({
   notApplicable: z.literal(true).optional(),
   /** Set on a skipped check if all of its runs finished, but none gave it anything to judge. That doesn't prevent a pass. */
   nothingToJudge: z.literal(true).optional(),
+  /** Set on a skipped check that held in some runs, but didn't get to judge them all. */
+  heldSoFar: z.literal(true).optional(),
   /** The rule that a failed check enforces, quoted from the task description. */
   rule: string.optional(),
   message: string,
@@ -123,6 +125,16 @@ export const reportSchema = z.object({
   frame: string.optional(),
   /** The run with the fatal error. `circumstances` comes from `describeExitContext`. */
   endedIn: z.object({ ...run, replay: string.optional(), circumstances: strings }).optional(),
+  /** The message field that grew until a limit left no verdict. `writes` counts the clients' writes to all nodes. */
+  growth: z
+    .object({
+      type: string,
+      field: string,
+      samples: z.array(z.object({ at: time, writes: count, entries: count, bytes: count })),
+      /** The last sample's most repeated entries, abbreviated. */
+      examples: z.array(z.object({ text: string, copies: count })),
+    })
+    .optional(),
   /** Set if the fatal error is a data race. */
   dataRace: dataRace.optional(),
   /** Set if the fatal error is a message storm, as it is in real time. A simulated storm fails a check instead. */

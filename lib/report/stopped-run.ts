@@ -6,6 +6,7 @@ import {
   formatNumber,
   formatTime,
   formatTimeClause,
+  formatValue,
   pluralize,
 } from '../common/format.ts'
 import { describeTraffic, isHeavyTraffic } from '../rules/checks/network/heavy-traffic.ts'
@@ -13,23 +14,36 @@ import type { Run } from '../rules/checks/run.ts'
 import { formatLocation } from '../runtime/program/source-location.ts'
 import { stuckAfterMs } from '../runtime/sandbox/limits.ts'
 import type { RunEnd } from '../simulator/trace/event.ts'
+import { findGrowth, type Growth } from './growth.ts'
 
 /** For a run that is the reason for having no verdict. */
-export function explainInconclusiveRun(run: Run): string {
+export function explainInconclusiveRun(run: Run): { fatalError: string; growth?: Growth } {
   const { end } = run.trace
-  return (
+  const growth = findGrowth(run)
+  const sentences = [
     `No failure had been found when the ${describeRun(run)} ` +
-    `reached the simulator's limit of ${formatLimit(end)}, ${describeStopTime(run)}. ` +
-    `${describeTraffic(run)} ${getAdvice(end)}`
-  )
+      `reached the simulator's limit of ${formatLimit(end)}, ${describeStopTime(run)}.`,
+    describeOversizedSend(end),
+    ...(growth ? [describeGrowth(growth)] : [describeTraffic(run), getAdvice(end)]),
+  ]
+  return { fatalError: sentences.filter(Boolean).join(' '), ...(growth && { growth }) }
+}
+
+function describeOversizedSend(end: RunEnd): string {
+  if (end.kind !== 'capped' || end.cap !== 'message-bytes') return ''
+  return `${end.node} tried to send that message${end.location ? ` at ${formatLocation(end.location)}` : ''}.`
+}
+
+function describeGrowth({ type, field, samples }: Growth): string {
+  const size = formatBytes(samples.at(-1)?.bytes ?? 0)
+  return `In earlier ${formatValue(type)} messages, the field ${field} had grown to ${size}.`
 }
 
 function getAdvice(end: RunEnd): string {
-  if (end.kind !== 'capped')
-    return 'Look for a collection that grows without bound, or send fewer or smaller messages.'
-  const site = end.location ? ` at ${formatLocation(end.location)}` : ''
-  if (end.cap === 'message-bytes')
-    return `${end.node} tried to send the oversized message${site}. Send less in each message.`
+  if (end.kind !== 'capped') return 'Look for a collection that grows without bound.'
+  // The trace doesn't have the oversized message, so we don't know what's wrong with it.
+  if (end.cap === 'message-bytes') return ''
+  if (end.cap === 'messages') return 'Send fewer messages, so that the run can finish.'
   if (end.cap === 'log-lines') return 'Log less, so that the run can finish.'
   if (end.cap === 'events' || end.cap === 'timers')
     return 'Use fewer timers and messages, so that the run can finish.'

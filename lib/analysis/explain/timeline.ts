@@ -3,7 +3,8 @@ import type { ExplainedEvent } from '../../report/explanation.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { getSubject } from '../../rules/checks/steps.ts'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
-import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
+import { describeMissingHandler } from '../../simulator/node/node-error.ts'
+import { harnessClientId, isClient, isStartupTopology } from '../../simulator/protocol/message.ts'
 import { type TraceEvent, timerLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import { describeTraceEvent, describeUncitedCall, isFault, listReplicaChanges } from './events.ts'
@@ -22,7 +23,7 @@ export type TimelineEntry = {
  */
 export function listTimeline(run: Run, calls?: CallIndex): TimelineEntry[] {
   const entries = run.trace.events
-    .filter((event) => isListed(event, run))
+    .filter((event) => isListed(event, run) && !isIgnoredTopology(event, run))
     .map((event) => toEntry(event, calls))
   const lastLines = new Map<string, string>()
   const timers = (calls?.recording.calls ?? []).filter(
@@ -89,6 +90,15 @@ export function listRecentEntries(run: Run, at: number, count: number): Timeline
 function isListed(event: TraceEvent, { index }: Run): boolean {
   if (event.kind === 'send') return isClient(event.dest) || index.sent[event.message]?.deliveries.length === 0
   return event.kind === 'deliver' ? !isClient(event.dest) : event.kind === 'timeout' || isFault(event)
+}
+
+/** If a task doesn't ask for a `topology` handler, the request and the runtime's error reply are only noise. */
+function isIgnoredTopology(event: TraceEvent, run: Run): boolean {
+  if (run.plan.contract?.topology) return false
+  if (event.kind !== 'send' && event.kind !== 'deliver') return false
+  const request = event.kind === 'send' ? run.triggerOf(event).message : run.messageOf(event)
+  if (request === undefined || !isStartupTopology(request.event)) return false
+  return request.reply?.event.body.text === describeMissingHandler(request.event.dest, 'topology')
 }
 
 function toEntry(event: TraceEvent, calls?: CallIndex): TimelineEntry {

@@ -8,6 +8,7 @@ import {
   type Body,
   isClient,
   isRecord,
+  isWrite,
   type Json,
   type Value,
   valueKey,
@@ -216,16 +217,6 @@ function findFailure({ deliveries, drops: [drop] }: SentMessage): SendFailure | 
 function without(entries: HistoryEntry[], others: HistoryEntry[]): HistoryEntry[] {
   return entries.filter(({ id }) => !others.some((other) => other.id === id))
 }
-
-/** The value, element or delta that a client's request writes, if any. */
-export function getWritten(body: Body): Json | undefined {
-  return [body.message, body.element, body.elements, body.value, body.delta].find(
-    (field) => field !== undefined,
-  )
-}
-
-/** Includes a merge of another replica's state. */
-export const isWrite = (body: Body) => getWritten(body) !== undefined || body.type.endsWith('merge')
 
 /** A large store is observed through only a few of its keys. */
 export function isObserved({ key, entries }: Body, { observe }: Plan): boolean {

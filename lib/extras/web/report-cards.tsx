@@ -1,6 +1,7 @@
 import { localizeCommands } from '../../course/launcher.ts'
 import { paintPlain } from '../../render/format/paint.ts'
 import { unicodeSymbols } from '../../render/format/symbols.ts'
+import { renderGrowth } from '../../render/pictures/growth.ts'
 import { describeRun, getCheckBadge } from '../../render/wording/check-wording.ts'
 import {
   formatExerciseCommand,
@@ -59,6 +60,7 @@ export function VerdictCard({
         {cause && !cause.unusualData && <LikelyCause cause={cause} slug={mistake?.slug} />}
         <div>
           {frame && <pre className="frame">{frame}</pre>}
+          <GrowthTable growth={report.growth} />
           {check && <CheckContext check={check} />}
           {replay && <Command label="Replay it" command={formatReplayCommand(replay, fileArg)} />}
           {overBudget &&
@@ -206,6 +208,10 @@ export function Measurements({ report }: CardProps) {
       </dl>
     </Panel>
   )
+}
+
+function GrowthTable({ growth }: Pick<Report, 'growth'>) {
+  return growth && <pre className="frame">{renderGrowth(growth, { width: 80 }).join('\n')}</pre>
 }
 
 function CheckContext({ check }: { check: CheckResult }) {

@@ -19,8 +19,10 @@ export function listCheckResults(selection: Selection, task: string): CheckResul
     return { failed: 1, skipped: 2, passed: 3 }[status]
   }
   return uniqueById(selection.tally.grader.checks).map(({ id }) => {
-    const [worst] = parts.filter(({ check }) => check.id === id).sort((a, b) => rank(a) - rank(b))
-    return (worst as Part).result
+    const ranked = parts.filter(({ check }) => check.id === id).sort((a, b) => rank(a) - rank(b))
+    const worst = (ranked[0] as Part).result
+    const hasHeld = ranked.some(({ result }) => result.status === 'passed' || result.heldSoFar)
+    return worst.status === 'skipped' && hasHeld ? { ...worst, heldSoFar: true } : worst
   })
 }
 

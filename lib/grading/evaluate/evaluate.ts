@@ -138,18 +138,20 @@ export function summarizeCheck(
 ): CheckResult {
   const [smallest] = sortBySize(failingRuns)
   if (smallest !== undefined) return buildFailedResult(check, task, smallest)
-  const skip = (message: string) => buildResult(check, 'skipped', message)
-  if (tooHeavy.length > 0)
-    return skip(`Not checked: grading didn't finish a heavy run of ${formatList([...new Set(tooHeavy)])}.`)
   const held = evaluated - skipReasons.length
-  if (held > 0 && (evaluated < planned || wasBlocked))
-    return skip("Held so far, but wasn't checked in all of its runs.")
+  const skip = (message: string): CheckResult => ({
+    ...buildResult(check, 'skipped', message),
+    ...(held > 0 && { heldSoFar: true }),
+  })
+  if (tooHeavy.length > 0)
+    return skip(`Grading didn't finish a heavy run of ${formatList([...new Set(tooHeavy)])}.`)
   if (evaluated < planned || evaluated === 0) {
-    if (planned === 0) return skip('Not checked: it applies to other scenarios.')
-    return skip('Not checked: grading stopped before all runs finished.')
+    if (planned === 0) return skip('It applies to other scenarios.')
+    return skip('Grading stopped before all runs finished.')
   }
+  if (wasBlocked && held > 0) return skip('An earlier check failed in some of its runs.')
   // One run's reason, such as "no node forwarded anything", may be false of the runs that were blocked.
-  if (wasBlocked && new Set(skipReasons).size > 1) return skip('Not checked: an earlier check failed.')
+  if (wasBlocked && new Set(skipReasons).size > 1) return skip('An earlier check failed.')
   if (held === 0) return { ...skip(skipReasons[0] as string), nothingToJudge: true }
   return buildResult(check, 'passed', held === 1 ? 'Held in 1 run.' : `Held in ${held} runs.`)
 }

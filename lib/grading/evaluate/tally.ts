@@ -150,6 +150,7 @@ function updateStanding(standing: Tally['standing'], outcome: RunOutcome): Tally
 
 function addFindings(checks: Tally['checks'], { run, findings }: RunEvaluation): Tally['checks'] {
   const updated = new Map(checks)
+  const isFinished = run.trace.end.kind === 'finished'
   let isAfterBlocker = false
   for (const { check, finding } of findings) {
     const counts = getCheckTally({ checks }, check)
@@ -157,8 +158,9 @@ function addFindings(checks: Tally['checks'], { run, findings }: RunEvaluation):
     updated.set(check, {
       ...counts,
       // Holding in a prefix of a run doesn't count as holding in the run.
-      evaluated: evaluated + (run.trace.end.kind === 'finished' ? 1 : 0),
-      skipReasons: finding.kind === 'skipped' ? [...skipReasons, finding.skipReason] : skipReasons,
+      evaluated: evaluated + (isFinished ? 1 : 0),
+      skipReasons:
+        isFinished && finding.kind === 'skipped' ? [...skipReasons, finding.skipReason] : skipReasons,
       failingRuns: finding.kind === 'fails' ? [...failingRuns, { run, finding }] : failingRuns,
       ...(isAfterBlocker && finding.kind === 'skipped' && { wasBlocked: true }),
     })

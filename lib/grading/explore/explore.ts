@@ -84,7 +84,7 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
   await evaluationQueue
   if (counterexample !== undefined) return { kind: 'counterexample', evaluation: counterexample }
   if (unfinished !== undefined)
-    return { kind: 'inconclusive', explanation: explainInconclusiveRun(unfinished) }
+    return { kind: 'inconclusive', explanation: explainInconclusiveRun(unfinished).fatalError }
   // An abort may have skipped some candidates even though the search finished.
   if (signal?.aborted) return { kind: 'aborted' }
   return result.kind === 'searched' ? { kind: 'holds', stats: result.stats } : result

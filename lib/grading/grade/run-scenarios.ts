@@ -67,9 +67,6 @@ function isFinal({ fatalRun, unfinished, standing }: Tally): boolean {
 /** Whether further seeds are no longer worth running. Being over budget must not hide a correctness failure. */
 function isDecided({ standing, events, unfinished }: Tally): boolean {
   if (standing === 'over-budget') return events > maxOverBudgetEvents || unfinished.length > 0
-  // Without a verdict, a later seed may still find a failure. Only an oversized message ends a run cheaply.
-  const slow = unfinished.filter(
-    ({ end }) => end === 'abandoned' || end.kind !== 'capped' || end.cap !== 'message-bytes',
-  )
-  return standing === 'incorrect' || slow.length > maxSlowRuns
+  // Without a verdict, a later seed may still find a failure.
+  return standing === 'incorrect' || unfinished.length > maxSlowRuns
 }

@@ -14,7 +14,7 @@ import {
   renderUnusualData,
 } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
-import { getCheckBadge } from '../wording/check-wording.ts'
+import { describeStatus, getCheckBadge } from '../wording/check-wording.ts'
 import { formatReplayCommand, formatTuningCommand } from '../wording/commands.ts'
 import type { ReportRenderOptions } from './check-text.ts'
 import { renderDebrief, renderNotes } from './debrief-text.ts'
@@ -190,8 +190,8 @@ function describeShrinking({ shrunkFrom, size }: CheckResult): string {
 /** Counts stars separately, so that the numbers agree with the verdict line. */
 function renderTally({ checks }: Report, { paint, width }: RenderOptions): string[] {
   if (checks.every(({ status }) => status === 'skipped')) return []
-  const describe = (status: CheckResult['status']) => {
-    const matching = checks.filter((check) => check.status === status)
+  const describe = (status: ReturnType<typeof describeStatus>) => {
+    const matching = checks.filter((check) => describeStatus(check) === status)
     const required = matching.filter((check) => check.required).length
     const stars = matching.length - required
     const counts = [
@@ -200,5 +200,6 @@ function renderTally({ checks }: Report, { paint, width }: RenderOptions): strin
     ].filter(Boolean)
     return counts.length === 0 ? '' : `${counts.join(' and ')} ${status}. `
   }
-  return wrap(paint('quiet', `${describe('passed')}${describe('skipped')}Add --verbose for details.`), width)
+  const tally = describe('passed') + describe('held so far') + describe("didn't run")
+  return wrap(paint('quiet', `${tally}Add --verbose for details.`), width)
 }

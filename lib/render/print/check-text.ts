@@ -19,7 +19,7 @@ export type ReportRenderOptions = RenderOptions & {
 export function renderCheck(check: CheckResult, style: ReportRenderOptions): string[] {
   const { paint, width } = style
   const { glyph, label, tone } = getCheckBadge(check, style.symbols)
-  const prefix = `${paint(tone, `${glyph} ${padEnd(label, 7)}`)} `
+  const prefix = `${paint(tone, `${glyph} ${padEnd(label, 11)}`)} `
   const name = paint('strong', check.name)
   const line = `${prefix}${name}  ${paint('quiet', sanitize(check.message))}`
   if (check.status === 'passed' && measureWidth(line) <= width) return [line.trimEnd()]
@@ -28,7 +28,7 @@ export function renderCheck(check: CheckResult, style: ReportRenderOptions): str
 
 function renderDetails(check: CheckResult, style: ReportRenderOptions): string[] {
   const { width, paint } = style
-  const indent = width >= 60 ? 10 : 2
+  const indent = width >= 60 ? 14 : 2
   const indentLines = (lines: string[]) => lines.map((line) => (line === '' ? '' : ' '.repeat(indent) + line))
   const innerWidth = Math.max(10, width - indent)
   if (check.status !== 'failed')

@@ -2,6 +2,7 @@ import type { EarlyVerdict } from '../../report/grade-event.ts'
 import type { CheckResult } from '../../report/report.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { pluralize, sanitize, wrap, wrapIndented } from '../format/text.ts'
+import { describeUnfinishedCheck } from '../wording/check-wording.ts'
 import { describeEarlyVerdict } from '../wording/verdict-wording.ts'
 
 /** What a grading has shown so far. `held` counts runs, and `failure` is the first one. */
@@ -30,7 +31,7 @@ export function renderInterruptedGrading(
     ...(hasFatalRun ? renderFailure('A run ended with an error.') : []),
     ...checks.flatMap(({ name, held, failure }) => {
       if (failure) return [...renderFailure(name), ...wrapIndented('  ', sanitize(failure.message), width)]
-      const status = held > 0 ? `held in ${pluralize(held, 'run')} so far` : 'not checked yet'
+      const status = describeUnfinishedCheck(held > 0)
       return wrapIndented(`${symbols.skipped} `, `${name} ${paint('quiet', `(${status})`)}`, width)
     }),
   ]

@@ -159,9 +159,9 @@ function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
 function renderDetails(outcome: PlanOutcome, style: RenderOptions): string[] {
   if (outcome.kind === 'error') {
     // Passing `endedIn` would suggest replaying a run ID, which a plan file doesn't have.
-    const { fatalError, frame = '', endedIn } = outcome.error
+    const { fatalError, frame = '', endedIn, growth } = outcome.error
     return renderFatalError(
-      { fatalError: [fatalError, ...(endedIn?.circumstances ?? [])].join(' '), frame },
+      { fatalError: [fatalError, ...(endedIn?.circumstances ?? [])].join(' '), frame, growth },
       style,
     )
   }

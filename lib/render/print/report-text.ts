@@ -15,6 +15,7 @@ import {
 } from '../format/text.ts'
 import { renderCause, renderExplanation, renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
+import { renderGrowth } from '../pictures/growth.ts'
 import {
   formatExerciseCommand,
   formatMistakeCommand,
@@ -136,10 +137,11 @@ export function renderFatalError(
     fatalError,
     frame = '',
     endedIn,
+    growth,
     needsRuntime,
     task,
     file,
-  }: Pick<Report, 'fatalError' | 'frame' | 'endedIn' | 'needsRuntime'> &
+  }: Pick<Report, 'fatalError' | 'frame' | 'endedIn' | 'growth' | 'needsRuntime'> &
     Partial<Pick<Report, 'task' | 'file'>>,
   style: ReportRenderOptions,
 ): string[] {
@@ -149,6 +151,7 @@ export function renderFatalError(
   const code = frame === '' ? [] : ['', ...sanitize(frame).trimEnd().split('\n')]
   const lines = [
     ...description,
+    ...(growth ? ['', ...renderGrowth(growth, style)] : []),
     ...code.map((line) => paint('code', truncate(line, width, symbols.ellipsis))),
   ]
   if (needsRuntime && task && file) {

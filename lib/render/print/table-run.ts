@@ -57,11 +57,11 @@ export function renderTableRun(
         renderTableEnding(program, run, earlier, style),
       ])
     case 'error': {
-      const { fatalError, frame = '', endedIn } = run.error
+      const { fatalError, frame = '', endedIn, growth } = run.error
       const description = [fatalError, ...(endedIn?.circumstances ?? [])].join(' ')
       return [
         ...renderFailure(describeVerdict({ ...run.error, checks: [], durationMs: 0 })),
-        ...renderFatalError({ fatalError: description, frame }, style),
+        ...renderFatalError({ fatalError: description, frame, growth }, style),
       ]
     }
     case 'unreadable':

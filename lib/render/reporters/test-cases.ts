@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { capitalize } from '../../common/format.ts'
 import type { Explanation } from '../../report/explanation.ts'
 import { type CheckResult, findLeadingCheck, type Report } from '../../report/report.ts'
 import { paintPlain } from '../format/paint.ts'
@@ -8,6 +9,7 @@ import { renderExplanation, renderUnusualData } from '../pictures/explanation/ex
 import { renderSlip } from '../pictures/explanation/slip.ts'
 import { renderCheck, renderCheckRule, renderReproduction } from '../print/check-text.ts'
 import { renderFatalError } from '../print/report-text.ts'
+import { describeStatus } from '../wording/check-wording.ts'
 
 export type ReporterInput = {
   report: Report
@@ -76,7 +78,9 @@ export function buildTestCases({ report, path, fileArg }: ReporterInput): Report
     ...report.checks.map((check) => ({
       name: sanitize(check.name),
       outcome: check.status === 'failed' && !check.required ? 'skipped' : check.status,
-      message: sanitize(check.message),
+      message: sanitize(
+        check.status === 'skipped' ? `${capitalize(describeStatus(check))}. ${check.message}` : check.message,
+      ),
       path,
       ...describe(check),
     })),

@@ -13,8 +13,15 @@ export function formatFailureCount({ checks }: Pick<Report, 'checks'>, { isShort
   return `${failed} of ${pluralize(total, total < checks.length ? 'required check' : 'check')} failed`
 }
 
+/** What happened to a check, in the words that every view uses. */
+export function describeStatus({ status, heldSoFar }: Pick<CheckResult, 'status' | 'heldSoFar'>) {
+  return status === 'skipped' ? describeUnfinishedCheck(heldSoFar === true) : status
+}
+
+export const describeUnfinishedCheck = (hasHeld: boolean) => (hasHeld ? 'held so far' : "didn't run")
+
 export function getCheckBadge(
-  { status, required }: Pick<CheckResult, 'status' | 'required'>,
+  { status, required, heldSoFar }: Pick<CheckResult, 'status' | 'required' | 'heldSoFar'>,
   symbols: Symbols,
 ): { glyph: string; label: string; tone: Tone } {
   switch (status) {
@@ -27,7 +34,7 @@ export function getCheckBadge(
         ? { glyph: symbols.failed, label: 'FAILED', tone: 'bad' }
         : { glyph: symbols.noStar, label: 'no star', tone: 'quiet' }
     case 'skipped':
-      return { glyph: symbols.skipped, label: 'skipped', tone: 'quiet' }
+      return { glyph: symbols.skipped, label: describeStatus({ status, heldSoFar }), tone: 'quiet' }
   }
 }
 

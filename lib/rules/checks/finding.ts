@@ -1,3 +1,4 @@
+import { capitalize } from '../../common/format.ts'
 import type { Body, Json, Value } from '../../simulator/protocol/message.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { Run } from './run.ts'
@@ -77,9 +78,9 @@ export function applyRule(rule: Rule, run: Run): Finding {
   return outcome
 }
 
-/** For a run that never reached the situation that the check tests. `why` continues "Not checked: ". */
+/** For a run that never reached the situation that the check tests. `why` is a clause, without a period. */
 export function skip(why: string): Finding {
-  return { kind: 'skipped', skipReason: `Not checked: ${why}.` }
+  return { kind: 'skipped', skipReason: `${capitalize(why)}.` }
 }
 
 /** The violation that happened first, for a rule that doesn't find them in time order. */

@@ -4,7 +4,7 @@ import type { Run } from './run.ts'
 
 /**
  * What a check judges. A rule finds no violation in a run that has none of it, so such a run is no evidence that the
- * check holds. Returns what the run lacks, to continue "Not checked: ". It's called for most runs, so keep it cheap.
+ * check holds. Returns what the run lacks, as a clause for `skip`. It's called for most runs, so keep it cheap.
  */
 export type CheckSubject = (run: Run) => string | undefined
 

@@ -181,7 +181,7 @@ export type Check = {
   expects?: ReplicaRules | ((plan: PlanDraft) => ReplicaRules)
   /** How a failure is drawn. By default, it's a tally if the violation has `counted` messages, and otherwise a sequence. */
   picture?: PictureKind
-  /** A run without this is "not checked", unless it breaks the rule. `check` and `star` require it. */
+  /** A run without this doesn't count, unless it breaks the rule. `check` and `star` require it. */
   judges?: CheckSubject
   evaluate(run: Run): Finding
 }

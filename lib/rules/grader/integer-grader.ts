@@ -1,3 +1,4 @@
+import { capitalize } from '../../common/format.ts'
 import { hasValueFields, toIntegerPlan, toIntegerRequest } from '../../simulator/trace/integer-values.ts'
 import { holds } from '../checks/finding.ts'
 import type { Check, Grader } from './grader.ts'
@@ -31,6 +32,6 @@ export function toIntegerGrader<Adapted extends Grader>(grader: Adapted): Adapte
 export function explainNotApplicable({ integersOnly }: Grader, { modes }: Check): string | undefined {
   if (!integersOnly) return undefined
   const reason = 'stdin/stdout nodes receive only integers, as in Maelstrom'
-  if (modes.includes('long-strings')) return `Not checked: it needs long strings, but ${reason}.`
-  return modes.includes('string-values') ? `Not checked: ${reason}.` : undefined
+  if (modes.includes('long-strings')) return `It needs long strings, but ${reason}.`
+  return modes.includes('string-values') ? `${capitalize(reason)}.` : undefined
 }

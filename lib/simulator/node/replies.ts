@@ -1,5 +1,6 @@
 import type { Body, Message } from '../protocol/message.ts'
 import type * as Api from './api.ts'
+import { isNodeError } from './node-error.ts'
 import type { NodePort } from './port.ts'
 
 // Captured before the learner's code can replace it.
@@ -26,6 +27,10 @@ export function createReplier(port: NodePort) {
     markReplied(message)
     const isFromNetwork = msg_id >= 0
     const isFromLatestQuery = msg_id <= firstQueryId
+    if (isFromNetwork && isNodeError(body))
+      throw new TypeError(
+        `a reply must be a plain object, not an error (to reply with an error, use \`throw node.error(${body.code})\`)`,
+      )
     if (isFromNetwork) port.send(message.src, body, undefined, msg_id)
     else if (isFromLatestQuery) onQueryReply?.(firstQueryId - msg_id, body)
   }

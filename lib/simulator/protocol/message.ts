@@ -28,6 +28,16 @@ export function isStartupTopology({ src, body }: Message): boolean {
   return src === harnessClientId && body.type === 'topology'
 }
 
+/** The value, element or delta that a client's request writes, if any. */
+export function getWritten(body: Body): Json | undefined {
+  return [body.message, body.element, body.elements, body.value, body.delta].find(
+    (field) => field !== undefined,
+  )
+}
+
+/** Includes a merge of another replica's state. */
+export const isWrite = (body: Body) => getWritten(body) !== undefined || body.type.endsWith('merge')
+
 /** Every event about a message repeats its destination, which doesn't count toward the message's size. */
 export const maxIdLength = 100
 

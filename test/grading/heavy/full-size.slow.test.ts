@@ -76,6 +76,12 @@ it('gives no verdict, and passes no check of that scenario, if a run cannot fini
   expect(report.checks.filter(({ status }) => status !== 'skipped')).toEqual([])
 })
 
+it('runs each scenario only once if the state keeps exploding, and shows what grew', async () => {
+  const { report, runs } = await gradeFile('5.3-object-tags')
+  expect(report).toMatchObject({ verdict: 'inconclusive', growth: { type: 'gossip', field: 'state.adds' } })
+  expect(new Set(runs.map(({ scenario }) => scenario)).size).toBe(runs.length)
+})
+
 it('still finds an infinite loop among large messages', async () => {
   const source = growingFlood.replace('padding += padding + padding + padding', 'while (seen.size > 1) {}')
   const { report } = await gradeSource('1.1', source)

@@ -37,7 +37,7 @@ it('explains the first failure and only names the others', () => {
 
     ☆ Exactly 2E−(n−1) forwards per value (no star)
     ✗ Second check
-    1 check passed. 1 check skipped. Add --verbose for details."
+    1 check passed. 1 check didn't run. Add --verbose for details."
   `)
 })
 

@@ -36,7 +36,7 @@ describe('a passing report', () => {
   })
 
   it('puts a check and its message on one line if they fit', () => {
-    const check = '✓ passed  Every value reaches every node and stays'
+    const check = '✓ passed      Every value reaches every node and stays'
     const measured = '20 values on 25 nodes, each within 80 ms.'
     expect(render(passedReport, 100)).toContain(`${check}  ${measured}`)
     expect(render(passedReport, 80)).toContain(`${check}\n          ${measured}`)
@@ -92,7 +92,7 @@ describe('a failing report', () => {
     const rule = 'After the last request no message goes between nodes.'
     const checks = violatedReport.checks.map((check) => ({ ...check, rule }))
     expect(render({ ...violatedReport, checks })).toContain(
-      `✗ FAILED  Traffic stops when idle\n          Rule: ${rule}\n          A client broadcast 42`,
+      `✗ FAILED      Traffic stops when idle\n              Rule: ${rule}\n              A client broadcast 42`,
     )
     expect(render(violatedReport)).not.toContain('Rule:')
   })

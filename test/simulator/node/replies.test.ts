@@ -59,6 +59,12 @@ describe('a reply', () => {
     expect(requestWork((node) => node.on('work', () => value))).toMatchObject({ sent: [], failures: [] })
   })
 
+  it('is not an error that the handler returns, and the failure says to throw it', () => {
+    const { sent, failures } = requestWork((node) => node.on('work', () => node.error(20) as never))
+    expect(sent).toEqual([])
+    expect(failures).toMatchObject([{ error: { message: expect.stringContaining('throw node.error(20)') } }])
+  })
+
   it('is error 10 if the type has no handler', () => {
     const harness = createNodeHarness(() => {})
     harness.receive('c1', { type: 'constructor' }, 7)

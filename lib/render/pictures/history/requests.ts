@@ -1,7 +1,13 @@
 import type { HistoryEvent } from '../../../analysis/history/history.ts'
-import { getWritten, isWrite } from '../../../analysis/history/moments.ts'
 import { formatMetric, pluralize } from '../../../common/format.ts'
-import { type Body, isHeader, isRecord, type Json } from '../../../simulator/protocol/message.ts'
+import {
+  type Body,
+  getWritten,
+  isHeader,
+  isRecord,
+  isWrite,
+  type Json,
+} from '../../../simulator/protocol/message.ts'
 import { describeFields, formatContents } from './fields.ts'
 import {
   conjugate,

@@ -70,7 +70,7 @@ function isCapFromTraffic(
 }
 
 /** The size at which a message counts as large. Quadratic work on it can take as long as a handler may run. */
-const largeMessageBytes = 20_000
+export const largeMessageBytes = 20_000
 const recentMessages = 100
 
 export function hasLargeMessages({ index }: Run): boolean {

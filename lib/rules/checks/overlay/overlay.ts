@@ -8,7 +8,7 @@ import { checkNeighborLists, describeTreeInfo, findTreeInfos, getReportedNeighbo
 
 // These checks inspect the overlay that nodes report in `tree_info` replies. They ignore nodes that weren't queried.
 
-const noReports: Finding = { kind: 'skipped', skipReason: 'Not checked: no node replied to "tree_info".' }
+const noReports: Finding = { kind: 'skipped', skipReason: 'No node replied to "tree_info".' }
 
 /** Requires a single, stable tree that connects all nodes. */
 export function checkSpanningTree(run: Run): Finding {

@@ -87,8 +87,7 @@ export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
   )
   const faultEnds = [plan.faultFreeAt ?? 0, ...run.partitions.map(({ to }) => to)]
   const deadline = Math.max(...updateTimes, ...faultEnds) + spec.convergeWithinMs
-  if (plan.until < deadline)
-    return { kind: 'skipped', skipReason: 'Not checked: the run ended before the deadline.' }
+  if (plan.until < deadline) return { kind: 'skipped', skipReason: 'The run ended before the deadline.' }
   return checkAgreement(run, elements, deadline)
 }
 

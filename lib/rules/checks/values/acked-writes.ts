@@ -34,7 +34,7 @@ export function checkAckedWritesVisible(run: Run, workload: SetWorkload): Findin
   if (missing === undefined)
     return writes.length > 0
       ? holds
-      : { kind: 'skipped', skipReason: 'Not checked: no acknowledged value was left to check.' }
+      : { kind: 'skipped', skipReason: 'No acknowledged value was left to check.' }
   const { value, operation, visibleValues } = missing
   const { node, invokedAt, reply } = operation
   return fail({

@@ -38,7 +38,7 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
   if (!compared)
     return {
       kind: 'skipped',
-      skipReason: 'Not checked: no two isolated replicas acknowledged the same updates.',
+      skipReason: 'No two isolated replicas acknowledged the same updates.',
     }
   if (violation === undefined) return holds
   const { first, second } = violation

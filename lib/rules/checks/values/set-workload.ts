@@ -71,7 +71,7 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
   const [first] = lost
   if (!isCheckable) {
     const skipReason =
-      `Not checked: no ${formatWriteTypes(workload)} was acknowledged, ` +
+      `No ${formatWriteTypes(workload)} was acknowledged, ` +
       `and no "${workload.readType}" returned a value.`
     return { kind: 'skipped', skipReason }
   }

@@ -1,5 +1,6 @@
 import { Box } from 'ink'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
+import { describeStatus } from '../../../render/wording/check-wording.ts'
 import {
   formatShortBudgetLabel,
   formatStubLabel,
@@ -19,8 +20,11 @@ export function CheckList({ checks, report }: CheckListProps) {
   return (
     <Box flexDirection="column" flexShrink={0}>
       {checks.map(({ name, isStar }) => {
-        const status = results.find((check) => check.name === name)?.status
-        const description = [name, isStar && 'earns a star', status].filter(Boolean).join(', ')
+        const result = results.find((check) => check.name === name)
+        const status = result?.status
+        const description = [name, isStar && 'earns a star', result && describeStatus(result)]
+          .filter(Boolean)
+          .join(', ')
         return (
           <Box key={name} flexDirection="column" aria-label={description}>
             <Field label={getGlyph(status, isStar, theme)}>

@@ -3,21 +3,19 @@ import { localizeCommands } from '../../../course/launcher.ts'
 import { paintCodeSpans } from '../../../render/format/paint.ts'
 import { sanitize } from '../../../render/format/text.ts'
 import { renderNotes } from '../../../render/print/debrief-text.ts'
-import { getCheckBadge } from '../../../render/wording/check-wording.ts'
-import type { CheckResult, Report } from '../../../report/report.ts'
+import { describeUnfinishedCheck, getCheckBadge } from '../../../render/wording/check-wording.ts'
+import type { Report } from '../../../report/report.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { ScrollView } from '../../kit/components/scroll-view.tsx'
 import { Field, Paragraph } from '../../kit/components/text.tsx'
 import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { getReport, type RunState } from './state.ts'
 
-const maxNoteLength = 24
-
 /** Lists every check, then gives the details that don't fit in the list. */
 export function ChecksPane({ run }: { run: RunState }) {
   const { paint, symbols } = useTheme()
   const results = listChecks(run)
-    .flatMap(({ result }) => (result && !getNote(result) ? result : []))
+    .flatMap(({ result }) => (result && result.status !== 'passed' ? result : []))
     .sort((a, b) => Number(b.status === 'failed') - Number(a.status === 'failed'))
   const report = getReport(run)
   return (
@@ -52,11 +50,15 @@ export function Notes({ report }: { report: Report }) {
 
 export function CheckResults({ run, hasNotes = false }: { run: RunState; hasNotes?: boolean }) {
   const { paint, symbols } = useTheme()
-  const pending = { glyph: symbols.empty, label: 'pending', tone: 'quiet' } as const
+  function getPendingBadge(id: string) {
+    const hasHeld = run.completed.some(({ held }) => held.includes(id))
+    const label = hasHeld || run.outcome.kind === 'stopped' ? describeUnfinishedCheck(hasHeld) : 'pending'
+    return { glyph: symbols.empty, label, tone: 'quiet' } as const
+  }
   return (
     <Box flexDirection="column" flexShrink={0}>
       {listChecks(run).map(({ id, name, result }) => {
-        const { glyph, label, tone } = result ? getCheckBadge(result, symbols) : pending
+        const { glyph, label, tone } = result ? getCheckBadge(result, symbols) : getPendingBadge(id)
         return (
           <Box key={id} columnGap={2}>
             <Box flexDirection="column" flexGrow={1} flexBasis={0}>
@@ -64,17 +66,12 @@ export function CheckResults({ run, hasNotes = false }: { run: RunState; hasNote
                 {tone === 'bad' ? paint('strong', sanitize(name)) : sanitize(name)}
               </Field>
             </Box>
-            {hasNotes && <Text>{paint(tone === 'bad' ? tone : 'quiet', getNote(result) || label)}</Text>}
+            {hasNotes && <Text>{paint(tone === 'bad' ? tone : 'quiet', label)}</Text>}
           </Box>
         )
       })}
     </Box>
   )
-}
-
-/** A passed check's message, if it's short enough to share a row with the name. */
-function getNote(result: CheckResult | undefined): string {
-  return result?.status === 'passed' && result.message.length <= maxNoteLength ? sanitize(result.message) : ''
 }
 
 /** During grading a check can fail, but it can't pass until all runs have finished. */

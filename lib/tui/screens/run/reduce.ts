@@ -190,14 +190,14 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
 
 type EventOf<Kind> = Extract<GradeEvent, { kind: Kind }>
 
-function recordRun(run: RunState, { trace, outcome, failed, runs }: EventOf<'run'>): RunState {
+function recordRun(run: RunState, { trace, outcome, failed, held, runs }: EventOf<'run'>): RunState {
   const { scenario, seed } = trace.plan
   const eventCount = run.completed.reduce(
     (sum, other) => sum + (other.trace?.events.length ?? 0),
     trace.events.length,
   )
   const isRetained = eventCount <= maxRetainedEvents || outcome === 'fatal' || failed.length > 0
-  const completed = { scenario, seed, failed, outcome, trace: isRetained ? trace : undefined }
+  const completed = { scenario, seed, failed, held, outcome, trace: isRetained ? trace : undefined }
   return { ...run, plannedRuns: runs, completed: [...run.completed, completed] }
 }
 

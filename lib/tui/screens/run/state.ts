@@ -58,6 +58,8 @@ export type CompletedRun = {
   scenario: string
   seed: number
   failed: CheckResult[]
+  /** The IDs of the checks that held. */
+  held: string[]
   outcome: RunOutcome
   /** Passing traces are discarded once they use too much memory. */
   trace: Trace | undefined

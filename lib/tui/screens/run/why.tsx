@@ -4,6 +4,7 @@ import { noVerdictGlyph } from '../../../render/format/symbols.ts'
 import { formatPath, sanitize } from '../../../render/format/text.ts'
 import { renderCause, renderUnusualData } from '../../../render/pictures/explanation/explanation.ts'
 import { renderSlip } from '../../../render/pictures/explanation/slip.ts'
+import { renderGrowth } from '../../../render/pictures/growth.ts'
 import { renderExerciseCommand } from '../../../render/print/report-text.ts'
 import { describeVerdict } from '../../../render/wording/verdict-wording.ts'
 import { addSlipToExplanation, addSlipToReport } from '../../../report/slip.ts'
@@ -85,6 +86,7 @@ function Summary({ run, baseFolder }: WhyPaneProps) {
           message={message}
           glyph={report.verdict === 'inconclusive' ? noVerdictGlyph : undefined}
         />
+        {report.growth && <Lines lines={['', ...renderGrowth(report.growth, style)]} />}
         <Notes report={report} />
         <Lines lines={sections.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []))} />
       </>
