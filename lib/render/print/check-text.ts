@@ -16,10 +16,13 @@ export type ReportRenderOptions = RenderOptions & {
   hintLevel?: number | undefined
 }
 
+/** A failure is a paragraph of its own. The other checks form a list, which leaves room for "held so far". */
+const getLabelWidth = ({ status, required }: CheckResult) => (status === 'failed' && required ? 7 : 11)
+
 export function renderCheck(check: CheckResult, style: ReportRenderOptions): string[] {
   const { paint, width } = style
   const { glyph, label, tone } = getCheckBadge(check, style.symbols)
-  const prefix = `${paint(tone, `${glyph} ${padEnd(label, 11)}`)} `
+  const prefix = `${paint(tone, `${glyph} ${padEnd(label, getLabelWidth(check))}`)} `
   const name = paint('strong', check.name)
   const line = `${prefix}${name}  ${paint('quiet', sanitize(check.message))}`
   if (check.status === 'passed' && measureWidth(line) <= width) return [line.trimEnd()]
@@ -28,7 +31,7 @@ export function renderCheck(check: CheckResult, style: ReportRenderOptions): str
 
 function renderDetails(check: CheckResult, style: ReportRenderOptions): string[] {
   const { width, paint } = style
-  const indent = width >= 60 ? 14 : 2
+  const indent = width >= 60 ? getLabelWidth(check) + 3 : 2
   const indentLines = (lines: string[]) => lines.map((line) => (line === '' ? '' : ' '.repeat(indent) + line))
   const innerWidth = Math.max(10, width - indent)
   if (check.status !== 'failed')

@@ -9,7 +9,7 @@ const ignore = () => {}
 const handle = (node: Node) => node.on('topology', () => ({ type: 'topology_ok' }))
 
 it('the timeline shows `topology` only if the task asks for it or the program handles it', () => {
-  expect(listTimeline(simulateProgram(ignore, optional))).toEqual([])
-  expect(listTimeline(simulateProgram(ignore, required))).toHaveLength(2)
-  expect(listTimeline(simulateProgram(handle, optional))).toHaveLength(2)
+  expect(listTimeline(simulateProgram(ignore, optional))).toMatchObject([{ event: { kind: 'start' } }])
+  expect(listTimeline(simulateProgram(ignore, required))).toHaveLength(3)
+  expect(listTimeline(simulateProgram(handle, optional))).toHaveLength(3)
 })

@@ -39,11 +39,11 @@ describe('a passing report', () => {
     const check = '✓ passed      Every value reaches every node and stays'
     const measured = '20 values on 25 nodes, each within 80 ms.'
     expect(render(passedReport, 100)).toContain(`${check}  ${measured}`)
-    expect(render(passedReport, 80)).toContain(`${check}\n          ${measured}`)
+    expect(render(passedReport, 80)).toContain(`${check}\n              ${measured}`)
   })
 
   it('marks stars with a glyph and a label', () => {
-    expect(render(passedReport)).toContain('★ star    Exactly 2E−(n−1) forwards per value')
+    expect(render(passedReport)).toContain('★ star        Exactly 2E−(n−1) forwards per value')
   })
 
   it('ends with a table of metrics', () => {
@@ -75,7 +75,7 @@ describe('a failing report', () => {
       'Replay it',
       '✓ passed',
       'no star',
-      'skipped',
+      "didn't run",
       'Measured',
     ]
     const offsets = order.map((word) => render(explainedReport).indexOf(word))
@@ -92,7 +92,7 @@ describe('a failing report', () => {
     const rule = 'After the last request no message goes between nodes.'
     const checks = violatedReport.checks.map((check) => ({ ...check, rule }))
     expect(render({ ...violatedReport, checks })).toContain(
-      `✗ FAILED      Traffic stops when idle\n              Rule: ${rule}\n              A client broadcast 42`,
+      `✗ FAILED  Traffic stops when idle\n          Rule: ${rule}\n          A client broadcast 42`,
     )
     expect(render(violatedReport)).not.toContain('Rule:')
   })

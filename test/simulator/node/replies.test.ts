@@ -62,7 +62,7 @@ describe('a reply', () => {
   it('is not an error that the handler returns, and the failure says to throw it', () => {
     const { sent, failures } = requestWork((node) => node.on('work', () => node.error(20) as never))
     expect(sent).toEqual([])
-    expect(failures).toMatchObject([{ error: { message: expect.stringContaining('throw node.error(20)') } }])
+    expect(failures).toMatchObject([{ error: expect.stringContaining('throw node.error(20)') }])
   })
 
   it('is error 10 if the type has no handler', () => {

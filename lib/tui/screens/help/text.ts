@@ -37,7 +37,7 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
       label: paint('star', `${symbols.star} ${symbols.noStar} ${symbols.challenge}`),
       text: 'Star, no star, challenge',
     },
-    { label: `${symbols.empty} ${symbols.skipped}`, text: "Nothing there; held so far or didn't run" },
+    { label: `${symbols.empty} ${symbols.skipped}`, text: 'Nothing there, no result' },
   ]
 }
 
