@@ -16,6 +16,7 @@ import {
 } from '../format/text.ts'
 import { renderCause, renderExplanation, renderUnusualData } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
+import { renderGrowth } from '../pictures/growth.ts'
 import {
   formatExerciseCommand,
   formatMistakeCommand,
@@ -138,10 +139,11 @@ export function renderFatalError(
     fatalError,
     frame = '',
     endedIn,
+    growth,
     needsRuntime,
     task,
     file,
-  }: Pick<Report, 'fatalError' | 'frame' | 'endedIn' | 'needsRuntime'> &
+  }: Pick<Report, 'fatalError' | 'frame' | 'endedIn' | 'growth' | 'needsRuntime'> &
     Partial<Pick<Report, 'task' | 'file'>>,
   style: ReportRenderOptions,
 ): string[] {
@@ -151,6 +153,7 @@ export function renderFatalError(
   const code = frame === '' ? [] : ['', ...sanitize(frame).trimEnd().split('\n')]
   const lines = [
     ...description,
+    ...(growth ? ['', ...renderGrowth(growth, style)] : []),
     ...code.map((line) => paint('code', truncate(line, width, symbols.ellipsis))),
   ]
   if (needsRuntime && task && file) {

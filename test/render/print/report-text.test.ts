@@ -36,14 +36,14 @@ describe('a passing report', () => {
   })
 
   it('puts a check and its message on one line if they fit', () => {
-    const check = '✓ passed  Every value reaches every node and stays'
+    const check = '✓ passed      Every value reaches every node and stays'
     const measured = '20 values on 25 nodes, each within 80 ms.'
     expect(render(passedReport, 100)).toContain(`${check}  ${measured}`)
-    expect(render(passedReport, 80)).toContain(`${check}\n          ${measured}`)
+    expect(render(passedReport, 80)).toContain(`${check}\n              ${measured}`)
   })
 
   it('marks stars with a glyph and a label', () => {
-    expect(render(passedReport)).toContain('★ star    Exactly 2E−(n−1) forwards per value')
+    expect(render(passedReport)).toContain('★ star        Exactly 2E−(n−1) forwards per value')
   })
 
   it('ends with a table of metrics', () => {
@@ -75,7 +75,7 @@ describe('a failing report', () => {
       'Replay it',
       '✓ passed',
       'no star',
-      'skipped',
+      "didn't run",
       'Measured',
     ]
     const offsets = order.map((word) => render(explainedReport).indexOf(word))
