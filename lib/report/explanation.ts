@@ -92,7 +92,12 @@ const excerptLine = z.object({
 })
 
 /** `file` is relative to the graded file's folder. */
-const excerptFunction = z.object({ file: string, lines: z.array(excerptLine) })
+const excerptFunction = z.object({
+  file: string,
+  lines: z.array(excerptLine),
+  /** Set if it's still as the stub supplied it, and isn't blamed. It takes one line, until the learner asks for more. */
+  isFolded: flag.optional(),
+})
 
 const callExcerpt = z.object({
   title: string,

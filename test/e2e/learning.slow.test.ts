@@ -20,13 +20,13 @@ async function start(): Promise<{ terminal: Terminal; write(program: string): vo
 }
 
 const cases = [
-  { task: '1.1', next: '1.2', mistake: 'never-forwards', reason: /100 ms +✗ n1 didn't send \S+ to n2/ },
+  { task: '1.1', next: '1.2', mistake: 'never-forwards', reason: /100 ms +✗ n1 never sent \S+ to n2/ },
   {
     task: '3.2',
     next: '3.3',
     mistake: 'fallback-skips-nodes',
     // The mark is on the node's lifeline, which may be on either side of the sentence.
-    reason: /✗ n\d didn't send .*to n\d|n\d didn't send .*to n\d.* ✗/,
+    reason: /✗ n\d (didn't send|never sent) .*to n\d|n\d (didn't send|never sent) .*to n\d.* ✗/,
   },
   { task: '4.4', next: '4.5', mistake: 'merge-drops-siblings', reason: /"cart" at n\d/ },
 ]

@@ -72,6 +72,14 @@ export class CallIndex {
     return activity === timerLabel && sends.length === 0
   }
 
+  /** Whether a call caught an exception or replied with an error, or the program crashed at that moment. */
+  mayHaveThrown({ at, caught, sends }: RecordedCall): boolean {
+    const { end, events } = this.run.trace
+    const sent = sends.map(({ eventId }) => events[eventId])
+    const hasSentError = sent.some((event) => event?.kind === 'send' && event.body.type === 'error')
+    return caught.length > 0 || hasSentError || (end.kind === 'threw' && end.at === at)
+  }
+
   stateOf(call: RecordedCall): VariableState {
     return this.#getDetails(call.node).states.get(call) as VariableState
   }

@@ -2,9 +2,11 @@ import path from 'node:path'
 import type { CallExcerpt, ExcerptFunction } from '../../report/explanation.ts'
 import { shortenFunction } from '../../report/shorten-function.ts'
 import type { CodeLine, RecordedCall } from '../../runtime/program/code-recording.ts'
+import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
+import { listEmptyLoops } from './empty-loops.ts'
 import { type IndexedLine, listSkippedRanges, maxLineLength } from './source-index.ts'
-import { removesSubject, type Subject } from './subject.ts'
+import { editsSubject, removesSubject, type Subject } from './subject.ts'
 import { annotateCall, describeCall, describeTimer } from './wording.ts'
 
 const maxNotesPerLine = 4
@@ -12,28 +14,58 @@ const maxNotesPerLine = 4
 const maxFunctionLines = 300
 
 /** Each call, as the functions that ran in it. A function appears only once, under the first call that ran it. */
-export function buildExcerpts(shown: RecordedCall[], subject: Subject, calls: CallIndex): CallExcerpt[] {
+export function buildExcerpts(
+  shown: RecordedCall[],
+  failing: RecordedCall | undefined,
+  subject: Subject,
+  calls: CallIndex,
+): CallExcerpt[] {
+  const blamed = failing && shown.includes(failing) ? listBlamedLines(failing, subject, calls) : []
   const seen = new Set<string>()
   return shown.flatMap((call) => {
-    const excerpt = buildExcerpt(call, subject, calls)
+    const excerpt = buildExcerpt(call, blamed, subject, calls)
     const functions = excerpt?.functions.filter((code) => !seen.has(identify(code))) ?? []
     for (const code of functions) seen.add(identify(code))
     return excerpt && functions.length > 0 ? { ...excerpt, functions } : []
   })
 }
 
+/** Where the blamed event happened: the call's handler, and the lines that threw, sent the message or changed the value. */
+function listBlamedLines(call: RecordedCall, subject: Subject, calls: CallIndex): IndexedLine[] {
+  const { end } = calls.run.trace
+  const actions = [
+    ...call.sends.filter(({ eventId }) => eventId === subject.cause?.eventId),
+    ...calls.editsOf(call).filter((edit) => editsSubject(edit, subject)),
+  ]
+  const site = end.kind === 'threw' ? end.location : undefined
+  const error = calls.source.lines.find(
+    ({ file, line }) => line === site?.line && path.basename(file) === site.file,
+  )
+  const lines = [call.lines[0], error, ...actions.map(({ line }) => line)]
+  return calls.source.listInOrder(lines.filter((line) => line !== undefined))
+}
+
 const identify = ({ file, lines }: ExcerptFunction) => `${file}:${lines[0]?.line}+${lines.length}`
 
 /** Returns undefined if the call ran none of the learner's lines. */
-function buildExcerpt(call: RecordedCall, subject: Subject, calls: CallIndex): CallExcerpt | undefined {
+function buildExcerpt(
+  call: RecordedCall,
+  blamed: IndexedLine[],
+  subject: Subject,
+  calls: CallIndex,
+): CallExcerpt | undefined {
   const { source, recording } = calls
+  const functions = source.listFunctions(call)
+  const canFold = (code: IndexedLine[]) =>
+    code.length > 1 && !blamed.some((line) => code.includes(line)) && source.isSupplied(code)
+  // Startup is shown as statements, not as functions.
+  const folded = call.activity === startupLabel ? [] : functions.filter(canFold)
   const timer = calls.firedTimer(call)
   const timerLine = timer?.line && source.get(timer.line)
-  const keyLine = subject.isLate && timerLine ? timerLine : findKeyLine(call, subject, calls)
+  const keyLine = subject.isLate && timerLine ? timerLine : findKeyLine(call, folded.flat(), subject, calls)
   if (keyLine === undefined) return undefined
   const ran = source.expand(call.lines)
-  const functions = source.listFunctions(call)
-  const notes = annotateCall(call, calls, subject).filter(({ kind }) => kind !== 'value')
+  const notes = selectNotes(call, subject, calls)
 
   // In `node.every(200, round)`, the interval is part of the handler, although it's outside the function.
   if (timer && timerLine && !ran.has(timerLine)) {
@@ -69,14 +101,32 @@ function buildExcerpt(call: RecordedCall, subject: Subject, calls: CallIndex): C
     functions: functions.map((lines) => ({
       file: nameFile(lines[0] ?? keyLine),
       lines: shortenFunction(lines, keyLine.line, maxFunctionLines).map(describeLine),
+      ...(folded.includes(lines) && { isFolded: true }),
     })),
   }
 }
 
+/** Plain values are left out, except on the line that computed a loop's empty collection. */
+function selectNotes(call: RecordedCall, subject: Subject, calls: CallIndex) {
+  const empty = listEmptyLoops(call, calls).map(({ collection }) => collection)
+  const origins = call.locals
+    ?.filter(({ name }) => empty.includes(name))
+    .map(({ line }) => calls.source.get(line))
+  return annotateCall(call, calls, subject).filter(
+    ({ kind, line }) => kind !== 'value' || origins?.includes(calls.source.get(line)),
+  )
+}
+
 /** The last line to compare something, drop the failure's value or send the blamed message. Without one, the last edit. */
-function findKeyLine(call: RecordedCall, subject: Subject, calls: CallIndex): IndexedLine | undefined {
+function findKeyLine(
+  call: RecordedCall,
+  folded: IndexedLine[],
+  subject: Subject,
+  calls: CallIndex,
+): IndexedLine | undefined {
   const edits = calls.editsOf(call)
-  const executed = calls.source.listInOrder(call.lines)
+  const all = calls.source.listInOrder(call.lines)
+  const executed = all.filter((line) => !folded.includes(line))
   const findLast = (actions: { line?: CodeLine | undefined }[]) => {
     const lines = calls.source.listInOrder(actions.flatMap(({ line }) => line ?? []))
     return executed.findLast((line) => lines.includes(line))
@@ -86,5 +136,5 @@ function findKeyLine(call: RecordedCall, subject: Subject, calls: CallIndex): In
     ...edits.filter((edit) => removesSubject(edit, subject)),
     ...call.sends.filter(({ eventId }) => eventId === subject.cause?.eventId),
   ]
-  return findLast(decisive) ?? findLast(edits) ?? executed.at(-1)
+  return findLast(decisive) ?? findLast(edits) ?? executed.at(-1) ?? all[0]
 }

@@ -120,7 +120,7 @@ function addCode(
     const isFirst = entries.find((other) => other.own === own) === entry
     const changes =
       own && isFirst && !event.comparison ? listVariableChanges(own, failing, subject, calls) : []
-    const excerpts = shown && buildExcerpts(pairCall(shown, cited, subject, calls), subject, calls)
+    const excerpts = shown && buildExcerpts(pairCall(shown, cited, subject, calls), failing, subject, calls)
     return { ...entry, event: { ...event, changes, calls: excerpts?.length ? excerpts : undefined } }
   })
   const blamed = described.find(({ isCause }) => isCause)

@@ -18,12 +18,24 @@ export function pairCall(
 ): RecordedCall[] {
   const related = findRelatedCall(call, cited, subject, calls)
   if (related === undefined) return [call]
+  if (related.node !== call.node || related.at > call.at) return [call, related]
   // A read only reports the state, so the call that wrote it comes first.
-  const readsRelated = isRead(call, calls) && related.node === call.node && related.at <= call.at
-  return readsRelated && addsCode(call, related, calls) ? [related, call] : [call, related]
+  const readsRelated = isRead(call, calls) && addsCode(call, related, calls)
+  // An error stays first, and so does the timer that paces a late value.
+  const mustLead = subject.isLate || calls.mayHaveThrown(call)
+  return readsRelated || (!mustLead && yieldsToLearner(call, related, calls))
+    ? [related, call]
+    : [call, related]
 }
 
-/** The nearest call that led to `call`, and that runs other code. */
+/** Whether only `related` has the learner's code. A function that both ran would lose the values of `call`. */
+function yieldsToLearner(call: RecordedCall, related: RecordedCall, { source }: CallIndex): boolean {
+  const functions = source.listFunctions(call)
+  const sharesCode = source.listFunctions(related).some((code) => functions.includes(code))
+  return !sharesCode && !source.hasLearnerCode(call) && source.hasLearnerCode(related)
+}
+
+/** The nearest call that led to `call`, and that runs other code: the learner's, if possible. */
 function findRelatedCall(
   call: RecordedCall,
   cited: RecordedCall[],
@@ -42,8 +54,10 @@ function findRelatedCall(
     calls.senderOf(call),
     ...cited.toReversed(),
   ].filter((other) => other !== undefined)
+  const isUseful = (other: RecordedCall) => !calls.isSetup(other) && addsCode(other, call, calls)
   return (
-    candidates.find((other) => !calls.isSetup(other) && addsCode(other, call, calls)) ??
+    candidates.find((other) => isUseful(other) && calls.source.hasLearnerCode(other)) ??
+    candidates.find(isUseful) ??
     findSetup(call, writers, calls)
   )
 }

@@ -1,4 +1,5 @@
 import { groupBy, maxBy } from '../../common/collections.ts'
+import { stripFormatting } from '../../course/track/stubs.ts'
 import type {
   CodeLine,
   ColumnRange,
@@ -41,8 +42,10 @@ export class SourceIndex {
   readonly #functions = new Map<LineRange, IndexedLine[]>()
   readonly #byStatement: Map<IndexedLine | undefined, IndexedLine[]>
   readonly #byFile = new Map<string, IndexedLine[]>()
+  readonly #stubs: string[]
 
-  constructor({ sources, outlines, calls }: RecordedCode) {
+  constructor({ sources, outlines, calls, stubs = [] }: RecordedCode) {
+    this.#stubs = stubs.map(stripFormatting)
     this.#outlines = outlines
     for (const [file, source] of Object.entries(sources)) {
       const { tokens = {}, functions = [], statements = [] } = outlines[file] ?? {}
@@ -120,6 +123,25 @@ export class SourceIndex {
       for (const line of code) covered.add(line)
     }
     return all.filter((code) => outermost.has(code))
+  }
+
+  /** Whether a function or a constant is still as the task's stub supplied it, however it's formatted. */
+  isSupplied(code: IndexedLine[]): boolean {
+    const stripped = stripFormatting(code.map(({ text }) => text).join('\n'))
+    // The stub's `limit = 100` starts with `limit = 10`.
+    return this.#stubs.some((stub) =>
+      stub
+        .split(stripped)
+        .slice(1)
+        .some((rest) => !/^[\d_.]/.test(rest)),
+    )
+  }
+
+  /** Whether the learner wrote or changed any function of a call, or a constant that they name. */
+  hasLearnerCode(call: RecordedCall): boolean {
+    const functions = this.listFunctions(call)
+    const constants = this.listConstants(functions.flat()).map((line) => [line])
+    return [...functions, ...constants].some((code) => !this.isSupplied(code))
   }
 
   /** The declarations of the numeric constants that some code names. */

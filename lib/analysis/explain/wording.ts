@@ -15,6 +15,7 @@ import { type Body, isHeader, type Value } from '../../simulator/protocol/messag
 import { startupLabel } from '../../simulator/trace/event.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import type { CallIndex, CodeTimer } from './calls.ts'
+import { listEmptyLoops } from './empty-loops.ts'
 import { selectLocals } from './locals.ts'
 import type { Subject } from './subject.ts'
 import { findPart, formatSnapshot, type RecordedEdit, type Snapshot } from './variable-edits.ts'
@@ -116,6 +117,14 @@ export function annotateCall(call: RecordedCall, calls: CallIndex, subject?: Sub
   const values = listValues(call, selectLocals(call.locals ?? [], passTests), calls)
   return [
     ...effects.flatMap(({ line, text }): LineNote[] => (line ? [{ line, text, kind: 'effect' }] : [])),
+    ...listEmptyLoops(call, calls).map(({ line, collection }): LineNote => {
+      const isShort = collection.length <= maxLabelLength && !collection.includes('\n')
+      return {
+        line,
+        text: `${isShort ? escapeText(collection) : 'the collection'} is empty`,
+        kind: 'operand',
+      }
+    }),
     ...values.filter(({ text }) => text.length <= maxNoteLength),
   ]
 }

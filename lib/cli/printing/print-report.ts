@@ -17,7 +17,7 @@ export async function printReport(
     print(...(await import('../../render/print/logs-text.ts')).renderLogs(report.task, trace, style), '')
   const render = verbose ? renderVerboseReport : renderBriefReport
   const hintLevel = fileArg === undefined ? undefined : findHintLevel(report, cwd)
-  print(...render(report, { ...style, base: cwd, fileArg, hintLevel, height }))
+  print(...render(report, { ...style, base: cwd, fileArg, hintLevel, height, unfoldsCode: verbose }))
 }
 
 /** By itself, `hint` follows the last result of the workspace's own file, which may have another failure. */

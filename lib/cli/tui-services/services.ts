@@ -9,6 +9,7 @@ import { allTasks, type Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { readDesigns } from '../../course/track/solutions.ts'
+import { listStubVersions } from '../../course/track/stubs.ts'
 import { readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
 import { hasOutdatedStub } from '../../course/workspace/create.ts'
@@ -154,7 +155,7 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
       const options = { seed: defaultSeed, onEvent, shrinkSignal }
       return (await gradeSubmission(runner, { task, file: program }, context, options)).report
     },
-    async recordCode(file, trace, maxEvents = Infinity) {
+    async recordCode(file, trace, maxEvents = Infinity, number) {
       const { bundleProgram } = await import('../../runtime/build/bundle.ts')
       const { recordCode } = await import('../../runtime/recording/record-code.ts')
       const bundled = await bundleProgram(file)
@@ -162,7 +163,10 @@ function createGradingServices({ context, track, workspace, getSandbox }: Servic
       if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
       // Finding the line of each write makes a long recording noticeably slower.
       const auditsWrites = Math.min(maxEvents, trace.events.length) <= 50_000
-      return recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites, maxEvents })
+      const stubs = allTasks(track)
+        .filter((task) => task.number === number)
+        .flatMap(listStubVersions)
+      return recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites, maxEvents, stubs })
     },
     checkNames: async (program, signal) =>
       (await import('../../submission/compiler/check-names.ts')).checkNames(program, signal),

@@ -46,10 +46,10 @@ function isInHistory(text: string, task: Task): boolean {
  * Removes what formatters disagree on: whitespace, semicolons, the kind of quotes, trailing commas, and parentheses around
  * an arrow function's only parameter. It only has to handle our stubs, and loading a parser would slow down `list`.
  */
-function stripFormatting(source: string): string {
+export function stripFormatting(source: string): string {
   return source
     .replace(/[\s;]+/g, '')
     .replaceAll('"', "'")
-    .replace(/,(?=[)\]}])/g, '')
+    .replace(/,(?=[)\]}]|$)/g, '')
     .replace(/\((\w+)\)=>/g, '$1=>')
 }

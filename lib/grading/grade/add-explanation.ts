@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { listStubVersions } from '../../course/track/stubs.ts'
 import { type CheckResult, findLeadingCheck } from '../../report/report.ts'
 import { runIdForPlan } from '../../report/run-id.ts'
 import { addSlipToReport, mayHaveSlip } from '../../report/slip.ts'
@@ -22,7 +23,12 @@ export async function addExplanation(job: GradingJob, result: GradeResult): Prom
 }
 
 /** Repeats the run with instrumentation, to get the code. */
-async function explainCheck({ sandbox }: GradingJob, result: GradeResult, check: CheckResult, run: Run) {
+async function explainCheck(
+  { sandbox, task }: GradingJob,
+  result: GradeResult,
+  check: CheckResult,
+  run: Run,
+) {
   const { report, bundle } = result
   const { explainFailure, getRecordingLimit } = await import('../../analysis/explain/explain.ts')
   let recording: RecordedCode | undefined
@@ -31,6 +37,7 @@ async function explainCheck({ sandbox }: GradingJob, result: GradeResult, check:
     const recorded = await recordCode(sandbox, bundle, run.trace, {
       auditsWrites: true,
       maxEvents: getRecordingLimit(check),
+      stubs: listStubVersions(task),
     })
     if (recorded.kind === 'recorded') recording = recorded
   }

@@ -8,6 +8,8 @@ export type RenderOptions = {
   symbols: Symbols
   /** Set by the interactive UI, which offers key bindings instead of commands. */
   hideCommandHints?: boolean
+  /** Shows the stub's functions whole, instead of on one line each. */
+  unfoldsCode?: boolean | undefined
 }
 
 export type Canvas = RenderOptions & { height: number }

@@ -57,12 +57,16 @@ export type ColumnRange = { from: number; to: number }
 
 export type SyntaxToken = ColumnRange & { kind: 'keyword' | 'literal' | 'comment' }
 
+export type SourcePosition = { line: number; column: number }
+
 /** The syntax of one file. Lines count from 1. `reusedNames` are declared more than once. */
 export type SourceOutline = {
   tokens: { [line: number]: SyntaxToken[] }
   functions: { first: number; last: number }[]
   /** Statements, arrow bodies and operands, each on its first line. One that `canResume` has an `await` or a `yield`. */
   statements: (ColumnRange & { line: number; canResume: boolean })[]
+  /** Each `for…of`, `for…in` and `forEach`, with the code of its collection and the first statement of its body. */
+  loops: { start: SourcePosition; body: SourcePosition; collection: string }[]
   reusedNames: string[]
 }
 
@@ -74,6 +78,8 @@ export type RecordedCode = {
   /** The text of each of the program's files. A file that doesn't parse has no outline. */
   sources: { [file: string]: string }
   outlines: { [file: string]: SourceOutline | undefined }
+  /** Every version of the task's stub, to tell our code from the learner's. */
+  stubs?: string[]
   /** In execution order. */
   calls: RecordedCall[]
   /** Set if only the start of the run was recorded, up to this simulated time in ms. */

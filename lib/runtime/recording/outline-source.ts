@@ -2,15 +2,14 @@
 // it also validates regular expressions.
 
 import { parse } from '@babel/parser'
-import type { SourceOutline, SyntaxToken } from '../program/code-recording.ts'
+import type { SourceOutline, SourcePosition, SyntaxToken } from '../program/code-recording.ts'
 
-type Position = { line: number; column: number }
-type Located = { loc: { start: Position; end: Position } }
+type Located = { loc: { start: SourcePosition; end: SourcePosition } }
 type BabelToken = Located & {
   type: string | { label: string; keyword?: string }
   start: number
 }
-type BabelNode = Located & { type: string; start: number; [field: string]: unknown }
+type BabelNode = Located & { type: string; start: number; end: number; [field: string]: unknown }
 
 /** Finds the tokens, statements and functions of a TypeScript or JavaScript file. Returns undefined if it doesn't parse. */
 export function outlineSource(text: string): SourceOutline | undefined {
@@ -22,14 +21,14 @@ export function outlineSource(text: string): SourceOutline | undefined {
       errorRecovery: true,
       attachComment: false,
     })
-    return buildOutline(listNodes(file.program), file.tokens ?? [])
+    return buildOutline(text, listNodes(file.program), file.tokens ?? [])
   } catch (error) {
     if (error instanceof SyntaxError || error instanceof RangeError) return undefined
     throw error
   }
 }
 
-function buildOutline(nodes: BabelNode[], babelTokens: BabelToken[]): SourceOutline {
+function buildOutline(text: string, nodes: BabelNode[], babelTokens: BabelToken[]): SourceOutline {
   const identifiers = new Set(nodes.filter(isIdentifier).map(({ start }) => start))
   const tokens: SourceOutline['tokens'] = {}
   for (const token of babelTokens) {
@@ -51,7 +50,7 @@ function buildOutline(nodes: BabelNode[], babelTokens: BabelToken[]): SourceOutl
     return [...new Set(names.map(({ name }) => String(name)))]
   })
   const reusedNames = declared.filter((name, index) => declared.indexOf(name) !== index)
-  return { tokens, functions, statements: listStatements(nodes), reusedNames }
+  return { tokens, functions, statements: listStatements(nodes), loops: listLoops(text, nodes), reusedNames }
 }
 
 function listStatements(nodes: BabelNode[]): SourceOutline['statements'] {
@@ -71,12 +70,35 @@ function listStatements(nodes: BabelNode[]): SourceOutline['statements'] {
         line: start.line,
         from: start.column,
         to: end.line === start.line ? end.column : Infinity,
-        canResume: listNodes(node).some(
-          ({ type }) => type === 'AwaitExpression' || type === 'YieldExpression',
-        ),
+        canResume: canResume(node),
       }
     })
 }
+
+/** Leaves out a loop that may wait for its collection, because its body then starts in a later call. */
+function listLoops(text: string, nodes: BabelNode[]): SourceOutline['loops'] {
+  return nodes.flatMap((node) => {
+    const { right, body } = (/^For(Of|In)/.test(node.type) ? node : matchForEach(node)) as LoopParts
+    if (!right || !body || node.await || canResume(right)) return []
+    const first = body.type === 'BlockStatement' ? (body.body as BabelNode[])[0] : body
+    // A recording doesn't say whether these ran.
+    if (!first || /^(TS|Function|Empty|Block)/.test(first.type)) return []
+    return { start: node.loc.start, body: first.loc.start, collection: text.slice(right.start, right.end) }
+  })
+}
+
+type LoopParts = { right?: BabelNode; body?: BabelNode }
+
+function matchForEach({ type, expression }: BabelNode) {
+  const call = expression as BabelNode
+  if (type !== 'ExpressionStatement' || call.type !== 'CallExpression') return {}
+  const { object, property } = call.callee as Record<string, BabelNode>
+  const [callback] = call.arguments as BabelNode[]
+  return property?.name === 'forEach' ? { right: object, body: callback?.body } : {}
+}
+
+const canResume = (node: BabelNode) =>
+  listNodes(node).some(({ type }) => type === 'AwaitExpression' || type === 'YieldExpression')
 
 const isIdentifier = ({ type }: BabelNode) => type === 'Identifier'
 

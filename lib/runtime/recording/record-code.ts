@@ -21,7 +21,7 @@ export async function recordCode(
   sandbox: ProgramRunner,
   bundle: Bundle,
   trace: Trace,
-  { auditsWrites = false, maxEvents = Infinity } = {},
+  { auditsWrites = false, maxEvents = Infinity, stubs = [] as string[] } = {},
 ): Promise<CodeRecording> {
   if (sandbox.record === undefined || isGoProgram(bundle.code))
     return { kind: 'unavailable', reason: 'unsupported-language' }
@@ -43,7 +43,7 @@ export async function recordCode(
   const outlines = Object.fromEntries(
     Object.entries(sources).map(([file, text]) => [file, outlineSource(text)]),
   )
-  return { kind: 'recorded', file: bundle.file, sources, outlines, calls, until }
+  return { kind: 'recorded', file: bundle.file, sources, outlines, stubs, calls, until }
 }
 
 /** Whether the run hit a cap that the parent process enforces, as in a message storm. A rerun might not stop at the same event. */

@@ -55,7 +55,16 @@ function Call({ title, functions, keyLine }: CallExcerpt) {
         {functions.map((code, index) => (
           <Fragment key={index}>
             <p className="aside">{code.file === functions[index - 1]?.file ? '┆' : code.file}</p>
-            <FunctionLines code={code} keyLine={keyLine.line} />
+            {code.isFolded ? (
+              <details>
+                <summary>
+                  <code>{code.lines[0]?.text.trim()} …</code> from the stub
+                </summary>
+                <FunctionLines code={code} keyLine={keyLine.line} />
+              </details>
+            ) : (
+              <FunctionLines code={code} keyLine={keyLine.line} />
+            )}
           </Fragment>
         ))}
       </Scroller>

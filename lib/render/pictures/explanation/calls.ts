@@ -4,7 +4,7 @@ import { shortenFunction } from '../../../report/shorten-function.ts'
 import type { ColumnRange, SyntaxToken } from '../../../runtime/program/code-recording.ts'
 import { listSyntaxTokens } from '../../format/highlight.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { measureIndent, renderSourceLine } from './code.ts'
+import { measureIndent, renderFoldedLine, renderSourceLine } from './code.ts'
 import { renderRule, toOneLine } from './row.ts'
 
 /** `title` is that of the row's call. The flags are set only in the first call, and `hasRun` only on a line's first row. */
@@ -44,11 +44,17 @@ function renderFunctions(
     const previous = functions[index - 1]
     const isNewFile = code.file !== previous?.file
     if (isNewFile && namesFiles) rows.push({ text: paint('quiet', toOneLine(code.file)) })
+    const [head] = code.lines
+    const hasGap = !isNewFile && Number(head?.line) - 1 !== previous?.lines.at(-1)?.line
+    if (head && code.isFolded && !style.unfoldsCode) {
+      rows.push({ text: renderFoldedLine({ line: head.line, text: head.text, followsGap: hasGap }, style) })
+      continue
+    }
     const { lines, dedent } = layOutFunction(code, keyLine.line, maxFunctionLines)
     for (const line of lines) {
       if (line.omission) rows.push({ text: paint('quiet', `${symbols.gap}     ${line.omission}`) })
       const isKey = isFirst && code.file === keyLine.file && line.line === keyLine.line
-      const followsGap = line === lines[0] && !isNewFile && line.line - 1 !== previous?.lines.at(-1)?.line
+      const followsGap = line === lines[0] && hasGap
       const overflow = isCompact && !isKey ? 'shorten' : 'next-row'
       const [first = '', ...rest] = renderSourceLine({ ...line, followsGap }, style, { dedent, overflow })
       rows.push(

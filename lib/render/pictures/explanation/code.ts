@@ -61,6 +61,19 @@ export function renderSourceLine(
   return [...rows, last, ...below]
 }
 
+/** One row in place of a function, from its first line. */
+export function renderFoldedLine(
+  { line, text, followsGap = false }: SourceLine,
+  style: RenderOptions,
+): string {
+  const { symbols, width } = style
+  const note = style.hideCommandHints ? 'from the stub (z)' : 'from the stub'
+  const room = width - gutter - note.length - 2
+  const head = fitLine(`${toOneLine(text).trim()} ${symbols.ellipsis}`, room, symbols.ellipsis)
+  const skipped = [{ from: 0, to: head.length }]
+  return renderSourceLine({ line, text: head, followsGap, skipped, notes: [note] }, style)[0] ?? ''
+}
+
 /** Right-aligns as many whole notes as fit after a row, or else the start of the first. */
 function appendNotes(row: string, notes: string[], { paint, symbols, width }: RenderOptions): string {
   const room = width - measureWidth(row) - 2

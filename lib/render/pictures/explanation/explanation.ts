@@ -67,7 +67,7 @@ export function layOutExplanation(
     : renderEventPane(explanation, style, { selected, height, hasHeadline, hasCode, causeRows: cause.length })
 
   const room = Math.max(0, height - eventPane.rows.length - 1 - cause.length)
-  let code = renderCalls(calls, style, {
+  let code = renderCalls(calls, isZoomed ? { ...style, unfoldsCode: true } : style, {
     maxFunctionLines: isPrinted && !isZoomed ? maxPrintedFunctionLines : Infinity,
   })
   if (code.length > room && !isZoomed) code = renderCalls(calls, style, { isCompact: true })

@@ -120,7 +120,7 @@ function describeMissingRetry(run: Run, link: StalledLink, history: LinkHistory)
   if (!transmission || transmission.isReply || link.isEncoded || hasOtherTraffic) return undefined
   const prefix = recovery ? `${describeRecovery(run, recovery).text} ` : ''
   const wasOnlyTry = copies.length === 1 && until >= run.endsAt
-  const interval = `between ${formatTime(transmission.event.at)} and ${formatTime(until)}`
+  const interval = formatInterval(run, transmission.event.at, until)
   const text = wasOnlyTry
     ? `${from} never resent ${formatValue(value)} to ${to}.`
     : `${from} didn't resend ${formatValue(value)} to ${to} ${interval}.`
@@ -137,7 +137,7 @@ function describeLaterTraffic(run: Run, { value, until }: StalledLink, history: 
     const shown = [transmission, pending, ...lost]
     const last = silence.reply && isLost(silence.reply) ? silence.reply : silence
     if (!shown.includes(last)) steps.push(step.sent(last))
-    const text = `${src} sent ${dest} no further "${body.type}" between ${formatTime(sentAt)} and ${formatTime(until)}.`
+    const text = `${src} sent ${dest} no further "${body.type}" ${formatInterval(run, sentAt, until)}.`
     const silentAt = Math.max(retryableAt, sentAt, silence.reply?.event.at ?? 0)
     steps.push(step.cause(step.missing(silentAt, text, toSubject({ from: src, to: dest, value }))))
     return steps
@@ -173,7 +173,8 @@ function describeMissingSend(run: Run, link: StalledLink, history: LinkHistory, 
     return [step.missing(at, text + batches, { node: to, value })]
   }
   const when = transmission ? ' again' : since.kind === 'crash' ? ' after the crash' : ''
-  const text = `${from} didn't send ${label} to ${to}${when} by ${formatTime(until)}.`
+  const deadline = formatDeadline(run, link)
+  const text = `${from} ${deadline ? "didn't send" : 'never sent'} ${label} to ${to}${when}${deadline}.`
   const missing = step.missing(at, text + describeLaterSend(run, link) + batches, toSubject(link))
   const isLinkUnused = !transmission && !silence && !pending && exchange.length === 0
   return isLinkUnused ? [missing, ...summarizeSends(run, value, from, at, until)] : [missing]
@@ -191,6 +192,13 @@ function toSubject({ from, to, value }: Pick<StalledLink, 'from' | 'to' | 'value
 /** Empty if the deadline is the end of the run. */
 function formatDeadline(run: Run, { until }: StalledLink): string {
   return until < run.endsAt ? ` by ${formatTime(until)}` : ''
+}
+
+/** Leaves out the end of the run, which would read as a second deadline. */
+function formatInterval(run: Run, from: number, until: number): string {
+  return until < run.endsAt
+    ? `between ${formatTime(from)} and ${formatTime(until)}`
+    : `after ${formatTime(from)}`
 }
 
 /** The lost copies from the last node to send the receiver the value, if that node then crashed. */

@@ -20,7 +20,12 @@ export function Why({ why: { explanation, selected, isZoomed }, hasHeadline = tr
   const isScreenReader = useIsScreenReaderEnabled()
   const height = isScreenReader ? Infinity : Math.max(1, box.height)
   const layout = useMemo(
-    () => layOutExplanation(explanation, { ...theme, width }, { selected, hasHeadline, height, isZoomed }),
+    () =>
+      layOutExplanation(
+        explanation,
+        { ...theme, width, hideCommandHints: true },
+        { selected, hasHeadline, height, isZoomed },
+      ),
     [explanation, theme, width, selected, hasHeadline, height, isZoomed],
   )
   const top = useScroll(layout.codeRows, layout.visibleRows, {

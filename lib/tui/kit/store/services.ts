@@ -93,8 +93,8 @@ export type TuiServices = {
   ): Promise<ComparisonResult>
   /** Runs all of the learner's broadcasts and CRDTs, and sums up their progress. Rejects soon after `signal` aborts. */
   compare(signal: AbortSignal, onProgress: (progress: ComparisonProgress) => void): Promise<Ending>
-  /** Repeats a run of the program in `file` with instrumentation, or only its first `maxEvents` events. */
-  recordCode(file: string, trace: Trace, maxEvents?: number): Promise<CodeRecording>
+  /** Repeats a run of the program in `file` with instrumentation, or only its first `maxEvents` events. `task` adds its stubs. */
+  recordCode(file: string, trace: Trace, maxEvents?: number, task?: string): Promise<CodeRecording>
   /** Asks the compiler for a program's unknown names. It never rejects, and `signal` kills the compiler. */
   checkNames(
     program: { task: string; file: string },

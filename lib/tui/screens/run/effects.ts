@@ -19,7 +19,7 @@ export function createWhyLoader({ services, dispatch, getState, events }: AppSto
       if (file === undefined || trace === undefined) return
       // The explanation stands without its code, and the stepper reports the error.
       const recording = await services
-        .recordCode(file, trace, getRecordingLimit(check))
+        .recordCode(file, trace, getRecordingLimit(check), run?.task)
         .catch(() => undefined)
       if (signal.aborted) return
       events.emit('input')

@@ -1,0 +1,24 @@
+import type { CodeLine, RecordedCall, SourcePosition } from '../../runtime/program/code-recording.ts'
+import type { CallIndex } from './calls.ts'
+import { listSkippedRanges } from './source-index.ts'
+
+/** The loops that a call reached without ever entering their bodies. `collection` is the code of what they loop over. */
+export function listEmptyLoops(
+  call: RecordedCall,
+  calls: CallIndex,
+): { line: CodeLine; collection: string }[] {
+  // An exception can stop a loop before its first item, too.
+  if (calls.mayHaveThrown(call)) return []
+  return Object.entries(calls.recording.outlines).flatMap(([file, outline]) => {
+    const hasRun = ({ line, column }: SourcePosition) => {
+      const executed = call.lines.find((other) => other.file === file && other.line === line)
+      return (
+        executed &&
+        !listSkippedRanges(executed, outline).some(({ from, to }) => from <= column && column < to)
+      )
+    }
+    return (outline?.loops ?? [])
+      .filter(({ start, body }) => hasRun(start) && !hasRun(body))
+      .map(({ start, collection }) => ({ line: { file, line: start.line }, collection }))
+  })
+}
