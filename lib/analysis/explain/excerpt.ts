@@ -106,9 +106,9 @@ function buildExcerpt(
   }
 }
 
-/** Plain values are left out, except on the line that computed a loop's empty collection. */
+/** Plain values are left out, except where a timer that sent nothing computed a loop's empty collection. */
 function selectNotes(call: RecordedCall, subject: Subject, calls: CallIndex) {
-  const empty = listEmptyLoops(call, calls).map(({ collection }) => collection)
+  const empty = calls.isIdleTimer(call) ? listEmptyLoops(call, calls).map(({ collection }) => collection) : []
   const origins = call.locals
     ?.filter(({ name }) => empty.includes(name))
     .map(({ line }) => calls.source.get(line))
