@@ -11,8 +11,16 @@ export function hasTable({ network, chart }: RunViewerState): boolean {
   return hasReplicaState(network) || chart !== undefined
 }
 
+/** A run that passed isn't about any one value, so a snapshot of them all says more than a history that follows one. */
+const maxValuesInPassingHistory = 4
+
 /** Whether the run's table is a history. A busy run gets a snapshot instead. */
-export const hasHistory = ({ network }: RunViewerState) => hasReplicaState(network) && isSmallRun(network)
+export function hasHistory({ network, focus }: RunViewerState): boolean {
+  const hasFewValues = network.propagation.values.length <= maxValuesInPassingHistory
+  return (
+    hasReplicaState(network) && (network.isLive || focus !== undefined || hasFewValues) && isSmallRun(network)
+  )
+}
 
 /** The snapshot at the viewer's clock, with its selection in view. */
 export function buildViewerFrame(viewer: RunViewerState, mode: TableMode, maxRows: number): TableFrame {
