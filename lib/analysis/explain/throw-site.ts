@@ -1,5 +1,6 @@
 import path from 'node:path'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
+import { isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
 import type { IndexedLine } from './source-index.ts'
@@ -11,6 +12,8 @@ export function findThrowSite(calls: CallIndex): ThrowSite | undefined {
   const { run, source, recording } = calls
   const { end } = run.trace
   if (end.kind !== 'threw' || end.location === undefined || recording.until !== undefined) return undefined
+  // A bad line on stdout ends a run in the same way, but the program didn't throw.
+  if (isProtocolViolation(end.while)) return undefined
   const { location } = end
   const isErrorLine = ({ file, line }: IndexedLine) =>
     line === location.line && path.basename(file) === location.file

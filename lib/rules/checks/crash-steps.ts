@@ -1,5 +1,6 @@
 import { formatTime } from '../../common/format.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
+import { isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import type { Run } from './run.ts'
 import { type Step, step } from './steps.ts'
@@ -12,7 +13,8 @@ export function listCrashSteps(run: Run): Step[] {
   const { end } = run.trace
   if (!('node' in end) || end.node === '') return []
   const { node, at } = end
-  if (end.kind !== 'threw') return [step.cause(step.note(at, `${node} ended the run.`, { node }))]
+  if (end.kind !== 'threw' || isProtocolViolation(end.while))
+    return [step.cause(step.note(at, `${node} ended the run.`, { node }))]
   const isRejection = end.while === unhandledRejectionLabel
   const outcome = isRejection
     ? `The run ended with an unhandled rejection on ${node}`
