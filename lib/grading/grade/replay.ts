@@ -58,8 +58,9 @@ function selectLead(judgment: Judgment, { shrunkFor }: Plan, star: string | unde
   const failures = tally.grader.checks
     .filter(({ isStar = false }) => isStar === (verdict.verdict === 'passed'))
     .flatMap((check) => getCheckTally(tally, check).failingRuns.map((failingRun) => ({ check, failingRun })))
+  // Two parts of a check can fail for the same reason. The one that a grading selects comes first.
   const lead =
-    failures.find(
+    [...(judgment.failure ? [judgment.failure] : []), ...failures].find(
       ({ check, failingRun }) =>
         check.id === shrunkFor?.check && failingRun.finding.reason === shrunkFor.reason,
     ) ?? failures.find(({ check }) => check.isStar && check.id === (star ?? check.id))
