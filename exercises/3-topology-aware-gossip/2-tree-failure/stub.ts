@@ -2,15 +2,10 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-/** Your additions to `broadcast`. To add a field, add `request: { field?: string }`. An ack can be a reply. */
-type PeerMessages = {
-  broadcast: { reply: { type: 'broadcast_ack'; message: Value } }
-}
-
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
 // The node API is documented in ../.workbench/types/node-api.md.
-export default function (node: Node<'3.2', PeerMessages>) {
+export default function (node: Node<'3.2'>) {
   const seen = new Set<Value>()
   // Reuse your tree from task 3.1, and store this node's parent and children here.
   const treeNeighbors: string[] = []

@@ -16,6 +16,7 @@ export function renderMistake(mistake: KnownMistake, style: StudyRenderOptions):
       [slug, tasks.length > 1 ? `Tasks ${tasks.join(', ')}` : `Task ${task.number} ${task.title}`],
       style,
     ),
+    ...(diff ? wrap(`The code below shows how to solve task ${task.number}.`, style.width) : []),
     ...(mistake.hasChallenge
       ? renderSuggestedCommand(
           'Break it first:',

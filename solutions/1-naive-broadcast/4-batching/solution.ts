@@ -50,6 +50,8 @@ export default function (node: Node<'1.4'>) {
   })
 
   node.on('configure', ({ max_batch, max_delay_ms }) => {
+    // A running timer has the old delay, which may be too long for new values.
+    flush()
     maxBatch = max_batch
     maxDelayMs = max_delay_ms
     return { type: 'configure_ok' }

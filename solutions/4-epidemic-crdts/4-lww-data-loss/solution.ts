@@ -14,8 +14,8 @@ const epsilonSeconds = 1e-6
  * One store with two modes. `vv` keeps concurrent writes as siblings, until a
  * write dominates them. `lww` keeps one write, as in 4.3, and loses the others.
  *
- * This assumes that a client always uses the same node, and that nodes don't
- * restart. Otherwise, two writes could get the same vector, and one would be
+ * This assumes that a client's last write is in its context, or was counted by
+ * this node. Otherwise, two writes could get the same vector, and one would be
  * lost. It also assumes that the store is small enough to send in every round.
  */
 export default function (node: Node<'4.4'>) {
@@ -44,9 +44,11 @@ export default function (node: Node<'4.4'>) {
   })
 
   node.on('vv_write', ({ key, value, context }, { src }) => {
-    // The context may be out of date, so the count can't come from there.
+    // The context may be out of date. So may this node's count, if the client
+    // has written elsewhere.
     const countKey = `${src} ${key}`
-    const count = (writeCounts.get(countKey) ?? 0) + 1
+    const counted = writeCounts.get(countKey) ?? 0
+    const count = Math.max(counted, context[src] ?? 0) + 1
     writeCounts.set(countKey, count)
     const vc = { ...context, [src]: count }
     // In lww mode, a write must beat the version that it replaces.
@@ -57,7 +59,8 @@ export default function (node: Node<'4.4'>) {
   })
 
   node.on('vv_read', ({ key }) => {
-    const versions = store.get(key) ?? []
+    const versions = store.get(key)
+    if (versions === undefined) throw node.error(20, 'Key not found')
     const values = versions.map(({ value, vc }) => ({ value, vc }))
     return { type: 'vv_read_ok', values }
   })

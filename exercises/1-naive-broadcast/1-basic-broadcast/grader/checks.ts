@@ -7,7 +7,7 @@ import { getContentKey } from '#trace'
 /** A value may cross each of the E edges once in each direction. */
 export function limitsForwards(run: Run) {
   const edges = countEdges(run.plan)
-  return enforceBudget(run, () => 2 * edges, `2E for ${format.count(edges, 'link')}`)
+  return enforceBudget(run, () => 2 * edges, 'two for each link')
 }
 
 /** If nodes skip the sender, flooding takes 2E − (n − k) forwards, where k nodes got the value from a client. */
@@ -20,7 +20,7 @@ export function skipsSender(run: Run) {
     )
     return 2 * edges - (nodes - Math.max(1, origins.length))
   }
-  const formula = `2E − (n − 1) for ${format.count(edges, 'link')} and ${format.count(nodes, 'node')}`
+  const formula = 'two for each link, minus one for each node that gets it from a neighbor'
   return enforceBudget(run, budget, formula)
 }
 

@@ -148,14 +148,12 @@ export const beatsFloodingBy = (factor: number) => (run: Run) => {
   if (values < defaultLimits.maxBatch || excess === undefined) return undefined
   const valueCount = format.count(values, 'value')
   const forwardCount = format.count(forwards.length, 'forward')
-  const edgeCount = format.count(edges, 'edge')
   const nodeCount = format.count(nodes, 'node')
   return fail({
     reason: 'too-many-forwards',
     message:
       `${valueCount} took ${forwardCount}, but the limit is ${format.number(limit)}. ` +
-      `That's 1/${factor} of flooding, ` +
-      `which takes ${values} × (2E − (n − 1)) = ${format.number(floodingCost)} for ${edgeCount} and ${nodeCount}.`,
+      `Without batches, a flood takes ${format.number(floodingCost)} on these ${nodeCount}.`,
     at: excess.event.at,
     expected: limit,
     actual: forwards.length,

@@ -20,6 +20,7 @@ export type Simulation = { nodes: number; fanout: number; rounds: number; trials
 /** A definition of the miss probability that `calc_fanout` bounds. */
 export type Model = {
   name: string
+  meaning: string
   computeMiss(params: Calculation, fanout: number): number
   findFanout(params: Calculation): number
   /** Says why `fanout` is enough, and why one less isn't. */
@@ -29,6 +30,7 @@ export type Model = {
 /** Only the first node sends, and misses a given peer. */
 export const independentModel: Model = {
   name: 'independent',
+  meaning: 'the one-sender bound',
   computeMiss: computeSingleSenderMiss,
   findFanout: (params) => findSingleSenderFanout(params, params.target),
   explain(params, fanout) {
@@ -45,6 +47,7 @@ export const independentModel: Model = {
 /** Every informed node sends in every round, and at least one node is missed. */
 export const epidemicModel: Model = {
   name: 'epidemic',
+  meaning: 'the exact probability that gossip misses any node',
   computeMiss: ({ nodes, rounds }, fanout) => solveGossip({ nodes, fanout, rounds }).at(-1)?.pMiss ?? 0,
   findFanout(params) {
     let fanout = 1
@@ -84,8 +87,9 @@ export function* findsMinFanout(run: Run, model: Model) {
     if (isFanoutCorrect && isClose(actual.miss, expected.miss)) continue
     const nodeCount = format.count(params.nodes, 'node')
     const roundCount = format.count(params.rounds, 'round')
-    const modelField = operation.request.model === undefined ? '' : `\`model: "${model.name}"\`, `
-    const question = `For ${modelField}${nodeCount}, ${roundCount} and a target of ${params.target}`
+    const preface =
+      operation.request.model === undefined ? '' : `\`model: "${model.name}"\` asks for ${model.meaning}. `
+    const question = `${preface}For ${nodeCount}, ${roundCount} and a target of ${params.target}`
     const [enough, tooFew] = model.explain(params, expected.fanout)
     yield failWithNotes(operation, expected.fanout > 1 ? [enough, tooFew] : [enough], {
       reason: isFanoutCorrect ? 'wrong-miss-probability' : 'wrong-fanout',

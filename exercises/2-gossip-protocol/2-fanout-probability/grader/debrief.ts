@@ -29,13 +29,13 @@ export const debrief: DebriefSpec = {
     return {
       summary:
         `Your simulation ${answer}, where the one-sender bound calls for K = ${bound}. ` +
-        'The bound is the probability that the first node alone misses a given peer, and more senders can only lower that. ' +
+        'P(one) is the probability that the first node alone reaches a given peer, which is what the bound uses. ' +
         'P(all) is the probability that gossip reaches every node.',
       table: {
-        columns: ['K', 'one-sender bound (miss)', 'your P(all)', 'theory'].map((heading) => ({ heading })),
+        columns: ['K', 'one-sender P(one)', 'your P(all)', 'exact P(all)'].map((heading) => ({ heading })),
         rows: pools.map(({ params, successes, trials, theory }) => [
           params.fanout,
-          formatRate(computeSingleSenderMiss(params, params.fanout)),
+          formatRate(1 - computeSingleSenderMiss(params, params.fanout)),
           formatSampledRate(successes, trials),
           // No row is certain to succeed, but a probability within 1e-16 of 1 is stored as 1.
           formatRate(Math.min(theory.pSuccess, 1 - Number.EPSILON)),
@@ -44,9 +44,7 @@ export const debrief: DebriefSpec = {
       method:
         `${nodes} nodes, ${rounds} rounds, no faults. ${trialCount}. ` +
         'A range in parentheses (a 95% confidence interval) includes the true rate about 19 times out of 20.',
-      limitation:
-        `this gossip stops after ${rounds} rounds, so a node that it has missed by then never gets the value. ` +
-        'If each of N nodes sends m copies in all, about N · e^(−m) nodes get none, so m must exceed ln N.',
+      limitation: `this gossip stops after ${rounds} rounds, so a node that it has missed by then never gets the value.`,
     }
   },
 }

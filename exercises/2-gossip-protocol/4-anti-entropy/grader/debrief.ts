@@ -56,7 +56,7 @@ function describeRepair(run: Run): string {
   if (repair === undefined) return staleness
   const { bytes, maxBytes, fullStateBytes, description } = repair
   const cost =
-    `In one run, repairing ${description} took ${format.bytes(bytes)}, ` +
+    `With both nodes' timers in step, repairing ${description} took ${format.bytes(bytes)}, ` +
     `counting all traffic from the heal until ${format.time(repairBudget.drainMs)} after the repair. ` +
     `Sending that run's whole set would take ${format.bytes(fullStateBytes)}.`
   const limitation = bytes > maxBytes ? 'a small difference is expensive to repair.' : staleness

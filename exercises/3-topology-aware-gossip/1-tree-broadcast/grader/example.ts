@@ -12,7 +12,7 @@ export const example: Example = {
     definePlans(broadcastDefaults)({
       topology: lineTopology(12),
       allowsAnyLink: true,
-      requests: [broadcastRequest(writeAt, 'n1', 42)],
+      requests: [broadcastRequest(writeAt, 'n12', 42)],
     }),
   expects: { convergesByEnd: true },
   table: { countsCopies: true, messages: 'values' },
@@ -27,13 +27,13 @@ export const problem: Problem = {
   plan: example.plan,
   *evaluate(run) {
     const arrivals = findFirstArrivals(run)
-    const last = arrivals.get('n12 42')
+    const last = arrivals.get('n1 42')
     if (last === undefined || last.hops < 11) return
     const elapsed = format.time(last.delivery.at - writeAt)
     yield fail({
       reason: 'deep-tree',
       nodes: [last.node],
-      message: `The value took ${last.hops} hops and ${elapsed} to get from n1 to n12. A direct message takes 10 ms.`,
+      message: `The value took ${last.hops} hops and ${elapsed} to get from n12 to n1. A direct message takes 10 ms.`,
       value: 42,
       steps: getPropagationPath(arrivals, last).map(({ node, from, hops, delivery }) => {
         const text = from ? `Hop ${hops}: ${node} got 42 from ${from}.` : `A client broadcast 42 to ${node}.`

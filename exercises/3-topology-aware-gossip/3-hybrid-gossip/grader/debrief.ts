@@ -45,8 +45,8 @@ export const debrief: DebriefSpec = {
       table: {
         columns: [
           { heading: 'fault' },
-          { heading: 'in tree_broadcast', unit: 'fraction' },
-          { heading: 'in gossip', unit: 'fraction' },
+          { heading: 'by the tree alone', unit: 'fraction' },
+          { heading: 'helped by gossip', unit: 'fraction' },
           { heading: 'slowest delivery', unit: 'ms' },
         ],
         rows: rows.map(({ label, gossip, slowestMs }) => [
@@ -63,7 +63,7 @@ export const debrief: DebriefSpec = {
   },
 }
 
-/** `gossip` is its share of the deliveries, unless some can't be traced to a message. */
+/** `gossip` is the share of deliveries with a gossip message anywhere on their route, unless some can't be traced to a message. */
 type Deliveries = { gossip: number | undefined; slowestMs: number | null }
 
 /** The trace shows a message's type but not its purpose, so this never says which deliveries were repairs. */
@@ -76,8 +76,8 @@ function describeShares(rows: Deliveries[]): string {
     return 'Every delivery came in a `tree_broadcast` message, with or without faults.'
   const treeShare = format.percent(1 - faultFree)
   return (
-    `Without faults, your tree was the first to bring a node a value ${treeShare} of the time. ` +
-    `With faults, gossip was first up to ${format.percent(highest)} of the time.`
+    `Without faults, your tree alone made ${treeShare} of the deliveries. ` +
+    `With faults, up to ${format.percent(highest)} of them had a gossip message on their route.`
   )
 }
 
@@ -90,6 +90,14 @@ function planTrial(rng: Rng, trial: number, getFaults: (victims: string[]) => Fa
   })
   const setup = { topology: fullMeshTopology(nodes.length), requests, faults: getFaults(victims) }
   return plan({ ...setup, readAt: 'never', until: healAt + repairMs })
+}
+
+/** A value that gossip brings goes on along the tree, so those later deliveries count too. */
+function countHelpedByGossip(run: Run): number {
+  const helped = new Set<string>()
+  for (const { node, value, from, via } of findPeerArrivals(run, warmUpEndsAt))
+    if (via === 'gossip' || helped.has(`${from} ${value}`)) helped.add(`${node} ${value}`)
+  return helped.size
 }
 
 function measureDeliveries(runs: Run[]): Deliveries {
@@ -111,7 +119,7 @@ function measureDeliveries(runs: Run[]): Deliveries {
   const slowestMs = Math.max(...spreads.map(({ ms }) => ms))
   const isTraced = arrivals.length > 0 && arrivals.length === sum(spreads.map(({ deliveries }) => deliveries))
   return {
-    gossip: isTraced ? arrivals.filter(({ via }) => via === 'gossip').length / arrivals.length : undefined,
+    gossip: isTraced ? sum(runs.map(countHelpedByGossip)) / arrivals.length : undefined,
     slowestMs: Number.isFinite(slowestMs) ? slowestMs : null,
   }
 }

@@ -4,22 +4,22 @@ import {
   broadcastRequest,
   definePlans,
   fullMeshTopology,
-  nodeIds,
   partition,
-  partitionInHalf,
+  partitionBetween,
 } from '#scenarios'
 import { timeAfterHeal } from '../../../shared/metrics.ts'
 
 export const example: Example = {
-  setup: 'Six nodes. A partition hides a write from half of them for 2 s.',
-  solutionNote: 'Every 200 ms, a node gossips with 1 random peer.',
+  setup: 'Six nodes. A partition hides a write from n2, n5 and n6 for 2 s.',
+  solutionNote:
+    'In its tree, n5 and n6 are the children of n2. Every 200 ms, a node gossips with 1 random peer.',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: fullMeshTopology(6),
       allowsAnyLink: true,
       latency: { kind: 'constant', ms: 25 },
       requests: [broadcastRequest(1200, 'n1', 42)],
-      faults: [partition('halves', 1100, 3100, partitionInHalf(nodeIds(6)))],
+      faults: [partition('branch', 1100, 3100, partitionBetween(['n1', 'n3', 'n4'], ['n2', 'n5', 'n6']))],
       readAt: 18_100,
       lingerMs: 100,
     }),

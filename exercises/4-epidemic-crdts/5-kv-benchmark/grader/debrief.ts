@@ -18,7 +18,7 @@ export const debrief: DebriefSpec = {
   async measure({ run }) {
     const measure = async (size: number, fault: DebriefFault) => {
       const runs = await Promise.all(planSeeds(seeds, (rng) => planFixedLoad(rng, size, fault)).map(run))
-      return { size, fault, ...measureStore(runs) }
+      return { size, fault, runs, ...measureStore(runs) }
     }
     // Every other row differs from the baseline in one way.
     const rows = await Promise.all([
@@ -36,7 +36,8 @@ export const debrief: DebriefSpec = {
     return {
       summary:
         `On ${baseline.size} nodes without faults, your median write ${describeConvergence(baseline.medianMs)}. ` +
-        'A write has converged when the slowest replica has it or a newer value.',
+        'A write has converged when the slowest replica has it or a newer value.' +
+        describeOwnReport(baseline.runs),
       table: {
         columns: [
           { heading: 'nodes' },
@@ -70,6 +71,14 @@ export const debrief: DebriefSpec = {
         'To rule out stale reads, a store must wait for its peers, and reject some requests during a partition.',
     }
   },
+}
+
+/** A sentence to append, with the figures that the learner's own code reported. */
+function describeOwnReport([run]: Run[]): string {
+  const reported = run?.exchanges('bench_report')[0]?.reply.convergence_ms
+  const { p50, p95 } = (reported ?? {}) as { p50?: unknown; p95?: unknown }
+  if (typeof p50 !== 'number' || typeof p95 !== 'number') return ''
+  return ` In one run, your n1 reported a median of ${format.duration(p50)} and a p95 of ${format.duration(p95)} for its own arrivals.`
 }
 
 const describeConvergence = (ms: number | null) =>

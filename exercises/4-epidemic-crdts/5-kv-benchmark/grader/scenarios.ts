@@ -222,7 +222,8 @@ export function planFixedLoad(rng: Rng, size: number, fault: DebriefFault) {
     ]
   })
   const until = load.to + convergeWithinMs
-  return planStore(nodes, requests, { ...debriefFaults[fault](rng, nodes), until })
+  const lastReport = { at: until - 1, node: 'n1', body: { type: 'bench_report' } }
+  return planStore(nodes, [...requests, lastReport], { ...debriefFaults[fault](rng, nodes), until })
 }
 
 /** Ends with reads of every key, once the cluster has had time to converge after `quietAt`. */

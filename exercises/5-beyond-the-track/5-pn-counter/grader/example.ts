@@ -7,13 +7,13 @@ import { add, plan } from './scenarios.ts'
 
 export const example: Example = {
   setup:
-    'Two nodes count on opposite sides of a partition. The adds total 6. After each update, the table shows the first message from that node that gets through.',
+    'Two nodes count on opposite sides of a partition. Later, both subtract. After each update, the table shows the first message from that node that gets through.',
   plan: () =>
     plan({
       nodes: nodeIds(2),
       latency: { kind: 'constant', ms: 10 },
       faults: [partition('halves', 100, 1000, partitionInHalf(nodeIds(2)))],
-      requests: [add(200, 'n1', 3), add(300, 'n2', 5), add(2000, 'n2', -2)],
+      requests: [add(200, 'n1', 3), add(300, 'n2', 5), add(2000, 'n1', -7), add(2000, 'n2', -2)],
     }),
   expects: { convergesByEnd: true },
   checks: ['valid-reads'],

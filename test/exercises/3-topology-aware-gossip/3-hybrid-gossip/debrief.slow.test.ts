@@ -16,5 +16,5 @@ it("reports the share of deliveries that the program's gossip made", async () =>
 it('credits gossip for its repairs, even if crashes needed none', async () => {
   const { summary, table } = await measureDebrief(grader, gossipWithoutTree)
   expect(table.rows[2]?.slice(0, 3)).toEqual(['two crashes', 1, 0])
-  expect(summary).toMatch(/gossip was first up to [1-9]/)
+  expect(summary).toMatch(/With faults, up to [1-9]/)
 })
