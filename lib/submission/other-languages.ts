@@ -3,9 +3,7 @@
 import { dirname, join, relative, resolve } from 'node:path'
 import { findPackageRoot } from '../course/track/root.ts'
 import { findWorkspace, locateWorkspace } from '../course/workspace/find.ts'
-import type { UserSession } from '../course/workspace/learner.ts'
 import { listAncestors, resolveLinks } from '../course/workspace/paths.ts'
-import { recordAttempt } from '../course/workspace/record.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import type { Workspace } from '../course/workspace/workspace.ts'
 import type { Report } from '../report/report.ts'
@@ -41,30 +39,8 @@ export function findProgressWorkspace(program: GradedProgram, cwd: string): Work
   return credit.kind === 'task-file' || credit.kind === 'other-language' ? credit.workspace : undefined
 }
 
-/** Does nothing unless this is the learner's program in another language. Throws a UserError if recording fails. */
-export function recordOtherLanguage(
-  graded: GradedProgram,
-  report: Report,
-  seed: number,
-  session: UserSession,
-): void {
-  const credit = findCredit(graded, session.cwd)
-  if (credit.kind !== 'other-language') return
-  const { task, verdict, stars } = report
-  const { workspace, program } = credit
-  recordAttempt(workspace, {
-    task,
-    at: session.date(),
-    verdict,
-    stars,
-    seed,
-    program,
-    isPartial: isPartlyChecked(report),
-  })
-}
-
 /** Whether grading left out runs or required checks that a TypeScript program gets. */
-function isPartlyChecked({ realTime, notes = [], checks }: Report): boolean {
+export function isPartlyChecked({ realTime, notes = [], checks }: Report): boolean {
   return (
     realTime !== undefined ||
     notes.some(({ id }) => id === 'fewer-runs' || id === 'unreached-limits') ||

@@ -1,22 +1,18 @@
+import { UserError } from '../common/user-error.ts'
 import { tryRefreshTypes } from '../course/workspace/create.ts'
-import { isJournalStashed } from '../course/workspace/git.ts'
+import { appendLocalPass, type GradingAttempt } from '../course/workspace/journal.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
 import { readAttempts, recordAttempt } from '../course/workspace/record.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import type { GradeResult } from '../grading/grade/result.ts'
 import type { Report } from '../report/report.ts'
-import { findCredit, recordOtherLanguage } from './other-languages.ts'
+import { findCredit, type GradedProgram, isPartlyChecked } from './other-languages.ts'
 import { saveRuns } from './saved-runs.ts'
 
 /** Why a program is graded: the learner asked, saved a file, or opened a task whose program has no current result. */
 export type GradingTrigger = 'request' | 'save' | 'opening'
 
-/**
- * Saves the result and, for an edited workspace file or Go program, records the attempt. Throws a UserError if recording fails.
- *
- * A grading that the learner didn't request is an attempt only if it gains something. Formatters and Git also write
- * files, and Git won't pop a stash, switch branches or merge over a changed journal.
- */
+/** Saves the result, and records the learner's progress. Throws a UserError if recording fails. */
 export function recordGrading(
   submission: TaskSubmission,
   result: GradeResult,
@@ -24,18 +20,10 @@ export function recordGrading(
   session: UserSession,
   trigger: GradingTrigger,
 ): void {
-  const { report } = result
-  const { task, verdict, stars } = report
-  const isRequested = trigger === 'request'
   // A half-typed program doesn't even replace the saved result.
-  if (!isRequested && verdict === 'build-error') return
+  if (trigger !== 'request' && result.report.verdict === 'build-error') return
   saveRuns(submission, result, session)
-  if (!isRequested && !isGain(submission, report, session.cwd)) return
-  recordOtherLanguage(submission, report, seed, session)
-  const { workspace } = submission
-  if (workspace === undefined) return
-  tryRefreshTypes(workspace)
-  if (!report.isStub) recordAttempt(workspace, { task, at: session.date(), verdict, stars, seed })
+  recordProgress(submission, result.report, seed, session, trigger)
 }
 
 /** Like `recordGrading`, but returns any error instead of throwing it. */
@@ -48,17 +36,48 @@ export function tryToRecord(...args: Parameters<typeof recordGrading>): unknown 
   }
 }
 
-/** Whether the report is the program's first pass, its first since a failed attempt, or a pass with more stars than before. */
-function isGain(submission: TaskSubmission, report: Report, cwd: string): boolean {
-  if (report.verdict !== 'passed') return false
-  const credit = findCredit(submission, cwd)
-  if (credit.kind !== 'task-file' && credit.kind !== 'other-language') return false
-  const program = credit.kind === 'other-language' ? credit.program : undefined
-  const attempts = readAttempts(credit.workspace, report.task).filter(
-    (attempt) => attempt.program === program,
-  )
-  const isNewPass = attempts.at(-1)?.verdict !== 'passed'
-  const hasMoreStars = attempts.every(({ verdict, stars }) => verdict !== 'passed' || stars < report.stars)
-  // While the journal's latest entries are stashed, an old pass looks new.
-  return (isNewPass || hasMoreStars) && !isJournalStashed(credit.workspace, submission.file)
+/**
+ * Records the attempt, if the program counts as the learner's. Throws a UserError if the journal can't be written.
+ *
+ * Git's writes start gradings too, and Git won't pop a stash, switch branches or merge over a changed journal. So a grading
+ * that the learner didn't request changes the journal only for a first pass or a new star.
+ */
+export function recordProgress(
+  graded: GradedProgram,
+  report: Report,
+  seed: number,
+  session: UserSession,
+  trigger: GradingTrigger,
+): void {
+  const credit = findCredit(graded, session.cwd)
+  if (credit.kind !== 'task-file' && credit.kind !== 'other-language') return
+  const { workspace } = credit
+  const { task, verdict, stars } = report
+  const attempt: GradingAttempt = { task, at: session.date(), verdict, stars, seed }
+  if (credit.kind === 'other-language') {
+    attempt.program = credit.program
+    attempt.isPartial = isPartlyChecked(report)
+  }
+  const reason = trigger === 'request' ? trigger : findGain(attempt, readAttempts(workspace, task))
+  if (reason === undefined) return
+  try {
+    if (verdict === 'passed' && !report.isStub) appendLocalPass(workspace, attempt)
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+    session.notify(error.message)
+  }
+  if (reason === 'passes-again') return
+  if (credit.kind === 'task-file') tryRefreshTypes(workspace)
+  if (!report.isStub) recordAttempt(workspace, attempt)
+}
+
+/** A `new-best` is the program's first pass, or one with more stars. `passes-again` only clears a failed attempt. */
+function findGain(
+  attempt: GradingAttempt,
+  history: GradingAttempt[],
+): 'new-best' | 'passes-again' | undefined {
+  if (attempt.verdict !== 'passed') return undefined
+  const earlier = history.filter(({ program }) => program === attempt.program)
+  if (earlier.every(({ verdict, stars }) => verdict !== 'passed' || stars < attempt.stars)) return 'new-best'
+  return earlier.at(-1)?.verdict === 'passed' ? undefined : 'passes-again'
 }

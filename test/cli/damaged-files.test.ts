@@ -29,7 +29,7 @@ it.each([
 ])('reads and diagnoses a journal with %s', (_, content, entries, damage) => {
   const workspace = createJournal(content)
   expect(readJournal(workspace)).toHaveLength(entries)
-  expect(findJournalDamage(workspace)).toEqual(damage)
+  expect(findJournalDamage(journalPath(workspace))).toEqual(damage)
   expect(checkWorkspace(workspace.folder).kind).toBe(damage ? 'error' : 'ok')
 })
 
@@ -45,7 +45,7 @@ describe.each([
   it('is read in a journal that continues in UTF-8', () => {
     const workspace = createJournal(Buffer.concat([encode(entry), Buffer.from(`\n${second}`)]))
     expect(readJournal(workspace)).toHaveLength(2)
-    expect(findJournalDamage(workspace)).toBeUndefined()
+    expect(findJournalDamage(journalPath(workspace))).toBeUndefined()
   })
 
   it.each(['main.ts', 'helper.ts'])('is the reported cause if %s fails to build', async (name) => {

@@ -40,7 +40,7 @@ const countAttempts = () => readAttempts({ folder: workspace }, '1.1').length
 function expectIntactFiles(): void {
   const stateDir = path.join(workspace, '.workbench')
   for (const file of readdirSync(path.join(stateDir, 'runs'))) {
-    JSON.parse(readFileSync(path.join(stateDir, 'runs', file), 'utf8'))
+    if (file.endsWith('.json')) JSON.parse(readFileSync(path.join(stateDir, 'runs', file), 'utf8'))
   }
 }
 

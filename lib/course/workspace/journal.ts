@@ -9,8 +9,9 @@ import { assertWorkspaceExists, cachePath, statePath, type Workspace } from './w
 import { writeFileAtomic } from './write-file-atomic.ts'
 
 /*
- * The journal, `attempts.jsonl`, is an append-only log of the learner's activity, and the only record of their progress.
- * Concurrent writers need no lock, because each line is a single atomic write in append mode.
+ * The journal, `attempts.jsonl`, is an append-only log of the learner's activity. They commit it, so a stash or a checkout
+ * can take lines away. The local passes are a copy of its passing attempts, in a file that Git ignores. Progress is the
+ * union of the two. Concurrent writers need no lock, because each append is atomic, and a repeated line counts once.
  */
 
 /** One line of the journal. `at` is an ISO 8601 timestamp and `task` is a task number such as "1.1". */
@@ -44,17 +45,30 @@ export type SolutionSeen = { task: string; at: string }
 
 export type QuestionRated = Rating & { at: string }
 
-/** Flushes the entry to disk before returning. */
+/** Also restores any local passes that the journal lacks, so that they reach a clone. The file is changing anyway. */
 export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
   const path = journalPath(workspace)
+  const local = readLocalPasses(workspace)
+  const missing = local.size === 0 ? [] : listMissingPasses(local, readLog(path))
+  appendLines(workspace, path, [...new Set([...missing, JSON.stringify(entry)])])
+}
+
+/** Records a pass without changing a file that Git tracks. */
+export function appendLocalPass(workspace: Workspace, pass: GradingAttempt): void {
+  appendLines(workspace, localPassesPath(workspace), [JSON.stringify({ kind: 'attempt', ...pass })])
+}
+
+/** Flushes the lines to disk before returning. */
+function appendLines(workspace: Workspace, path: string, lines: string[]): void {
+  const text = `${lines.join('\n')}\n`
   withDiskErrors(path, () => {
     assertWorkspaceExists(workspace)
     ensureFolder(dirname(path))
-    if (!existsSync(path)) assertRoomFor(workspace, entry)
+    if (!existsSync(path)) assertRoomFor(workspace, path, text)
     const file = openSync(path, 'a+')
     try {
-      const line = Buffer.from(`${endsMidLine(file) ? '\n' : ''}${JSON.stringify(entry)}\n`)
-      if (writeSync(file, line) < line.length) throw createDiskFullError(path)
+      const bytes = Buffer.from(endsMidLine(file) ? `\n${text}` : text)
+      if (writeSync(file, bytes) < bytes.length) throw createDiskFullError(path)
       fsyncSync(file)
     } finally {
       closeSync(file)
@@ -66,39 +80,77 @@ export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
  * A full disk can still create an empty journal, which would look erased. Deleting it afterward could lose another
  * process's entry, so the first entry is tried in a temporary file.
  */
-function assertRoomFor(workspace: Workspace, entry: JournalEntry): void {
+function assertRoomFor(workspace: Workspace, path: string, text: string): void {
   const trial = cachePath(workspace, 'tmp', 'attempts.jsonl')
   try {
-    writeFileAtomic(workspace, trial, JSON.stringify(entry), { durable: false })
+    writeFileAtomic(workspace, trial, text, { durable: false })
     rmSync(trial, { force: true })
   } catch (error) {
     // The journal may be writable even if the temporary folder isn't.
-    if (error instanceof UserError && error.code === 'disk-full')
-      throw createDiskFullError(journalPath(workspace))
+    if (error instanceof UserError && error.code === 'disk-full') throw createDiskFullError(path)
   }
 }
 
-/** The terminal UI asks for each task's progress in turn, so an unchanged journal isn't parsed again. */
-let lastRead: { bytes: Buffer; entries: JournalEntry[] } | undefined
-
-/** Returns each entry once, oldest first: a Git merge can reorder and repeat lines. Skips torn and invalid lines. */
+/**
+ * Returns the journal's entries and the local passes, oldest first: a Git merge can reorder lines. Also copies the passes
+ * that came from a clone, a pull or an earlier release, before Git can take them away.
+ */
 export function readJournal(workspace: Workspace): readonly JournalEntry[] {
-  const bytes = readIfExists(journalPath(workspace)) ?? Buffer.alloc(0)
-  if (!lastRead?.bytes.equals(bytes)) {
-    // A crash can leave a block of zeros in place of a line break, with an intact entry on either side.
-    const records = decodeLines(bytes).flatMap((line) => line.split(/\0+/))
-    const entries = [...new Set(records)].flatMap((record) => parseEntry(record) ?? [])
-    lastRead = { bytes, entries: entries.sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at)) }
+  const journal = readLog(journalPath(workspace))
+  const local = readLocalPasses(workspace)
+  const missing = listMissingPasses(journal, local)
+  if (missing.length > 0) ignoreDiskErrors(() => appendLines(workspace, localPassesPath(workspace), missing))
+  const entries = [...new Map([...journal, ...local]).values()]
+  return entries.sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at))
+}
+
+/** A file's entries, keyed by their lines. */
+type Log = ReadonlyMap<string, JournalEntry>
+
+/** The terminal UI asks for each task's progress in turn, so an unchanged file isn't parsed again. */
+const lastReads = new Map<string, { bytes: Buffer; log: Log }>()
+
+/** Skips torn and invalid lines. */
+export function readLog(path: string): Log {
+  const bytes = readIfExists(path) ?? Buffer.alloc(0)
+  const lastRead = lastReads.get(path)
+  if (lastRead?.bytes.equals(bytes)) return lastRead.log
+  const log = new Map<string, JournalEntry>()
+  // A crash can leave a block of zeros in place of a line break, with an intact entry on either side.
+  for (const record of decodeLines(bytes).flatMap((line) => line.split(/\0+/))) {
+    const entry = parseEntry(record)
+    // Git may have added a carriage return.
+    if (entry) log.set(record.trim(), entry)
   }
-  return lastRead.entries
+  lastReads.set(path, { bytes, log })
+  return log
+}
+
+function listMissingPasses(source: Log, target: Log): string[] {
+  const passes = [...source].filter(([, entry]) => entry.kind === 'attempt' && entry.verdict === 'passed')
+  return passes.map(([line]) => line).filter((line) => !target.has(line))
+}
+
+function readLocalPasses(workspace: Workspace): Log {
+  return ignoreDiskErrors(() => readLog(localPassesPath(workspace))) ?? new Map()
+}
+
+/** The journal still works if the local passes don't. The next pass reports the problem, and so does `doctor`. */
+function ignoreDiskErrors<T>(action: () => T): T | undefined {
+  try {
+    return action()
+  } catch (error) {
+    if (error instanceof UserError) return undefined
+    throw error
+  }
 }
 
 /** `lines` are line numbers, starting at 1. */
 export type JournalDamage = { kind: 'erased' } | { kind: 'invalid-lines'; lines: number[] }
 
-/** Returns undefined if the journal is intact or doesn't exist yet. Throws a UserError if it can't be read. */
-export function findJournalDamage(workspace: Workspace): JournalDamage | undefined {
-  const bytes = readIfExists(journalPath(workspace))
+/** Returns undefined if the file is intact or doesn't exist yet. Throws a UserError if it can't be read. */
+export function findJournalDamage(path: string): JournalDamage | undefined {
+  const bytes = readIfExists(path)
   if (bytes === undefined) return undefined
   // The first entry creates the file, so an empty file has lost something too.
   if (bytes.every((byte) => byte === 0)) return { kind: 'erased' }
@@ -125,6 +177,11 @@ function decodeLines(bytes: Buffer): string[] {
 
 export function journalPath(workspace: Workspace): string {
   return statePath(workspace, 'attempts.jsonl')
+}
+
+/** It's in `runs/` because Git already ignores that folder in older workspaces, and at their older commits. */
+export function localPassesPath(workspace: Workspace): string {
+  return cachePath(workspace, 'runs', 'passes.jsonl')
 }
 
 /** Detects a torn write, after which the next entry must start on a new line. */

@@ -9,8 +9,10 @@ import {
   type Progress,
   readProgress,
   type TaskProgress,
+  toSetback,
 } from './progress.ts'
-import { lastResultPath, taskFilePath, type Workspace } from './workspace.ts'
+import { readRun } from './runs.ts'
+import { getResultKey, lastResultPath, taskFilePath, type Workspace } from './workspace.ts'
 
 /** The parts of the running process that the CLI passes to lower layers. */
 export type UserSession = {
@@ -60,22 +62,30 @@ export function summarizeProgress(learner: Learner | undefined, task: Task) {
 }
 
 /**
- * The journal records neither a reset nor a save that fails. So a failure is dropped while the file is a stub, and a task
- * counts as started once a save of it has been graded. Other tasks' files aren't read, to keep `list` fast.
+ * The journal records neither a reset nor a save that fails. So a failure is dropped while the file is a stub, and an
+ * unfinished task shows its saved result. Other tasks' files aren't read, to keep `list` fast.
  */
 function reconcileWithFile(recorded: TaskProgress, workspace: Workspace, task: Task): TaskProgress {
   const { status, setback, failedWith } = recorded
   const hasFileFailed = setback !== undefined && failedWith === undefined
-  const hasUnrecordedResult = status === 'new' && existsSync(lastResultPath(workspace, task))
+  const mayHaveFailedSave = status !== 'passed' && existsSync(lastResultPath(workspace, task))
   try {
     if (hasFileFailed && existsSync(taskFilePath(workspace, task)) && !isTaskStarted(workspace, task))
       return { ...recorded, status: status === 'passed' ? 'passed' : 'new', setback: undefined }
-    if (hasUnrecordedResult && isTaskStarted(workspace, task)) return { ...recorded, status: 'started' }
+    if (mayHaveFailedSave && isTaskStarted(workspace, task))
+      return { ...recorded, status: 'started', setback: readSavedSetback(workspace, task) ?? setback }
   } catch (error) {
     // One unreadable file must not block the other tasks.
     if (!(error instanceof UserError)) throw error
   }
   return recorded
+}
+
+/** Skips the result's schema, because zod is slow to load. */
+function readSavedSetback(workspace: Workspace, task: Task) {
+  type Result = { report?: { verdict: string; isStub?: boolean } } | undefined
+  const report = (readRun(workspace, getResultKey(task.number)) as Result)?.report
+  return report && !report.isStub ? toSetback(report.verdict) : undefined
 }
 
 export const noWorkspaceMessage =

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
 import { getErrorCode, readIfExists } from './disk-error.ts'
-import { journalPath, readJournal } from './journal.ts'
+import { journalPath, readLog } from './journal.ts'
 import { isFolder, resolveLinks } from './paths.ts'
 import { defaultWorkspaceName, markerPath, statePath, type Workspace } from './workspace.ts'
 
@@ -47,7 +47,7 @@ function hasAttempts(workspace: Workspace): boolean {
   return tryCheck(
     () =>
       statSync(journalPath(workspace)).isFile() &&
-      readJournal(workspace).some(({ kind }) => kind === 'attempt'),
+      [...readLog(journalPath(workspace)).values()].some(({ kind }) => kind === 'attempt'),
   )
 }
 

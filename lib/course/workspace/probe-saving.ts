@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { UserError } from '../../common/user-error.ts'
 import { createNotAFileError, withDiskErrors } from './disk-error.ts'
-import { journalPath } from './journal.ts'
+import { journalPath, localPassesPath } from './journal.ts'
 import { ensureFolder } from './paths.ts'
 import { cachePath, statePath, type Workspace } from './workspace.ts'
 
@@ -21,6 +21,7 @@ export function probeSaving(workspace: Workspace): void {
   ]
   for (const folder of folders) probeIfExists(folder, writeTemporaryFile)
   probeIfExists(journalPath(workspace), openForAppending)
+  probeIfExists(localPassesPath(workspace), openForAppending)
 }
 
 function writeTemporaryFile(folder: string): void {

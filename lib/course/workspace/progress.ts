@@ -10,6 +10,11 @@ export type Progress = ReadonlyMap<string, TaskProgress>
 /** How an attempt ended, if it didn't pass. */
 export type Setback = 'failed' | 'inconclusive'
 
+export function toSetback(verdict: string): Setback | undefined {
+  if (verdict === 'passed') return undefined
+  return verdict === 'inconclusive' ? 'inconclusive' : 'failed'
+}
+
 export type TaskProgress = {
   status: 'new' | 'started' | 'passed'
   /** Set if the latest attempt didn't pass. An earlier pass still counts. */
@@ -71,10 +76,8 @@ function applyEntry(before: TaskProgress, entry: TaskEntry): TaskProgress {
   switch (entry.kind) {
     case 'attempt': {
       const attempts = before.attempts + 1
-      if (entry.verdict !== 'passed') {
-        const setback = entry.verdict === 'inconclusive' ? 'inconclusive' : 'failed'
-        return { ...before, status, setback, failedWith: entry.program, attempts }
-      }
+      const setback = toSetback(entry.verdict)
+      if (setback) return { ...before, status, setback, failedWith: entry.program, attempts }
       return {
         ...before,
         status: 'passed',

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import manifest from '../../../package.json' with { type: 'json' }
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { cachePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -14,7 +15,7 @@ export function saveRun(workspace: Workspace, id: string, data: object): void {
   prune(cachePath(workspace, 'runs'), `${id}.json`)
 }
 
-/** Returns undefined if the run is missing, or was truncated or edited. `id` may be arbitrary user input. */
+/** Returns undefined if the run is missing, truncated, edited or from another release. `id` may be arbitrary user input. */
 export function readRun(workspace: Workspace, id: string): unknown {
   const file = getRunPath(workspace, id)
   if (file === undefined) return undefined
@@ -32,11 +33,13 @@ export function readRun(workspace: Workspace, id: string): unknown {
 
 /**
  * Sets the first field of a JSON object to a hash of the others. A schema can't tell whether an edited plan is still one
- * that the task's checks can evaluate.
+ * that the task's checks can evaluate. The hash includes our version, because another release has other checks.
  */
 function withChecksum(json: string): string {
   const fields = json.replace(/^\{("checksum":"\w*",)?/, '')
-  return `{"checksum":"${createHash('sha256').update(fields).digest('hex')}",${fields}`
+  return `{"checksum":"${createHash('sha256')
+    .update(manifest.version + fields)
+    .digest('hex')}",${fields}`
 }
 
 const maxRuns = 200

@@ -92,7 +92,7 @@ it.each(['', ',"missedPoints":7'])('keeps a rating that names no points: %j', as
     isKnown: false,
     missedPoints: undefined,
   })
-  expect(findJournalDamage(workspace)).toBeUndefined()
+  expect(findJournalDamage(journalPath(workspace))).toBeUndefined()
 })
 
 it('sends the learner back to each task and challenge of a missed question once', () => {
@@ -134,5 +134,5 @@ it("orders questions by the journal's latest ratings and passes", async () => {
     .map((id) => createQuestion(id, { tasks: id === 'unprepared' ? ['1.1'] : ['3.1', '2.1'] }))
   expect(orderForPractice(questions, readPracticeHistory(workspace)).map(({ id }) => id)).toEqual(expected)
   expect([...readProgress(workspace).keys()]).toEqual(['2.1', '1.1'])
-  expect(findJournalDamage(workspace)).toEqual({ kind: 'invalid-lines', lines: [10] })
+  expect(findJournalDamage(journalPath(workspace))).toEqual({ kind: 'invalid-lines', lines: [10] })
 })

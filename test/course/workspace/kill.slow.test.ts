@@ -102,7 +102,7 @@ function expectConsistentState(workspace: Workspace): void {
   expect(names.sort()).toEqual(['attempts.jsonl', 'gossip-workbench.txt', 'tmp', 'types'])
   expect(readProgress(workspace).get('1.1')?.attempts).toBe(readAttempts(workspace, '1.1').length)
   const runs = existsSync(statePath(workspace, 'runs')) ? readdirSync(statePath(workspace, 'runs')) : []
-  for (const name of runs) {
+  for (const name of runs.filter((file) => file !== 'passes.jsonl')) {
     expect(JSON.parse(readFileSync(statePath(workspace, 'runs', name), 'utf8')).events).toHaveLength(5_000)
   }
 }

@@ -8,7 +8,12 @@ import { solutionFile } from '../../../course/track/solutions.ts'
 import { locateStatelessWorkspace } from '../../../course/workspace/choose-folder.ts'
 import { findEditor, noEditorMessage } from '../../../course/workspace/editor.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
-import { findJournalDamage, type JournalDamage, journalPath } from '../../../course/workspace/journal.ts'
+import {
+  findJournalDamage,
+  type JournalDamage,
+  journalPath,
+  localPassesPath,
+} from '../../../course/workspace/journal.ts'
 import { noWorkspaceMessage } from '../../../course/workspace/learner.ts'
 import { inspectLink } from '../../../course/workspace/link.ts'
 import { describeSharedWorkspace } from '../../../course/workspace/ownership.ts'
@@ -86,8 +91,10 @@ export function checkWorkspace(cwd: string): HealthStatus {
   if (workspace === undefined) return checkMissingWorkspace(cwd)
   try {
     probeSaving(workspace)
-    const damage = findJournalDamage(workspace)
-    if (damage !== undefined) return { kind: 'error', text: describeDamage(damage, journalPath(workspace)) }
+    for (const file of [journalPath(workspace), localPassesPath(workspace)]) {
+      const damage = findJournalDamage(file)
+      if (damage !== undefined) return { kind: 'error', text: describeDamage(damage, file) }
+    }
     return { kind: 'ok', text: `The workspace ${workspace.folder} can save your progress.` }
   } catch (error) {
     if (error instanceof UserError) return { kind: 'error', text: error.message }
@@ -142,7 +149,7 @@ function describeDamage(damage: JournalDamage, file: string): string {
   switch (damage.kind) {
     case 'erased':
       return (
-        `The progress journal ${file} is empty or filled with zeros. ` +
+        `The progress file ${file} is empty or filled with zeros. ` +
         'Restore it from a backup, or delete it and grade your programs again.'
       )
     case 'invalid-lines': {
@@ -151,7 +158,7 @@ function describeDamage(damage: JournalDamage, file: string): string {
       const more = lines.length > maxListedLines ? ` and ${lines.length - maxListedLines} more` : ''
       const listed = lines.slice(0, maxListedLines).join(', ')
       return (
-        `The progress journal ${file} is damaged at ${noun} ${listed}${more}, so some progress may be missing. ` +
+        `The progress file ${file} is damaged at ${noun} ${listed}${more}, so some progress may be missing. ` +
         `Restore it from a backup, or delete the ${noun} and grade your programs again.`
       )
     }

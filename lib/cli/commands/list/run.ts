@@ -51,7 +51,7 @@ async function printChallenges(
   )
 }
 
-/** `file` is null outside of a workspace. `setback` is null unless the latest attempt failed or was inconclusive. */
+/** `file` is null outside of a workspace. `setback` is null unless the latest attempt, or an unfinished task's last save, failed or was inconclusive. */
 function toJson(track: Track, learner: Learner | undefined) {
   return buildTrackEntries(track.tasks, learner).map(
     ({ task, status, setback, isPartial = false, stars, challenges = [] }) => ({

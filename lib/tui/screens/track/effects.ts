@@ -15,20 +15,6 @@ export function createLastResultLoader({ services, dispatch, getState }: AppStor
   )
 }
 
-/** Results are slow to load, so this reads only those of unfinished tasks, and only while the list is on display. */
-export function createFailureLoader({ services, dispatch, getState }: AppStore) {
-  function hasFailed(entry: TrackEntry): boolean {
-    if (entry.status !== 'started') return false
-    const result = readLastResult(entry, services)
-    return result.kind === 'graded' && !['passed', 'inconclusive'].includes(result.report.verdict)
-  }
-  return createEffect(
-    () => trackSlot.isOnTop(getState()) && trackSlot.find(getState())?.entries,
-    (entries) =>
-      dispatch(trackSlot.set({ failedTasks: entries.filter(hasFailed).map(({ task }) => task.number) })),
-  )
-}
-
 function readLastResult({ task, status }: TrackEntry, services: TuiServices): LastResult {
   try {
     // A task may have been passed in another language, or before a reset.

@@ -19,12 +19,11 @@ import { useMarkdown } from '../../kit/hooks/use-markdown.ts'
 import { SessionContext } from '../../kit/hooks/use-session.ts'
 import { type Theme, useTheme } from '../../kit/hooks/use-theme.ts'
 import { CheckList } from '../../kit/panes/task-checks.tsx'
-import { createFailureLoader, createLastResultLoader } from './effects.ts'
+import { createLastResultLoader } from './effects.ts'
 import { getTrackKeymap } from './keys.ts'
 import { formatLastResult } from './last-result.ts'
 import { fitsMenu, Menu } from './menu.tsx'
 import {
-  addSavedFailure,
   getPreviewedResult,
   getSelectedEntry,
   listVisibleEntries,
@@ -35,7 +34,7 @@ import {
 export const trackScreen = defineScreen(trackSlot, {
   View: TrackScreen,
   getKeymap: getTrackKeymap,
-  effects: [createLastResultLoader, createFailureLoader],
+  effects: [createLastResultLoader],
 })
 
 /** Fits the longest task title. */
@@ -64,7 +63,7 @@ function TrackScreen({ screen: track, state }: ScreenProps<TrackState>) {
           {!entry && <Text>No task's number, title or level matches. Press esc to clear the search.</Text>}
           {entry &&
             (isScreenReader ? (
-              <Text>{describeEntry(addSavedFailure(entry, track), theme)}</Text>
+              <Text>{describeEntry(entry, theme)}</Text>
             ) : (
               <TaskList
                 track={track}
@@ -91,7 +90,7 @@ function TaskList({ track, width, isSpaced }: { track: TrackState; width: number
   const entries = listVisibleEntries(track)
   const rows = entries.flatMap((entry, index): ListRow[] => {
     const { number, title } = entry.task.subtrack
-    const row = formatEntry(addSavedFailure(entry, track), width, theme)
+    const row = formatEntry(entry, width, theme)
     if (entries[index - 1]?.task.subtrack.number === number) return [row]
     const gap = isSpaced && index > 0 ? [{ heading: '' }] : []
     return [...gap, { heading: title }, row]

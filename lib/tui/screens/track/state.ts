@@ -16,8 +16,6 @@ export type TrackState = {
   saves: { task: Task }[]
   /** Why a task's last save couldn't be graded, by task number. The workspace doesn't record that. */
   buildErrors: Record<string, string | undefined>
-  /** The numbers of the unfinished tasks whose last result is a failure. */
-  failedTasks?: string[]
   /** Of the selected task. */
   lastResult?: LastResult
 }
@@ -82,11 +80,6 @@ export function listVisibleEntries({ entries, query }: TrackState): TrackEntry[]
 
 export function getSelectedEntry(track: TrackState): TrackEntry | undefined {
   return listVisibleEntries(track).find(({ task }) => task.number === track.selected)
-}
-
-/** A save that fails leaves a result, but no setback in the learner's progress. */
-export function addSavedFailure(entry: TrackEntry, { failedTasks }: TrackState): TrackEntry {
-  return failedTasks?.includes(entry.task.number) ? { ...entry, setback: 'failed' } : entry
 }
 
 /** A save is newer than the result in the workspace. */

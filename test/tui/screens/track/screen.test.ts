@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { violatedReport } from '../../../render/reports.ts'
 import { fakeServices } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 
@@ -60,12 +59,6 @@ it.each(['new', 'passed'] as const)(
       )
   },
 )
-
-it('marks a task whose last save failed, whether or not it is selected', async () => {
-  const { press } = await renderApp({ isStarted: () => true, lastResult: () => ({ report: violatedReport }) })
-  expect(await press()).toContain('▸✗ 1.1')
-  expect(await press('down')).toContain(' ✗ 1.1')
-})
 
 it('shows nine tasks at 80×24, and never ends on a heading', async () => {
   const { press } = await renderApp()

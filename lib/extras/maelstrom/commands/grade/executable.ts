@@ -14,7 +14,7 @@ import type { GradeEvent } from '../../../../report/grade-event.ts'
 import { loadGrader } from '../../../../rules/grader/load-grader.ts'
 import { emptySourceMap } from '../../../../runtime/program/source-location.ts'
 import type { Trace } from '../../../../simulator/trace/trace.ts'
-import { recordOtherLanguage } from '../../../../submission/other-languages.ts'
+import { recordProgress } from '../../../../submission/record-grading.ts'
 import { gradeInRealTime } from '../../grading/grade-in-real-time.ts'
 import type { SpawnCommand } from '../../processes/subprocess.ts'
 import { createRaceNeedsGoError } from '../../workloads/race-check.ts'
@@ -62,7 +62,7 @@ export async function gradeExecutable(
   if (reporter === undefined) await printReport(report, featuredRun, options, context)
   else await reporter.finish()
   // Recorded last, so that the learner sees the verdict even if the disk is full.
-  recordOtherLanguage(job, report, seed, context)
+  recordProgress(job, report, seed, context, 'request')
   noteUnrecordedPass(job, report, context)
   return getExitCode([report])
 }
