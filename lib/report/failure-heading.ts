@@ -1,3 +1,4 @@
+import { crashCheckId } from '../rules/checks/crash-steps.ts'
 import type { CheckResult } from './report.ts'
 
 const onlyWritten = 'Returns only values that were written'
@@ -24,5 +25,6 @@ export function getFailureHeading({
   name,
   reason = '',
 }: Pick<CheckResult, 'id' | 'name' | 'reason'>): string {
+  if (id === crashCheckId) return 'The program failed here'
   return id === 'protocol' ? (headingsByReason.get(reason) ?? name) : name
 }

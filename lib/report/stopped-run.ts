@@ -73,7 +73,7 @@ function formatLimit(end: RunEnd): string {
       // The simulator estimates sizes. In a typical message, it counts fewer bytes than the JSON has.
       return `about ${formatBytes(limit)} of messages`
     case 'message-bytes':
-      return `${formatBytes(limit)} in one message`
+      return `about ${formatBytes(limit)} in one message`
     case 'events':
     case 'work':
     case 'repeats':

@@ -8,7 +8,6 @@ import type { GradeEvent } from '../../lib/report/grade-event.ts'
 import { findLeadingCheck, type Report } from '../../lib/report/report.ts'
 import { loadGrader } from '../../lib/rules/grader/load-grader.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
-import { createTempDir } from '../cli/workbench.ts'
 import { describeLead, getOfferedRun } from '../support/lead.ts'
 
 const root = findPackageRoot()
@@ -52,15 +51,26 @@ describe('a crash', () => {
     expect(listNotes(report)).toContain(note)
   })
 
-  it('keeps its error and its line if no single call can be blamed', async () => {
-    const source = `export default function (node) {
-      node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo }))
-      const fail = async () => { throw new Error('oops') }
-      node.after(0, () => void fail())
-      node.after(0, () => void fail())
-    }`
-    const { report } = await grade(await getOptions('0.1.js', createTempDir({ '0.1.js': source })))
-    expect(report).toMatchObject({ verdict: 'threw', line: 3, frame: expect.any(String) })
+  it.each([
+    [
+      'a promise that fails only after a timeout',
+      '1.5-undefined-reply.ts',
+      29,
+      'caught NodeError: no reply to "sync" from n2 within 1000 ms',
+    ],
+    ["the observer's read", '4.3-stores-null.ts', 24, 'store = {t: null}'],
+  ])('in %s shows the call that threw', async (_, name, line, note) => {
+    const { report } = await grade(await getOptions(name))
+    expect(listCalls(report)[0]?.keyLine.line).toBe(line)
+    expect(listNotes(report)).toContain(note)
+  })
+
+  it("keeps its error and its line if the run can't be recorded", async () => {
+    const { report } = await grade({
+      ...(await getOptions('5.5-nan.ts')),
+      sandbox: { run: sandbox.run.bind(sandbox) },
+    })
+    expect(report).toMatchObject({ verdict: 'threw', line: 26, frame: expect.any(String) })
     expect(report.explanation).toBeUndefined()
   })
 })

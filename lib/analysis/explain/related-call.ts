@@ -2,7 +2,7 @@ import type { RecordedCall } from '../../runtime/program/code-recording.ts'
 import { isClient, isHeader } from '../../simulator/protocol/message.ts'
 import { startupLabel } from '../../simulator/trace/event.ts'
 import type { CallIndex } from './calls.ts'
-import { editsOtherLink, removesSubject, type Subject } from './subject.ts'
+import { editsOtherLink, findDiscardedReply, removesSubject, type Subject } from './subject.ts'
 
 const linesToStoreAndReply = 2
 
@@ -46,6 +46,7 @@ function findRelatedCall(
   // A cited call may matter because of a write that it didn't make.
   const earlier = cited.filter(({ node, at }) => node === call.node && at <= call.at)
   const candidates = [
+    findDiscardedReply(call, subject, calls.run) && calls.senderOf(call),
     findRemoval(call.node, subject, calls),
     calls.firedTimer(call)?.setBy,
     // A timer that did nothing is explained by the change that its condition read.

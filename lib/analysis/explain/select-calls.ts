@@ -48,13 +48,15 @@ function lacksHandler(node: string, { steps }: Subject, { run }: CallIndex): boo
 /** The call in which a node dropped the value, from a variable or in a discarded reply. */
 function findLoss(
   node: string,
-  { link }: Step,
+  { link, at }: Step,
   subject: Subject,
   calls: CallIndex,
 ): RecordedCall | undefined {
   const removal = findRemoval(node, subject, calls)
-  if (removal === undefined)
-    return calls.callsOf(node).find((call) => findDiscardedReply(call, subject, calls.run))
+  if (removal === undefined) {
+    const discarding = calls.callsOf(node).filter((call) => findDiscardedReply(call, subject, calls.run))
+    return discarding.find((call) => call.at === at) ?? discarding[0]
+  }
   // If a removal didn't cross a link, the node was right to drop the element.
   const { replicas } = calls.run.plan
   const wasRequested =

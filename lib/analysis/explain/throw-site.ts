@@ -17,23 +17,15 @@ export function findThrowSite(calls: CallIndex): ThrowSite | undefined {
   const { location } = end
   const isErrorLine = ({ file, line }: IndexedLine) =>
     line === location.line && path.basename(file) === location.file
-  const listSites = (suspects: (RecordedCall | undefined)[]): ThrowSite[] =>
-    suspects.flatMap((call) => {
-      const line = call && [...source.expand(call.lines)].find(isErrorLine)
-      return call && line ? { call, line } : []
-    })
-  const own = calls.callsOf(end.node)
-  const last = own.at(-1)
+  const isRejection = end.while === unhandledRejectionLabel
+  const last = isRejection ? recording.calls[recording.rejectingCall ?? -1] : calls.callsOf(end.node).at(-1)
+  if (last === undefined || (!isRejection && last.at !== end.at)) return undefined
   // A line with an `await` starts in one call, and can throw in a later one.
-  if (end.while !== unhandledRejectionLabel)
-    return last?.at === end.at ? listSites([last, findRequester(last, calls)])[0] : undefined
-
-  // A rejection is noticed only when the run ends, so it could be from any call that ran the line.
-  const failedRpcs = own.filter((call) => (calls.messageOf(call)?.body.type ?? 'error') === 'error')
-  if (end.error.startsWith('NodeError'))
-    return listSites(failedRpcs.map((call) => findRequester(call, calls)))[0]
-  const sites = listSites(own)
-  return sites.length === 1 ? sites[0] : undefined
+  for (const call of [last, findRequester(last, calls)]) {
+    const line = call && [...source.expand(call.lines)].find(isErrorLine)
+    if (call && line) return { call, line }
+  }
+  return undefined
 }
 
 /** If `call` handles an RPC's reply or its timeout, the call that sent that RPC. */

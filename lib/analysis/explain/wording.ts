@@ -12,7 +12,7 @@ import {
 } from '../../common/format.ts'
 import type { CodeLine, LocalValue, RecordedCall } from '../../runtime/program/code-recording.ts'
 import { type Body, isHeader, type Value } from '../../simulator/protocol/message.ts'
-import { startupLabel } from '../../simulator/trace/event.ts'
+import { observerLabel, startupLabel } from '../../simulator/trace/event.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import type { CallIndex, CodeTimer } from './calls.ts'
 import { listEmptyLoops } from './empty-loops.ts'
@@ -83,6 +83,7 @@ export function describeCall(call: RecordedCall, calls: CallIndex): string {
   const event = run.trace.events[eventId]
   if (activity === startupLabel)
     return `${node} ${event?.kind === 'start' && event.isRestart ? 'restarts' : 'starts'}`
+  if (activity === observerLabel) return `The workbench reads ${node}'s state`
   if (event?.kind === 'deliver')
     return `${node} handles ${run.messageOf(event).event.body.type} from ${event.src}`
   const timer = calls.firedTimer(call)

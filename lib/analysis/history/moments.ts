@@ -114,9 +114,11 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     // A request to a crashed or paused node is told when it's sent, because it may never arrive.
     const isHeld = healthAt(network.propagation, node, invokedAt) !== 'up'
     if (event !== ((!isHeld && sent.deliveries[0]) || sent.event)) return undefined
-    const reply = (sent.reply?.event.at ?? Infinity) <= until ? operation.reply?.body : undefined
+    const reply = findReply(operation, until)
     const isIneffective = !isHeld && isWrite(body) && isObserved(body, run.plan) && !changesByCause.has(event)
-    const outcome = getOutcome(reply, isIneffective, (operation.timedOutAt ?? Infinity) > until)
+    const hasCrashed = run.trace.end.kind === 'threw' && run.trace.end.at <= until
+    const isWaiting = !hasCrashed && (operation.timedOutAt ?? Infinity) > until
+    const outcome = getOutcome(reply, isIneffective, isWaiting)
     if (changesByCause.get(event)?.some((change) => change.kind === 'learn' && isFollowed(change)))
       update(node, { isOrigin: true })
     if (outcome === 'ok' && (body.type === 'partition' || body.type === 'heal'))
@@ -223,6 +225,13 @@ export function isObserved({ key, entries }: Body, { observe }: Plan): boolean {
   if (observe === undefined || !('keys' in observe) || observe.isSingle) return true
   const keys = isRecord(entries) ? Object.keys(entries) : [String(key)]
   return keys.every((written) => observe.keys.includes(written))
+}
+
+/** A crash can end the run between a reply's send and its delivery, so this doesn't wait for the delivery. */
+function findReply({ sent, reply, timedOutAt }: Operation, until: number): Body | undefined {
+  const send = sent.reply?.event
+  if (send === undefined || send.at > until) return undefined
+  return timedOutAt === undefined ? send.body : reply?.body
 }
 
 function getOutcome(reply: Body | undefined, isIneffective: boolean, isWaiting: boolean): RequestOutcome {

@@ -32,7 +32,7 @@ export function listCrashSteps(run: Run): Step[] {
     .find(({ event, reply }) => event.body.msg_id !== undefined && !reply?.deliveries.length)
   if (end.error.startsWith('NodeError') && unanswered && last?.at !== at) {
     // A request from a node's startup has no time of its own in the picture.
-    const text = `${outcome}, ${formatTime(at - unanswered.event.at)} after that request.`
+    const text = `${outcome}, ${formatTime(at - unanswered.event.at)} after its request to ${unanswered.event.dest}.`
     return [step.sent(unanswered), { ...thrown, text }]
   }
   if (last === undefined || isRejection) return [thrown]

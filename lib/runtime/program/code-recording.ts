@@ -89,6 +89,8 @@ export type RecordedCode = {
   stubs?: string[]
   /** In execution order. */
   calls: RecordedCall[]
+  /** The index of the call that caused the run's unhandled rejection, if it has one. */
+  rejectingCall?: number | undefined
   /** Set if only the start of the run was recorded, up to this simulated time in ms. */
   until?: number | undefined
 }

@@ -43,7 +43,16 @@ export async function recordCode(
   const outlines = Object.fromEntries(
     Object.entries(sources).map(([file, text]) => [file, outlineSource(text)]),
   )
-  return { kind: 'recorded', file: bundle.file, sources, outlines, stubs, calls, until }
+  return {
+    kind: 'recorded',
+    file: bundle.file,
+    sources,
+    outlines,
+    stubs,
+    calls,
+    rejectingCall: rerun.rejection?.call,
+    until,
+  }
 }
 
 /** Whether the run hit a cap that the parent process enforces, as in a message storm. A rerun might not stop at the same event. */

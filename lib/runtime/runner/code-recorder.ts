@@ -1,9 +1,11 @@
 import { types } from 'node:util'
+import { promiseHooks } from 'node:v8'
 import vm from 'node:vm'
 import probeSource from 'virtual:probe'
 import type { NewEvent, Recorder } from '../../simulator/cluster/recorder.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
+import { observerLabel } from '../../simulator/trace/event.ts'
 import type { TimerAction } from '../program/code-recording.ts'
 import type { Probe, ProbeControl, ProbedCall, ProbeHost, ProbeModule } from '../program/probe-api.ts'
 import { realmScriptName } from '../program/script-names.ts'
@@ -36,6 +38,9 @@ export class CodeRecorder implements Recorder {
   #inspected = 0
   #localCount = 0
   #discardedBytes = 0
+  #callCount = 0
+  /** For each promise, the index of the call that settled it. Node.js reports a rejection long after that call. */
+  readonly settlingCalls = new WeakMap<object, number>()
 
   constructor(next: Recorder, usesStdio: boolean) {
     this.#next = next
@@ -58,13 +63,25 @@ export class CodeRecorder implements Recorder {
     this.endCall()
     if (this.#batch.length >= callsPerBatch) this.#flush()
     this.#next.heartbeat(node, activity, at)
+    this.#addCall(node, activity, at)
+    this.#controls.get(node)?.beginCall()
+  }
+
+  #addCall(node: string, activity: string, at: number): void {
     this.#call = { node, at, activity, lines: [], sends: [], changes: [], caught: [] }
     if (this.#triggerId !== undefined) this.#call.eventId = this.#triggerId
     this.#triggerId = undefined
     this.#batch.push(this.#call)
+    this.#callCount++
     this.#size++
     this.#isRunning = true
-    this.#controls.get(node)?.beginCall()
+  }
+
+  /** Fills `settlingCalls`. Returns a function that stops doing so. */
+  watchPromises(): () => void {
+    return promiseHooks.onSettled((promise) =>
+      this.settlingCalls.set(promise, this.#callCount - 1),
+    ) as () => void
   }
 
   /** Use it after the call's microtasks, and before the observer reads the node's state. */
@@ -72,7 +89,10 @@ export class CodeRecorder implements Recorder {
     if (!this.#isRunning || this.#call === undefined) return
     this.#isRunning = false
     try {
-      this.#inspected += this.#controls.get(this.#call.node)?.endCall() ?? 0
+      const control = this.#controls.get(this.#call.node)
+      this.#inspected += control?.endCall() ?? 0
+      // From here on, the probe sees the observer's read.
+      control?.beginCall()
     } catch {
       // The program tampered with its probe, or the run ended with the stack almost full. Never read the error.
     }
@@ -118,6 +138,11 @@ export class CodeRecorder implements Recorder {
 
   end(end: RunEnd): void {
     this.endCall()
+    // If any code has run since the last call, it was the observer's read that threw.
+    if (end.kind === 'threw' && (this.#controls.get(end.node)?.getLastSite() ?? -1) !== -1) {
+      this.#addCall(end.node, observerLabel, end.at)
+      this.endCall()
+    }
     this.#flush()
     this.#next.end(end)
   }

@@ -100,7 +100,11 @@ export class RealmProgram implements NodeProgram {
     if (this.#isInstrumented) this.#codeRecorder = new CodeRecorder(recorder, this.#scripts.length > 1)
     const simulation = new Simulation(plan, this, this.#codeRecorder ?? recorder)
     this.#simulation = simulation
-    return this.withPromiseTracking(() => simulation.run())
+    // Like stack traces, this is worth its cost only in a run that is known to throw.
+    const stopWatching = this.skipStackTraces ? undefined : this.#codeRecorder?.watchPromises()
+    const end = this.withPromiseTracking(() => simulation.run())
+    stopWatching?.()
+    return end
   }
 
   /** Continues the last run, which must have finished and not been released. */
@@ -151,6 +155,7 @@ export class RealmProgram implements NodeProgram {
         node: owner?.node ?? '',
         error: truncateText(description.error, maxErrorLength),
         stack: truncateStack(description.stack),
+        call: this.#codeRecorder?.settlingCalls.get(promise),
       }
     )
   }

@@ -83,4 +83,5 @@ export type RunnerCall = { node: string; during: string; at: number }
 /** `frame` is the caller's position in the bundle, or empty. */
 export type CallLog = { text: string; frame: string }
 
-export type UnhandledRejection = { node: string; error: string; stack: string }
+/** In an instrumented run, `call` is the index of the call that rejected the promise. */
+export type UnhandledRejection = { node: string; error: string; stack: string; call?: number | undefined }

@@ -122,6 +122,8 @@ export function createCutoffEnd(cap: CapName, limit: number, at: number): RunEnd
 
 export const startupLabel = 'starting'
 export const timerLabel = 'a timer'
+/** The observer's read of a node's state. Only a code recording has it, and only if that read threw. */
+export const observerLabel = 'the observer'
 export const getHandlerLabel = (messageType: string) => `the handler of "${messageType}"`
 
 /**

@@ -20,7 +20,7 @@ export function skipsSender(run: Run) {
     )
     return 2 * edges - (nodes - Math.max(1, origins.length))
   }
-  const formula = 'two for each link, minus one for each node that gets it from a neighbor'
+  const formula = 'two for each link, minus one for each node that first gets it from a neighbor'
   return enforceBudget(run, budget, formula)
 }
 

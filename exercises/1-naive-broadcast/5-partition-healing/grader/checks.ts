@@ -74,10 +74,11 @@ export function* limitsPartitionTraffic(run: Run) {
         actual: busiest.length,
         counted: { noun: 'message', messages: busiest },
         steps: [
-          step.note(
-            Math.max(0, from - settleMs),
-            `Clients had stopped after broadcasting ${format.count(valueCount, 'value')}.`,
-          ),
+          valueCount > 0 &&
+            step.note(
+              Math.max(0, from - settleMs),
+              `Clients had stopped after broadcasting ${format.count(valueCount, 'value')}.`,
+            ),
           step.event(
             last,
             `${node} sent "${last.body.type}" to ${last.dest} ${format.times(repeats.length)} in that second.`,

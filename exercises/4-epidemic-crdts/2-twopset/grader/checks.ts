@@ -179,6 +179,6 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
   if (lastMention?.deliveries[0])
     return [step.delivered(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
-  const text = `After the removal, no message from ${removal.node} with ${label} reached ${node}.`
+  const text = `${removal.node}'s removal of ${label} hadn't reached ${node}.`
   return [step.missing(deadline, text, { node: removal.node, link: { from: removal.node, to: node }, value })]
 }

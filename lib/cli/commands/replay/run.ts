@@ -52,13 +52,18 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
   if (featuredRun) printDetails(report.task, featuredRun, invocation)
   const table = featuredRun ? renderTable(report, featuredRun, context.style) : []
   if (table.length > 0) context.print(...table, '')
+  // A run that was shrunk for a star isn't judged by the other checks.
+  const checks = report.checks.filter(({ status }) => options.star === undefined || status !== 'skipped')
   context.print(
-    ...renderFullReport(report, {
-      ...context.style,
-      base: context.cwd,
-      fileArg: options.file,
-      height: context.height,
-    }),
+    ...renderFullReport(
+      { ...report, checks },
+      {
+        ...context.style,
+        base: context.cwd,
+        fileArg: options.file,
+        height: context.height,
+      },
+    ),
   )
   return getExitCode([report])
 }

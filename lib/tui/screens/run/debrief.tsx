@@ -72,7 +72,10 @@ function renderMissedStars(report: Report, style: RenderOptions): string[] {
   if (stars.length === 0) return []
   const title = paint('warn', stars.length === 1 ? 'Missed star' : 'Missed stars')
   return [
-    ...wrap(`${title} (press ${paint('title', 'h')} for a hint):`, width),
+    ...wrap(
+      `${title} (press ${paint('title', ']')} to see why, or ${paint('title', 'h')} for a hint):`,
+      width,
+    ),
     ...stars.flatMap(({ name, message }) => [
       ...wrapIndented(`  ${symbols.noStar} `, paint('strong', sanitize(name)), width),
       ...wrapIndented('    ', sanitize(message), width),

@@ -1,0 +1,36 @@
+import type { Node } from 'gossip-workbench'
+
+type Value = number | string
+
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/node-api.md.
+export default function (node: Node<'1.5'>) {
+  const seen = new Set<Value>()
+  let neighbors: string[] = []
+
+  // The request's `topology` field maps each node ID to a list of that node's neighbors.
+  node.on('topology', ({ topology }) => {
+    neighbors = topology[node.id] ?? []
+    return { type: 'topology_ok' }
+  })
+
+  // A client sends a value in the request's `message` field. You design the messages between nodes. To run
+  // code periodically, call `node.every(ms, task)`.
+  node.on('broadcast', ({ message }) => {
+    seen.add(message)
+    return { type: 'broadcast_ok' }
+  })
+
+  node.on('sync', () => ({ type: 'sync_ok', messages: [...seen] }))
+  
+  async function pull(peer: string) {
+    const reply = await node.rpc(peer, { type: 'sync' }).catch(() => undefined)
+    for (const value of reply.messages) seen.add(value)
+  }
+  node.every(500, () => neighbors.forEach(pull))
+
+  node.on('read', () => {
+    return { type: 'read_ok', messages: [...seen] }
+  })
+}
