@@ -29,10 +29,14 @@ export function readTreeUsage(pid: number): TreeUsage {
 /** `reapedCpuMs` is the CPU time of the children that the process has waited for. */
 type ProcessUsage = { ownCpuMs: number; reapedCpuMs: number; residentBytes: number }
 
-/** Returns undefined if the process is gone, and outside Linux. Source: proc_pid_stat(5). */
+/** Returns undefined if the process is gone, and outside Linux. */
 export function readProcessUsage(pid: number): ProcessUsage | undefined {
   const stat = tryRead(() => readFileSync(`/proc/${pid}/stat`, 'utf8'))
-  if (stat === undefined) return undefined
+  return stat === undefined ? undefined : parseProcessStat(stat)
+}
+
+/** Source: proc_pid_stat(5). */
+export function parseProcessStat(stat: string): ProcessUsage {
   // The fields follow the parenthesized command name, which may contain anything.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
   const [user = 0, system = 0, reapedUser = 0, reapedSystem = 0] = fields.slice(11, 15).map(Number)

@@ -8,5 +8,8 @@ export const maxResidentBytes = 900 * 2 ** 20
 /** CPU time in a single call after which the program counts as stuck. */
 export const stuckAfterMs = 2000
 
+/** How often a watchdog checks a runner against these limits. */
+export const tickMs = 100
+
 /** How many log lines of a call that never returns are kept, even if the run has no room for more logs. */
 export const maxCallLogs = 1000

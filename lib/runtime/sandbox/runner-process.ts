@@ -1,5 +1,4 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { readFile } from 'node:fs/promises'
 import { getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import type { Writable } from 'node:stream'
@@ -12,7 +11,8 @@ import {
   type WatchMode,
 } from './ipc.ts'
 import { runnerJitFlags } from './jit-flags.ts'
-import { memoryLimitMb } from './limits.ts'
+import { memoryLimitMb, tickMs } from './limits.ts'
+import { type ResourceUsage, readResourceUsage } from './resource-usage.ts'
 
 const stderrLimit = 16_384
 /** A runner flushes its events every 100 ms, so ordinary lines are far shorter. */
@@ -27,8 +27,6 @@ export function wasKilled({ signal }: RunnerExit): boolean {
   return ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'].includes(signal ?? '')
 }
 
-export type ResourceUsage = { cpuMs: number; residentBytes: number }
-
 /** A child process that runs programs with a capped heap and no access to files or subprocesses. */
 export class RunnerProcess {
   readonly #child: ChildProcess
@@ -36,6 +34,9 @@ export class RunnerProcess {
   #lineChunks: string[] = []
   #lineLength = 0
   #stderr = ''
+  #cpuMs = 0
+  /** A reading can take several ticks, which then share it. */
+  #pendingUsage: Promise<ResourceUsage | undefined> | undefined
   #code: string | undefined
   #exit: RunnerExit | undefined
   #onExit: (exit: RunnerExit) => void = () => {}
@@ -114,20 +115,13 @@ export class RunnerProcess {
     })
   }
 
-  /** Returns undefined outside Linux. */
-  async readUsage(): Promise<ResourceUsage | undefined> {
-    try {
-      const stat = await readFile(`/proc/${this.#child.pid}/stat`, 'utf8')
-      // Skip the parenthesized command name, which may contain spaces (proc_pid_stat(5)).
-      const fields = stat
-        .slice(stat.lastIndexOf(')') + 2)
-        .split(' ')
-        .map(Number)
-      const [user = 0, system = 0] = fields.slice(11)
-      return { cpuMs: (user + system) * 10, residentBytes: (fields[21] ?? 0) * 4096 }
-    } catch {
-      return undefined
-    }
+  /** A watchdog calls this every `tickMs`. If the system can't tell, a runner that has started counts as busy. */
+  async readUsage(): Promise<ResourceUsage> {
+    this.#pendingUsage ??= readResourceUsage(this.pid)
+    const measured = await this.#pendingUsage
+    this.#pendingUsage = undefined
+    this.#cpuMs = measured?.cpuMs ?? this.#cpuMs + (this.isReady ? tickMs : 0)
+    return { cpuMs: this.#cpuMs, residentBytes: measured?.residentBytes ?? 0 }
   }
 
   #handleExit(exit: RunnerExit): void {

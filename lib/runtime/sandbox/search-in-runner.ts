@@ -2,10 +2,8 @@ import { HarnessFailure } from '../../common/harness-failure.ts'
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { RunnerMessage } from './ipc.ts'
-import { memoryLimitMb, stuckAfterMs } from './limits.ts'
+import { memoryLimitMb, stuckAfterMs, tickMs } from './limits.ts'
 import { type RunnerProcess, wasKilled } from './runner-process.ts'
-
-const tickMs = 100
 
 export type RunnerSearchOptions = {
   config: SearchConfig
@@ -40,7 +38,7 @@ export function searchInRunner(
     }
     const abort = () => settle({ kind: 'aborted' })
     const tick = async () => {
-      const cpuMs = (await runner.readUsage())?.cpuMs ?? lastCpuMs + tickMs
+      const { cpuMs } = await runner.readUsage()
       if (runner.chunksReceived !== lastChunkCount) {
         lastChunkCount = runner.chunksReceived
         lastCpuMs = cpuMs

@@ -2,11 +2,11 @@ import { setImmediate } from 'node:timers/promises'
 import { createCutoffEnd } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { WatchMode } from './ipc.ts'
-import { maxResidentBytes, memoryLimitBytes, stuckAfterMs } from './limits.ts'
+import { maxResidentBytes, memoryLimitBytes, stuckAfterMs, tickMs } from './limits.ts'
 import { cutOff, type OutputReader, type RunnerStatus } from './output-reader.ts'
-import type { ResourceUsage, RunnerProcess } from './runner-process.ts'
+import type { ResourceUsage } from './resource-usage.ts'
+import type { RunnerProcess } from './runner-process.ts'
 
-const tickMs = 100
 /** Most unwanted runs end within this time, which saves starting a new runner. */
 const maxUnwantedMs = 400
 /** How long a runner may go without output or CPU use. Long enough to outlast a stall of the whole machine. */
@@ -44,6 +44,8 @@ export class Watchdog {
   #isStopped = false
   #timeoutMs: number
   #unwantedMs = 0
+  #idleMs = 0
+  #cpuMsAtLastTick = 0
   /** Where the runner was when it last made progress. Ticks replace wall time, so that our own stalls don't count. */
   #last = { progress: -1, cpuMs: 0, ticksAgo: 0 }
   #progressAtFirstSlowCall: number | undefined
@@ -71,28 +73,29 @@ export class Watchdog {
     if (status) giveUp(status)
   }
 
-  #checkMemory(usage: ResourceUsage | undefined): RunnerStatus | undefined {
+  #checkMemory(usage: ResourceUsage): RunnerStatus | undefined {
     const { maxBytes = maxResidentBytes, maxTotalBytes } = this.#options
     const available = maxTotalBytes === undefined ? maxBytes : maxTotalBytes - process.memoryUsage.rss()
-    return usage && usage.residentBytes > Math.min(maxBytes, available)
-      ? { kind: 'out-of-memory' }
-      : undefined
+    return usage.residentBytes > Math.min(maxBytes, available) ? { kind: 'out-of-memory' } : undefined
   }
 
-  #checkProgress(usage: ResourceUsage | undefined): RunnerStatus | undefined {
+  #checkProgress(usage: ResourceUsage): RunnerStatus | undefined {
     const { runner, watch } = this.#options
     const { progressMessages, isAtCheckpoint, output } = this.#reader
     const progress = watch === undefined ? runner.chunksReceived : progressMessages
     const hasAdvanced = progress !== this.#last.progress && output.stack === undefined
     if (hasAdvanced || isAtCheckpoint) {
-      this.#last = { progress, cpuMs: usage?.cpuMs ?? 0, ticksAgo: 0 }
+      this.#last = { progress, cpuMs: usage.cpuMs, ticksAgo: 0 }
+      this.#idleMs = 0
       return undefined
     }
     this.#last.ticksAgo++
-    const silentMs = this.#last.ticksAgo * tickMs
-    const busyMs = usage === undefined ? silentMs : usage.cpuMs - this.#last.cpuMs
-    if (busyMs >= this.#timeoutMs) return this.#handleSlowCall(usage?.residentBytes ?? 0)
-    if (silentMs < idleAfterMs) return undefined
+    // Some versions of `ps` count whole seconds, so the CPU time can jump by more than the time that has passed.
+    const busyMs = Math.min(usage.cpuMs - this.#last.cpuMs, this.#last.ticksAgo * tickMs)
+    if (busyMs >= this.#timeoutMs) return this.#handleSlowCall(usage.residentBytes)
+    this.#idleMs = usage.cpuMs === this.#cpuMsAtLastTick ? this.#idleMs + tickMs : 0
+    this.#cpuMsAtLastTick = usage.cpuMs
+    if (this.#idleMs < idleAfterMs) return undefined
     return {
       kind: 'runner-failed',
       detail: `it was idle for ${idleAfterMs / 1000} seconds`,

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { build } from 'esbuild'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import { RunnerProcess } from '../../../lib/runtime/sandbox/runner-process.ts'
 import type { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { createTempDir } from '../../cli/workbench.ts'
@@ -151,12 +152,14 @@ describe('a faulty runner', () => {
   ])('that %s is replaced transparently', async (_name, fault) => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
     onTestFinished(() => void vi.useRealTimers())
+    const kill = vi.spyOn(RunnerProcess.prototype, 'kill')
+    onTestFinished(() => kill.mockRestore())
     // Only the replacement runner has this flag, so only the first runner fails.
     const prelude = `if (!process.execArgv.includes('--trace-sigint')) ${fault}`
     const sandbox = createSandbox(`${prelude}\n${readFileSync(path.join(dist, 'runner.cjs'), 'utf8')}`)
     const ends: unknown[] = []
     const running = sandbox.run(correct, [createPlan()], ({ end }) => ends.push(end))
-    await vi.advanceTimersByTimeAsync(61_000)
+    while (kill.mock.calls.length === 0) await vi.advanceTimersByTimeAsync(100)
     await running
     expect(ends).toEqual([{ kind: 'finished', at: 0 }])
   })
