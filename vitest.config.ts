@@ -6,6 +6,9 @@ import { root } from './bin/build/modules.mjs'
 import { sourceFiles, sourceFolders } from './bin/build/source-digest.mjs'
 import { v8Flags } from './test/support/v8-flags.ts'
 
+// Vitest keeps an inherited NODE_ENV, but React's production build lacks what the tests need.
+process.env.NODE_ENV = 'test'
+
 const slowTests = ['test/**/*.slow.test.{ts,tsx}']
 
 /** `npm test` and `npm run test:slow` each pass a --mode. Without one, Vitest finds every test. */

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { paintAnsi, paintPlain } from '../../../lib/render/format/paint.ts'
@@ -158,7 +159,7 @@ describe('color', () => {
 
 describe('formatPath', () => {
   it('is relative inside the base directory and absolute outside it', () => {
-    expect(formatPath('/home/ada/a/b.ts', '/home/ada')).toBe('a/b.ts')
+    expect(formatPath('/home/ada/a/b.ts', '/home/ada')).toBe(join('a', 'b.ts'))
     expect(formatPath('/tmp/b.ts', '/home/ada')).toBe('/tmp/b.ts')
   })
 })
