@@ -6,6 +6,8 @@ const cwd = createTempDir({
   'folder.ts/.keep': '',
   'empty.ts': '\n',
   'notes.txt': 'none\n',
+  mynode: '',
+  'node.py': '',
   'crate/Cargo.toml': '',
 })
 const solution = solutionPath('solution.ts')
@@ -22,6 +24,8 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   ['show basic-brodcast', 'unknown-task', '1.1 (basic-broadcast)'],
   ['grade 9.9', 'unknown-task', 'npx workbench list'],
   ['grade empty.ts', 'unknown-task', 'name its task first'],
+  ['grade 0.1 ./mynode', 'unknown-task', '--bin'],
+  ['grade 0.1 node.py', 'unknown-task', '--bin'],
   ['grade 4.1 missing.js', 'no-file', 'missing.js'],
   ['table 4.1 missing.js', 'no-file', 'missing.js'],
   ['grade 4.1 empty.ts --reference', /cannot be used with option '--file/],

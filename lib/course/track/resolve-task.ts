@@ -36,7 +36,7 @@ export function requireTask(track: Track, name: string, cwd: string): Task {
   if (suggestions.length === 0 && /[./\\]/.test(name) && existsSync(resolve(cwd, name)))
     throw new UserError(
       'unknown-task',
-      `${problem} To grade a file, name its task first, and put --file before the path.`,
+      `${problem} To grade a program, name its task first. Then use --bin for an executable, or --file for a .ts, .js or .go file.`,
     )
   throw new UserError(
     'unknown-task',

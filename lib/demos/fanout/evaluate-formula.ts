@@ -66,7 +66,7 @@ export function evaluateFormula(text: string, nodes: number | undefined): Formul
     if (parts.some(({ type }) => !arithmeticNodes.includes(type))) return malformed
     const unknown = parts.filter(math.isSymbolNode).find(({ name }) => !scope.has(name))
     if (unknown) return { kind: 'invalid', reason: `This formula can't use "${unknown.name}".` }
-    const reason = parts.map(findPartError).find((error) => error !== undefined)
+    const reason = parts.map((part) => findPartError(part, text)).find((error) => error !== undefined)
     if (reason) return { kind: 'invalid', reason }
     const value = formula.evaluate(scope)
     if (typeof value !== 'number') return malformed
@@ -82,16 +82,20 @@ function findTextError(text: string): string | undefined {
   // mathjs reads 100%-1% as a remainder, and 0.5+10% as 0.55. Its lookahead after a % also hides syntax errors, and
   // takes exponential time.
   if (text.includes('%')) return '% is ambiguous in a formula. Write 0.01 for 1%.'
-  if (/\d,\d/.test(text))
-    return 'A comma between digits is ambiguous. Write 1000 for 1,000, and log(8, 2) with a space.'
+  if (/\d,\d{3}(?!\d)/.test(text))
+    return 'A comma before three digits is ambiguous. Write 1000 for 1,000, and min(5, 100) with a space.'
   // mathjs would drop the rest as a comment.
   return text.includes('#') ? malformed.reason : undefined
 }
 
-function findPartError(part: MathNode): string | undefined {
+function findPartError(part: MathNode, text: string): string | undefined {
   if (math.isConstantNode(part) && !Number.isFinite(part.value)) return malformed.reason
   if (math.isFunctionNode(part) && part.args.length > (maxArguments[part.fn.name] ?? 1))
     return `${part.fn.name}() has too many arguments.`
+  // ceil(2,5) would round 2 to five decimal places.
+  const isRounding = math.isFunctionNode(part) && ['ceil', 'floor', 'round'].includes(part.fn.name)
+  if (isRounding && part.args.length > 1 && /\d,\d/.test(text))
+    return 'A comma between digits is ambiguous here. Write 2.5 for 2,5, or put a space after the comma.'
   return isAmbiguousProduct(part)
     ? 'A product without * is ambiguous after / or ^. Add * or parentheses.'
     : undefined
