@@ -5,6 +5,7 @@ import { paintPlain } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { type Symbols, screenReaderSymbols, unicodeSymbols } from '../../format/symbols.ts'
 import {
+  hardWrap,
   makeNonBreaking,
   measureWidth,
   padEnd,
@@ -193,7 +194,7 @@ function renderAsSentences(table: History, texts: RowText[], style: RenderOption
 
 function renderSubject(table: History, width: number): string[] {
   const sentence = describeSubject(table)
-  return sentence === undefined ? [] : wrap(sentence, width)
+  return sentence === undefined ? [] : hardWrap(sentence, width)
 }
 
 function renderLegend(entries: string[], { width, paint }: RenderOptions): string[] {
