@@ -3,7 +3,9 @@ import {
   type ClientRequest,
   type CoverageGoal,
   evenlySpacedTimes,
+  midExchangeScenario,
   nodeIds,
+  type PlanSetup,
   type Rng,
   randomDistinctValues,
   replicaLossRate,
@@ -71,5 +73,12 @@ export function secondRestartScenario(
     },
   }
 }
+
+/** `midExchangeScenario` for a broadcast task whose deadline is at most 5 s. */
+export const midExchangeBroadcasts = (buildPlan: (setup: PlanSetup) => ReturnType<Scenario['plan']>) =>
+  midExchangeScenario(({ nodes, writes }) => {
+    const requests = writes.map(({ at, node, value }) => broadcastRequest(at, node, value))
+    return buildPlan({ nodes, requests, settleMs: 5100, lingerMs: 1100 })
+  })
 
 export const lossyNetwork = { loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 }

@@ -34,7 +34,7 @@ const localChecks: { [task: string]: string[] } = {
   '4.5': ['no-reverts', 'metrics'],
   '5.3': ['available'],
   '5.4': ['no-overselling', 'partition-sales', 'sold-out'],
-  '5.5': ['available', 'valid-reads'],
+  '5.5': ['available', 'valid-reads', 'monotonic-reads'],
 }
 
 /** Runs each scenario once. */

@@ -98,6 +98,7 @@ export {
 export {
   backlogScenario,
   midExchangeScenario,
+  overtakenScenario,
   type ReplicaWrite,
   twoReplicaScenarios,
 } from '../../rules/scenarios/writes.ts'

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { groupBy } from '../../common/collections.ts'
 import { crashCheckId } from '../../rules/checks/crash-steps.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findEntryToken } from '../../rules/checks/store/explain.ts'
@@ -52,6 +53,7 @@ async function shrinkPlan(options: ShrinkOptions): Promise<FailingRun> {
   options.onShrink(options.failingRun)
   const shrinker = new Shrinker(options)
   await shrinker.stopStormSooner()
+  await shrinker.pinRequestTimes()
   // This comes first, because the steps of a shrunk run also cite the requests that aren't involved.
   await shrinker.focus()
   await shrinker.removeStartSpread()
@@ -112,6 +114,17 @@ class Shrinker {
       if ((await this.#tryPlans([plan])) !== undefined) return true
     }
     return false
+  }
+
+  /** Gives each `early` request the time at which it was sent, so that a shrunk plan says when everything happens. */
+  async pinRequestTimes(): Promise<void> {
+    if (!this.#plan.operations.some(({ early }) => early)) return
+    const sent = groupBy(this.best.run.index.operations, ({ client }) => client)
+    const operations = this.#plan.operations.map(({ early, ...request }) => {
+      const sentAt = sent.get(request.client)?.shift()?.invokedAt ?? request.at
+      return early ? { ...request, at: sentAt } : request
+    })
+    await this.#tryPlans([{ ...this.#plan, operations }])
   }
 
   /** A shortcut: most failures involve one value among many, so first try dropping everything else. */

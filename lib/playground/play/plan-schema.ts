@@ -147,6 +147,7 @@ function createPlanSchema(nodes: string[]) {
     body,
     timeoutMs: time.optional(),
     notAfter: time.optional(),
+    early: z.strictObject({ since: time, afterSends: z.int().positive() }).optional(),
     copies: z.record(label, label).optional(),
     appends: z.array(label).optional(),
     isSetup: z.boolean().optional(),

@@ -47,25 +47,39 @@ const inFlightScenario = (buildPlan: BuildPlan) => ({
   },
 })
 
+/** Enough for an exchange of three steps in each direction. */
+const maxExchangeSends = 6
+
 /**
- * Exposes a cursor or a flag that skips a write which lands between two steps of an exchange. Any later write would
- * repair that, so each burst is followed by silence until its deadline. A burst's writes are just under a round trip
- * apart, and each burst comes that much later in the gossip round, until they have covered a round of 500 ms.
+ * Exposes a cursor or a flag that skips a write which lands between two steps of an exchange. One write starts the exchange,
+ * at either node. A second reaches n1 just after its first message, or in the next trial its second, and so on. Any later
+ * write would repair the loss, so each trial ends with a silence that outlasts a deadline of 5 s.
  */
 export const midExchangeScenario = (buildPlan: BuildPlan) => ({
   name: 'mid-exchange',
-  title: 'Two replicas; one accepts short bursts of updates, each followed by 6 s without any.',
+  title: 'A node accepts an update just after it sends a message, and no other update follows for 5 s.',
   plan(): PlanDraft {
-    const latencyMs = 20
-    const stepMs = 2 * latencyMs - 1
-    // A multiple of the usual gossip intervals, so that only `stepMs` shifts a burst within the round.
-    const silenceMs = 6000
-    const burstStarts = times(Math.ceil(500 / stepMs), (burst) => 600 + burst * (silenceMs + stepMs))
-    const writes = burstStarts
-      .flatMap((from) => times(3, (i) => from + i * stepMs))
-      .map((at, i) => ({ at, node: 'n1', key: 'x', value: 74_001 + i }))
+    const silenceMs = 5100
+    const listTrials = (origin: string, from: number, everyMs: number) =>
+      times(maxExchangeSends, (i) => {
+        const since = from + i * everyMs
+        return { origin, latestAt: since + everyMs - silenceMs, early: { since, afterSends: i + 1 } }
+      })
+    // These periods are multiples of the usual gossip intervals, so every trial starts at the same point in a round.
+    // An update from n2 needs longer, because it waits for a round at both nodes.
+    const trials = [...listTrials('n1', 600, 6000), ...listTrials('n2', 600 + maxExchangeSends * 6000, 9000)]
+    const writes = trials
+      .flatMap(({ origin, latestAt, early }) => [
+        { at: early.since, node: origin },
+        { at: latestAt, node: 'n1' },
+      ])
+      .map((write, i) => ({ ...write, key: 'x', value: 74_001 + i }))
     const draft = planWrites(buildPlan, writes)
-    return { ...draft, latency: { kind: 'constant', ms: latencyMs }, caps: scaleCaps(draft) }
+    const operations = draft.operations.map((request) => {
+      const trial = trials.find(({ latestAt }) => latestAt === request.at)
+      return trial ? { ...request, early: trial.early } : request
+    })
+    return { ...draft, operations, caps: scaleCaps(draft) }
   },
 })
 
@@ -76,9 +90,9 @@ const longestDelayMs = 800
  * Exposes a late message that replaces newer state. Delaying every fifth message hits each step of an exchange of up to
  * three, and leaves that step on time in the next round. A program that times out sooner just sees three lost messages.
  */
-const overtakenScenario = (buildPlan: BuildPlan) => ({
+export const overtakenScenario = (buildPlan: BuildPlan, delayMs = longestDelayMs) => ({
   name: 'overtaken',
-  title: `Two replicas; one accepts updates, and a few of its messages take ${longestDelayMs} ms.`,
+  title: `Two replicas; one accepts updates, and a few of its messages take ${delayMs} ms.`,
   plan(): PlanDraft {
     const writes = evenlySpacedTimes({ from: 50, to: 3050, everyMs: 150 }).map((at, i): ReplicaWrite => {
       const write = { at, node: 'n1', key: 'x', value: 75_001 + i }
@@ -86,7 +100,7 @@ const overtakenScenario = (buildPlan: BuildPlan) => ({
     })
     return {
       ...planWrites(buildPlan, writes),
-      deliveryDelays: Object.fromEntries([3, 8, 13].map((count) => [`n1>n2#${count}`, [longestDelayMs]])),
+      deliveryDelays: Object.fromEntries([3, 8, 13].map((count) => [`n1>n2#${count}`, [delayMs]])),
       // A node that started early would send those messages before the first write.
       startSpreadMs: 0,
     }

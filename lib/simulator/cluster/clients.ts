@@ -54,10 +54,13 @@ export class SimClient {
       return
     }
     const due = toMicros(operation.at)
-    if (due > this.#host.now()) {
-      this.#host.scheduleAt(due, () => this.sendNext())
-      return
-    }
+    if (due > this.#host.now()) this.#host.scheduleAt(due, () => this.sendNext())
+    else this.sendNow(operation)
+  }
+
+  /** Sends the request even if it isn't due, provided that it's the next one and the client is free. */
+  sendNow(operation: PlannedOperation): void {
+    if (this.isWaiting || operation !== this.#operations[this.#position]) return
     this.#position++
     const msgId = ++this.#msgId
     const { appends } = operation

@@ -20,6 +20,8 @@ export class PlanScheduler {
   readonly #context: FaultContext
   readonly #clientHost: ClientHost
   readonly #clients = new Map<string, SimClient>()
+  /** The `early` requests that are still waiting, each with the times at which its node has sent to peers. */
+  readonly #earlyRequests = new Map<PlannedOperation, Set<Micros>>()
   #polls: (PollSchedule & { rank: Rank; nextRound: number })[] = []
   /** The rank that an additional client's first request would have had. */
   #newClientRank: Rank = 0
@@ -93,6 +95,18 @@ export class PlanScheduler {
     this.#clients.get(message.dest)?.receive(message)
   }
 
+  onSendToPeer(node: string): void {
+    const { now } = this.#queue
+    for (const [request, sendTimes] of this.#earlyRequests) {
+      const { early, client } = request
+      if (!early || request.node !== node || now < toMicros(early.since)) continue
+      sendTimes.add(now)
+      if (sendTimes.size < early.afterSends) continue
+      this.#earlyRequests.delete(request)
+      this.#clientHost.scheduleAt(now + toMicros(1), () => this.#clients.get(client)?.sendNow(request))
+    }
+  }
+
   /** Everything before `resumeAt` has already happened. */
   #scheduleFaults(faults: Fault[], resumeAt: Micros | undefined): void {
     const scheduleAt = (ms: number, run: () => void) => {
@@ -112,6 +126,7 @@ export class PlanScheduler {
         new SimClient(operation.client, this.#clientHost, newClientRank)
       this.#clients.set(client.id, client)
       client.add(operation)
+      if (operation.early) this.#earlyRequests.set(operation, new Set())
     }
   }
 

@@ -282,6 +282,7 @@ export class Simulation implements SimContext {
       this.#deliveries.scheduleFirst(inFlight)
     else if (isClient(src)) this.#deliveries.schedule(inFlight)
     else {
+      this.#scheduler.onSendToPeer(src)
       const outcome = this.#network.decideDelivery(inFlight.message)
       const number = this.#network.countSent(src, dest)
       if (outcome.kind === 'dropped') this.#drop(inFlight, outcome.reason, outcome.by)

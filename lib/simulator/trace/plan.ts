@@ -119,6 +119,11 @@ export type PlannedOperation = {
   timeoutMs?: number
   /** The request is skipped if the client is still busy at this time. */
   notAfter?: number
+  /**
+   * Sends the request before `at`, 1 ms after its node has sent to peers `afterSends` times since the time `since`.
+   * Messages that leave together count once.
+   */
+  early?: { since: number; afterSends: number }
   /** Maps request fields to the fields of the client's last reply that supply their values. */
   copies?: { [field: string]: string }
   /** Makes the request a read-modify-write, which adds these items to the client's last reply (see `appendToRead`). */

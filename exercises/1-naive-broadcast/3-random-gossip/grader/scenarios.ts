@@ -27,7 +27,7 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
-import { messageLossGoal, secondRestartScenario } from '../../../shared/scenarios.ts'
+import { messageLossGoal, midExchangeBroadcasts, secondRestartScenario } from '../../../shared/scenarios.ts'
 import { convergenceMs, idleTraffic } from './checks.ts'
 
 /** The scenarios that last long enough to measure idle traffic, and end with all nodes up. */
@@ -152,6 +152,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  midExchangeBroadcasts((setup) => plan({ ...setup, topology: fullMeshTopology(2) })),
   generatedScenario({
     faultModel: { ...reliableNetwork, latency, loss },
     workload(rng, swarm) {

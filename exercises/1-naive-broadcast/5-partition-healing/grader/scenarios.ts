@@ -26,6 +26,7 @@ import {
 } from '#scenarios'
 import type { Topology } from '#trace'
 import { toBroadcastSetup } from '../../../shared/generated-broadcasts.ts'
+import { midExchangeBroadcasts } from '../../../shared/scenarios.ts'
 import { broadcastSchedules, searchScenario } from '../../../shared/schedules.ts'
 import { healWithinMs, replyWithinMs } from './checks.ts'
 
@@ -193,6 +194,7 @@ export const scenarios: Scenario[] = [
       return draft
     },
   },
+  midExchangeBroadcasts((setup) => plan({ ...setup, topology: fullMeshTopology(2) })),
   // No path is longer than four hops, so a program that retries once a second converges 4.04 s after the last fault.
   generatedScenario({
     // lib/rules/scenarios/run-shapes.ts defines these, and appends `everyFault`.

@@ -24,7 +24,7 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
-import { messageLossGoal, secondRestartScenario } from '../../../shared/scenarios.ts'
+import { messageLossGoal, midExchangeBroadcasts, secondRestartScenario } from '../../../shared/scenarios.ts'
 import { listEdgeFanouts } from '../../../shared/settings.ts'
 import { deadlineMs, pullDeadlineMs } from './checks.ts'
 
@@ -130,6 +130,7 @@ export const scenarios: Scenario[] = [
       })
     },
   },
+  midExchangeBroadcasts(plan),
   generatedScenario({
     runs: [...basicRuns, 'lossy', 'dense'],
     faultModel: {

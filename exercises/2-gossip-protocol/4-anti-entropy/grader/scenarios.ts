@@ -32,7 +32,7 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
-import { divergenceGoal, secondRestartScenario } from '../../../shared/scenarios.ts'
+import { divergenceGoal, midExchangeBroadcasts, secondRestartScenario } from '../../../shared/scenarios.ts'
 import { deadlineMs, idle } from './checks.ts'
 
 const { topology: _request, ...baseContract } = broadcastContract
@@ -267,6 +267,7 @@ export const scenarios: Scenario[] = [
       return plan({ nodes, requests, faults, startSpreadMs: 0 })
     },
   },
+  midExchangeBroadcasts(plan),
   generatedScenario({
     faultModel: {
       nodes: { min: 2, max: 25 },

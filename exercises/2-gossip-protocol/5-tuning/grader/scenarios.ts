@@ -32,6 +32,7 @@ import {
   toBroadcastSetup,
   toBroadcasts,
 } from '../../../shared/generated-broadcasts.ts'
+import { midExchangeBroadcasts } from '../../../shared/scenarios.ts'
 import { listEdgeFanouts } from '../../../shared/settings.ts'
 import { healWithinMs } from './checks.ts'
 
@@ -186,6 +187,7 @@ export const scenarios: Scenario[] = [
       return { ...planLoad(rng, { from: 100, to: 10_100 }, 3000), faults: [halves] }
     },
   },
+  midExchangeBroadcasts((setup) => plan({ ...setup, nodes: nodeIds(3), topology: fullMeshTopology(3) })),
   generatedScenario({
     faultModel: {
       nodes: { min: 3, max: 25 },

@@ -22,6 +22,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import { toBroadcastSetup } from '../../../shared/generated-broadcasts.ts'
+import { midExchangeBroadcasts } from '../../../shared/scenarios.ts'
 import { contract, convergeWithinMs } from './checks.ts'
 
 const nodes = nodeIds(5)
@@ -168,6 +169,7 @@ export const scenarios: Scenario[] = [
       return planMesh(4, requests, { readAt: 500 + convergeWithinMs })
     },
   },
+  midExchangeBroadcasts((setup) => plan({ ...setup, topology: fullMeshTopology(2) })),
   // With more than five nodes, gossip with one random peer per round would sometimes miss the 3 s deadlines.
   generatedScenario({
     faultModel: {

@@ -62,6 +62,21 @@ export function* readsSumOfAdds(run: Run) {
   }
 }
 
+export function* neverGoesDown(run: Run) {
+  const firstDecrementAt = run.requests('add').find((add) => getDelta(add) < 0)?.invokedAt ?? Infinity
+  const changes = getChanges(run)
+  const fall = changes.find(({ at, before, after }) => at < firstDecrementAt && after < before)
+  if (fall === undefined) return
+  const { node, at, before, after, event } = fall
+  const rise = changes.findLast((change) => change.node === node && change.event.id < event.id)
+  yield fail({
+    reason: 'value-went-down',
+    nodes: [node],
+    message: `${node}'s value went down from ${before} to ${after}, although no add so far was negative.`,
+    steps: [...(rise ? explainChange([], rise) : []), ...explainChange(findAddsUntil(run, at), fall)],
+  })
+}
+
 export function* convergesToTotal(run: Run) {
   const adds = run.requests('add')
   const quietAt = Math.max(run.healedAt ?? 0, run.plan.faultFreeAt ?? 0, adds.at(-1)?.invokedAt ?? 0)

@@ -7,6 +7,7 @@ import {
   catchUps,
   convergesToTotal,
   convergeWithinMs,
+  neverGoesDown,
   readsAreIntegers,
   readsSumOfAdds,
   replyWithinMs,
@@ -50,6 +51,10 @@ export default defineGrader({
         deadlineMs: convergeWithinMs,
       },
     ),
+    check('monotonic-reads', "A node's reads never go down while there are only increments", neverGoesDown, {
+      judges: subjects.all(subjects.replies('add'), subjects.storedValues),
+      modes: ['partial-runs'],
+    }),
     check(
       'bounded-state',
       'A node that missed 1,000 adds needs under 3 kB of messages to catch up',

@@ -45,7 +45,7 @@ export const mistakes: Mistake[] = [
     fix:
       'Check that each node adds only to its own entry, that a merge keeps the larger count for each entry, ' +
       'and that a read returns the sum.',
-    reasons: ['wrong-total'],
+    reasons: ['wrong-total', 'value-went-down'],
     *evidence(run) {
       for (const { node, at, before, after, from, message, event } of findMerges(run)) {
         const sumAt = (id: string) => sumDeltas(findAddsUntil(run, at).filter((add) => add.node === id))

@@ -7,6 +7,7 @@ import {
   generatedScenario,
   midExchangeScenario,
   nodeIds,
+  overtakenScenario,
   partition,
   partitionInHalf,
   pickRandom,
@@ -27,6 +28,9 @@ export const replySchemas: ReplySchemas = {
   add: { type: 'add_ok', fields: {}, isStrict: true },
   read: { type: 'read_ok', fields: { value: 'integer' }, isStrict: true },
 }
+
+/** README.md states this. */
+const maxLatencyMs = 500
 
 const settleMs = convergeWithinMs + 500
 const observe = { request: { type: 'read' }, reply: 'read_ok', field: 'value', keys: ['sum'], isSingle: true }
@@ -75,6 +79,7 @@ export const scenarios: Scenario[] = [
     },
   },
   backlogScenario(planIncrements),
+  overtakenScenario(planIncrements, maxLatencyMs),
   midExchangeScenario(planIncrements),
   {
     name: 'many-adds',
