@@ -9,17 +9,23 @@ const harness = await setUpHarness()
 type Edit = [from: string, to: string]
 
 /** `name` starts with the task number. */
-function loadProgram(name: string, edits: Edit[] = []) {
+function loadProgram(name: string, edits: Edit[] = [], task = name.slice(0, 3)) {
   let source = readProgram(name)
   for (const [from, to] of edits) {
     expect(source).toContain(from)
     source = source.replace(from, to)
   }
-  return harness.createGradeOptions(name.slice(0, 3), source)
+  return harness.createGradeOptions(task, source)
 }
 
-async function expectVerdict(verdict: string, name: string, scenario: string, edits: Edit[] = []) {
-  const options = await loadProgram(name, edits)
+async function expectVerdict(
+  verdict: string,
+  name: string,
+  scenario: string,
+  edits: Edit[] = [],
+  task?: string,
+) {
+  const options = await loadProgram(name, edits, task)
   // A bug must fail on every seed. Its fix is only a control.
   const seeds = verdict === 'passed' ? [1] : [1, 2, 3]
   for (const seed of seeds) {
@@ -49,6 +55,45 @@ describe.each([
     await expectVerdict('violated', name, scenario, [interval])
     await expectVerdict('passed', name, scenario, [interval, fix])
   })
+})
+
+describe("a write during the exchange that follows another node's write", () => {
+  const name = '1.3-size-after-await'
+  const fix: Edit = ['set(t, seen.size)', 'set(t, values.length + reply.values.length)']
+  const toGSet: Edit[] = [
+    ['neighbors = []', 'neighbors = node.peers'],
+    ["'broadcast', ({ message })", "'add', ({ element: message })"],
+    ['broadcast_ok', 'add_ok'],
+    ['messages:', 'elements:'],
+  ]
+
+  it.each([
+    ['1.3', 125, []],
+    ['1.3', 173, []],
+    ['1.5', 1000, []],
+    ['3.4', 310, []],
+    ['4.1', 450, toGSet],
+  ])('must spread in %s, with rounds of %i ms', async (task, intervalMs, port) => {
+    const edits: Edit[] = [...port, ['every(125', `every(${intervalMs}`]]
+    await expectVerdict('violated', name, 'mid-exchange', edits, task)
+    await expectVerdict('passed', name, 'mid-exchange', [...edits, fix], task)
+  })
+
+  it('shrinks to two writes at fixed times', async () => {
+    const options = await loadProgram(name)
+    const scenarios = options.grader.scenarios.filter(({ name }) => name === 'mid-exchange')
+    const { featuredRun } = await grade({ ...options, grader: { ...options.grader, scenarios } })
+    const requests = featuredRun?.trace.plan.operations.map(({ node, early }) => ({ node, early }))
+    expect(requests).toEqual([{ node: 'n2' }, { node: 'n1' }])
+  })
+})
+
+it.each([50, 200, 450])('5.5 rejects a late total that wins, with rounds of %i ms', async (intervalMs) => {
+  const interval: Edit = ['every(200', `every(${intervalMs}`]
+  // This scenario has only increments, so the larger total is the newer one.
+  const keepNewer: Edit = ['set(src, total)', 'set(src, Math.max(total, totals.get(src) ?? 0))']
+  await expectVerdict('violated', '5.5-last-total-wins', 'overtaken', [interval])
+  await expectVerdict('passed', '5.5-last-total-wins', 'overtaken', [interval, keepNewer])
 })
 
 it.each(['mid-exchange', 'overtaken'])('%s accepts an RPC timeout of 50 ms', async (scenario) => {

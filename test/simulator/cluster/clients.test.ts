@@ -27,6 +27,22 @@ describe('a client', () => {
     expect(getTimings([request(250, 'n1', 'quick')])).toMatchObject([{ invokedAt: 250, repliedAt: 250 }])
   })
 
+  it.each([
+    [1, 201],
+    [3, 401],
+    [9, 650],
+  ])('sends an early request once, after %i sends or when it is due', (afterSends, sentAt) => {
+    function gossiper(node: Node) {
+      server(node)
+      node.every(100, () => {
+        for (const peer of node.peers) node.send(peer, { type: 'never' })
+      })
+    }
+    const operations = [{ ...request(650, 'n1', 'quick'), early: { since: 150, afterSends } }]
+    const { index } = simulateProgram(gossiper, { nodes: ['n1', 'n2', 'n3'], operations, until: 2000 })
+    expect(index.operations.map(({ invokedAt }) => invokedAt)).toEqual([sentAt])
+  })
+
   it('waits for a reply before sending its next request', () => {
     expect(getTimings([request(0, 'n1', 'slow'), request(100, 'n1', 'quick')])).toMatchObject([
       { invokedAt: 0, repliedAt: 300 },

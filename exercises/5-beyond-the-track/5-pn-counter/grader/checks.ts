@@ -67,13 +67,17 @@ export function* neverGoesDown(run: Run) {
   const changes = getChanges(run)
   const fall = changes.find(({ at, before, after }) => at < firstDecrementAt && after < before)
   if (fall === undefined) return
-  const { node, at, before, after, event } = fall
+  const { node, at, before, after, event, trigger } = fall
   const rise = changes.findLast((change) => change.node === node && change.event.id < event.id)
   yield fail({
     reason: 'value-went-down',
     nodes: [node],
     message: `${node}'s value went down from ${before} to ${after}, although no add so far was negative.`,
-    steps: [...(rise ? explainChange([], rise) : []), ...explainChange(findAddsUntil(run, at), fall)],
+    steps: [
+      trigger.kind === 'node' && step.sent(trigger.message),
+      ...(rise ? explainChange([], rise) : []),
+      ...explainChange(findAddsUntil(run, at), fall),
+    ],
   })
 }
 
