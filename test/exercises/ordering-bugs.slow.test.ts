@@ -83,7 +83,7 @@ describe("a write during the exchange that follows another node's write", () => 
     const options = await loadProgram(name)
     const scenarios = options.grader.scenarios.filter(({ name }) => name === 'mid-exchange')
     const { featuredRun } = await grade({ ...options, grader: { ...options.grader, scenarios } })
-    const requests = featuredRun?.trace.plan.operations.map(({ node, early }) => ({ node, early }))
+    const requests = featuredRun?.plan.operations.map(({ node, early }) => ({ node, early }))
     expect(requests).toEqual([{ node: 'n2' }, { node: 'n1' }])
   })
 })

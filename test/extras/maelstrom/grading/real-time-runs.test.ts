@@ -42,7 +42,7 @@ it('reports the scenarios and the generated runs that it leaves out', async () =
   const { grader: healing } = await loadTask('1.5')
   const find = (name: string) => healing.scenarios.find((scenario) => scenario.name === name)
   expect(findOmittedRuns(healing, planRealTimeRuns(healing, 1))).toEqual({
-    titles: [find('lossy-grid')?.title],
+    titles: [find('lossy-grid')?.title, find('mid-exchange')?.title],
     limits: expect.arrayContaining([expect.stringContaining('values')]),
     generatedRuns: (find('generated')?.seeds ?? 0) - 1,
   })
