@@ -27,7 +27,7 @@ it("skips the heavy runs of an incorrect program, and doesn't pass the checks th
     { ...options, file: mistakeFile(options.task, 'evicts-peers'), onEvent },
     runs,
   )
-  expect(names).toEqual(['mesh-5', 'configured', 'partition', 'generated'])
+  expect(names).toEqual(['mesh-5', 'configured', 'partition', 'mid-exchange', 'generated'])
   expect(Object.fromEntries(report.checks.map(({ id, status }) => [id, status]))).toMatchObject({
     convergence: 'failed',
     configure: 'passed',

@@ -65,7 +65,7 @@ export const midExchangeScenario = (buildPlan: BuildPlan) => ({
         const since = from + i * everyMs
         return { origin, latestAt: since + everyMs - silenceMs, early: { since, afterSends: i + 1 } }
       })
-    // These periods are multiples of the usual gossip intervals, so every trial starts at the same point in a round.
+    // These periods are multiples of most gossip intervals, so trials usually start at the same point in a round.
     // An update from n2 needs longer, because it waits for a round at both nodes.
     const trials = [...listTrials('n1', 600, 6000), ...listTrials('n2', 600 + maxExchangeSends * 6000, 9000)]
     const writes = trials

@@ -172,6 +172,8 @@ export async function createWorlds() {
         once(['current', readFileSync(result.report.file, 'utf8'), result.report.programHash], () =>
           real.isCurrent(result),
         ),
+      replayStar: (report, star) =>
+        once(['star', readFileSync(report.file, 'utf8'), star.id], () => real.replayStar(report, star)),
       reproduceRun: (result) => watchWork(real.reproduceRun(result)),
       // These take many seconds, so a learner in a hurry leaves before they finish.
       runComparison: (_comparison, signal) => waitForAbort(signal),

@@ -51,7 +51,8 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   })
 
   const readClock = (page: Page) => page.locator('.now').textContent()
-  const readCells = (page: Page) => page.locator('.propagation tbody th ~ td').allTextContents()
+  const readCells = (page: Page) =>
+    page.locator('.propagation [aria-current] td[data-divider]').allTextContents()
   const readExcerpt = (page: Page) => page.locator('.excerpt:visible').allTextContents()
 
   it('a failure has no errors, requests, axe violations or overflow', async () => {
@@ -66,10 +67,10 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page } = await open(failure)
     const slider = page.getByRole('slider', { name: 'Time' })
     await slider.press('Home')
-    expect(await readCells(page)).toEqual(['', '', '', ''])
+    expect(await readCells(page)).toEqual([])
 
     await page.locator('.event:has(.arrow.dropped) label').click()
-    expect(await readCells(page)).toEqual(['◆', '·', ' 1/2', ''])
+    expect(await readCells(page)).toEqual(['1111', '·'])
     const line = (await page.locator('.source [aria-current]').textContent())?.trim() ?? 'no line'
     expect(await readExcerpt(page)).toEqual([expect.stringContaining(line)])
     expect(await page.locator('.network .packet.bad').count()).toBe(1)
@@ -110,7 +111,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
 
   it('the failure is readable without JavaScript, and in print', async () => {
     const { page } = await open(failure, { javaScriptEnabled: false })
-    expect(await readCells(page)).toEqual(['◆', '✗', ' 1/2', ''])
+    expect(await readCells(page)).toEqual(['1111', '✗'])
     expect(await readExcerpt(page)).toEqual([expect.stringContaining('node.send(')])
     const readSelected = () => page.getByRole('radio', { checked: true }).inputValue()
     const opening = await readSelected()
@@ -136,9 +137,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page, problems } = await open(join(cwd, 'hostile.html'))
     for (const panel of ['.verdict', '.events', '.source'])
       expect(await page.locator(panel).textContent()).toContain(attack)
-    expect(
-      await page.getByRole('group', { name: 'Propagation table' }).locator('tbody').textContent(),
-    ).toContain('</script><')
+    expect(await page.getByRole('group', { name: 'Propagation table' }).textContent()).toContain('</scri')
     expect(await page.locator('.source .panel-head p').textContent()).toBe(hostileName)
     expect(await page.locator('.source [aria-current]').textContent()).toContain('throw new Error')
     await page.getByRole('slider').press('Home')

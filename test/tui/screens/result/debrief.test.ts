@@ -50,7 +50,7 @@ it("keeps each missed star's explanation with 13 lines of findings, two missed s
   const findings = { kind: 'unmeasured', reason: `${'x'.repeat(39)} ${'y'.repeat(40)} `.repeat(13) } as const
   const stars = ['a', 'b'].map((letter) => createMissedStar(letter.repeat(72)))
   const { text, press } = await renderPass({ findings, question: 'Why? '.repeat(25) }, {}, stars)
-  expect(text()).toMatch(/✓ passed.*press h for a hint/s)
+  expect(text()).toMatch(/✓ passed.*press \] to see why, or h for a hint/s)
   expect(await press('end')).toMatch(/☆ a{72}\s+It took.*☆ b{72}\s+It took.*Next +1\.3/s)
 })
 

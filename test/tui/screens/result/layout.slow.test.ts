@@ -38,7 +38,7 @@ it.each(['merge-drops-siblings', 'overwrites-siblings'])(
     assert(worst)
     expect(worst.mark).toBe(name === 'overwrites-siblings' ? 'lost' : 'missing')
     expect(findCell(frame, viewer.node, worst.label).status).toBe('wrong')
-    expect(await press('tab')).toMatch(/n1, n2 lack milk|n1 should have "brown bread"/)
+    expect(await press('tab')).toMatch(/n2 lacks 2222|n1 should have "brown bread"/)
   },
 )
 
@@ -100,7 +100,10 @@ function listContents(tab: RunTab, { network }: RunViewerState, report: Report):
       return network.trace.events.flatMap((event) => (event.kind === 'log' ? event.text : []))
     case 'Checks':
       // A long name wraps around the status column.
-      return report.checks.flatMap(({ name, message }) => [...name.split(' '), message])
+      return report.checks.flatMap(({ name, status, message }) => [
+        ...name.split(' '),
+        status === 'passed' ? status : message,
+      ])
   }
 }
 
