@@ -173,8 +173,8 @@ it('2.2: batches are pooled', async () => {
       avg_rounds_to_all: 5,
     })),
   )
-  // The bound is (21/24)⁵, and the interval is 50 ± 50 · 1.96 / √(2000 + 1.96²).
-  expect(rows[1]?.slice(0, 3)).toEqual([3, '51.29%', '50.00% (47.81–52.19)'])
+  // P(one) is 1 − (21/24)⁵, and the interval is 50 ± 50 · 1.96 / √(2000 + 1.96²).
+  expect(rows[1]?.slice(0, 3)).toEqual([3, '48.71%', '50.00% (47.81–52.19)'])
   expect(text).toContain('target with K = 4')
 })
 
