@@ -46,7 +46,7 @@ describe('full-state gossip on 2.5', () => {
   it('passes within the budget, after finishing every run', async () => {
     const { report, runs, noteIds } = await gradeFile('2.5-within-budget')
     expect([report.verdict, noteIds]).toEqual(['passed', undefined])
-    expect(runs.map(({ end }) => end)).toEqual(Array(32).fill('finished'))
+    expect(runs.map(({ end }) => end)).toEqual(Array(33).fill('finished'))
     expect(runs).toContainEqual({ scenario: 'load', nodes: 25, end: 'finished' })
     expect(report.checks.find(({ id }) => id === 'low-cost')).toMatchObject({ status: 'failed' })
   })
