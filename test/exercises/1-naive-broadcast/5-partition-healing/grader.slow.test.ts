@@ -33,14 +33,17 @@ it('allows any retry rate that task 1.3 allows', () => {
   expect(retryLimit).toBeGreaterThanOrEqual((1000 * forwardRateLimit.maxForwards) / forwardRateLimit.windowMs)
 })
 
-it.each(clusterScenarios)('$name derives its plan from the seed', ({ name }) => {
+// The mid-exchange run is a fixed script, without faults.
+const randomScenarios = clusterScenarios.filter(({ name }) => name !== 'mid-exchange')
+
+it.each(randomScenarios)('$name derives its plan from the seed', ({ name }) => {
   const buildPlan = (seed: number) => ({ ...buildScenarioPlan(grader, name, seed), seed: 0 })
   expect(buildPlan(7)).toEqual(buildPlan(7))
   expect(buildPlan(7)).not.toEqual(buildPlan(8))
 })
 
 // A generated run may have no faults.
-const disconnectedScenarios = clusterScenarios.filter(({ name }) => name !== 'generated')
+const disconnectedScenarios = randomScenarios.filter(({ name }) => name !== 'generated')
 
 it.each(disconnectedScenarios)('$name fails a program that never retries', ({ name }) => {
   for (const seed of seeds)
