@@ -1,5 +1,7 @@
-// Earns the star: replaces push gossip with a hub that relays batches. Values
-// go in a log for each origin, and version vectors find the gaps to repair.
+// Earns the star: adds a hub that relays batches.
+//
+// The hub replaces push gossip. Values go in a log for each origin, and version
+// vectors find the gaps to repair.
 
 import type { Node } from 'gossip-workbench'
 

@@ -1,5 +1,7 @@
-// Earns the star: adds a context to each read. It also gossips by push-pull,
-// keeps timestamps in ms, and counts on from the vectors that it has stored.
+// Earns the star: adds a context to each read.
+//
+// It also gossips by push-pull, keeps timestamps in ms, and counts on from the
+// vectors that it has stored.
 
 import type { Node } from 'gossip-workbench'
 
