@@ -120,7 +120,7 @@ export function describeVerdict(report: ReportSummary): string {
 /** Says "Passed" only of a whole grading that ran every required check. */
 function describePass({ checks, isReplay, realTime }: ReportSummary): string {
   if (checks.some(({ isLeading, status }) => isLeading && status === 'failed'))
-    return 'No required check failed, but this run misses a star.'
+    return 'This run misses a star.'
   const required = checks.filter((check) => check.required && !check.notApplicable)
   const passedCount = required.filter(({ status }) => status === 'passed').length
   // In a replay, other runs may give such a check something to judge.
