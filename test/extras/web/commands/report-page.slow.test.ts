@@ -137,7 +137,9 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page, problems } = await open(join(cwd, 'hostile.html'))
     for (const panel of ['.verdict', '.events', '.source'])
       expect(await page.locator(panel).textContent()).toContain(attack)
-    expect(await page.getByRole('group', { name: 'Propagation table' }).textContent()).toContain('</scri')
+    expect(await page.getByRole('group', { name: 'Propagation table' }).textContent()).toContain(
+      '"</scri..."#',
+    )
     expect(await page.locator('.source .panel-head p').textContent()).toBe(hostileName)
     expect(await page.locator('.source [aria-current]').textContent()).toContain('throw new Error')
     await page.getByRole('slider').press('Home')
