@@ -1,5 +1,6 @@
 import type { HistoryEvent } from '../../../analysis/history/history.ts'
 import { formatMetric, pluralize } from '../../../common/format.ts'
+import { keyDoesNotExist } from '../../../simulator/cluster/observer.ts'
 import {
   type Body,
   getWritten,
@@ -20,8 +21,6 @@ import {
 } from './values.ts'
 
 type RequestEvent = Extract<HistoryEvent, { kind: 'request' }>
-
-const keyNotFound = 20
 
 /** The caption of a client's request, or of several similar ones. `nodes` has the receiver of each. */
 export function describeRequest(request: RequestEvent, nodes: string[]): string {
@@ -66,7 +65,7 @@ function describeOutcome({ outcome, body, reply }: RequestEvent): string {
     case 'no-change':
       return ': no visible change'
     case 'error':
-      return reply?.code === keyNotFound ? ': not found' : ': rejected'
+      return reply?.code === keyDoesNotExist ? ': not found' : ': rejected'
     case 'pending':
       return ': no reply yet'
     case 'no-reply':
