@@ -28,7 +28,7 @@ const cases = [
     // The mark is on the node's lifeline, which may be on either side of the sentence.
     reason: /✗ n\d (didn't send|never sent) .*to n\d|n\d (didn't send|never sent) .*to n\d.* ✗/,
   },
-  { task: '4.4', next: '4.5', mistake: 'merge-drops-siblings', reason: /"x" at n\d/ },
+  { task: '4.4', next: '4.5', mistake: 'merge-drops-siblings', reason: /"cart" at n\d/ },
 ]
 
 describe('in a terminal', () => {

@@ -131,3 +131,24 @@ describe("the stars variant of 4.4 keeps a client's third write", () => {
     expect(runs[0]?.requests('vv_read').map(({ reply }) => reply?.body.values)).toEqual([expected, expected])
   })
 })
+
+it("4.4's solution counts on from the context of a client that wrote elsewhere", async () => {
+  const node = createNodeHarness((await import(programPath('4.4', 'solution.ts'))).default)
+  node.receive('c1', { type: 'vv_write', msg_id: 1, key: 'k', value: 'c', context: { c1: 2 } })
+  expect(node.sent.at(-1)?.body).toMatchObject({ vc: { c1: 3 } })
+})
+
+it("4.4's solution replies to a read of an unknown key with error 20", async () => {
+  const cluster = await start('4.4')
+  await expect(cluster.request('n1', { type: 'vv_read', key: 'k' })).rejects.toMatchObject({ code: 20 })
+})
+
+it("1.4's solution applies a shorter delay while a batch is waiting", async () => {
+  const cluster = await createCluster({ file: programPath('1.4', 'solution.ts'), nodes: 2 })
+  await cluster.request('n1', { type: 'configure', max_batch: 10, max_delay_ms: 5000 })
+  await cluster.request('n1', broadcast(1))
+  await cluster.request('n1', { type: 'configure', max_batch: 10, max_delay_ms: 50 })
+  await cluster.request('n1', broadcast(2))
+  await cluster.advance(200)
+  expect(await readValues(cluster, 'n2')).toContain(2)
+})

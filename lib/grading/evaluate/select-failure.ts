@@ -41,13 +41,17 @@ export function selectFailure(tally: Tally): FeaturedFailure | undefined {
       ? { kind: 'missed-goal', ...missedGoal, mistake: undefined }
       : undefined
   const isGenerated = ({ run }: FailingRun) => isGeneratedPlan(grader, run.trace.plan)
-  const failingRuns = sortBySize(getCheckTally(tally, check).failingRuns).sort(
-    (a, b) => Number(isGenerated(a)) - Number(isGenerated(b)),
-  )
+  const failed = getCheckTally(tally, check).failingRuns
+  const hasTeachingRun = failed.some((other) => !isGenerated(other) && !triesTimings(other))
+  const candidates = hasTeachingRun ? failed.filter((other) => !triesTimings(other)) : failed
+  const failingRuns = sortBySize(candidates).sort((a, b) => Number(isGenerated(a)) - Number(isGenerated(b)))
   const found = fatalRun ? undefined : findMistake(grader.mistakes, failingRuns, witnesses)
   const failingRun = found?.failure ?? failingRuns.find(isPlain) ?? (failingRuns[0] as FailingRun)
   return { kind: 'violation', check, failingRun, mistake: found?.mistake }
 }
+
+/** A run with early requests tries one timing after another. It's small and plain, but wasn't designed to teach. */
+const triesTimings = ({ run }: FailingRun) => run.plan.operations.some(({ early }) => early)
 
 const isPlain = ({ run, finding }: FailingRun) => hasOnlyPlainData(run) || precedesData(run, finding)
 

@@ -16,11 +16,9 @@ import { findKeyLine, listEventLines } from './shown-lines.ts'
 
 const harness = await setUpHarness()
 
-/** A program's name starts with its task's number. `without` names a scenario that would find a different counterexample. */
-async function explain(name: string, { isLockstep = false, without = '' } = {}) {
-  const { grader, ...defaults } = await harness.createGradeOptions(name.slice(0, 3), readProgram(name))
-  const scenarios = grader.scenarios.filter((scenario) => scenario.name !== without)
-  const options = { ...defaults, grader: { ...grader, scenarios } }
+/** A program's name starts with its task's number. */
+async function explain(name: string, { isLockstep = false } = {}) {
+  const options = await harness.createGradeOptions(name.slice(0, 3), readProgram(name))
   const { report, featuredRun, bundle } = await grade(isLockstep ? toLockstepGrading(options) : options)
   const [check] = failedChecks(report)
   assert(report.explanation && check && featuredRun && bundle)
@@ -49,10 +47,7 @@ const listRanges = ({ events, opensOn }: Explanation) =>
 
 describe('an ack that clears the whole outbox', async () => {
   // In lockstep, the new value comes from a third node, so two messages race.
-  const { explanation, check, run, record } = await explain('1.5-ack-clears-outbox', {
-    isLockstep: true,
-    without: 'mid-exchange',
-  })
+  const { explanation, check, run, record } = await explain('1.5-ack-clears-outbox', { isLockstep: true })
   const { events, picture } = explanation
 
   it('opens on the line that clears it', () => {
@@ -198,7 +193,7 @@ it('names the peer that was picked least, as well as the favorites', async () =>
 })
 
 it('leads with the dropped sibling, not with the wrong vector that followed from it', async () => {
-  const { report, check, explanation } = await explain('4.4-one-sided-dominance', { without: 'mid-exchange' })
+  const { report, check, explanation } = await explain('4.4-one-sided-dominance')
   expect(report.checks.find(({ id }) => id === 'vectors')?.status).toBe('failed')
   expect(check).toMatchObject({ id: 'siblings', size: { nodes: 1, requests: 2 } })
   expect(findOpeningLine(explanation)?.line).toBe(6)

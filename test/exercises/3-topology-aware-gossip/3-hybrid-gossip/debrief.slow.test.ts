@@ -18,3 +18,8 @@ it('credits gossip for its repairs, even if crashes needed none', async () => {
   expect(table.rows[2]?.slice(0, 3)).toEqual(['two crashes', 1, 0])
   expect(summary).toMatch(/With faults, up to [1-9]/)
 })
+
+it('credits gossip for the tree deliveries that follow it', async () => {
+  const { table } = await measureDebrief(grader, createChainProgram({ firstType: 'gossip' }))
+  expect(table.rows[0]?.slice(0, 3)).toEqual(['no faults', 0, 1])
+})

@@ -11,8 +11,14 @@ export function simulateHybrid(main: ProgramMain, size: number, operations = [br
   return simulateProgram(main, { nodes: nodeIds(size), contract, latency, operations, until: 7000 })
 }
 
-/** Forwards new values along a chain, in messages of the given type. */
-export function createChainProgram({ type = 'tree_broadcast' }): ProgramMain {
+/** Forwards new values along a chain, in messages of the given type. The first hop may have another type. */
+export function createChainProgram({
+  type = 'tree_broadcast',
+  firstType = type,
+}: {
+  type?: string
+  firstType?: string
+}): ProgramMain {
   return (node: Node) => {
     const known = new Set<Value>()
     const index = node.nodeIds.indexOf(node.id)
@@ -20,13 +26,15 @@ export function createChainProgram({ type = 'tree_broadcast' }): ProgramMain {
     const learn = (value: Value, from: string) => {
       if (known.has(value)) return
       known.add(value)
-      for (const other of neighbors) if (other !== from) node.send(other, { type, message: value })
+      const body = { type: neighbors.includes(from) ? type : firstType, message: value }
+      for (const other of neighbors) if (other !== from) node.send(other, body)
     }
     node.on('broadcast', ({ message }, { src }) => {
       learn(message, src)
       return { type: 'broadcast_ok' }
     })
-    node.on(type, ({ message }, { src }) => learn(message, src))
+    for (const name of new Set([type, firstType]))
+      node.on(name, ({ message }, { src }) => learn(message, src))
     node.on('read', () => ({ type: 'read_ok', messages: [...known] }))
   }
 }

@@ -34,6 +34,12 @@ it('measures one message per peer and one hop for a store that sends each write 
   }
 })
 
+it('quotes the percentiles that the program reported', async () => {
+  const overrideReport = () => ({ convergence_ms: { p50: 12, p95: 34, max: 56 } })
+  const { summary } = await measureDebrief(grader, createKvStore({ overrideReport }))
+  expect(summary).toContain('reported a median of 12 ms and a p95 of 34 ms')
+})
+
 it('shows that gossip converges more slowly under faults, with more stale reads', async () => {
   const { table } = await measureDebrief(grader, solution)
   const [normal = [], , , loss = [], partition = []] = table.rows as number[][]

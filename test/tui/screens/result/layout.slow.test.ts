@@ -38,7 +38,7 @@ it.each(['merge-drops-siblings', 'overwrites-siblings'])(
     assert(worst)
     expect(worst.mark).toBe(name === 'overwrites-siblings' ? 'lost' : 'missing')
     expect(findCell(frame, viewer.node, worst.label).status).toBe('wrong')
-    expect(await press('tab')).toMatch(/n2 lacks 2222|n1 should have "brown bread"/)
+    expect(await press('tab')).toMatch(/n1, n2 lack milk|n1 should have "brown bread"/)
   },
 )
 
