@@ -5,7 +5,7 @@ import type { Arrow, ExplainedEvent, NodeChange } from '../../report/explanation
 import type { Run } from '../../rules/checks/run.ts'
 import { type Step, step } from '../../rules/checks/steps.ts'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
-import { type Body, isClient, type Value, valueKey } from '../../simulator/protocol/message.ts'
+import { type Body, isClient, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { envelopeBytes } from '../../simulator/trace/metrics.ts'
 import { observesReplicas } from '../../simulator/trace/plan.ts'
@@ -78,8 +78,7 @@ function describeArrow(
 
 /** Messages carry a store entry's value, not its ID. */
 function toPayload(value: Value | undefined, { index }: Run): Value | undefined {
-  const payload =
-    value === undefined ? undefined : (index.replicaState.get(valueKey(value))?.record?.value ?? value)
+  const payload = value === undefined ? undefined : (index.replicaState.get(value)?.record?.value ?? value)
   return typeof payload === 'string' || typeof payload === 'number' ? payload : undefined
 }
 

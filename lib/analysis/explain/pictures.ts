@@ -5,7 +5,6 @@ import type { CheckResult } from '../../report/report.ts'
 import { getReportedNeighbors } from '../../rules/checks/overlay/tree-info.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { toMicros } from '../../simulator/cluster/event-queue.ts'
-import { valueKey } from '../../simulator/protocol/message.ts'
 import type { Subject } from './subject.ts'
 import { maxPictureRows } from './tally.ts'
 
@@ -39,9 +38,7 @@ function buildSequence(
   const cited = steps.flatMap(({ node, link, isContext }) => (isContext ? [] : [node, link?.from, link?.to]))
   const involved = new Set([...cited, ...events.flatMap(({ node, arrow }) => [node, arrow?.from, arrow?.to])])
   const isSetElement =
-    value !== undefined &&
-    run.index.replicaState.has(valueKey(value)) &&
-    !run.index.replicaState.get(valueKey(value))?.record
+    value !== undefined && run.index.replicaState.has(value) && !run.index.replicaState.get(value)?.record
   const hasOutcome = isSetElement && wrong.length > 0 && run.nodes.length > 1
   if (hasOutcome && !wrong.some((node) => cited.includes(node))) involved.add(wrong[0])
   const nodes = run.nodes.filter((node) => involved.has(node)).sort(compareNaturally)

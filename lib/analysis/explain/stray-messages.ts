@@ -5,7 +5,7 @@ import type { CheckResult } from '../../report/report.ts'
 import type { Slip } from '../../report/slip.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { describeMissingHandler } from '../../simulator/node/node-error.ts'
-import { isClient, isService, type Value, valueKey } from '../../simulator/protocol/message.ts'
+import { isClient, isService, type Value } from '../../simulator/protocol/message.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
 
@@ -157,7 +157,7 @@ function findLostCopy(
   { kind, messages }: Strays,
   isMisspelled: boolean,
 ) {
-  const replicas = value === undefined ? undefined : run.index.replicaState.get(valueKey(value))
+  const replicas = value === undefined ? undefined : run.index.replicaState.get(value)
   if (replicas === undefined) return undefined
   const lacking = (nodes ?? run.nodes).filter((node) => !replicas.holders.has(node))
   if (lacking.length === 0) return undefined

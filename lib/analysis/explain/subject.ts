@@ -3,7 +3,7 @@ import type { CheckResult } from '../../report/report.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { findCauseStep, type Step } from '../../rules/checks/steps.ts'
 import type { RecordedCall } from '../../runtime/program/code-recording.ts'
-import { type Body, isHeader, type Value, valueKey } from '../../simulator/protocol/message.ts'
+import { type Body, isHeader, type Value } from '../../simulator/protocol/message.ts'
 import { findFailedValue } from '../propagation/failure.ts'
 import { listEditedTexts, type RecordedEdit } from './variable-edits.ts'
 
@@ -37,7 +37,7 @@ export function findSubject(check: CheckResult, run: Run): Subject {
     step?.link?.to,
   ])
   // Variables hold a store entry's key and value, not its ID.
-  const record = value === undefined ? undefined : run.index.replicaState.get(valueKey(value))?.record
+  const record = value === undefined ? undefined : run.index.replicaState.get(value)?.record
   const parts = value === undefined ? [] : Object.values(record ?? { value })
   const carried = (record ? [record.key, record.value] : parts).flatMap((part) =>
     listWords(JSON.stringify(part) ?? ''),

@@ -11,7 +11,6 @@ import {
   isWrite,
   type Json,
   type Value,
-  valueKey,
 } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
@@ -62,7 +61,7 @@ export function listMoments(network: NetworkView, options: MomentOptions): Histo
     states.set(node, { ...getState(node), ...fields })
   const has = (node: string, value: Value) => getState(node).entries.some(({ id }) => id === value)
   const hasEverHad = (node: string, value: Value, before: TraceEvent) =>
-    (run.index.replicaState.get(valueKey(value))?.learned.get(node)?.id ?? Infinity) < before.id
+    (run.replicas.learned(value).get(node)?.id ?? Infinity) < before.id
 
   const events = options.events.filter(({ at }) => at <= until)
   const changes = events.filter(

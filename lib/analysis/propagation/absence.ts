@@ -11,9 +11,9 @@ export function describeAbsence(
   node: string,
   at: number,
 ): string {
-  const removal = findRemoval(network.propagation, value, node, at)
+  const removal = findRemoval(value, node, at)
   if (removal)
-    return `${removal.isCrash ? 'lost in a crash at' : 'had it until'} ${formatExactTime(removal.at)}.`
+    return `${removal.kind === 'crash' ? 'lost in a crash at' : 'had it until'} ${formatExactTime(removal.at)}.`
   if (at < (value.written?.at ?? getOriginTime(value))) return 'not written yet.'
 
   const transmissions = listInbound(network, node, at, value.written?.at).filter((message) =>

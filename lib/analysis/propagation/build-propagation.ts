@@ -1,20 +1,23 @@
-import { type Body, isClient, isRecord, type Json, valueKey } from '../../simulator/protocol/message.ts'
+import type { IndexedTrace } from '../../rules/checks/memoize-per-run.ts'
+import { type Body, isClient, isRecord, type Json, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { TraceFold } from '../../simulator/trace/incremental.ts'
+import type { ValueReplicas } from '../../simulator/trace/replica-state.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { formatStoreEntry } from '../../simulator/trace/writes.ts'
-import type { NodeHealth, PresenceInterval, PropagatedValue, Propagation } from './propagation.ts'
+import type { NodeHealth, PropagatedValue, Propagation } from './propagation.ts'
 
-export function foldPropagation(): TraceFold<Propagation> {
-  const tracked = new Map<string, PropagatedValue>()
+/** Adds what the index's replica state lacks: who wrote each value, the nodes' health, and the times of all changes. */
+export function foldPropagation({ index }: IndexedTrace): TraceFold<Propagation> {
+  const tracked = new Map<Value, PropagatedValue>()
   const changeTimes: number[] = []
   const recordChange = (at: number) => {
     if (at !== changeTimes.at(-1)) changeTimes.push(at)
   }
   const health: Propagation['health'] = new Map()
   const track = ({ value, record }: ValueRef): PropagatedValue => {
-    const entry = tracked.get(valueKey(value)) ?? { value, record, presence: new Map() }
-    tracked.set(valueKey(value), entry)
+    const entry = tracked.get(value) ?? { value, record, presence: new Map() }
+    tracked.set(value, entry)
     return entry
   }
   const recordHealth = (node: string, at: number, state: NodeHealth) => {
@@ -22,7 +25,7 @@ export function foldPropagation(): TraceFold<Propagation> {
     recordChange(at)
   }
 
-  function append(event: TraceEvent, { plan, events }: Trace): void {
+  function append(event: TraceEvent, { plan }: Trace): void {
     const { at } = event
     switch (event.kind) {
       case 'send':
@@ -32,15 +35,10 @@ export function foldPropagation(): TraceFold<Propagation> {
         }
         break
       case 'learn':
-        openInterval(track(event), event, events)
-        recordChange(at)
-        break
-      case 'forget':
-        closeInterval(track(event), event)
+        track(event).presence = (index.replicaState.get(event.value) as ValueReplicas).presence
         recordChange(at)
         break
       case 'crash':
-        for (const value of tracked.values()) closeInterval(value, event)
         recordHealth(event.node, at, 'down')
         break
       case 'start':
@@ -53,6 +51,7 @@ export function foldPropagation(): TraceFold<Propagation> {
         // A node that crashed while paused stays down.
         if (health.get(event.node)?.at(-1)?.state !== 'down') recordHealth(event.node, at, 'up')
         break
+      case 'forget':
       case 'partition':
       case 'heal':
         recordChange(at)
@@ -94,45 +93,4 @@ function findWrittenEntries({ key, value, entries }: Body, keys: string[]): Valu
       ? []
       : [{ value: formatStoreEntry(name, stored), record: { key: name, value: stored } }],
   )
-}
-
-function openInterval({ presence }: PropagatedValue, event: EventOf<'learn'>, events: TraceEvent[]): void {
-  const delivery = findCausingDelivery(event, events)
-  const learned: PresenceInterval = {
-    from: event.at,
-    to: Number.POSITIVE_INFINITY,
-    startId: event.id,
-    hops: countHops(delivery, presence, events),
-    ...(delivery && { source: delivery.src }),
-  }
-  presence.set(event.node, presence.get(event.node)?.concat(learned) ?? [learned])
-}
-
-function closeInterval({ presence }: PropagatedValue, { id, node, at }: EventOf<'forget' | 'crash'>): void {
-  const last = presence.get(node)?.at(-1)
-  if (last && at < last.to) Object.assign(last, { to: at, endId: id })
-}
-
-/** Follows the chain of causes, through any timers, back to a delivery. */
-function findCausingDelivery({ cause }: TraceEvent, events: TraceEvent[]): EventOf<'deliver'> | undefined {
-  let event = events[cause ?? -1]
-  while (event && event.kind !== 'deliver') event = events[event.cause ?? -1]
-  return event
-}
-
-/** The sender's hop count plus one. Walks back through relays that never stored the value. */
-function countHops(
-  delivery: EventOf<'deliver'> | undefined,
-  presence: PropagatedValue['presence'],
-  events: TraceEvent[],
-): number {
-  let hops = 0
-  for (let arrival = delivery; arrival && !isClient(arrival.src); ) {
-    hops++
-    const sent = events[arrival.cause ?? -1]
-    const sender = presence.get(arrival.src)?.findLast(({ from }) => from <= (sent?.at ?? 0))
-    if (sender !== undefined) return hops + sender.hops
-    arrival = sent && findCausingDelivery(sent, events)
-  }
-  return hops
 }

@@ -1,6 +1,7 @@
 import { formatJson } from '../../common/format.ts'
-import type { Value } from '../../simulator/protocol/message.ts'
+import { isClient, type Value } from '../../simulator/protocol/message.ts'
 import type { ReplicaRecord } from '../../simulator/trace/event.ts'
+import type { PresenceSpan } from '../../simulator/trace/replica-state.ts'
 
 /** Which nodes had which values over the course of a run. Times are simulated ms, in ascending order. */
 export type Propagation = {
@@ -22,21 +23,11 @@ export type PropagatedValue = {
   record?: ReplicaRecord | undefined
   /** Absent if no client wrote the value. */
   written?: { at: number; node: string; client: string; eventId: number }
-  presence: Map<string, PresenceInterval[]>
+  presence: Map<string, PresenceSpan[]>
 }
 
-/** An interval during which a node had a value. `to` is Infinity if it never dropped the value. */
-export type PresenceInterval = {
-  from: number
-  to: number
-  /** Node-to-node hops from the origin. */
-  hops: number
-  /** The events at `from` and `to`, which order the changes of one instant. */
-  startId: number
-  endId?: number
-  /** The sending node or client, if a message delivered the value. */
-  source?: string
-}
+/** Whether the value began at this node, instead of coming from another. */
+export const isOrigin = ({ delivery }: PresenceSpan) => delivery === undefined || isClient(delivery.src)
 
 export const formatStored = ({ record }: PropagatedValue) => formatJson(record?.value ?? null)
 
@@ -49,12 +40,12 @@ export function presenceAt(
   { presence }: PropagatedValue,
   node: string,
   at: number,
-): PresenceInterval | undefined {
+): PresenceSpan | undefined {
   const intervals = presence.get(node)
   if (intervals === undefined) return undefined
   // A large table calls this 50,000 times per frame, and `findLast` is several times slower than a loop.
   for (let index = intervals.length - 1; index >= 0; index--) {
-    const interval = intervals[index] as PresenceInterval
+    const interval = intervals[index] as PresenceSpan
     if (interval.from <= at && at < interval.to) return interval
   }
   return undefined
@@ -75,7 +66,7 @@ export function getFirstAppearance({ written, presence }: PropagatedValue): numb
 }
 
 /** Nodes are in the order of their first arrival. */
-function firstSeen(presence: Map<string, PresenceInterval[]>): number {
+function firstSeen(presence: Map<string, PresenceSpan[]>): number {
   return presence.values().next().value?.[0]?.from ?? Infinity
 }
 
@@ -103,12 +94,13 @@ export function getOriginTime({ presence, written }: PropagatedValue): number {
   return intervals?.[0]?.from ?? written?.at ?? 0
 }
 
-/** When a node last stopped having a value, up to time `at`. */
-export function findRemoval({ health }: Propagation, value: PropagatedValue, node: string, at: number) {
-  const interval = value.presence.get(node)?.findLast(({ to }) => to <= at)
-  if (interval === undefined) return undefined
-  const isCrash = health.get(node)?.some((change) => change.state === 'down' && change.at === interval.to)
-  return { at: interval.to, eventId: interval.endId, isCrash: isCrash ?? false }
+/** The event in which a node last stopped having a value, up to time `at`. */
+export function findRemoval(
+  { presence }: PropagatedValue,
+  node: string,
+  at: number,
+): PresenceSpan['endEvent'] {
+  return presence.get(node)?.findLast(({ to }) => to <= at)?.endEvent
 }
 
 /** The value to look for in message bodies. For a store entry, that's the stored value rather than its ID. */

@@ -45,7 +45,7 @@ function isSmallNumber(value: PropagatedValue): boolean {
 }
 
 const wasEverDropped = ({ presence }: PropagatedValue) =>
-  [...presence.values()].some(([first]) => first?.endId !== undefined)
+  [...presence.values()].some(([first]) => first?.endEvent !== undefined)
 
 type NodeTraffic = { sent: EventOf<'send'>[]; inbound: SentMessage[] }
 

@@ -14,6 +14,7 @@ import {
   getLastChange,
   getOriginTime,
   hasUnusualKey,
+  isOrigin,
   listHolders,
   type PropagatedValue,
   presenceAt,
@@ -132,7 +133,7 @@ function isExpected(held: PropagatedValue[], { entries, isUndecided }: ExpectedK
 
 function findError(node: string, status: KeyStatus, moment: Moment): KeyError | undefined {
   const { key, current, expected, blamed, blamedNode, isDueEverywhere } = status
-  const { network, at, failure } = moment
+  const { at, failure } = moment
   const held = listHeld(node, current, at)
   const repeated = held.find(({ value }) => value === findRepeat(failure, node)?.value)
   if (repeated) return { mark: 'duplicated', entry: repeated }
@@ -140,8 +141,7 @@ function findError(node: string, status: KeyStatus, moment: Moment): KeyError | 
   // Writes of equal values share one entry, so the node can appear to hold the write that it lost.
   if (blamed && lostSibling && presenceAt(blamed, node, failure.at)) return { mark: 'lost', entry: blamed }
   if (isExpected(held, expected)) return undefined
-  const wasDiscarded = (entry: PropagatedValue) =>
-    findRemoval(network.propagation, entry, node, at)?.isCrash === false
+  const wasDiscarded = (entry: PropagatedValue) => findRemoval(entry, node, at)?.kind === 'forget'
   const missesBlamedWrite = blamed && (node === blamedNode || !blamed.presence.has(node))
   const isDue = isDueEverywhere || missesBlamedWrite || contradictsCheck(node, key, held, moment)
   const lacking = expected.isUndecided ? [] : expected.entries.filter((entry) => !held.includes(entry))
@@ -180,8 +180,8 @@ function compareKey(register: Register, keepsSiblings: boolean, moment: Moment):
       detail: loss && describeError(loss, held),
     }
     if (first === undefined) return { ...replica, state: 'absent' }
-    const isOrigin = held.length === 1 && presenceAt(first, node, at)?.hops === 0
-    const upToDateState = isOrigin ? 'origin' : 'present'
+    const span = held.length === 1 && presenceAt(first, node, at)
+    const upToDateState = span && isOrigin(span) ? 'origin' : 'present'
     const state = isExpected(held, expected) ? upToDateState : 'stale'
     return { ...replica, state, text: held.map(formatStored).join(', ') }
   }

@@ -88,7 +88,7 @@ const hasVector = (write: RegisterWrite): write is RegisterWrite & { vc: Version
 
 function overwrites(write: RegisterWrite, earlier: RegisterWrite): boolean {
   const [stored] = (earlier.isUnique && earlier.entry.presence.get(write.node)) || []
-  return !write.isMerge && hasSeenWrite(write, earlier, stored?.startId)
+  return !write.isMerge && hasSeenWrite(write, earlier, stored?.startEvent.id)
 }
 
 function losesTo({ timestamp: a }: RegisterWrite, { timestamp: b }: RegisterWrite): boolean {

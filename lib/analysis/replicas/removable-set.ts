@@ -1,12 +1,13 @@
 import { judgeElement, type Presence, type SetDeviation } from '../../rules/checks/sets/set-model.ts'
 import { findCauseStep } from '../../rules/checks/steps.ts'
 import type { RemovableSetSpec } from '../../simulator/trace/replica-spec.ts'
+import type { PresenceSpan } from '../../simulator/trace/replica-state.ts'
 import type { LocatedFailure } from '../propagation/failure.ts'
 import type { NetworkView } from '../propagation/network-view.ts'
 import {
   findRemoval,
+  isOrigin,
   listRunningNodes,
-  type PresenceInterval,
   type PropagatedValue,
   presenceAt,
 } from '../propagation/propagation.ts'
@@ -45,11 +46,11 @@ const hasRemoves = ({ updates }: Element) => updates.some(({ kind }) => kind ===
 function expectElement(network: NetworkView, spec: RemovableSetSpec, element: Element): Expectation {
   if (!hasRemoves(element)) return { outcome: expectAfterAdds(element), deviations: [] }
   const { value, updates, next } = element
-  const { events } = network.trace
   const changes = [...value.presence.values()]
     .flat()
-    .flatMap(({ startId, endId = -1 }) => [events[startId], events[endId]])
-    .filter((event) => event?.kind === 'learn' || event?.kind === 'forget')
+    .flatMap(({ startEvent, endEvent }) =>
+      endEvent?.kind === 'forget' ? [startEvent, endEvent] : [startEvent],
+    )
     .filter(({ id }) => id < (next?.arrival.id ?? Infinity))
     .sort((a, b) => a.id - b.id)
   const cache = expectations.get(value) ?? new Map<string, Expectation>()
@@ -99,24 +100,21 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
     return missedCheck || (arrivedAt > deadline && !hasRemoves(element))
   }
 
-  function markPresent(node: string, { from, startId }: PresenceInterval): Mark | undefined {
+  function markPresent(node: string, { from, startEvent }: PresenceSpan): Mark | undefined {
     if (failure?.check.value === value.value && findRepeat(failure, node)) return 'duplicated'
     if (outcome === 'unwritten') return 'wrong'
     if (outcome === 'present') return isLate(node, from) ? 'late' : undefined
-    const deviation = findDeviation(node, 'absent', startId)
+    const deviation = findDeviation(node, 'absent', startEvent.id)
     if (deviation) return deviation.update || deviation.reason === 'not-added' ? 'wrong' : 'resurrected'
     if (outcome !== 'absent' || !(at >= deadline || isBlamed(node, 'absent'))) return undefined
-    return findRemoval(propagation, value, node, at)?.isCrash === false ? 'resurrected' : 'wrong'
+    return findRemoval(value, node, at)?.kind === 'forget' ? 'resurrected' : 'wrong'
   }
 
   function markAbsent(node: string): Mark | undefined {
     const isOwed = outcome === 'either' && isBlamed(node, 'present') && !hasRemoves(element)
     if (outcome !== 'present' && !isOwed) return undefined
-    const removal = findRemoval(propagation, value, node, at)
-    if (
-      findDeviation(node, 'present', removal?.eventId) ||
-      (removal?.isCrash === false && !hasRemoves(element))
-    )
+    const removal = findRemoval(value, node, at)
+    if (findDeviation(node, 'present', removal?.id) || (removal?.kind === 'forget' && !hasRemoves(element)))
       return 'lost'
     if (at < deadline && !isBlamed(node, 'present')) return undefined
     if (removal) return 'lost'
@@ -138,7 +136,7 @@ function compareElement(element: Element, { outcome, deviations }: Expectation, 
       const interval = presenceAt(value, node, at)
       if (interval === undefined)
         return { state: 'absent', isExpected: isExpected(false), mark: markAbsent(node) }
-      const upToDateState = interval.hops === 0 ? 'origin' : 'present'
+      const upToDateState = isOrigin(interval) ? 'origin' : 'present'
       const state = outcome === 'absent' ? 'stale' : upToDateState
       return { state, isExpected: isExpected(true), mark: markPresent(node, interval) }
     },

@@ -1,6 +1,7 @@
 import { getValueDeadline } from '../../rules/checks/values/convergence-after-heal.ts'
 import type { ValueSetSpec } from '../../simulator/trace/replica-spec.ts'
-import { findRemoval, type PresenceInterval, presenceAt } from '../propagation/propagation.ts'
+import type { PresenceSpan } from '../../simulator/trace/replica-state.ts'
+import { findRemoval, isOrigin, presenceAt } from '../propagation/propagation.ts'
 import { findMissingValue, findRepeat, isNamed } from './blame.ts'
 import {
   describeElement,
@@ -57,7 +58,7 @@ function judgeValue(
   // Once a failure about one value is on display, others that will miss their deadline too mustn't look harmless.
   const foreseesDeadline = failure?.check.nodes !== undefined && deadline <= network.propagation.end
 
-  function markPresent(node: string, { from }: PresenceInterval): Mark | undefined {
+  function markPresent(node: string, { from }: PresenceSpan): Mark | undefined {
     if (failure?.check.value === value.value && findRepeat(failure, node)) return 'duplicated'
     if (outcome === 'unwritten') return 'wrong'
     const dueAt = Math.min(
@@ -71,8 +72,8 @@ function judgeValue(
   function markAbsent(node: string): Mark | undefined {
     const isBlamed = node === blamedNode || isNamed(failure, value.value, node)
     if (outcome !== 'present' && !(outcome === 'either' && isBlamed)) return undefined
-    const removal = findRemoval(network.propagation, value, node, at)
-    if (removal && !removal.isCrash) return 'lost'
+    const removal = findRemoval(value, node, at)
+    if (removal?.kind === 'forget') return 'lost'
     const arrival = value.presence.get(node)?.find(({ from }) => from > at)
     const isDue = at >= deadline || isBlamed
     if (isDue && !removal && arrival && markPresent(node, arrival) === 'late') return 'late'
@@ -88,7 +89,7 @@ function judgeValue(
     read(node) {
       const interval = presenceAt(value, node, at)
       if (interval === undefined) return { state: 'absent', isExpected: false, mark: markAbsent(node) }
-      const state = interval.hops === 0 ? 'origin' : 'present'
+      const state = isOrigin(interval) ? 'origin' : 'present'
       return { state, isExpected: outcome !== 'unwritten', mark: markPresent(node, interval) }
     },
   }

@@ -1,5 +1,5 @@
 import type { Run } from '../../rules/checks/run.ts'
-import { type Value, valueKey } from '../../simulator/protocol/message.ts'
+import type { Value } from '../../simulator/protocol/message.ts'
 import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
@@ -50,6 +50,6 @@ export function findRequestedElements(run: Run, type: 'add' | 'remove', from = 0
 }
 
 function findHolders(element: Value, { index }: Run): string[] {
-  const holders = index.replicaState.get(valueKey(element))?.holders
+  const holders = index.replicaState.get(element)?.holders
   return [...index.liveNodes].filter((node) => holders?.has(node))
 }

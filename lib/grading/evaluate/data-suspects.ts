@@ -21,7 +21,7 @@ export type DataSuspect = Datum & {
 export function listDataSuspects(run: Run): DataSuspect[] {
   const data = listData(run.plan)
   const written = new Set(data.flatMap(({ role, value }) => (role === 'value' ? [value] : [])))
-  const stored = new Set<Json>([...run.index.replicaState.values()].map(({ value }) => value))
+  const stored = new Set<Json>(run.replicas.stored)
   const convertedTypes = new Set(
     [...written].flatMap((value) => {
       const coerced = coerce(value)

@@ -2,7 +2,7 @@ import type { Evidence } from '../../rules/checks/evidence.ts'
 import type { Violation } from '../../rules/checks/finding.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import { coerceToOtherType } from '../../rules/checks/values/set-workload.ts'
-import { type Value, valueKey } from '../../simulator/protocol/message.ts'
+import type { Value } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import { formatStoreEntry } from '../../simulator/trace/writes.ts'
@@ -29,7 +29,7 @@ export function createRelevanceTest(run: Run, finding?: Violation): (evidence: E
 /** In a store, any event about the entry's key counts. In a membership list, any event about the member does. */
 function createValueTest({ index, trace }: Run, value: Value): (event: TraceEvent) => boolean {
   const record =
-    index.replicaState.get(valueKey(value))?.record ??
+    index.replicaState.get(value)?.record ??
     // An entry that the observer never saw appears only in the request that wrote it.
     index.operations.find(
       ({ request: { key, value: written } }) =>

@@ -4,13 +4,14 @@ import type { Grader } from '../../rules/grader/grader.ts'
 import { labelMessages } from '../../rules/scenarios/messages.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import { isHeader, valueKey } from '../../simulator/protocol/message.ts'
+import { isHeader } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import { evaluateCheck, type FailedCheck, type FailingRun, hasFailed } from '../evaluate/evaluate.ts'
 import { getPlanCaps } from '../evaluate/heavy-runs.ts'
 import { runAndCheck } from '../evaluate/run-and-check.ts'
+import { createRerunBudget } from './rerun-budget.ts'
 
 export type CounterfactualOptions = FailedCheck & {
   grader: Grader
@@ -30,10 +31,7 @@ type Experiment = {
   events: TraceEvent[]
 }
 
-/** Counted in simulated events instead of seconds, so that the report is deterministic. */
 const eventBudget = 20_000
-/** The fixed cost of a run, in events. */
-const runOverhead = 500
 
 /**
  * Reruns a failure with one thing changed, and marks the step whose change makes the run pass. If several changes of one
@@ -44,13 +42,11 @@ export async function addCounterfactual(options: CounterfactualOptions): Promise
   const { run, finding } = failingRun
   // A cost or a statistic depends on the whole workload, so one message decides it only by luck.
   if (run.trace.end.kind !== 'finished' || check.modes.includes('no-shrink')) return failingRun
-  const runCost = run.trace.events.length + runOverhead
-  let budget = eventBudget
+  const budget = createRerunBudget(eventBudget, signal)
   const tryPlan = async (plan: Plan) => {
-    if (signal?.aborted || budget <= 0) return 'unknown'
+    if (budget.isSpent()) return 'unknown'
     const evaluation = await runAndCheck({ grader, sandbox, program, caps: getPlanCaps(plan) }, plan)
-    const { trace } = evaluation.run
-    budget = trace.end.kind === 'finished' ? budget - trace.events.length - runOverhead : 0
+    budget.charge(evaluation.run, { isSlow: evaluation.run.trace.end.kind !== 'finished' })
     const kind = evaluation.findings.find((other) => other.check === check)?.finding.kind
     if (kind === 'fails') return 'fails'
     if (kind === undefined || hasFailed(evaluation)) return 'differs'
@@ -58,7 +54,7 @@ export async function addCounterfactual(options: CounterfactualOptions): Promise
     return evaluateCheck(check, evaluation.run).kind === 'holds' ? 'passes' : 'differs'
   }
   const findOnlyPass = async (experiments: Experiment[]) => {
-    if (experiments.length * runCost > budget) return undefined
+    if (!budget.covers(experiments.length, run)) return undefined
     let found: Experiment | undefined
     for (const experiment of experiments) {
       const outcome = await tryPlan(experiment.plan)
@@ -160,7 +156,7 @@ function removeFaults({ run, finding }: FailingRun): Experiment[] {
  */
 function listCandidates({ run, finding }: FailingRun, isEligible = (_: SentMessage) => true) {
   const { value, steps, at } = finding
-  const replicas = value === undefined ? undefined : run.index.replicaState.get(valueKey(value))
+  const replicas = value === undefined ? undefined : run.index.replicaState.get(value)
   const payload = replicas?.record?.value ?? value
   const hasPayload = typeof payload === 'string' || typeof payload === 'number'
   // The note on start times precedes the whole run.

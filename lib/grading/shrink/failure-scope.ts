@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util'
-import { valueKey } from '../../simulator/protocol/message.ts'
 import type { PlannedOperation } from '../../simulator/trace/plan.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
 import type { FailingRun } from '../evaluate/evaluate.ts'
@@ -10,7 +9,7 @@ export function findInvolvedRequests({ run: { trace, index }, finding }: Failing
   const values = [finding, ...steps]
     .flatMap(({ value }) => value ?? [])
     // A request contains a store entry's key and value, not its ID.
-    .flatMap((value) => Object.values(index.replicaState.get(valueKey(value))?.record ?? { value }))
+    .flatMap((value) => Object.values(index.replicaState.get(value)?.record ?? { value }))
     .filter((value) => typeof value === 'string' || typeof value === 'number')
   const messages = steps.flatMap(({ eventId = -1 }) => {
     const event = trace.events[eventId]

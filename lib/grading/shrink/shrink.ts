@@ -23,15 +23,13 @@ import type { ShrinkOptions } from './options.ts'
 import { nodeReduction, reductions, requestReduction, simplifyNetwork } from './plan-reductions.ts'
 import type { PlanReduction } from './reduction.ts'
 import { sharedRequestReduction } from './request-reductions.ts'
+import { createRerunBudget, type RerunBudget } from './rerun-budget.ts'
 import { shrinkToThreshold } from './threshold.ts'
 import { timeReduction } from './time-reduction.ts'
 
-/** Counted in simulated events instead of seconds, so that shrinking is deterministic. */
 const eventBudget = 100_000
 /** Renaming has its own budget, so that it also happens after shrinking has used up the other one. */
 const renamingBudget = 20_000
-/** The fixed cost of a run, in events. */
-const runOverhead = 500
 /** The caps on messages to try for a storm. The lowest still leaves room for many laps of a small loop. */
 const stormCaps = [200, 800, 3200]
 
@@ -86,24 +84,19 @@ class Shrinker {
   readonly #options: ShrinkOptions
   /** Generated runs are longer than hand-written ones, and their timing is arbitrary. */
   readonly isGenerated: boolean
-  #eventBudget: number
+  #budget: RerunBudget
   readonly #shrunkFrom: RunSize
-  #eventsUsed = 0
 
   constructor(options: ShrinkOptions) {
     this.#options = options
     this.best = options.failingRun
     this.isGenerated = isGeneratedPlan(options.grader, this.#plan)
-    this.#eventBudget = this.isGenerated ? 4 * eventBudget : eventBudget
+    this.#budget = createRerunBudget(this.isGenerated ? 4 * eventBudget : eventBudget, options.shrinkSignal)
     this.#shrunkFrom = this.#plan.shrunkFrom ?? getRunSize(options.failingRun.run)
   }
 
   get #plan(): Plan {
     return this.best.run.trace.plan
-  }
-
-  get #shouldStop(): boolean {
-    return this.#eventsUsed >= this.#eventBudget || this.#options.shrinkSignal?.aborted === true
   }
 
   /** A fixed program can still finish the resulting plan, because `superviseHeavyRuns` raises the cap unless there's a storm. */
@@ -157,7 +150,7 @@ class Shrinker {
       size >= 1;
       size = size === 1 ? 0 : Math.ceil(size / 2)
     ) {
-      for (let start = 0; start < count(this.#plan) && !this.#shouldStop; ) {
+      for (let start = 0; start < count(this.#plan) && !this.#budget.isSpent(); ) {
         const removeChunk = (from: number) => keep(this.#plan, (part) => part < from || part >= from + size)
         const first = removeChunk(start)
         const second = start + size < count(this.#plan) ? removeChunk(start + size) : []
@@ -177,16 +170,16 @@ class Shrinker {
   /** The explanation mentions a spread that survives, so this is tried even if the budget is used up. */
   async removeStartSpread(): Promise<void> {
     if (startsInLockstep(this.#plan)) return
-    const remaining = this.#eventBudget - this.#eventsUsed
-    this.#eventBudget = this.#eventsUsed + 1
+    const budget = this.#budget
+    this.#budget = createRerunBudget(Infinity, this.#options.shrinkSignal)
     await this.#tryPlans([{ ...this.#plan, startSpreadMs: 0 }])
-    this.#eventBudget = this.#eventsUsed + remaining
+    this.#budget = budget
   }
 
   /** Names rarely matter, so this first tries changing all of them at once. */
   async simplifyNames(): Promise<void> {
     if (this.best.run.trace.events.length > renamingBudget) return
-    this.#eventBudget = this.#eventsUsed + renamingBudget
+    this.#budget = createRerunBudget(renamingBudget, this.#options.shrinkSignal)
     const reductions = listNameReductions(this.best.run, this.#options.grader)
     if (await this.#tryRenaming((plan) => reductions.reduce((result, { rename }) => rename(result), plan)))
       return
@@ -212,7 +205,7 @@ class Shrinker {
   /** Accepts the first plan that reproduces the failure, and returns its index. */
   async #tryPlans(plans: Plan[], isAcceptable = (_: FailingRun) => true): Promise<number | undefined> {
     const { program, grader, check } = this.#options
-    if (this.#shouldStop) return undefined
+    if (this.#budget.isSpent()) return undefined
     const candidates = plans.map((plan) => ({
       ...(grader.repairPlan?.(plan) ?? plan),
       shrunkFrom: this.#shrunkFrom,
@@ -220,9 +213,8 @@ class Shrinker {
     }))
     const caps = getPlanCaps(plans[0] ?? this.#plan)
     const evaluations = await runAndCheckAll(this.#toSubject(program, caps), candidates)
-    const traces = evaluations.map(({ run }) => run.trace)
-    this.#eventsUsed += traces.reduce((sum, { events }) => sum + events.length + runOverhead, 0)
-    if (traces.some(({ end }) => !canShrinkAfter(end, check))) this.#eventsUsed = this.#eventBudget
+    for (const { run } of evaluations)
+      this.#budget.charge(run, { isSlow: !canShrinkAfter(run.trace.end, check) })
     for (const [index, evaluation] of evaluations.entries()) {
       const failingRun = await this.#confirmFailure(evaluation)
       if (failingRun === undefined || !isAcceptable(failingRun)) continue

@@ -14,6 +14,7 @@ import { type GradingContext, restrictGraderToPlan } from '../evaluate/fairness.
 import { getRerunCaps } from '../evaluate/heavy-runs.ts'
 import { runAndCheck } from '../evaluate/run-and-check.ts'
 import { diagnoseSelection, failsWithPlainData, type Selection } from '../evaluate/select-failure.ts'
+import { createRerunBudget } from '../shrink/rerun-budget.ts'
 import { type DataExperiment, findDataCulprit } from './experiment.ts'
 
 type DataDiagnosisOptions = GradingContext & {
@@ -22,10 +23,7 @@ type DataDiagnosisOptions = GradingContext & {
   signal?: AbortSignal | undefined
 }
 
-/** Counted in simulated events instead of seconds, so that the report is deterministic. */
 const eventBudget = 400_000
-/** The fixed cost of a run, in events. */
-const runOverhead = 500
 /** Shortening a longer value would lower a program's costs, whatever its bug. */
 const maxLengthInCostFailure = 64
 
@@ -98,14 +96,14 @@ function createRerun(
   failure: FailedCheck | undefined,
 ): DataExperiment['rerun'] {
   const { grader, sandbox, program, signal } = options
-  let budget = eventBudget
+  const budget = createRerunBudget(eventBudget, signal)
   return async (plan: Plan) => {
-    if (signal?.aborted || budget <= 0) return 'unknown'
+    if (budget.isSpent()) return 'unknown'
     const caps = getRerunCaps(plan, failure?.check)
     const evaluation = await runAndCheck({ grader, sandbox, program, caps }, plan)
     const { run, findings } = evaluation
-    const { events, end } = run.trace
-    budget = isRepeatable(run) ? budget - events.length - runOverhead : 0
+    const { end } = run.trace
+    budget.charge(run, { isSlow: !isRepeatable(run) })
     const finding = findings.find(({ check }) => check === failure?.check)?.finding
     const failsAgain = failure
       ? finding?.kind === 'fails' && finding.reason === failure.failingRun.finding.reason

@@ -9,8 +9,9 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import { observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
+import type { ValueReplicas } from '../../simulator/trace/replica-state.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace, type ValueReplicas } from '../../simulator/trace/trace-index.ts'
+import { indexTrace } from '../../simulator/trace/trace-index.ts'
 
 /** How long replicas have to converge after the last request or fault. */
 export const settleMs = 5000

@@ -1,66 +1,54 @@
-import { type Body, type Value, valueKey } from '../../simulator/protocol/message.ts'
-import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import type { Body, Value } from '../../simulator/protocol/message.ts'
+import type { EventOf } from '../../simulator/trace/event.ts'
 import { isLazyBody, memoizePerContent } from '../../simulator/trace/lazy-body.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
+import { isOpenAfter, type PresenceSpan } from '../../simulator/trace/replica-state.ts'
 import { containsValue, type TraceIndex } from '../../simulator/trace/trace-index.ts'
 import { findValuesInBody } from './values-in-message.ts'
 
-/** An interval during which a node had a value. `endEvent` is undefined if the node kept it until the end. */
-export type VisibilitySpan = { startEvent: EventOf<'learn'>; endEvent: TraceEvent | undefined }
-
-/** Each node's observed values over time. The trace records a handler's state changes after its sends. */
+/** Queries each node's observed values over time. The trace records a handler's state changes after its sends. */
 export class ReplicaHistory {
-  /** By node, then by value. */
-  readonly #spans = new Map<string, Map<Value, VisibilitySpan[]>>()
   readonly #index: TraceIndex
+  readonly #spansByNode = new Map<string, PresenceSpan[]>()
   #bits: Map<Value, number> | undefined
   /** Every value that any node ever stored, in order of appearance. */
-  readonly stored = new Set<Value>()
+  readonly stored: Set<Value>
 
-  constructor(trace: Trace, index: TraceIndex) {
+  constructor(index: TraceIndex) {
     this.#index = index
-    for (const node of trace.plan.nodes) this.#spans.set(node, new Map())
-    for (const event of trace.events) {
-      if (event.kind === 'learn') {
-        this.stored.add(event.value)
-        const nodeSpans = this.#spans.get(event.node)
-        nodeSpans?.set(event.value, [
-          ...this.spansOf(event.node, event.value),
-          { startEvent: event, endEvent: undefined },
-        ])
-      } else if (event.kind === 'forget') {
-        this.#close(event.node, event.value, event)
-      } else if (event.kind === 'crash') {
-        for (const value of this.#spans.get(event.node)?.keys() ?? []) this.#close(event.node, value, event)
-      }
-    }
+    this.stored = new Set(index.replicaState.keys())
   }
 
   /** The intervals in which the node had the value. */
-  spansOf(node: string, value: Value): readonly VisibilitySpan[] {
-    return this.#spans.get(node)?.get(value) ?? []
+  spansOf(node: string, value: Value): readonly PresenceSpan[] {
+    return this.#index.replicaState.get(value)?.presence.get(node) ?? []
   }
 
   /** Whether the node had the value at the given event. */
   has(node: string, value: Value, { id }: { id: number }): boolean {
-    return this.spansOf(node, value).some(
-      ({ startEvent, endEvent }) => startEvent.id <= id && (endEvent === undefined || id < endEvent.id),
-    )
+    return this.spansOf(node, value).some((span) => isOpenAfter(span, id))
   }
 
-  /** The node's values at the given event, or by default at the end, in the order in which it first stored them. */
-  valuesAt(node: string, event = { id: Number.POSITIVE_INFINITY }): Value[] {
-    return [...(this.#spans.get(node)?.keys() ?? [])].filter((value) => this.has(node, value, event))
+  /** The node's values at the given event, or by default at the end, in the order in which it stored them. */
+  valuesAt(node: string, { id } = { id: Infinity }): Value[] {
+    const spans = this.#spansByNode.get(node) ?? this.listSpans([node])
+    this.#spansByNode.set(node, spans)
+    return spans.filter((span) => isOpenAfter(span, id)).map(({ startEvent }) => startEvent.value)
+  }
+
+  /** Every span of these nodes, in order of their start. */
+  listSpans(nodes: string[]): PresenceSpan[] {
+    const spans = nodes.flatMap((node) => [...this.stored].flatMap((value) => this.spansOf(node, value)))
+    return spans.sort((a, b) => a.startEvent.id - b.startEvent.id)
   }
 
   /** The event in which each node first stored the value, in time order. */
   learned(value: Value): ReadonlyMap<string, EventOf<'learn'>> {
-    return this.#index.replicaState.get(valueKey(value))?.learned ?? new Map()
+    return this.#index.replicaState.get(value)?.learned ?? new Map()
   }
 
   /** The live nodes that end the run without the value. */
   nodesMissing(value: Value): string[] {
-    const holders = this.#index.replicaState.get(valueKey(value))?.holders
+    const holders = this.#index.replicaState.get(value)?.holders
     return [...this.#index.liveNodes].filter((node) => !holders?.has(node))
   }
 
@@ -94,9 +82,4 @@ export class ReplicaHistory {
     }
     return Buffer.from(bytes)
   })
-
-  #close(node: string, value: Value, event: TraceEvent): void {
-    const last = this.spansOf(node, value).at(-1)
-    if (last !== undefined && last.endEvent === undefined) last.endEvent = event
-  }
 }

@@ -155,7 +155,7 @@ export class Run {
 
   /** What each node's reads would have returned at every moment. */
   get replicas(): ReplicaHistory {
-    this.#replicas ??= new ReplicaHistory(this.trace, this.index)
+    this.#replicas ??= new ReplicaHistory(this.index)
     return this.#replicas
   }
 }

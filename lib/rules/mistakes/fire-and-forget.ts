@@ -1,6 +1,6 @@
 import { formatObserved, formatTime } from '../../common/format.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
-import type { ValueReplicas } from '../../simulator/trace/trace-index.ts'
+import type { ValueReplicas } from '../../simulator/trace/replica-state.ts'
 import { cite } from '../checks/evidence.ts'
 import { memoizePerRun } from '../checks/memoize-per-run.ts'
 import type { Run } from '../checks/run.ts'

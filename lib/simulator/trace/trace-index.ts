@@ -1,8 +1,9 @@
-import { type Body, isClient, isHeader, type Json, type Value, valueKey } from '../protocol/message.ts'
-import type { EventOf, ReplicaRecord, TraceEvent } from './event.ts'
+import { type Body, isClient, isHeader, type Json, type Value } from '../protocol/message.ts'
+import type { EventOf, TraceEvent } from './event.ts'
 import { createTraceReader, type TraceFold } from './incremental.ts'
 import { readPayload } from './lazy-body.ts'
 import type { Plan } from './plan.ts'
+import { closeSpan, openSpan, type ReplicaState } from './replica-state.ts'
 import type { Trace } from './trace.ts'
 
 /** A message and its outcome. A duplicated message has two deliveries, and one still in flight has none. */
@@ -30,14 +31,6 @@ export type Operation = {
   unmatchedReply?: EventOf<'send'>
 }
 
-/** `learned` has each node's first learn event. `holders` are the nodes that have the value at the end. */
-export type ValueReplicas = {
-  value: Value
-  record: ReplicaRecord | undefined
-  learned: Map<string, EventOf<'learn'>>
-  holders: Set<string>
-}
-
 /** Lookup tables built in one pass over a trace. */
 export type TraceIndex = {
   /** Indexed by message ID. */
@@ -46,8 +39,7 @@ export type TraceIndex = {
   operations: Operation[]
   /** Node-to-node messages. */
   serverMessages: SentMessage[]
-  /** Keyed by `valueKey`. */
-  replicaState: Map<string, ValueReplicas>
+  replicaState: ReplicaState
   /** Nodes that are up at the end. */
   liveNodes: Set<string>
   lastInvokedAt: number
@@ -68,7 +60,7 @@ export function foldIndex(plan: Plan): TraceFold<TraceIndex> {
     lastInvokedAt: 0,
   }
   const pending: PendingRequests = { operations: new Map(), requests: new Map(), latest: new Map() }
-  return { append: (event) => indexEvent(event, index, pending), read: () => index }
+  return { append: (event, trace) => indexEvent(event, trace, index, pending), read: () => index }
 }
 
 /** Used to match replies to requests. Each delivery of a request allows one reply. */
@@ -79,7 +71,7 @@ type PendingRequests = {
   latest: Map<string, Operation>
 }
 
-function indexEvent(event: TraceEvent, index: TraceIndex, pending: PendingRequests): void {
+function indexEvent(event: TraceEvent, trace: Trace, index: TraceIndex, pending: PendingRequests): void {
   switch (event.kind) {
     case 'send':
       indexSend(event, index, pending)
@@ -101,25 +93,15 @@ function indexEvent(event: TraceEvent, index: TraceIndex, pending: PendingReques
       if (operation !== undefined) operation.timedOutAt = event.at
       break
     }
-    case 'learn': {
-      const key = valueKey(event.value)
-      const replicas = index.replicaState.get(key) ?? {
-        value: event.value,
-        record: event.record,
-        learned: new Map(),
-        holders: new Set(),
-      }
-      index.replicaState.set(key, replicas)
-      if (!replicas.learned.has(event.node)) replicas.learned.set(event.node, event)
-      replicas.holders.add(event.node)
+    case 'learn':
+      openSpan(index.replicaState, event, trace.events)
       break
-    }
     case 'forget':
-      index.replicaState.get(valueKey(event.value))?.holders.delete(event.node)
+      closeSpan(index.replicaState.get(event.value), event)
       break
     case 'crash':
       index.liveNodes.delete(event.node)
-      for (const { holders } of index.replicaState.values()) holders.delete(event.node)
+      for (const replicas of index.replicaState.values()) closeSpan(replicas, event)
       break
     case 'start':
       index.liveNodes.add(event.node)

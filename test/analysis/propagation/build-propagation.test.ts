@@ -1,24 +1,31 @@
 import { describe, expect, it } from 'vitest'
-import { foldPropagation } from '../../../lib/analysis/propagation/build-propagation.ts'
+import { buildNetworkView } from '../../../lib/analysis/propagation/network-view.ts'
 import {
   healthAt,
   type PropagatedValue,
   presenceAt,
   valuesAt,
 } from '../../../lib/analysis/propagation/propagation.ts'
+import { countHops } from '../../../lib/analysis/propagation/route.ts'
 import type { TraceEvent } from '../../../lib/simulator/trace/event.ts'
-import { createTraceReader } from '../../../lib/simulator/trace/incremental.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { broadcast, floodTrace, line, ring } from '../../render/flood.ts'
 import { kvMerge, kvRead, runLwwStore, write } from '../../support/lww-store.ts'
 
-const buildPropagation = (trace: Trace) => createTraceReader(foldPropagation())(trace)
+const buildPropagation = (trace: Trace) => buildNetworkView(trace).propagation
 const firstValue = (trace: Trace) => buildPropagation(trace).values[0] as PropagatedValue
+
+/** How the node got the trace's value with this index, which it has at time `at`. */
+function getArrival(trace: Trace, node: string, at: number, index = 0) {
+  const value = buildPropagation(trace).values[index] as PropagatedValue
+  const span = presenceAt(value, node, at)
+  return span && { from: span.from, hops: countHops(value, span, trace.events), source: span.delivery?.src }
+}
 
 describe('foldPropagation', () => {
   it('records the arrival time, hop count and source for each node', () => {
-    const value = firstValue(floodTrace(ring(6), [broadcast(100, 'n1', 42)]))
-    const seen = ['n1', 'n2', 'n3', 'n4'].map((node) => presenceAt(value, node, 1000))
+    const trace = floodTrace(ring(6), [broadcast(100, 'n1', 42)])
+    const seen = ['n1', 'n2', 'n3', 'n4'].map((node) => getArrival(trace, node, 1000))
     expect(seen).toMatchObject([
       { from: 100, hops: 0, source: 'c1' },
       { from: 110, hops: 1, source: 'n1' },
@@ -61,19 +68,17 @@ describe('foldPropagation', () => {
 
   it('drops values on a crash and tracks new ones after the restart', () => {
     const plan = { faults: [{ kind: 'crash' as const, node: 'n2', at: 100, restartAt: 200 }] }
-    const propagation = buildPropagation(
-      floodTrace(line(3), [broadcast(10, 'n1', 7), broadcast(300, 'n1', 8)], plan),
-    )
-    const [seven, eight] = propagation.values as [PropagatedValue, PropagatedValue]
+    const trace = floodTrace(line(3), [broadcast(10, 'n1', 7), broadcast(300, 'n1', 8)], plan)
+    const propagation = buildPropagation(trace)
+    const seven = firstValue(trace)
     expect(presenceAt(seven, 'n2', 99)).toBeDefined()
     expect(presenceAt(seven, 'n2', 100)).toBeUndefined()
-    expect(presenceAt(eight, 'n3', 320)).toMatchObject({ hops: 2, source: 'n2' })
+    expect(getArrival(trace, 'n3', 320, 1)).toMatchObject({ hops: 2, source: 'n2' })
     expect([99, 100, 200].map((at) => healthAt(propagation, 'n2', at))).toEqual(['up', 'down', 'up'])
   })
 
   it('follows a value through a timer to the message that brought it', () => {
-    const value = firstValue(buildRelayTrace())
-    expect(presenceAt(value, 'n2', 100)).toMatchObject({ hops: 1, source: 'n1' })
+    expect(getArrival(buildRelayTrace(), 'n2', 100)).toMatchObject({ hops: 1, source: 'n1' })
   })
 
   it('lists values that no client wrote last', () => {

@@ -120,8 +120,8 @@ describe('indexed replica state', () => {
       [...holders].sort(),
     ])
     expect(table).toEqual([
-      ['1', ['n1 at 100', 'n2 at 110'], ['n1', 'n2']],
-      ['"1"', ['n2 at 200', 'n1 at 210'], ['n1', 'n2']],
+      [1, ['n1 at 100', 'n2 at 110'], ['n1', 'n2']],
+      ['1', ['n2 at 200', 'n1 at 210'], ['n1', 'n2']],
     ])
   })
 
@@ -131,14 +131,14 @@ describe('indexed replica state', () => {
       node.after(50, () => void values.pop())
       node.on('read', () => ({ type: 'read_ok', messages: values }))
     }
-    const replicas = simulateProgram(main, { nodes: ['n1'] }).index.replicaState.get('7')
+    const replicas = simulateProgram(main, { nodes: ['n1'] }).index.replicaState.get(7)
     expect([replicas?.learned.has('n1'), replicas?.holders.size]).toEqual([true, 0])
   })
 
   it('removes a crashed holder until it relearns the value', () => {
     const getHolders = (...operations: Plan['operations']) => {
       const plan = { nodes: ['n1'], faults: [crash('n1', 200, 300)], operations }
-      return simulateProgram(storeOnlyProgram, plan).index.replicaState.get('42')?.holders
+      return simulateProgram(storeOnlyProgram, plan).index.replicaState.get(42)?.holders
     }
     expect(getHolders(broadcast(100, 'n1', 42))).toEqual(new Set())
     expect(getHolders(broadcast(100, 'n1', 42), broadcast(400, 'n1', 42, 'c2'))).toEqual(new Set(['n1']))

@@ -5,7 +5,7 @@ import { describeLoggedError } from '../../../rules/checks/requests/logged-error
 import { Run } from '../../../rules/checks/run.ts'
 import { step } from '../../../rules/checks/steps.ts'
 import { explainMissingValue } from '../../../rules/checks/values/missing-values.ts'
-import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { indexTrace } from '../../../simulator/trace/trace-index.ts'
 import { explainWrongCount } from './explain-counter.ts'
@@ -83,7 +83,7 @@ function explainLostValue(
 ): Violation | undefined {
   if (value === undefined) return undefined
   const write = index.operations.find(({ request }) => request[field] === value)
-  const holders = index.replicaState.get(valueKey(value))?.holders
+  const holders = index.replicaState.get(value)?.holders
   const missing = trace.plan.nodes.filter((node) => !holders?.has(node))
   // Only client reads reveal a node's state, so every node needs a client.
   const isObservable = new Set(trace.plan.operations.map(({ node }) => node)).size === trace.plan.nodes.length

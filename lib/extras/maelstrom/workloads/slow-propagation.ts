@@ -2,7 +2,7 @@ import { formatTime, formatValue, pluralize } from '../../../common/format.ts'
 import { fail, type Violation } from '../../../rules/checks/finding.ts'
 import { step } from '../../../rules/checks/steps.ts'
 import { findPayloadValues } from '../../../rules/checks/values-in-message.ts'
-import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
 import type { TraceIndex } from '../../../simulator/trace/trace-index.ts'
 
 /** Detects a program that is merely slow: a `lost` value did reach a node, but only after the final reads. */
@@ -18,7 +18,7 @@ export function explainSlowPropagation(
     const [delivery] = deliveries
     if (delivery === undefined) continue
     for (const value of findPayloadValues(body, values)) {
-      const holders = index.replicaState.get(valueKey(value))?.holders
+      const holders = index.replicaState.get(value)?.holders
       if (!holders?.has(src) || holders.has(dest) || arrived.has(`${dest} ${value}`)) continue
       if (delivery.at >= finalReadsAt) {
         const missed = pluralize(lost.length, 'value')

@@ -1,6 +1,11 @@
 import { listCutLinks } from '../../../analysis/propagation/active-faults.ts'
 import type { NetworkView } from '../../../analysis/propagation/network-view.ts'
-import { healthAt, type PropagatedValue, presenceAt } from '../../../analysis/propagation/propagation.ts'
+import {
+  healthAt,
+  isOrigin,
+  type PropagatedValue,
+  presenceAt,
+} from '../../../analysis/propagation/propagation.ts'
 import {
   type DirectedLink,
   findPath,
@@ -161,7 +166,7 @@ export function getNodeState(
   if (healthAt(propagation, node, at) === 'down') return 'down'
   const presence = value && presenceAt(value, node, at)
   if (presence === undefined) return 'absent'
-  return presence.hops === 0 ? 'origin' : 'present'
+  return isOrigin(presence) ? 'origin' : 'present'
 }
 
 /** The nodes that the failed check names, once the clock has reached the failure, unless it's about another value. */

@@ -1,7 +1,8 @@
 import { formatType, formatValue } from '../../../common/format.ts'
-import { type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import type { Json, Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
-import { containsValue, type ValueReplicas } from '../../../simulator/trace/trace-index.ts'
+import type { ReplicaState } from '../../../simulator/trace/replica-state.ts'
+import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../../simulator/trace/writes.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import { Run } from '../run.ts'
@@ -113,10 +114,10 @@ function findLikelyCarrier(run: Run, { key, value, received }: StoreWrite, node:
 
 /** Whether messages may hide search tokens. `usesCustomEncoding` expects replica state to be indexed by such tokens. */
 function encodesTokens({ trace, index }: Run): boolean {
-  const replicaState = new Map<string, ValueReplicas>()
+  const replicaState: ReplicaState = new Map()
   for (const replicas of index.replicaState.values()) {
     const value = findSearchToken(replicas.record?.value ?? null)
-    if (value !== undefined) replicaState.set(valueKey(value), { ...replicas, value, record: undefined })
+    if (value !== undefined) replicaState.set(value, { ...replicas, value, record: undefined })
   }
   return usesCustomEncoding(new Run(trace, { ...index, replicaState }))
 }

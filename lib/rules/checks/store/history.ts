@@ -1,5 +1,7 @@
+import { groupBy } from '../../../common/collections.ts'
 import { isRecord, type Json, type Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
+import { isOpenAfter, type PresenceSpan } from '../../../simulator/trace/replica-state.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { formatStoreEntry } from '../../../simulator/trace/writes.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
@@ -9,44 +11,30 @@ import { groupByValue } from '../values/set-workload.ts'
 /** A key with one of its values. `entryId` is the opaque ID that trace events use for the pair. */
 export type StoreEntry = { key: string; value: Json; entryId: string }
 
-/** An interval in which a node stored an entry. `endEvent` is undefined if the entry lasted until the end of the run. */
-export type EntrySpan = StoreEntry & {
-  startEvent: EventOf<'learn'>
-  endEvent: EventOf<'forget' | 'crash'> | undefined
-}
+export type EntrySpan = StoreEntry & PresenceSpan
 
-/** The contents of every replica of a key-value store over time, as seen by the observer. */
+/** The spans of a key-value store's replicas, looked up by key. */
 class StoreHistory {
   /** Any other key is known only from the clients' reads. */
   readonly observedKeys: readonly string[]
   /** In order of their start. */
-  readonly allSpans: EntrySpan[] = []
-  readonly #byNodeAndKey = new Map<string, EntrySpan[]>()
-  readonly #byEntry = new Map<string, EntrySpan[]>()
+  readonly allSpans: EntrySpan[]
+  readonly #byNodeAndKey: Map<string, EntrySpan[]>
 
-  constructor({ trace: { plan, events } }: Run) {
+  constructor({ plan, replicas }: Run) {
     this.observedKeys = plan.observe !== undefined && 'keys' in plan.observe ? plan.observe.keys : []
-    for (const event of events) {
-      if (event.kind === 'learn') {
-        const span = { ...getEventEntry(event), startEvent: event, endEvent: undefined }
-        this.allSpans.push(span)
-        this.#byNodeAndKey.set(`${event.node} ${span.key}`, [...this.spans(event.node, span.key), span])
-        this.#byEntry.set(span.entryId, [...(this.#byEntry.get(span.entryId) ?? []), span])
-      } else if (event.kind === 'forget') {
-        const span = this.spansOfEntry(event.node, getEventEntry(event)).at(-1)
-        if (span !== undefined) span.endEvent ??= event
-      } else if (event.kind === 'crash') {
-        for (const span of this.allSpans) if (span.startEvent.node === event.node) span.endEvent ??= event
-      }
-    }
+    this.allSpans = replicas
+      .listSpans(plan.nodes)
+      .map((span) => ({ ...getEventEntry(span.startEvent), ...span }))
+    this.#byNodeAndKey = groupBy(this.allSpans, ({ startEvent, key }) => `${startEvent.node} ${key}`)
   }
 
   spans(node: string, key: string): readonly EntrySpan[] {
     return this.#byNodeAndKey.get(`${node} ${key}`) ?? []
   }
 
-  spansOfEntry(node: string, { entryId }: StoreEntry): EntrySpan[] {
-    return (this.#byEntry.get(entryId) ?? []).filter(({ startEvent }) => startEvent.node === node)
+  spansOfEntry(node: string, { key, entryId }: StoreEntry): EntrySpan[] {
+    return this.spans(node, key).filter((span) => span.entryId === entryId)
   }
 
   everStored(node: string, entry: StoreEntry): boolean {
@@ -55,10 +43,7 @@ class StoreHistory {
 
   /** All entries for the key just before the given event, or by default at the end of the run. */
   entriesAt(node: string, key: string, eventId = Number.POSITIVE_INFINITY): EntrySpan[] {
-    return this.spans(node, key).filter(
-      ({ startEvent, endEvent }) =>
-        startEvent.id < eventId && (endEvent === undefined || eventId <= endEvent.id),
-    )
+    return this.spans(node, key).filter((span) => isOpenAfter(span, eventId - 1))
   }
 
   /** Like `entriesAt`, for stores with one value per key. */

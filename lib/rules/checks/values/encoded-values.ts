@@ -11,7 +11,7 @@ const minSubstringLength = 4
  * If they do, a message may carry a value even though we can't find it there.
  */
 export const usesCustomEncoding = memoizePerRun(({ trace, index }): boolean => {
-  const unseen = new Set([...index.replicaState.values()].map(({ value }) => value))
+  const unseen = new Set(index.replicaState.keys())
   for (const { event } of index.serverMessages)
     for (const value of findValuesInBody(event.body, unseen)) unseen.delete(value)
   const candidates = [...index.replicaState.values()].filter(

@@ -129,7 +129,6 @@ function toSortedKey(items: string[]): string {
 type Replica = {
   steps: AppliedUpdate[]
   parts: Set<string>
-  values: Map<string, Value>
   pending: Set<Operation>
 }
 
@@ -140,34 +139,27 @@ function collectStates(run: Run, laws: MergeLawsSpec): { parts: string; state: M
   const replicas = new Map(
     trace.plan.nodes.map((node): [string, Replica] => [
       node,
-      { steps: [], parts: new Set(), values: new Map(), pending: new Set() },
+      { steps: [], parts: new Set(), pending: new Set() },
     ]),
   )
   const states: { parts: string; state: MergeState }[] = []
   for (const event of trace.events) {
-    const replica = replicas.get(getNode(event) ?? '')
-    if (event.kind === 'learn') replica?.values.set(valueKey(event.value), event.value)
-    else if (event.kind === 'forget') replica?.values.delete(valueKey(event.value))
-    else if (event.kind === 'crash') replicas.delete(event.node)
+    if (event.kind === 'crash') replicas.delete(event.node)
     else if (event.kind === 'deliver' && !isClient(event.dest)) {
       const operation = byRequestId.get(event.message)
-      if (operation !== undefined) replica?.pending.add(operation)
+      if (operation !== undefined) replicas.get(event.dest)?.pending.add(operation)
     } else if (event.kind === 'deliver') {
       const operation = byReplyBody.get(index.sent[event.message]?.event.body)
-      const state = operation && recordUpdate(operation, event, replicas.get(operation.node), laws)
+      const state = operation && recordUpdate(run, operation, event, replicas.get(operation.node), laws)
       if (state !== undefined) states.push(state)
     }
   }
   return states
 }
 
-function getNode(event: TraceEvent): string | undefined {
-  if ('node' in event) return event.node
-  return event.kind === 'deliver' ? event.dest : undefined
-}
-
 /** Records an acknowledged update. Returns a snapshot unless other requests are still pending on the replica. */
 function recordUpdate(
+  run: Run,
   operation: Operation,
   ack: TraceEvent,
   replica: Replica | undefined,
@@ -179,7 +171,7 @@ function recordUpdate(
   const parts = laws.splitUpdate(request, reply.body)
   if (parts === undefined) return undefined
   for (const part of parts) replica.parts.add(part)
-  const visibleValues = [...replica.values.values()]
+  const visibleValues = run.replicas.valuesAt(node, ack)
   replica.steps.push({ description: laws.formatUpdate(request, reply.body), ack, visibleValues })
   if (replica.pending.size > 0) return undefined
   return {

@@ -1,5 +1,5 @@
 import { formatValue } from '../../../common/format.ts'
-import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
 import type { SetWorkload } from '../../../simulator/trace/replica-spec.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
@@ -25,7 +25,7 @@ export function checkReadsArePure({ trace, index }: Run, removals?: Map<Value, O
     if (event.kind === 'forget') {
       const removeRequests = removals?.get(event.value) ?? []
       if (removeRequests.some(({ invokedAt }) => invokedAt <= event.at)) continue
-      const learn = index.replicaState.get(valueKey(event.value))?.learned.get(event.node)
+      const learn = index.replicaState.get(event.value)?.learned.get(event.node)
       return fail({
         reason: 'value-disappeared',
         message: `${formatValue(event.value)} disappeared from ${event.node}'s reads. A node must keep the values that it has stored.`,
@@ -38,24 +38,13 @@ export function checkReadsArePure({ trace, index }: Run, removals?: Map<Value, O
 }
 
 /** Requires a client's read to match the state that the observer saw at the same moment. */
-export function checkReadsMatchState({ trace, index }: Run, { readType, valuesField }: SetWorkload): Finding {
-  const reads = new Map(
-    index.operations
-      .filter(({ request, reply }) => request.type === readType && reply !== undefined)
-      .map((operation) => [operation.sent.event.message, operation]),
-  )
-  const states = new Map(trace.plan.nodes.map((node) => [node, new Set<Value>()]))
-  for (const event of trace.events) {
-    if (event.kind === 'learn') states.get(event.node)?.add(event.value)
-    else if (event.kind === 'forget') states.get(event.node)?.delete(event.value)
-    else if (event.kind === 'start') states.get(event.node)?.clear()
-    else if (event.kind === 'deliver') {
-      const read = reads.get(event.message)
-      // Skip delayed replies, because the state may have changed in the meantime.
-      if (read?.reply?.at !== event.at) continue
-      const finding = compareRead(read, valuesField, states.get(event.dest) ?? new Set())
-      if (finding.kind === 'fails') return finding
-    }
+export function checkReadsMatchState(run: Run, { readType, valuesField }: SetWorkload): Finding {
+  for (const read of run.requests(readType)) {
+    // Skip delayed replies, because the state may have changed in the meantime.
+    const arrival = read.sent.deliveries.find(({ at }) => at === read.reply?.at)
+    if (arrival === undefined) continue
+    const finding = compareRead(read, valuesField, new Set(run.replicas.valuesAt(read.node, arrival)))
+    if (finding.kind === 'fails') return finding
   }
   return holds
 }

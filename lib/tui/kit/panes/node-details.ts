@@ -1,8 +1,7 @@
 import { describeAbsence } from '../../../analysis/propagation/absence.ts'
 import { hasReplicaState, type NetworkView } from '../../../analysis/propagation/network-view.ts'
-import { healthAt, presenceAt } from '../../../analysis/propagation/propagation.ts'
-import { findLongestWait, findPath } from '../../../analysis/propagation/route.ts'
-import type { ValueFlow } from '../../../analysis/propagation/value-flow.ts'
+import { healthAt, isOrigin, presenceAt } from '../../../analysis/propagation/propagation.ts'
+import { countHops, findLongestWait, findPath } from '../../../analysis/propagation/route.ts'
 import { compareReplicas } from '../../../analysis/replicas/compare.ts'
 import type { ComparedItem, Replica } from '../../../analysis/replicas/model.ts'
 import { abbreviateLine } from '../../../common/abbreviate.ts'
@@ -37,7 +36,7 @@ export function renderSelectedNode(viewer: RunViewerState, style: RenderOptions)
       'lacks',
       lacksSelected ? `${formatObserved(selected)}: ${describeAbsence(network, selected, node, at)}` : '',
     ],
-    ['route', formatRoute(flow, node, at, comparison?.model.isWriteOnce === true, style)],
+    ['route', formatRoute(viewer, comparison?.model.isWriteOnce === true, style)],
     // Only reads are observed, so the node may hold more, such as tombstones. A crashed node can't be read.
     [
       'reads',
@@ -72,18 +71,17 @@ export function formatNodeHeading(
 
 /** For example, "n1 → n2 → n5 · 2 hops". Empty unless the node got the value from another node. */
 function formatRoute(
-  flow: ValueFlow,
-  node: string,
-  at: number,
+  { network, flow, node, at }: RunViewerState,
   isTimed: boolean,
   { symbols }: RenderOptions,
 ): string {
   const { value } = flow
   const presence = value && presenceAt(value, node, at)
-  if (!presence?.hops) return ''
+  if (!presence || isOrigin(presence)) return ''
   const path = findPath(value, node, at)
-  const parts = [path.join(` ${symbols.arrows.right} `), pluralize(presence.hops, 'hop')]
-  if (isTimed && value?.written)
+  const hops = countHops(value, presence, network.trace.events)
+  const parts = [path.join(` ${symbols.arrows.right} `), pluralize(hops, 'hop')]
+  if (isTimed && value.written)
     parts.push(`${formatExactTime(presence.from - value.written.at)} after the write`)
   const wait = isTimed && findLongestWait(flow, path)
   if (wait) parts.push(`waited ${formatExactTime(wait.ms)} at ${wait.node}`)
@@ -118,7 +116,8 @@ function describeReplica(
 ): string {
   const arrival = entries.map((entry) => presenceAt(entry, node, at)).findLast(Boolean)
   const source =
-    arrival && `(${arrival.source ? `from ${arrival.source}` : 'local'}, ${formatExactTime(arrival.from)})`
+    arrival &&
+    `(${arrival.delivery ? `from ${arrival.delivery.src}` : 'local'}, ${formatExactTime(arrival.from)})`
   return [label, text && `= ${text}`, state === 'suspect' && 'suspected', detail, source]
     .filter(Boolean)
     .join(' ')

@@ -55,6 +55,6 @@ it("doesn't make a value a phantom by attributing it to an earlier message that 
     { operations: [broadcast(100, 'n1', 7)] },
   )
   const run = new Run({ ...trace, events: normalizeRealTimeEvents(trace.events, trace.plan, new Map()) })
-  expect(run.index.replicaState.get('7')?.learned.get('n2')?.at).toBe(60)
+  expect(run.index.replicaState.get(7)?.learned.get('n2')?.at).toBe(60)
   expect(checkNoPhantoms(run, workload).kind).toBe('holds')
 })
