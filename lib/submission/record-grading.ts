@@ -1,8 +1,12 @@
 import { UserError } from '../common/user-error.ts'
 import { tryRefreshTypes } from '../course/workspace/create.ts'
-import { appendLocalPass, type GradingAttempt } from '../course/workspace/journal.ts'
+import {
+  appendEntry,
+  appendLocalPass,
+  type GradingAttempt,
+  readAttempts,
+} from '../course/workspace/journal.ts'
 import type { UserSession } from '../course/workspace/learner.ts'
-import { readAttempts, recordAttempt } from '../course/workspace/record.ts'
 import type { TaskSubmission } from '../course/workspace/submission.ts'
 import type { GradeResult } from '../grading/grade/result.ts'
 import type { Report } from '../report/report.ts'
@@ -68,7 +72,7 @@ export function recordProgress(
   }
   if (reason === 'passes-again') return
   if (credit.kind === 'task-file') tryRefreshTypes(workspace)
-  if (!report.isStub) recordAttempt(workspace, attempt)
+  if (!report.isStub) appendEntry(workspace, { kind: 'attempt', ...attempt })
 }
 
 /** A `new-best` is the program's first pass, or one with more stars. `passes-again` only clears a failed attempt. */

@@ -2,7 +2,7 @@ import { copyFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
-import { recordAttempt } from '../../lib/course/workspace/record.ts'
+import { appendEntry } from '../../lib/course/workspace/journal.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import type { OwnComparison } from '../../lib/demos/compare/own-programs.ts'
 import { expectSuccess, expectUsageError, gradeAsJson, runJson } from './in-process.ts'
@@ -14,7 +14,14 @@ async function setUp() {
   const getFile = (task: string) => taskFilePath(workspace, requireTask(track, task, cwd))
   const solve = (task: string) => copyFileSync(programPath(task, 'solution.ts'), getFile(task))
   const markPassed = (task: string) =>
-    recordAttempt(workspace, { task, at: new Date(0).toISOString(), verdict: 'passed', stars: 0, seed: 1 })
+    appendEntry(workspace, {
+      kind: 'attempt',
+      task,
+      at: new Date(0).toISOString(),
+      verdict: 'passed',
+      stars: 0,
+      seed: 1,
+    })
   return { cwd, getFile, solve, markPassed }
 }
 

@@ -6,7 +6,7 @@ import { toCliFailure } from '../../lib/cli/process/failure.ts'
 import { decodeText } from '../../lib/common/decode-text.ts'
 import { loadConcepts } from '../../lib/course/study/concepts.ts'
 import { ContentError } from '../../lib/course/track/content-error.ts'
-import { findJournalDamage, journalPath, readJournal } from '../../lib/course/workspace/journal.ts'
+import { findJournalDamage, journalPath, syncAndReadJournal } from '../../lib/course/workspace/journal.ts'
 import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { createTempDir, track } from './workbench.ts'
 
@@ -28,7 +28,7 @@ it.each([
   ['a torn line', `{"kind":"att\n${entry}`, 1, { kind: 'invalid-lines', lines: [1] }],
 ])('reads and diagnoses a journal with %s', (_, content, entries, damage) => {
   const workspace = createJournal(content)
-  expect(readJournal(workspace)).toHaveLength(entries)
+  expect(syncAndReadJournal(workspace)).toHaveLength(entries)
   expect(findJournalDamage(journalPath(workspace))).toEqual(damage)
   expect(checkWorkspace(workspace.folder).kind).toBe(damage ? 'error' : 'ok')
 })
@@ -44,7 +44,7 @@ describe.each([
 
   it('is read in a journal that continues in UTF-8', () => {
     const workspace = createJournal(Buffer.concat([encode(entry), Buffer.from(`\n${second}`)]))
-    expect(readJournal(workspace)).toHaveLength(2)
+    expect(syncAndReadJournal(workspace)).toHaveLength(2)
     expect(findJournalDamage(journalPath(workspace))).toBeUndefined()
   })
 

@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { readAttempts, recordAttempt } from '../../lib/course/workspace/record.ts'
+import { appendEntry, readAttempts } from '../../lib/course/workspace/journal.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import { findCredit } from '../../lib/submission/other-languages.ts'
 import { task } from '../support/first-task.ts'
@@ -21,7 +21,7 @@ const workspaceIn = (cwd: string) => ({ folder: join(cwd, 'gossip-workspace') })
 it("keeps a pass in another language, and doesn't mistake the stub for that program", async () => {
   const cwd = await createDirWithWorkspace()
   const pass = { task: '1.1', at: '1', verdict: 'passed', stars: 0, seed: 1 }
-  recordAttempt(workspaceIn(cwd), { ...pass, program: './node', isPartial: true })
+  appendEntry(workspaceIn(cwd), { kind: 'attempt', ...pass, program: './node', isPartial: true })
   const { stdout } = await runWorkbench('grade 1.1 --json', { cwd })
   expect(JSON.parse(stdout).reports).toMatchObject([{ isStub: true, passedWith: './node' }])
   expect((await runJson('list', { cwd }))[0]).toMatchObject({

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { listStubVersions, readStub } from '../../lib/course/track/stubs.ts'
-import { recordAttempt } from '../../lib/course/workspace/record.ts'
+import { appendEntry } from '../../lib/course/workspace/journal.ts'
 import { readProgram } from '../support/program-files.ts'
 import { expectSuccess, runJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, track } from './workbench.ts'
@@ -54,7 +54,7 @@ it.each([
 ])('lists a stub with the attempts %j as %s', async (verdicts, status) => {
   const { cwd, workspace } = await setUp('export default function () {}')
   for (const verdict of verdicts)
-    recordAttempt(workspace, { task: '1.1', at: '', verdict, stars: 0, seed: 1 })
+    appendEntry(workspace, { kind: 'attempt', task: '1.1', at: '', verdict, stars: 0, seed: 1 })
   expect((await runJson('list', { cwd }))[0]).toMatchObject({ setback: 'failed' })
   await runWorkbench('reset 1.1', { cwd })
   expect((await runJson('list', { cwd }))[0]).toMatchObject({ status, setback: null })
@@ -63,7 +63,8 @@ it.each([
 
 it("lists a Go program's failure, although the task's file is a stub", async () => {
   const { cwd, workspace } = await setUp(oldStub)
-  recordAttempt(workspace, {
+  appendEntry(workspace, {
+    kind: 'attempt',
     task: '1.1',
     at: '',
     verdict: 'violated',

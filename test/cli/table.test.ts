@@ -1,7 +1,7 @@
 import { appendFileSync, copyFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { readJournal } from '../../lib/course/workspace/journal.ts'
+import { syncAndReadJournal } from '../../lib/course/workspace/journal.ts'
 import { expectSuccess, expectUsageError, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, programPath } from './workbench.ts'
 
@@ -20,7 +20,7 @@ it("runs the learner's program once it isn't the stub, and records nothing", asy
   copyFileSync(programPath('1.1', 'mistakes/never-forwards.ts'), path.join(cwd, learnerProgramPath))
   expect(await expectSuccess('table 1.1', { cwd })).toMatch(/your program.*✗.*grade 1\.1/s)
   expect(await expectSuccess('table 1.1 --reference', { cwd })).toMatch(/This is our solution\./)
-  expect(readJournal({ folder: path.join(cwd, 'gossip-workspace') })).toEqual([])
+  expect(syncAndReadJournal({ folder: path.join(cwd, 'gossip-workspace') })).toEqual([])
 })
 
 it('offers the last failed run, but only for the program that was graded', async () => {

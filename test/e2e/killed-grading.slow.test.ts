@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { beforeAll, expect, test } from 'vitest'
-import { readAttempts } from '../../lib/course/workspace/record.ts'
+import { readAttempts } from '../../lib/course/workspace/journal.ts'
 import { createRng } from '../../lib/simulator/random.ts'
 import {
   type CommandResult,

@@ -6,9 +6,13 @@ import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { checkWorkspace } from '../../lib/cli/commands/doctor/health-checks.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
-import { journalPath, localPassesPath } from '../../lib/course/workspace/journal.ts'
+import {
+  appendEntry,
+  journalPath,
+  localPassesPath,
+  readAttempts,
+} from '../../lib/course/workspace/journal.ts'
 import { loadLearner, summarizeProgress } from '../../lib/course/workspace/learner.ts'
-import { readAttempts, recordHint } from '../../lib/course/workspace/record.ts'
 import { resetTask } from '../../lib/course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../../lib/course/workspace/submission.ts'
 import { lastResultPath, taskFilePath } from '../../lib/course/workspace/workspace.ts'
@@ -45,7 +49,8 @@ function openMachine(folder: string) {
     grade,
     list,
     edit: () => appendFileSync(taskFilePath(workspace, task), 'console.log(1)\n'),
-    takeHint: () => recordHint(workspace, { task: task.number, at: date(), level: 1, id: 'a' }),
+    takeHint: () =>
+      appendEntry(workspace, { kind: 'hint', task: task.number, at: date(), level: 1, id: 'a' }),
     clone(name: string) {
       git(`clone . ../${name}`)
       return openMachine(join(folder, '..', name))

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
-import { readAttempts } from '../../lib/course/workspace/record.ts'
+import { readAttempts } from '../../lib/course/workspace/journal.ts'
 import { getWorkspaceSubmission } from '../../lib/course/workspace/submission.ts'
 import type { Report } from '../../lib/report/report.ts'
 import { type GradingTrigger, recordGrading } from '../../lib/submission/record-grading.ts'

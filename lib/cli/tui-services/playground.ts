@@ -8,8 +8,8 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
+import { appendEntry } from '../../course/workspace/journal.ts'
 import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
-import { recordChallenge } from '../../course/workspace/record.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
@@ -98,7 +98,7 @@ export function createPlaygroundServices(
       }
       saveAttack(workspace, id, plan, at)
       if (!getTaskProgress(readProgress(workspace), task).challenges?.includes(slug))
-        recordChallenge(workspace, { ...id, at, isWin: true })
+        appendEntry(workspace, { kind: 'challenge', ...id, at, isWin: true })
     },
     async save({ task, plan, file, isReference }) {
       const path = findUnusedPath(cwd, `play-${task.number}`)

@@ -15,10 +15,9 @@ import { readTaskHints } from '../../course/track/task-text.ts'
 import { hasOutdatedStub } from '../../course/workspace/create.ts'
 import { findEditor, noEditorMessage, openInEditor } from '../../course/workspace/editor.ts'
 import { isTaskStarted } from '../../course/workspace/is-task-started.ts'
-import { journalPath } from '../../course/workspace/journal.ts'
+import { appendEntry, journalPath } from '../../course/workspace/journal.ts'
 import { summarizeProgress } from '../../course/workspace/learner.ts'
 import { getTaskProgress, readPracticeHistory, readProgress } from '../../course/workspace/progress.ts'
-import { recordHint, recordRating, recordSolution } from '../../course/workspace/record.ts'
 import { findStartingPoint, resetTask } from '../../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { startWatching } from '../../course/workspace/watch.ts'
@@ -101,11 +100,11 @@ export function createServices(
         own: readFileSync(taskFilePath(workspace, task), 'utf8'),
         designs: readDesigns(task),
       }
-      recordSolution(workspace, { task: task.number, at: date() })
+      appendEntry(workspace, { kind: 'solution', task: task.number, at: date() })
       return solution
     },
     recordHint(task, { level, id }) {
-      recordHint(workspace, { task: task.number, at: date(), level, id })
+      appendEntry(workspace, { kind: 'hint', task: task.number, at: date(), level, id })
     },
     watch: startWatching,
     editorError: editor === undefined ? noEditorMessage : undefined,
@@ -200,7 +199,7 @@ function createStudyServices({ context, track, workspace, getSandbox }: ServiceS
       }
     },
     readPracticeHistory: () => readPracticeHistory(workspace),
-    recordRating: (rating) => recordRating(workspace, { ...rating, at: context.date() }),
+    recordRating: (rating) => appendEntry(workspace, { kind: 'rating', ...rating, at: context.date() }),
     async runGossip(gossip) {
       // The run blocks this thread. The loading screen has to be drawn first, and must get the keys pressed meanwhile.
       await waitUntilQuiet()

@@ -3,7 +3,7 @@ import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
 import { isTaskStarted } from './is-task-started.ts'
-import { type JournalEntry, readJournal } from './journal.ts'
+import { type JournalEntry, syncAndReadJournal } from './journal.ts'
 import { loadLearner, summarizeProgress } from './learner.ts'
 import { getTaskProgress } from './progress.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
@@ -26,7 +26,7 @@ export function findUnfinishedTask(track: Track, workspace: Workspace | undefine
 }
 
 function findLastActiveTask(track: Track, workspace: Workspace): Task | undefined {
-  const entries = readJournal(workspace)
+  const entries = syncAndReadJournal(workspace)
   const activity = allTasks(track).flatMap((task) => {
     const editTime = readEditTime(workspace, task)
     const isStub = editTime === undefined

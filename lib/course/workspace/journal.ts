@@ -15,13 +15,15 @@ import { writeFileAtomic } from './write-file-atomic.ts'
  */
 
 /** One line of the journal. `at` is an ISO 8601 timestamp and `task` is a task number such as "1.1". */
-export type JournalEntry = TaskEntry | ({ kind: 'rating' } & QuestionRated)
+export type JournalEntry = TaskEntry | ({ kind: 'rating'; at: string } & Rating)
 
 export type TaskEntry =
   | ({ kind: 'attempt' } & GradingAttempt)
-  | ({ kind: 'hint' } & HintSeen)
-  | ({ kind: 'solution' } & SolutionSeen)
-  | ({ kind: 'challenge' | 'repair' } & ChallengeSolved)
+  /** Up to 2.0.0, an entry had no `id`. Its `level` now belongs to a different hint, so it marks none as seen. */
+  | { kind: 'hint'; task: string; at: string; level: number; id?: string | undefined }
+  | { kind: 'solution'; task: string; at: string }
+  /** A `challenge` entry without `isWin` may be a failed repair, so it cancels an earlier `repair` entry. */
+  | { kind: 'challenge' | 'repair'; task: string; at: string; slug: string; isWin?: boolean | undefined }
 
 export type GradingAttempt = {
   task: string
@@ -35,17 +37,10 @@ export type GradingAttempt = {
   isPartial?: boolean | undefined
 }
 
-/** Up to 2.0.0, an entry had no `id`. Its `level` now belongs to a different hint, so it marks none as seen. */
-export type HintSeen = { task: string; at: string; level: number; id?: string | undefined }
-
-/** A `challenge` entry without `isWin` may be a failed repair, so it cancels an earlier `repair` entry. */
-export type ChallengeSolved = { task: string; at: string; slug: string; isWin?: boolean | undefined }
-
-export type SolutionSeen = { task: string; at: string }
-
-export type QuestionRated = Rating & { at: string }
-
-/** Also restores any local passes that the journal lacks, so that they reach a clone. The file is changing anyway. */
+/**
+ * Durably records an entry, or throws a UserError. Also restores any local passes that the journal lacks, so that they
+ * reach a clone. The file is changing anyway.
+ */
 export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
   const path = journalPath(workspace)
   const local = readLocalPasses(workspace)
@@ -95,13 +90,20 @@ function assertRoomFor(workspace: Workspace, path: string, text: string): void {
  * Returns the journal's entries and the local passes, oldest first: a Git merge can reorder lines. Also copies the passes
  * that came from a clone, a pull or an earlier release, before Git can take them away.
  */
-export function readJournal(workspace: Workspace): readonly JournalEntry[] {
+export function syncAndReadJournal(workspace: Workspace): readonly JournalEntry[] {
   const journal = readLog(journalPath(workspace))
   const local = readLocalPasses(workspace)
   const missing = listMissingPasses(journal, local)
   if (missing.length > 0) ignoreDiskErrors(() => appendLines(workspace, localPassesPath(workspace), missing))
   const entries = [...new Map([...journal, ...local]).values()]
   return entries.sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at))
+}
+
+/** Returns a task's attempts, oldest first. */
+export function readAttempts(workspace: Workspace, task: string): GradingAttempt[] {
+  return syncAndReadJournal(workspace).flatMap((entry) =>
+    entry.kind === 'attempt' && entry.task === task ? [entry] : [],
+  )
 }
 
 /** A file's entries, keyed by their lines. */

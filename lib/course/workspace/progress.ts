@@ -1,7 +1,7 @@
 import type { PracticeHistory } from '../study/practice-order.ts'
 import type { Task } from '../track/task.ts'
 import { countTaskStars } from '../track/task-sections.ts'
-import { type JournalEntry, readJournal, type TaskEntry } from './journal.ts'
+import { type JournalEntry, syncAndReadJournal, type TaskEntry } from './journal.ts'
 import type { Workspace } from './workspace.ts'
 
 /** By task number. Omits tasks with no activity. */
@@ -39,11 +39,11 @@ export type TaskProgress = {
 }
 
 export function readProgress(workspace: Workspace): Progress {
-  return computeProgress(readJournal(workspace))
+  return computeProgress(syncAndReadJournal(workspace))
 }
 
 export function readPracticeHistory(workspace: Workspace): PracticeHistory {
-  const entries = readJournal(workspace)
+  const entries = syncAndReadJournal(workspace)
   const passed = [...computeProgress(entries)].filter(([, { status }]) => status === 'passed')
   return {
     ratings: new Map(entries.filter((entry) => entry.kind === 'rating').map((entry) => [entry.id, entry])),

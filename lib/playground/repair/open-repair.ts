@@ -1,9 +1,9 @@
 import { UserError } from '../../common/user-error.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
+import { appendEntry } from '../../course/workspace/journal.ts'
 import { checkProgramFile } from '../../course/workspace/program-file.ts'
 import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
-import { recordChallenge } from '../../course/workspace/record.ts'
 import { ensureRepairFile, repairFilePath } from '../../course/workspace/repair-file.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'
 import type { Challenge } from '../../rules/grader/challenge.ts'
@@ -79,5 +79,5 @@ export function recordRepair(
   if (isAfterSave && !isRepaired) return
   const { repairs = [] } = getTaskProgress(readProgress(workspace), task)
   if (isRepaired !== repairs.includes(slug))
-    recordChallenge(workspace, { task: task.number, at, slug }, isRepaired ? 'repair' : 'challenge')
+    appendEntry(workspace, { kind: isRepaired ? 'repair' : 'challenge', task: task.number, at, slug })
 }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { readAttempts } from '../../../lib/course/workspace/record.ts'
+import { readAttempts } from '../../../lib/course/workspace/journal.ts'
 import { isWindows } from '../../support/platform.ts'
 import {
   createDirWithWorkspace,

@@ -10,9 +10,8 @@ import {
   startSitting,
   wasMissedLastTime,
 } from '../../../lib/course/study/sitting.ts'
-import { findJournalDamage, journalPath } from '../../../lib/course/workspace/journal.ts'
+import { appendEntry, findJournalDamage, journalPath } from '../../../lib/course/workspace/journal.ts'
 import { readPracticeHistory, readProgress } from '../../../lib/course/workspace/progress.ts'
-import { recordAttempt, recordRating } from '../../../lib/course/workspace/record.ts'
 import { createDirWithWorkspace, track } from '../../cli/workbench.ts'
 import { createQuestion } from './questions.ts'
 
@@ -80,7 +79,7 @@ it('remembers the points that were missed last time, even if an upgrade moves th
   }
   // The learner goes back and corrects a tick, which leaves the question missed.
   const { ratings } = play([next, tick(0), next, { kind: 'skip', by: -1 }, next, tick(0, 2)])
-  for (const rating of ratings) recordRating(workspace, { ...rating, at: '2026' })
+  for (const rating of ratings) appendEntry(workspace, { kind: 'rating', ...rating, at: '2026' })
   expect(listReminders([first, second, third])).toEqual([second])
   expect(listReminders([second, 'It is new.', first])).toEqual([second])
 })
@@ -113,8 +112,8 @@ it('sends the learner back to each task and challenge of a missed question once'
 
 it("orders questions by the journal's latest ratings and passes", async () => {
   const workspace = { folder: join(await createDirWithWorkspace(), 'gossip-workspace') }
-  recordAttempt(workspace, { task: '2.1', at: '', verdict: 'passed', stars: 0, seed: 1 })
-  recordAttempt(workspace, { task: '1.1', at: '', verdict: 'violated', stars: 0, seed: 1 })
+  appendEntry(workspace, { kind: 'attempt', task: '2.1', at: '', verdict: 'passed', stars: 0, seed: 1 })
+  appendEntry(workspace, { kind: 'attempt', task: '1.1', at: '', verdict: 'violated', stars: 0, seed: 1 })
   // Out of order, as after a Git merge.
   for (const [id, day, isKnown] of [
     ['learned', 6, true],
@@ -125,7 +124,7 @@ it("orders questions by the journal's latest ratings and passes", async () => {
     ['known', 3, true],
     ['no longer asked', 1, false],
   ] as const)
-    recordRating(workspace, { id, at: `2026-01-0${day}T00:00:00.000Z`, isKnown })
+    appendEntry(workspace, { kind: 'rating', id, at: `2026-01-0${day}T00:00:00.000Z`, isKnown })
   appendFileSync(journalPath(workspace), '{"kind":"rating","id":"known","at":"2027"}\n')
 
   const expected = ['missed', 'forgotten', 'prepared', 'unprepared', 'known', 'learned']

@@ -7,7 +7,6 @@ import { createWorkspace } from '../../../lib/course/workspace/create.ts'
 import { toDiskError } from '../../../lib/course/workspace/disk-error.ts'
 import { appendEntry } from '../../../lib/course/workspace/journal.ts'
 import { probeSaving } from '../../../lib/course/workspace/probe-saving.ts'
-import { recordAttempt } from '../../../lib/course/workspace/record.ts'
 import { resetTask } from '../../../lib/course/workspace/reset.ts'
 import { readRun, saveRun } from '../../../lib/course/workspace/runs.ts'
 import { getWorkspaceSubmission } from '../../../lib/course/workspace/submission.ts'
@@ -28,7 +27,9 @@ describe('file system errors become UserErrors', () => {
 
   it('when the journal is a folder', ({ workspace }) => {
     mkdirSync(statePath(workspace, 'attempts.jsonl'))
-    expect(catchUserError(() => recordAttempt(workspace, attempt)).code).toBe('not-a-file')
+    expect(catchUserError(() => appendEntry(workspace, { kind: 'attempt', ...attempt })).code).toBe(
+      'not-a-file',
+    )
   })
 
   it('when the learner’s file is a folder', ({ workspace, firstTask }) => {
@@ -45,7 +46,9 @@ describe('file system errors become UserErrors', () => {
 
   it('when the workspace was moved, without recreating it', ({ workspace, firstTask }) => {
     renameSync(workspace.folder, `${workspace.folder}-moved`)
-    expect(catchUserError(() => recordAttempt(workspace, attempt)).code).toBe('workspace-gone')
+    expect(catchUserError(() => appendEntry(workspace, { kind: 'attempt', ...attempt })).code).toBe(
+      'workspace-gone',
+    )
     expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('workspace-gone')
     expect(catchUserError(() => getWorkspaceSubmission(firstTask, workspace)).code).toBe('workspace-gone')
     expect(existsSync(workspace.folder)).toBe(false)
@@ -68,7 +71,9 @@ describe('file system errors become UserErrors', () => {
       const error = catchUserError(() => createWorkspace(join(locked, 'mine'), track, { types }))
       expect(error).toMatchObject({ code: 'no-permission', exitCode: 3 })
       expect(error.message).toContain(join(locked, 'mine'))
-      expect(catchUserError(() => recordAttempt(workspace, attempt)).code).toBe('no-permission')
+      expect(catchUserError(() => appendEntry(workspace, { kind: 'attempt', ...attempt })).code).toBe(
+        'no-permission',
+      )
       expect(catchUserError(() => saveRun(workspace, 'a', {})).code).toBe('no-permission')
     })
   })
@@ -99,7 +104,9 @@ describe('file system errors become UserErrors', () => {
 describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
   it("doesn't leave an empty journal after the first entry fails", ({ workspace }) => {
     symlinkSync('/dev/full', statePath(workspace, 'tmp', `${process.pid}-attempts.jsonl`))
-    expect(catchUserError(() => recordAttempt(workspace, attempt)).code).toBe('disk-full')
+    expect(catchUserError(() => appendEntry(workspace, { kind: 'attempt', ...attempt })).code).toBe(
+      'disk-full',
+    )
     expect(existsSync(statePath(workspace, 'attempts.jsonl'))).toBe(false)
   })
 
@@ -122,7 +129,7 @@ describe('probeSaving', () => {
   it.skipIf(isWindows).for(['.', 'attempts.jsonl', 'runs', 'tmp'])(
     'fails if only %s is read-only',
     (locked, { root, workspace }) => {
-      recordAttempt(workspace, attempt)
+      appendEntry(workspace, { kind: 'attempt', ...attempt })
       saveRun(workspace, 'a', {})
       for (const name of ['.', 'attempts.jsonl', 'runs', 'tmp']) chmodSync(statePath(workspace, name), 0o777)
       const probe = () => runUnprivileged(root, () => probeSaving(workspace))

@@ -1,13 +1,7 @@
 import { appendFileSync } from 'node:fs'
 import { describe, expect } from 'vitest'
-import { journalPath } from '../../../lib/course/workspace/journal.ts'
+import { appendEntry, journalPath, readAttempts } from '../../../lib/course/workspace/journal.ts'
 import { getTaskProgress, readProgress } from '../../../lib/course/workspace/progress.ts'
-import {
-  readAttempts,
-  recordAttempt,
-  recordHint,
-  recordSolution,
-} from '../../../lib/course/workspace/record.ts'
 import { it } from './fixture.ts'
 
 const failed = { task: '1.1', at: '2026-01-01T10:00:00Z', verdict: 'violated', stars: 0, seed: 7 }
@@ -15,10 +9,16 @@ const passed = { task: '1.1', at: '2026-01-01T11:00:00Z', verdict: 'passed', sta
 
 describe('recording progress', () => {
   it('persists attempts, hints and solution views', ({ workspace, firstTask }) => {
-    recordAttempt(workspace, failed)
-    recordHint(workspace, { task: '1.1', at: '2026-01-01T10:30:00Z', level: 1, id: 'Reads/nudge' })
-    recordSolution(workspace, { task: '1.1', at: '2026-01-01T10:45:00Z' })
-    recordAttempt(workspace, passed)
+    appendEntry(workspace, { kind: 'attempt', ...failed })
+    appendEntry(workspace, {
+      kind: 'hint',
+      task: '1.1',
+      at: '2026-01-01T10:30:00Z',
+      level: 1,
+      id: 'Reads/nudge',
+    })
+    appendEntry(workspace, { kind: 'solution', task: '1.1', at: '2026-01-01T10:45:00Z' })
+    appendEntry(workspace, { kind: 'attempt', ...passed })
     expect(getTaskProgress(readProgress(workspace), firstTask)).toEqual({
       status: 'passed',
       hasFilePassed: true,
@@ -30,9 +30,9 @@ describe('recording progress', () => {
   })
 
   it('lists a task’s attempts, oldest first', ({ workspace }) => {
-    recordAttempt(workspace, failed)
-    recordAttempt(workspace, { ...passed, task: '2.1' })
-    recordAttempt(workspace, passed)
+    appendEntry(workspace, { kind: 'attempt', ...failed })
+    appendEntry(workspace, { kind: 'attempt', ...passed, task: '2.1' })
+    appendEntry(workspace, { kind: 'attempt', ...passed })
     expect(readAttempts(workspace, '1.1')).toMatchObject([failed, passed])
   })
 
@@ -44,9 +44,9 @@ describe('recording progress', () => {
 
 describe('the journal', () => {
   it('skips a torn line and appends on a new line', ({ workspace }) => {
-    recordAttempt(workspace, failed)
+    appendEntry(workspace, { kind: 'attempt', ...failed })
     appendFileSync(journalPath(workspace), '{"kind":"attempt","task":"1.1","at":"2026')
-    recordAttempt(workspace, passed)
+    appendEntry(workspace, { kind: 'attempt', ...passed })
     expect(readAttempts(workspace, '1.1')).toMatchObject([failed, passed])
     expect(readProgress(workspace).get('1.1')?.attempts).toBe(2)
   })
@@ -60,7 +60,7 @@ describe('the journal', () => {
     '{"kind":"future-kind","task":"1.1","at":"x"}',
   ])('skips an unrecognized line: %s', (line, { workspace }) => {
     appendFileSync(journalPath(workspace), `${line}\n`)
-    recordAttempt(workspace, passed)
+    appendEntry(workspace, { kind: 'attempt', ...passed })
     expect([...readProgress(workspace)]).toEqual([
       [
         '1.1',

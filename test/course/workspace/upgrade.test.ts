@@ -2,10 +2,10 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
+import { appendEntry } from '../../../lib/course/workspace/journal.ts'
 import { inspectLink } from '../../../lib/course/workspace/link.ts'
 import { declareLink } from '../../../lib/course/workspace/npm-manifest.ts'
 import { readProgress } from '../../../lib/course/workspace/progress.ts'
-import { recordAttempt, recordChallenge } from '../../../lib/course/workspace/record.ts'
 import { tryUpgradeWorkspace, upgradeWorkspace } from '../../../lib/course/workspace/upgrade.ts'
 import { npm } from '../../package/npm.ts'
 import { addFiles, createTempFolder } from '../track/exercises.ts'
@@ -95,16 +95,16 @@ it.for([
   git('branch', 'late')
 
   upgradeWorkspace(workspace, createTempFolder(dist))
-  recordAttempt(workspace, cherryPicked)
-  recordAttempt(workspace, { ...onDay(2), verdict: 'violated', stars: 0, seed: 1 })
-  recordChallenge(workspace, { ...onDay(3), slug: 'a' }, 'repair')
+  appendEntry(workspace, { kind: 'attempt', ...cherryPicked })
+  appendEntry(workspace, { kind: 'attempt', ...onDay(2), verdict: 'violated', stars: 0, seed: 1 })
+  appendEntry(workspace, { kind: 'repair', ...onDay(3), slug: 'a' })
   commit()
 
   git('checkout', 'late')
   upgradeWorkspace(workspace, createTempFolder(dist))
-  recordAttempt(workspace, { ...onDay(4), verdict: 'passed', stars: 1, seed: 1 })
-  recordChallenge(workspace, { ...onDay(5), slug: 'a', isWin: true })
-  recordAttempt(workspace, cherryPicked)
+  appendEntry(workspace, { kind: 'attempt', ...onDay(4), verdict: 'passed', stars: 1, seed: 1 })
+  appendEntry(workspace, { kind: 'challenge', ...onDay(5), slug: 'a', isWin: true })
+  appendEntry(workspace, { kind: 'attempt', ...cherryPicked })
   commit()
 
   git('checkout', into)

@@ -1,5 +1,5 @@
 import { writeSync } from 'node:fs'
-import { recordAttempt, recordHint } from '../../../lib/course/workspace/record.ts'
+import { appendEntry } from '../../../lib/course/workspace/journal.ts'
 import { saveRun } from '../../../lib/course/workspace/runs.ts'
 
 /*
@@ -14,7 +14,8 @@ const trace = { events: Array.from({ length: 5_000 }, (_, id) => ({ id, at, kind
 
 for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
   saveRun(workspace, `run-${seed % 5}`, trace)
-  recordAttempt(workspace, {
+  appendEntry(workspace, {
+    kind: 'attempt',
     task: '1.1',
     at,
     verdict: seed % 3 === 0 ? 'passed' : 'violated',
@@ -22,5 +23,5 @@ for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
     seed,
   })
   writeSync(1, `${seed}\n`)
-  recordHint(workspace, { task: '1.1', at, level: 1 })
+  appendEntry(workspace, { kind: 'hint', task: '1.1', at, level: 1 })
 }

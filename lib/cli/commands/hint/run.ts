@@ -4,9 +4,9 @@ import { resolveTask } from '../../../course/track/resolve-task.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { formatHintTitle, type Hint, readTaskHints } from '../../../course/track/task-text.ts'
 import { isTaskStarted } from '../../../course/workspace/is-task-started.ts'
+import { appendEntry } from '../../../course/workspace/journal.ts'
 import { findLearner, type Learner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
-import { recordHint } from '../../../course/workspace/record.ts'
 import { renderMarkdown } from '../../../render/format/markdown.ts'
 import { wrap, wrapIndented } from '../../../render/format/text.ts'
 import { type CheckResult, listDataFailures, listFailuresAndMissedStars } from '../../../report/report.ts'
@@ -27,7 +27,7 @@ export async function run(invocation: HintInvocation): Promise<number> {
     : [showOneHint(task, hints, learner, invocation)]
   if (learner !== undefined) {
     for (const { level, id } of shown)
-      recordHint(learner.workspace, { task: task.number, at: context.date(), level, id })
+      appendEntry(learner.workspace, { kind: 'hint', task: task.number, at: context.date(), level, id })
   }
   return 0
 }

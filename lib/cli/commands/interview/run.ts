@@ -11,8 +11,8 @@ import {
   type Rating,
 } from '../../../course/study/practice-order.ts'
 import { locateWorkspace } from '../../../course/workspace/find.ts'
+import { appendEntry } from '../../../course/workspace/journal.ts'
 import { readPracticeHistory } from '../../../course/workspace/progress.ts'
-import { recordRating } from '../../../course/workspace/record.ts'
 import { renderQuestionRow, renderQuestionWithAnswers } from '../../../render/study/interview-text.ts'
 import { renderByPart } from '../../../render/study/study-entries.ts'
 import { toShuffled } from '../../../rules/scenarios/sampling.ts'
@@ -43,7 +43,8 @@ export async function run(invocation: InterviewInvocation): Promise<number> {
     const { runSittings } = await import('./practice.ts')
     const history = options.practice ? readHistory() : emptyHistory
     const questions = options.practice ? orderForPractice(selected, history) : selected
-    const save = (rating: Rating) => workspace && recordRating(workspace, { ...rating, at: context.date() })
+    const save = (rating: Rating) =>
+      workspace && appendEntry(workspace, { kind: 'rating', ...rating, at: context.date() })
     if (options.practice && !workspace)
       context.notify(
         "There's no workspace here, so your ratings won't be saved.\nTo create one, run `npx workbench start`.\n",

@@ -4,9 +4,9 @@ import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { readDesigns, type SolutionDesign } from '../../../course/track/solutions.ts'
 import type { Task } from '../../../course/track/task.ts'
+import { appendEntry } from '../../../course/workspace/journal.ts'
 import { findLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
-import { recordSolution } from '../../../course/workspace/record.ts'
 import { highlightTypeScript } from '../../../render/format/highlight.ts'
 import { formatDesignRows } from '../../../render/wording/design-rows.ts'
 import type { SolutionInvocation } from './command.ts'
@@ -40,7 +40,7 @@ export async function run({
     context.notify(['', 'Other designs:', ...rows, `Read one: ${command}`].join('\n'))
   }
   if (learner !== undefined) {
-    recordSolution(learner.workspace, { task: task.number, at: context.date() })
+    appendEntry(learner.workspace, { kind: 'solution', task: task.number, at: context.date() })
   }
   return 0
 }

@@ -1,9 +1,9 @@
 import { loadTrack } from '../../../course/track/load.ts'
 import { listSeenHints } from '../../../course/track/next-hint.ts'
 import { readTaskHints } from '../../../course/track/task-text.ts'
+import { readAttempts } from '../../../course/workspace/journal.ts'
 import { buildTrackEntries, type Learner, requireLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
-import { readAttempts } from '../../../course/workspace/record.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
 import {
   formatInlineCommand,

@@ -5,8 +5,8 @@ import { createServices } from '../../../../lib/cli/tui-services/services.ts'
 import { loadTrack } from '../../../../lib/course/track/load.ts'
 import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
 import { solutionFile, solutionsFolder } from '../../../../lib/course/track/solutions.ts'
+import { appendEntry } from '../../../../lib/course/workspace/journal.ts'
 import { getTaskProgress, readProgress } from '../../../../lib/course/workspace/progress.ts'
-import { recordAttempt } from '../../../../lib/course/workspace/record.ts'
 import { ensureRepairFile } from '../../../../lib/course/workspace/repair-file.ts'
 import { taskFilePath } from '../../../../lib/course/workspace/workspace.ts'
 import { showScreen } from '../../../../lib/tui/app/screens.ts'
@@ -67,7 +67,7 @@ async function openChallenge(name: string, { isScreenReader = false, program = '
   const cwd = await createDirWithWorkspace()
   const workspace = { folder: path.join(cwd, 'gossip-workspace') }
   copyFileSync(path.join(solutionsFolder(task), program), taskFilePath(workspace, task))
-  recordAttempt(workspace, { task: task.number, at: '', verdict: 'passed', stars: 0, seed: 1 })
+  appendEntry(workspace, { kind: 'attempt', task: task.number, at: '', verdict: 'passed', stars: 0, seed: 1 })
   const clock = manualClock()
   const { context } = createCapturingContext(cwd, { EDITOR: 'true' }, onTestFinished)
   const app = await renderApp(

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import { readAttempts } from '../../../../../lib/course/workspace/record.ts'
+import { readAttempts } from '../../../../../lib/course/workspace/journal.ts'
 import { go, hasGoToolchain } from '../../../../../lib/runtime/build/go-build.ts'
 import { findExecutable } from '../../../../../lib/runtime/process/find-executable.ts'
 import { listProcessTree } from '../../../../../lib/runtime/process/process-tree.ts'
