@@ -15,3 +15,13 @@ export class UserError extends Error {
     this.exitCode = exitCode
   }
 }
+
+/** Runs an optional step, and returns undefined if it throws a UserError. Any other error is a bug, so it's rethrown. */
+export function ignoreUserError<Result>(action: () => Result): Result | undefined {
+  try {
+    return action()
+  } catch (error) {
+    if (error instanceof UserError) return undefined
+    throw error
+  }
+}

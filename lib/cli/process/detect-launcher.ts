@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
-import { UserError } from '../../common/user-error.ts'
+import { ignoreUserError } from '../../common/user-error.ts'
 import { defaultLauncher } from '../../course/launcher.ts'
 import { inspectLink } from '../../course/workspace/link.ts'
 import { listAncestors } from '../../course/workspace/paths.ts'
@@ -35,17 +35,9 @@ export function detectLauncher(entry: string, cwd: string, env: NodeJS.ProcessEn
   const findOnPath = (name: string) => userPath.find((folder) => existsSync(join(folder, name)))
   const bin = findOnPath('gossip-workbench')
   if (bin && (isOurs(join(bin, 'gossip-workbench')) || hasPackage(bin))) return 'gossip-workbench'
-  if (install && isLinked(install, root)) return defaultLauncher
+  const link = install && ignoreUserError(() => inspectLink({ folder: install }, root))
+  if (link === 'linked') return defaultLauncher
 
   if (isWindows) return `node "${script}"`
   return [findOnPath('node') ? 'node' : process.execPath, script].map((word) => quoteForShell(word)).join(' ')
-}
-
-function isLinked(folder: string, installation: string): boolean {
-  try {
-    return inspectLink({ folder }, installation) === 'linked'
-  } catch (error) {
-    if (error instanceof UserError) return false
-    throw error
-  }
 }

@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { UserError } from '../../common/user-error.ts'
+import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import { readCourseFile } from '../installation/build-guard.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { findPackageRoot } from '../track/root.ts'
@@ -106,9 +106,6 @@ function writeDeclarations(workspace: Workspace, name: string, text: string): vo
 
 /** Updates the type declarations and their guide to this release. Grading doesn't need them, so a failed write is ignored. */
 export function tryRefreshTypes(workspace: Workspace): void {
-  try {
-    refreshTypes(workspace, join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts'))
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error
-  }
+  const source = join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts')
+  ignoreUserError(() => refreshTypes(workspace, source))
 }

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs'
-import { UserError } from '../../common/user-error.ts'
+import { ignoreUserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
 import { isTaskStarted } from './is-task-started.ts'
@@ -28,7 +28,8 @@ export function findUnfinishedTask(track: Track, workspace: Workspace | undefine
 function findLastActiveTask(track: Track, workspace: Workspace): Task | undefined {
   const entries = syncAndReadJournal(workspace)
   const activity = allTasks(track).flatMap((task) => {
-    const editTime = readEditTime(workspace, task)
+    // One unreadable file must not block the other tasks.
+    const editTime = ignoreUserError(() => readEditTime(workspace, task))
     const isStub = editTime === undefined
     const last = entries.findLast((entry) => isWorkOn(task, entry, isStub))
     const times = [last && Date.parse(last.at), editTime]
@@ -46,11 +47,5 @@ function isWorkOn(task: Task, entry: JournalEntry, isStub: boolean): boolean {
 }
 
 function readEditTime(workspace: Workspace, task: Task): number | undefined {
-  try {
-    return isTaskStarted(workspace, task) ? statSync(taskFilePath(workspace, task)).mtimeMs : undefined
-  } catch (error) {
-    // One unreadable file must not block the other tasks.
-    if (error instanceof UserError) return undefined
-    throw error
-  }
+  return isTaskStarted(workspace, task) ? statSync(taskFilePath(workspace, task)).mtimeMs : undefined
 }

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, fstatSync, fsyncSync, openSync, readSync, rmSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { detectEncoding } from '../../common/decode-text.ts'
-import { UserError } from '../../common/user-error.ts'
+import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import type { Rating } from '../study/practice-order.ts'
 import { createDiskFullError, readIfExists, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
@@ -94,7 +94,7 @@ export function syncAndReadJournal(workspace: Workspace): readonly JournalEntry[
   const journal = readLog(journalPath(workspace))
   const local = readLocalPasses(workspace)
   const missing = listMissingPasses(journal, local)
-  if (missing.length > 0) ignoreDiskErrors(() => appendLines(workspace, localPassesPath(workspace), missing))
+  if (missing.length > 0) ignoreUserError(() => appendLines(workspace, localPassesPath(workspace), missing))
   const entries = [...new Map([...journal, ...local]).values()]
   return entries.sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at))
 }
@@ -133,18 +133,9 @@ function listMissingPasses(source: Log, target: Log): string[] {
   return passes.map(([line]) => line).filter((line) => !target.has(line))
 }
 
-function readLocalPasses(workspace: Workspace): Log {
-  return ignoreDiskErrors(() => readLog(localPassesPath(workspace))) ?? new Map()
-}
-
 /** The journal still works if the local passes don't. The next pass reports the problem, and so does `doctor`. */
-function ignoreDiskErrors<T>(action: () => T): T | undefined {
-  try {
-    return action()
-  } catch (error) {
-    if (error instanceof UserError) return undefined
-    throw error
-  }
+function readLocalPasses(workspace: Workspace): Log {
+  return ignoreUserError(() => readLog(localPassesPath(workspace))) ?? new Map()
 }
 
 /** `lines` are line numbers, starting at 1. */

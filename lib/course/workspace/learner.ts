@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { UserError } from '../../common/user-error.ts'
+import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import type { Task } from '../track/task.ts'
 import { locateWorkspace } from './find.ts'
 import { isTaskStarted } from './is-task-started.ts'
@@ -56,7 +56,9 @@ export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
 
 export function summarizeProgress(learner: Learner | undefined, task: Task) {
   const recorded = getTaskProgress(learner?.progress, task)
-  const { status, setback } = learner ? reconcileWithFile(recorded, learner.workspace, task) : recorded
+  // One unreadable file must not block the other tasks.
+  const reconciled = learner && ignoreUserError(() => reconcileWithFile(recorded, learner.workspace, task))
+  const { status, setback } = reconciled ?? recorded
   const { isPartial, challenges, repairs } = recorded
   return { status, setback, isPartial, challenges, repairs, stars: countEarnedStars(learner?.progress, task) }
 }
@@ -69,15 +71,10 @@ function reconcileWithFile(recorded: TaskProgress, workspace: Workspace, task: T
   const { status, setback, failedWith } = recorded
   const hasFileFailed = setback !== undefined && failedWith === undefined
   const mayHaveFailedSave = status !== 'passed' && existsSync(lastResultPath(workspace, task))
-  try {
-    if (hasFileFailed && existsSync(taskFilePath(workspace, task)) && !isTaskStarted(workspace, task))
-      return { ...recorded, status: status === 'passed' ? 'passed' : 'new', setback: undefined }
-    if (mayHaveFailedSave && isTaskStarted(workspace, task))
-      return { ...recorded, status: 'started', setback: readSavedSetback(workspace, task) ?? setback }
-  } catch (error) {
-    // One unreadable file must not block the other tasks.
-    if (!(error instanceof UserError)) throw error
-  }
+  if (hasFileFailed && existsSync(taskFilePath(workspace, task)) && !isTaskStarted(workspace, task))
+    return { ...recorded, status: status === 'passed' ? 'passed' : 'new', setback: undefined }
+  if (mayHaveFailedSave && isTaskStarted(workspace, task))
+    return { ...recorded, status: 'started', setback: readSavedSetback(workspace, task) ?? setback }
   return recorded
 }
 

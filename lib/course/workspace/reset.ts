@@ -1,6 +1,6 @@
 import { constants, copyFileSync, readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { UserError } from '../../common/user-error.ts'
+import { ignoreUserError, UserError } from '../../common/user-error.ts'
 import { readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
@@ -24,14 +24,11 @@ export function resetTask(
 
 /** While `task` is untouched, returns the task that its lesson starts from, if the learner has started that one. */
 export function findStartingPoint(workspace: Workspace, task: Task, tasks: Task[]): Task | undefined {
-  try {
+  // This is only a suggestion, so an unreadable file must not keep the learner from reading the task.
+  return ignoreUserError(() => {
     if (isTaskStarted(workspace, task)) return undefined
     return tasks.find((other) => other.number === task.startsFrom && isTaskStarted(workspace, other))
-  } catch (error) {
-    // This is only a suggestion, so an unreadable file must not keep the learner from reading the task.
-    if (error instanceof UserError) return undefined
-    throw error
-  }
+  })
 }
 
 /** Returns the learner's program for `from`, with the imports and types that it needs in the file of `to`. */

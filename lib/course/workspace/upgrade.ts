@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { UserError } from '../../common/user-error.ts'
+import { ignoreUserError } from '../../common/user-error.ts'
 import { linkWorkspace } from './link.ts'
 import { statePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -26,9 +26,5 @@ export function upgradeWorkspace(workspace: Workspace, installation: string): vo
 /** For commands that also work in a read-only workspace. `doctor` reports a link that stays broken. */
 export function tryUpgradeWorkspace(workspace: Workspace, installation: string): void {
   if (workspace.isShared) return
-  try {
-    upgradeWorkspace(workspace, installation)
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error
-  }
+  ignoreUserError(() => upgradeWorkspace(workspace, installation))
 }
