@@ -1,113 +1,71 @@
 /** The glyphs used by all views. Each is one column wide unless noted. */
-export type Symbols = {
-  passed: string
-  failed: string
-  star: string
-  noStar: string
-  /** A solved challenge. */
-  challenge: string
-  skipped: string
-  /** Placeholder for a missing value or an unfinished item. */
-  empty: string
-  pointer: string
-  bullet: string
-  /** Marks a source line that ran. */
-  executed: string
-  /** Omitted lines of code. */
-  gap: string
-  /** Includes the surrounding spaces. */
-  separator: string
-  rule: string
-  /** A limit on a chart, or the path of a message in flight. */
-  dashed: string
-  /** From lightest to darkest. */
-  shades: readonly string[]
-  /** Bar heights, from lowest to a full cell. */
-  levels: readonly string[]
-  /** Bar lengths, from shortest to a full cell. An empty array disables bars in tables. */
-  lengths: readonly string[]
-  /** Fills an interval on a timeline. An empty string disables timelines. */
-  span: string
-  axis: { vertical: string; corner: string; cross: string; horizontal: string }
-  bar: { done: string; left: string }
-  arrows: { up: string; down: string; left: string; right: string }
-  network: NetworkSymbols
-  play: string
-  spinner: readonly string[]
-  /** May be wider than one column. */
-  ellipsis: string
-  /** May be wider than one column. */
-  plusMinus: string
-}
-
-/** Each glyph has one meaning, so pictures work without color. A node that lacks a value is `empty`, and a wrong one `failed`. */
-type NetworkSymbols = {
-  /** A client wrote the value at this node. */
-  origin: string
-  present: string
-  /** The node has something other than the expected state, but still has time. */
-  stale: string
-  /** A member that a failure detector suspects. */
-  suspect: string
-  down: string
-  paused: string
-  /** A dropped message. */
-  lost: string
-  partition: string
-  /** Edge strokes, as [horizontal, vertical]. */
-  used: readonly [string, string]
-  heavy: readonly [string, string]
-  /**
-   * Where lines meet. The index has a base-3 digit for each arm (none, light or heavy), from the lowest: up, right,
-   * down and left.
-   */
-  junctions: string
-  /** The end of a link on which a value arrived. */
-  arrivals: { up: string; down: string; left: string; right: string }
-}
+export type Symbols = typeof unicodeSymbols
 
 /** A cross would claim a failure. */
 export const noVerdictGlyph = '?'
 
-export const unicodeSymbols: Symbols = {
+export const unicodeSymbols = {
   passed: '✓',
   failed: '✗',
   star: '★',
   noStar: '☆',
+  /** A solved challenge. */
   challenge: '⚑',
   skipped: '–',
+  /** Placeholder for a missing value or an unfinished item. */
   empty: '·',
   pointer: '▸',
   bullet: '•',
+  /** Marks a source line that ran. */
   executed: '▌',
+  /** Omitted lines of code. */
   gap: '┆',
+  /** Includes the surrounding spaces. */
   separator: ' · ',
   rule: '─',
+  /** A limit on a chart, or the path of a message in flight. */
   dashed: '╌',
+  /** From lightest to darkest. */
   shades: ['·', '░', '▒', '▓', '█'],
+  /** Bar heights, from lowest to a full cell. */
   levels: ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'],
+  /** Bar lengths, from shortest to a full cell. An empty array disables bars in tables. */
   lengths: ['▏', '▎', '▍', '▌', '▋', '▊', '▉', '█'],
+  /** Fills an interval on a timeline. An empty string disables timelines. */
   span: '━',
   axis: { vertical: '│', corner: '└', cross: '┼', horizontal: '─' },
   bar: { done: '█', left: '░' },
   arrows: { up: '↑', down: '↓', left: '←', right: '→' },
+  /** Each glyph has one meaning, so pictures work without color. A node that lacks a value is `empty`, and a wrong one `failed`. */
   network: {
+    /** A client wrote the value at this node. */
     origin: '◆',
     present: '●',
+    /** The node has something other than the expected state, but still has time. */
     stale: '○',
     down: '†',
     paused: '‖',
+    /** A member that a failure detector suspects. */
     suspect: '?',
-    used: ['─', '│'],
-    heavy: ['━', '┃'],
+    /** Edge strokes, as [horizontal, vertical]. */
+    used: ['─', '│'] as [string, string],
+    heavy: ['━', '┃'] as [string, string],
+    /** A dropped message. */
     lost: '×',
     partition: '░',
+    /**
+     * Where lines meet. The index has a base-3 digit for each arm (none, light or heavy), from the lowest: up, right,
+     * down and left.
+     */
     junctions: ' ╵╹╶╰┖╺┕┗╷│╿╭├┞┍┝┡╻╽┃┎┟┠┏┢┣╴╯┚─┴┸╼┶┺╮┤┦┬┼╀┮┾╄┒┧┨┰╁╂┲╆╊╸┙┛╾┵┹━┷┻┑┥┩┭┽╃┯┿╇┓┪┫┱╅╉┳╈╋',
-    arrivals: { up: '▲', down: '▼', left: '◀', right: '▶' },
+    /** The end of a link on which a value arrived. */
+    arrivals: { left: '◀', right: '▶' },
   },
   play: '▶',
   spinner: ['◐', '◓', '◑', '◒'],
+  /** May be wider than one column. */
   ellipsis: '…',
+  /** May be wider than one column. */
   plusMinus: '±',
 }
 
@@ -145,7 +103,7 @@ export const asciiSymbols: Symbols = {
     lost: '~',
     partition: '/',
     junctions: '+'.repeat(3 ** 4),
-    arrivals: { up: '^', down: 'v', left: '<', right: '>' },
+    arrivals: { left: '<', right: '>' },
   },
   play: '>',
   spinner: ['|', '/', '-', '\\'],
