@@ -55,3 +55,8 @@ export function listFailuresAndMissedStars(report: Pick<Report, 'checks' | 'isSt
   const stars = report.checks.filter(({ required, status }) => !required && status === 'failed')
   return [...failedChecks(report), ...stars]
 }
+
+/** The fatal error, followed by what the run was doing when it ended. */
+export function describeFatalError({ fatalError, endedIn }: Pick<Report, 'fatalError' | 'endedIn'>): string {
+  return [fatalError, ...(endedIn?.circumstances ?? [])].join(' ')
+}

@@ -17,7 +17,7 @@ import { describeVerdict, formatPassStands, getVerdictBadge } from '../../render
 import type { Explanation } from '../../report/explanation.ts'
 import { formatStep } from '../../report/failure-details.ts'
 import type { CheckResult, Report } from '../../report/report.ts'
-import { failedChecks, findLeadingCheck } from '../../report/report.ts'
+import { describeFatalError, failedChecks, findLeadingCheck } from '../../report/report.ts'
 import type { DebriefFindings } from '../../rules/grader/lesson.ts'
 import { ExplanationView } from './explanation/explanation.tsx'
 import { Comparison } from './explanation/sequence.tsx'
@@ -34,10 +34,7 @@ export function VerdictCard({
   const hasPassed = report.verdict === 'passed'
   const { glyph, tone } = getVerdictBadge(report.verdict, { passed: '✓', failed: '✗' })
   const check = findLeadingCheck(report)
-  const headline =
-    explanation?.headline ??
-    check?.message ??
-    (fatalError && [fatalError, ...(endedIn?.circumstances ?? [])].join(' '))
+  const headline = explanation?.headline ?? check?.message ?? (fatalError && describeFatalError(report))
   const [mistake] = mistakes
   const slip = report.slip && describeSlip(report.slip)
   const cause = explanation ? explanation.cause : mistake && { ...mistake, observed: mistake.evidence }

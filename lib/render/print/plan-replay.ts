@@ -27,7 +27,7 @@ import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { describeChallengeVerdict } from '../wording/challenge-wording.ts'
 import { describeVerdict } from '../wording/verdict-wording.ts'
 import { renderPrintedTable } from './printed-table.ts'
-import { renderFatalError } from './report-text.ts'
+import { renderErrorDetails } from './report-text.ts'
 
 /** More consecutive requests than this are shown as a count. */
 const maxListedRequests = 5
@@ -157,14 +157,8 @@ function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
 }
 
 function renderDetails(outcome: PlanOutcome, style: RenderOptions): string[] {
-  if (outcome.kind === 'error') {
-    // Passing `endedIn` would suggest replaying a run ID, which a plan file doesn't have.
-    const { fatalError, frame = '', endedIn, growth } = outcome.error
-    return renderFatalError(
-      { fatalError: [fatalError, ...(endedIn?.circumstances ?? [])].join(' '), frame, growth },
-      style,
-    )
-  }
+  // A plan file has no run ID, so there's no replay command to suggest.
+  if (outcome.kind === 'error') return renderErrorDetails(outcome.error, style)
   if (outcome.kind !== 'unsettled') return []
   return wrap(
     `This isn't a failure, because the plan ends less than ${formatDuration(settleMs)} after its last request or fault.`,

@@ -1,5 +1,5 @@
 import type { CheckResult, Report, UninjectedFaults } from '../../report/report.ts'
-import { failedChecks, findLeadingCheck } from '../../report/report.ts'
+import { describeFatalError, failedChecks, findLeadingCheck } from '../../report/report.ts'
 import type { Tone } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderSuggestedCommand } from '../format/suggested-command.ts'
@@ -133,38 +133,36 @@ export function renderVerdict(report: Report, { width, paint, symbols }: RenderO
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
 }
 
-/** Renders a build error or fatal error, with its code frame and the command to run next. */
+type ErrorDetails = Pick<Report, 'fatalError' | 'frame' | 'endedIn' | 'growth'>
+
+/** Renders a build error or fatal error, with its code frame. */
+export function renderErrorDetails(error: ErrorDetails, style: RenderOptions): string[] {
+  const { width, paint, symbols } = style
+  const code = error.frame ? sanitize(error.frame).trimEnd().split('\n') : []
+  return joinParagraphs([
+    wrap(sanitize(describeFatalError(error)), width),
+    error.growth ? renderGrowth(error.growth, style) : [],
+    code.map((line) => paint('code', truncate(line, width, symbols.ellipsis))),
+  ])
+}
+
+/** Renders the error's details, and the command to run next. */
 export function renderFatalError(
-  {
-    fatalError,
-    frame = '',
-    endedIn,
-    growth,
-    needsRuntime,
-    task,
-    file,
-  }: Pick<Report, 'fatalError' | 'frame' | 'endedIn' | 'growth' | 'needsRuntime'> &
-    Partial<Pick<Report, 'task' | 'file'>>,
+  error: ErrorDetails & Partial<Report>,
   style: ReportRenderOptions,
 ): string[] {
+  const { fatalError, needsRuntime, task, file } = error
   if (fatalError === '') return []
-  const { width, paint, symbols, fileArg } = style
-  const description = wrap(sanitize([fatalError, ...(endedIn?.circumstances ?? [])].join(' ')), width)
-  const code = frame === '' ? [] : ['', ...sanitize(frame).trimEnd().split('\n')]
-  const lines = [
-    ...description,
-    ...(growth ? ['', ...renderGrowth(growth, style)] : []),
-    ...code.map((line) => paint('code', truncate(line, width, symbols.ellipsis))),
-  ]
+  const lines = renderErrorDetails(error, style)
   if (needsRuntime && task && file) {
-    const command = formatRuntimeCommand(task, needsRuntime, fileArg ?? file)
+    const command = formatRuntimeCommand(task, needsRuntime, style.fileArg ?? file)
     return [
       ...lines,
       '',
       ...renderSuggestedCommand('Grade it in real time, without the sandbox:', command, style),
     ]
   }
-  return joinParagraphs([lines, renderCrashReplay({ endedIn }, style)])
+  return joinParagraphs([lines, renderCrashReplay(error, style)])
 }
 
 export function renderCrashReplay(

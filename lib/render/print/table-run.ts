@@ -5,7 +5,7 @@ import { renderTable } from '../format/simple-table.ts'
 import { joinParagraphs, sanitize, wrap } from '../format/text.ts'
 import { renderWholeHistory } from '../pictures/history/history-text.ts'
 import { describeVerdict } from '../wording/verdict-wording.ts'
-import { renderFatalError } from './report-text.ts'
+import { renderErrorDetails } from './report-text.ts'
 
 type FinishedRun = Extract<TableRun, { kind: 'finished' }>
 
@@ -56,14 +56,11 @@ export function renderTableRun(
         renderWholeHistory(run.table, style),
         renderTableEnding(program, run, earlier, style),
       ])
-    case 'error': {
-      const { fatalError, frame = '', endedIn, growth } = run.error
-      const description = [fatalError, ...(endedIn?.circumstances ?? [])].join(' ')
+    case 'error':
       return [
         ...renderFailure(describeVerdict({ ...run.error, checks: [], durationMs: 0 })),
-        ...renderFatalError({ fatalError: description, frame, growth }, style),
+        ...renderErrorDetails(run.error, style),
       ]
-    }
     case 'unreadable':
       return renderFailure(`Can't read the state of ${run.node}: ${run.detail}.`)
     case 'no-state':
