@@ -4,7 +4,14 @@ import { highlightTypeScript } from './highlight.ts'
 import type { Paint } from './paint.ts'
 import type { RenderOptions } from './render-options.ts'
 import { columnGap, formatTable, measureCells } from './table.ts'
-import { formatInlineCommand, makeNonBreaking, measureWidth, wrap, wrapIndented } from './text.ts'
+import {
+  formatInlineCommand,
+  joinParagraphs,
+  makeNonBreaking,
+  measureWidth,
+  wrap,
+  wrapIndented,
+} from './text.ts'
 
 export type MarkdownRenderer = (markdown: string, style: RenderOptions) => string[]
 
@@ -14,10 +21,7 @@ export const renderMarkdown: MarkdownRenderer = (markdown, style) => renderBlock
 const margin = '  '
 
 function renderBlocks(tokens: Token[], style: RenderOptions): string[] {
-  return tokens
-    .map((token) => renderBlock(token as MarkedToken, style))
-    .filter((lines) => lines.length > 0)
-    .flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]))
+  return joinParagraphs(tokens.map((token) => renderBlock(token as MarkedToken, style)))
 }
 
 function renderBlock(token: MarkedToken, style: RenderOptions): string[] {

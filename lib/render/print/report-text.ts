@@ -3,11 +3,12 @@ import { describeFatalError, failedChecks, findLeadingCheck } from '../../report
 import type { Tone } from '../format/paint.ts'
 import type { RenderOptions } from '../format/render-options.ts'
 import { renderSuggestedCommand } from '../format/suggested-command.ts'
+import { formatTable } from '../format/table.ts'
 import {
   formatPath,
   joinParagraphs,
+  measureWidth,
   padEnd,
-  padStart,
   pluralize,
   sanitize,
   truncate,
@@ -30,10 +31,7 @@ import { renderFindings, renderNotes } from './debrief-text.ts'
 
 /** The full report, with every check and diagnosis. */
 export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
-  return [
-    ...renderHeader(report, style),
-    ...renderReportDetails(report, style).flatMap((lines) => ['', ...lines]),
-  ]
+  return joinParagraphs([renderHeader(report, style), ...renderReportDetails(report, style)])
 }
 
 /** The graded file's path is shown relative to `base`. */
@@ -199,9 +197,8 @@ function renderMetrics(report: Report, { width, paint }: RenderOptions): string[
   const { measured } = report
   const entries = listMetrics(report)
   if (entries.length === 0) return []
-  const nameWidth = Math.max(...entries.map(({ name }) => name.length))
-  const valueWidth = Math.max(...entries.map(({ text }) => text.length))
-  const rows = entries.map(({ name, text }) => `  ${padEnd(name, nameWidth)}  ${padStart(text, valueWidth)}`)
+  const cells = entries.map(({ name, text }) => ['', name, text])
+  const rows = formatTable(cells, { measure: measureWidth, align: ['left', 'left', 'right'] })
   return [
     paint(
       'strong',

@@ -9,7 +9,7 @@ import {
   type Sitting,
   wasMissedLastTime,
 } from '../../course/study/sitting.ts'
-import { pluralize, wrap, wrapIndented } from '../format/text.ts'
+import { joinParagraphs, pluralize, wrap, wrapIndented } from '../format/text.ts'
 import {
   formatTaskNumbers,
   renderEntryHeader,
@@ -45,7 +45,7 @@ export function renderQuestionRow(
 
 export function renderQuestionWithAnswers(question: InterviewQuestion, style: StudyRenderOptions): string[] {
   const { keyPoints, followUps } = question
-  return joinBlocks([
+  return joinParagraphs([
     renderQuestion(question, style),
     [
       style.paint('strong', 'Key points'),
@@ -63,7 +63,7 @@ function renderFullAnswer(
   { answer, weakAnswerMisses, inWorkbench, concepts, sources }: InterviewQuestion,
   style: StudyRenderOptions,
 ): string[] {
-  return joinBlocks([
+  return joinParagraphs([
     renderSection('Model answer', answer, style),
     renderSection('What a weak answer misses', weakAnswerMisses, style),
     ...(inWorkbench ? [renderSection('In the workbench', inWorkbench, style)] : []),
@@ -143,5 +143,3 @@ export const nameNextSitting = ({ questions }: Sitting) => pluralize(questions.l
 export function nameRevisit({ task, spec }: Revisit): string {
   return spec ? `Challenge in ${task.number}: ${spec.title}` : `Task ${task.number}: ${task.title}`
 }
-
-const joinBlocks = (blocks: string[][]) => blocks.flatMap((block) => ['', ...block]).slice(1)
