@@ -1,4 +1,3 @@
-import { formatNumber } from '../../common/format.ts'
 import { lacksHints } from '../../course/track/next-hint.ts'
 import { needsTuning } from '../../demos/fanout/tuning.ts'
 import { getFailureHeading } from '../../report/failure-heading.ts'
@@ -14,7 +13,7 @@ import {
   renderUnusualData,
 } from '../pictures/explanation/explanation.ts'
 import { renderSlip } from '../pictures/explanation/slip.ts'
-import { describeStatus, getCheckBadge } from '../wording/check-wording.ts'
+import { describeStatus, formatShrinkage, getCheckBadge } from '../wording/check-wording.ts'
 import { formatReplayCommand, formatTuningCommand } from '../wording/commands.ts'
 import type { ReportRenderOptions } from './check-text.ts'
 import { renderDebrief, renderNotes } from './debrief-text.ts'
@@ -174,21 +173,14 @@ function renderReplay(report: Report, style: ReportRenderOptions): string[] {
   const check = findLeadingCheck(report)
   // Without an explanation, the fatal error has already given the command.
   if (check === undefined) return report.explanation ? renderCrashReplay(report, style) : []
-  const shrinking = describeShrinking(check)
+  const shrinkage = formatShrinkage(check.shrunkFrom, check.size, { isShort: true })
+  const shrinking = shrinkage && `Shrunk ${shrinkage}.`
   if (check.replay === undefined) return shrinking === '' ? [] : wrap(shrinking, style.width)
   return renderSuggestedCommand(
     `${shrinking} Replay:`.trim(),
     formatReplayCommand(check.replay, style.fileArg),
     style,
   )
-}
-
-function describeShrinking({ shrunkFrom, size }: CheckResult): string {
-  if (shrunkFrom === undefined || size === undefined) return ''
-  if (size.nodes < shrunkFrom.nodes) return `Shrunk from ${shrunkFrom.nodes} nodes to ${size.nodes}.`
-  if (size.requests < shrunkFrom.requests)
-    return `Shrunk from ${pluralize(shrunkFrom.requests, 'request')} to ${formatNumber(size.requests)}.`
-  return ''
 }
 
 /** Counts stars separately, so that the numbers agree with the verdict line. */

@@ -1,5 +1,5 @@
 import { getFailureTime } from '../../analysis/propagation/failure.ts'
-import { formatTime, pluralize } from '../../common/format.ts'
+import { formatNumber, formatTime, pluralize } from '../../common/format.ts'
 import { type CheckResult, failedChecks, type Report } from '../../report/report.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
 import type { Tone } from '../format/paint.ts'
@@ -57,7 +57,8 @@ export function formatShrinkage(
   if (!before || !after) return ''
   return [
     after.nodes < before.nodes && `from ${pluralize(before.nodes, 'node')} to ${after.nodes}`,
-    after.requests < before.requests && `from ${pluralize(before.requests, 'request')} to ${after.requests}`,
+    after.requests < before.requests &&
+      `from ${pluralize(before.requests, 'request')} to ${formatNumber(after.requests)}`,
   ]
     .filter(Boolean)
     .slice(0, isShort ? 1 : 2)
