@@ -8,7 +8,7 @@ import { getWritten } from '../../simulator/protocol/message.ts'
 import { createCutoffEnd } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { listFailureTimes } from './keyframes.ts'
-import { positionToTime, type Timeline } from './timeline.ts'
+import { buildTimeline, positionToTime, type Timeline } from './timeline.ts'
 import { createViewer, type RunViewerState } from './viewer-state.ts'
 
 /** A short playback of a run's table while grading continues. `source` is the whole run, and `elapsedMs` is real time. */
@@ -146,17 +146,8 @@ function buildPreviewTimeline({ network, focus }: RunViewerState, endsAt: number
   const until =
     endsAt ??
     Math.min(values[first + valueCount]?.written?.at ?? end, focus ? Math.max(...failureTimes) : end)
-  const times = [
-    ...new Set([...changeTimes.filter((at) => from <= at && at <= until), ...failureTimes]),
-  ].sort((a, b) => a - b)
-  if (times.length <= 1) return [{ at: times[0] ?? end, position: 1 }]
+  const times = [...changeTimes.filter((at) => from <= at && at <= until), ...failureTimes]
   // The quiet interval before a missed deadline is part of the failure, so it gets a share of the playback too.
   const clockWeight = focus ? 0.5 : 0
-  const start = times[0] ?? 0
-  const finish = times.at(-1) ?? 0
-  return times.map((at, index) => ({
-    at,
-    position:
-      (1 - clockWeight) * (index / (times.length - 1)) + clockWeight * ((at - start) / (finish - start)),
-  }))
+  return buildTimeline(times.length > 0 ? times : [end], clockWeight)
 }

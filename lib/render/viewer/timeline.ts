@@ -1,12 +1,12 @@
 /**
- * Maps simulated times (`at`, in ms) to playback positions (`position`, from 0 to 1). Half of the length is
+ * Maps simulated times (`at`, in ms) to playback positions (`position`, from 0 to 1). By default, half of the length is
  * proportional to time, so waits look long. The other half is split evenly between keyframes, so bursts stay
  * readable.
  */
 export type Timeline = { position: number; at: number }[]
 
-/** `times` may be unsorted and contain duplicates. */
-export function buildTimeline(times: number[]): Timeline {
+/** `times` may be unsorted and contain duplicates. `clockWeight` is the share of the length that is proportional to time. */
+export function buildTimeline(times: number[], clockWeight = 0.5): Timeline {
   const sorted = [...new Set(times)].sort((a, b) => a - b)
   const [first = 0] = sorted
   const duration = (sorted.at(-1) ?? 0) - first
@@ -14,7 +14,8 @@ export function buildTimeline(times: number[]): Timeline {
   const spacing = 1 / (sorted.length - 1)
   return sorted.map((at, index) => {
     const isLast = index === sorted.length - 1
-    return { position: isLast ? 1 : (at - first) / duration / 2 + (index * spacing) / 2, at }
+    const position = clockWeight * ((at - first) / duration) + (1 - clockWeight) * index * spacing
+    return { position: isLast ? 1 : position, at }
   })
 }
 
