@@ -1,33 +1,15 @@
+import { pick } from 'es-toolkit/object'
 import { formatFixedTime } from '../common/format.ts'
 import type { Violation } from '../rules/checks/finding.ts'
 import type { Step } from '../rules/checks/steps.ts'
 
 /** The fields of a violation that appear in `--json` output. */
-export type FailureDetails = Pick<
-  Violation,
-  'reason' | 'message' | 'at' | 'value' | 'nodes' | 'winners' | 'replyField' | 'steps'
->
+const fields = ['reason', 'message', 'at', 'value', 'nodes', 'winners', 'replyField', 'steps'] as const
 
-export function toFailureDetails({
-  reason,
-  message,
-  at,
-  value,
-  nodes,
-  winners,
-  replyField,
-  steps,
-}: Violation): FailureDetails {
-  return {
-    reason,
-    message,
-    at,
-    value,
-    ...(nodes && { nodes }),
-    ...(winners && { winners }),
-    ...(replyField && { replyField }),
-    steps,
-  }
+export type FailureDetails = Pick<Violation, (typeof fields)[number]>
+
+export function toFailureDetails(violation: Violation): FailureDetails {
+  return pick(violation, fields)
 }
 
 /** "1.20 s  n2 sent 7 to n3." */

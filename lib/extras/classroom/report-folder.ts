@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { appendFileSync, existsSync, lstatSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { chunk } from 'es-toolkit/array'
 import { UserError } from '../../common/user-error.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { ensureFolder } from '../../course/workspace/paths.ts'
@@ -201,10 +202,10 @@ export class ReportFolder {
 /** Splits a large class's results table into pages. Returns none if the table fits in index.html. */
 export function listResultsPages<Learner>(learners: Learner[]): { file: string; learners: Learner[] }[] {
   if (learners.length <= maxLearnersPerPage) return []
-  return Array.from({ length: Math.ceil(learners.length / maxLearnersPerPage) }, (_, index) => ({
+  return chunk(learners, maxLearnersPerPage).map((page, index) => ({
     // No learner's page has an underscore in its name.
     file: `results_${index + 1}.html`,
-    learners: learners.slice(index * maxLearnersPerPage, (index + 1) * maxLearnersPerPage),
+    learners: page,
   }))
 }
 

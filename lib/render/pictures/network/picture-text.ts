@@ -1,3 +1,4 @@
+import { chunk } from 'es-toolkit/array'
 import { abbreviateLine } from '../../../common/abbreviate.ts'
 import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
@@ -64,12 +65,7 @@ export function renderNodesOnly(picture: NetworkPicture, canvas: Canvas): string
     const label = node.id === selectedNode ? paint('selected', paint(tone, text)) : paint(tone, text)
     return padEnd(hasSources && node.source ? `${label} from ${node.source}` : label, columnWidth)
   })
-  const rows = Array.from({ length: Math.ceil(cells.length / columns) }, (_, row) =>
-    cells
-      .slice(row * columns, (row + 1) * columns)
-      .join('')
-      .trimEnd(),
-  )
+  const rows = chunk(cells, columns).map((row) => row.join('').trimEnd())
   const omission = shape.kind === 'list' ? 'links not drawn' : 'no room for the links'
   return addLegend(rows, { ...picture, links: [] }, omission, canvas)
 }
