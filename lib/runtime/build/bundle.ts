@@ -293,10 +293,10 @@ const mayHaveNewerRegExp = /\(\?[ims-]+:|(\(\?<[^=!>][^>\n]{0,99}>).*\1/
  */
 async function findNewerRegExp(code: string): Promise<{ line: number; column: number } | undefined> {
   if (!mayHaveNewerRegExp.test(code)) return undefined
-  const { parse } = await import('acorn')
+  const { parseBundle } = await import('../program/parse-bundle.ts')
   const findError = (ecmaVersion: 2024 | 2025) => {
     try {
-      parse(code, { ecmaVersion, allowAwaitOutsideFunction: true })
+      parseBundle(code, ecmaVersion)
       return undefined
     } catch (error) {
       return (error as { loc?: { line: number; column: number } }).loc

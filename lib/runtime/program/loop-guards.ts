@@ -1,8 +1,10 @@
-import { type Node, parse } from 'acorn'
+import type { Node } from 'acorn'
 import { ancestor } from 'acorn-walk'
 import { isGoProgram } from './go-code.ts'
+import { parseBundle } from './parse-bundle.ts'
 import { nodeJsHeader } from './script.ts'
 import { programScriptName } from './script-names.ts'
+import { applyEdits } from './syntax-tree.ts'
 
 /** Includes nested loops. Most infinite loops reach this in well under a second. */
 const maxIterations = 1_000_000
@@ -33,16 +35,13 @@ export function insertLoopGuards(code: string, stack: string): string | undefine
       ? `if (++__iterations > __limit) throw new Error("${frame}");`
       : '__iterations++;'
     return [
-      { at: loop.start, text: `{ const __limit = __iterations + ${maxIterations};` },
-      { at: body.start, text: `{ ${guard}` },
-      { at: body.end, text: '}' },
-      { at: end, text: '}' },
+      { start: loop.start, text: `{ const __limit = __iterations + ${maxIterations};` },
+      { start: body.start, text: `{ ${guard}` },
+      { start: body.end, text: '}' },
+      { start: end, text: '}' },
     ]
   })
-  const pieces = insertions
-    .sort((a, b) => a.at - b.at)
-    .map(({ at, text }, index, all) => text + source.slice(at, all[index + 1]?.at))
-  return `${header}var __iterations = 0;${source.slice(0, insertions[0]?.at)}${pieces.join('')}`
+  return `${header}var __iterations = 0;${applyEdits(source, insertions)}`
 }
 
 /** Outer loops come before those inside them. */
@@ -54,13 +53,7 @@ function findLoops(source: string): Loop[] {
     )
     loops.push({ start: (path[parent + 1] ?? node).start, node })
   }
-  const tree = parse(source, {
-    ecmaVersion: 'latest',
-    locations: true,
-    allowAwaitOutsideFunction: true,
-    allowReturnOutsideFunction: true,
-  })
-  ancestor(tree, {
+  ancestor(parseBundle(source), {
     WhileStatement: add,
     DoWhileStatement: add,
     ForStatement: add,

@@ -1,17 +1,18 @@
-import {
-  type AnyNode,
-  type BlockStatement,
-  type CallExpression,
-  type CatchClause,
-  type Identifier,
-  type NewExpression,
-  type Program,
-  parse,
+import type {
+  AnyNode,
+  BlockStatement,
+  CallExpression,
+  CatchClause,
+  Identifier,
+  NewExpression,
+  Program,
 } from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
+import { parseBundle } from '../program/parse-bundle.ts'
 import { probeName as probe } from '../program/probe-api.ts'
 import { nodeJsHeader } from '../program/script.ts'
 import type { Bundle } from '../program/source-location.ts'
+import { applyEdits } from '../program/syntax-tree.ts'
 import { listBoundNames, listInputs } from './bindings.ts'
 import { findEffect } from './effects.ts'
 import { createSiteTable, type ProgramSites, type SiteTable } from './site-table.ts'
@@ -27,7 +28,7 @@ type Draft = {
   /** How many blocks surround a module's top-level statements. */
   moduleDepth: number
   /** At one position, inner nodes close first and outer nodes open first. */
-  insertions: { at: number; rank: number; text: string }[]
+  insertions: { start: number; rank: number; text: string }[]
   writeCount: number
 }
 
@@ -38,9 +39,8 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
   const table = createSiteTable(bundle, auditsWrites)
   // Without the header, the bundler wraps the modules in a function.
   const draft: Draft = { code, moduleDepth: header ? 0 : 1, insertions: [], writeCount: 0 }
-  const tree = parse(code, { ecmaVersion: 'latest', locations: true, allowAwaitOutsideFunction: true })
 
-  fullAncestor(tree, (node, _state, ancestors) => {
+  fullAncestor(parseBundle(code), (node, _state, ancestors) => {
     if (ancestors.some(isModuleGlue)) return
     const editor = createNodeEditor(node, ancestors, table, draft)
     reportOperand(editor)
@@ -49,13 +49,8 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
   })
 
   const { sites, counters, localNames, sources } = table
-  return { code: header + applyInsertions(draft), sites, counters, localNames, sources }
-}
-
-function applyInsertions({ code, insertions }: Draft): string {
-  insertions.sort((a, b) => a.at - b.at || a.rank - b.rank)
-  const pieces = insertions.map(({ at, text }, index) => text + code.slice(at, insertions[index + 1]?.at))
-  return code.slice(0, insertions[0]?.at) + pieces.join('')
+  draft.insertions.sort((a, b) => a.rank - b.rank)
+  return { code: header + applyEdits(code, draft.insertions), sites, counters, localNames, sources }
 }
 
 type NodeEditor = ReturnType<typeof createNodeEditor>
@@ -64,8 +59,8 @@ type NodeEditor = ReturnType<typeof createNodeEditor>
 function createNodeEditor(node: AnyNode, ancestors: AnyNode[], table: SiteTable, draft: Draft) {
   const { findSite } = table
   const depth = ancestors.length
-  const insert = (at: number, text: string, rank = depth) => {
-    draft.insertions.push({ at, rank, text })
+  const insert = (start: number, text: string, rank = depth) => {
+    draft.insertions.push({ start, rank, text })
   }
   const wrap = (part: AnyNode, before: (site: number) => string, after: string, site = findSite(part)) => {
     if (site === undefined) return

@@ -4,9 +4,10 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import type { CodeRecording } from '../program/code-recording.ts'
 import { isGoProgram } from '../program/go-code.ts'
 import type { Bundle } from '../program/source-location.ts'
+import { tryParsing } from '../program/syntax-tree.ts'
 import type { RunnerResult } from '../sandbox/output-reader.ts'
 import type { ProgramRunner } from '../sandbox/sandbox.ts'
-import { type InstrumentedProgram, instrument } from './instrument.ts'
+import { instrument } from './instrument.ts'
 import { outlineSource } from './outline-source.ts'
 import { resolveCalls } from './resolve-calls.ts'
 
@@ -30,7 +31,7 @@ export async function recordCode(
   const until = trace.events[maxEvents]?.at
   if (until === undefined && wasCutOff(trace)) return { kind: 'unavailable', reason: 'too-large' }
 
-  const instrumented = tryInstrument(bundle, auditsWrites)
+  const instrumented = tryParsing(() => instrument(bundle, { auditsWrites }))
   if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
   const { code, sources } = instrumented
   const plan = until === undefined ? trace.plan : { ...trace.plan, until, awaitsReplies: false }
@@ -58,16 +59,6 @@ export async function recordCode(
 /** Whether the run hit a cap that the parent process enforces, as in a message storm. A rerun might not stop at the same event. */
 function wasCutOff({ end }: Trace): boolean {
   return end.kind === 'capped' && ['repeats', 'send-loop', 'trace-size', 'step-time'].includes(end.cap)
-}
-
-/** V8 accepts some programs that acorn doesn't, because their syntax is newer or nested too deeply. */
-function tryInstrument(bundle: Bundle, auditsWrites: boolean): InstrumentedProgram | undefined {
-  try {
-    return instrument(bundle, { auditsWrites })
-  } catch (error) {
-    if (error instanceof SyntaxError || error instanceof RangeError) return undefined
-    throw error
-  }
 }
 
 /** Whether the rerun repeated the trace: all of it, or the part before the time `until`. */

@@ -1,17 +1,5 @@
-import { parse } from '@babel/parser'
-
-type Syntax = {
-  type: string
-  start: number
-  end: number
-  name?: string
-  value?: unknown
-  operator?: string
-} & {
-  loc: { start: { line: number; column: number } }
-  computed?: boolean
-  properties?: Syntax[]
-} & { [Child in 'object' | 'property' | 'key' | 'left' | 'right' | 'callee' | 'block']?: Syntax }
+import { parseSource, type Syntax } from '../../runtime/program/parse-source.ts'
+import { listChildren } from '../../runtime/program/syntax-tree.ts'
 
 /** One occurrence of a name in code that runs, as opposed to in a type. `line` and `column` count from 1. */
 export type NameUse = {
@@ -41,22 +29,14 @@ const typeFields = [
 
 export function listNameUses(source: string): NameUse[] {
   const uses: NameUse[] = []
-  function visit(value: unknown, ancestors: Syntax[]): void {
-    if (Array.isArray(value)) for (const item of value) visit(item, ancestors)
-    if (typeof value !== 'object' || value === null || !('type' in value)) return
-    const node = value as Syntax
+  function visit(node: Syntax, ancestors: Syntax[]): void {
     if (node.type === 'TSInterfaceDeclaration') return
     if (node.type === 'Identifier' || node.type === 'StringLiteral')
       uses.push(describeUse(node, ancestors, source))
     const path = [node, ...ancestors]
-    for (const [field, child] of Object.entries(node)) if (!typeFields.includes(field)) visit(child, path)
+    for (const child of listChildren(node, (field) => typeFields.includes(field))) visit(child, path)
   }
-  const { program } = parse(source, {
-    sourceType: 'module',
-    plugins: ['typescript', 'decorators'],
-    errorRecovery: true,
-  })
-  visit(program, [])
+  visit(parseSource(source, { errorRecovery: true }).program, [])
   return uses
 }
 

@@ -1,3 +1,5 @@
+import type { Syntax } from '../../runtime/program/parse-source.ts'
+import { applyEdits, type Edit } from '../../runtime/program/syntax-tree.ts'
 import {
   getDeclaredName,
   getHandledType,
@@ -5,7 +7,6 @@ import {
   listStatements,
   parseSetup,
   type Setup,
-  type Syntax,
 } from './syntax.ts'
 
 /** The stub's handlers to copy, by message type. */
@@ -19,8 +20,6 @@ export type HandlerChanges = {
    */
   isSuggested(type: string): boolean
 }
-
-type Edit = { start: number; end: number; text: string }
 
 /** Adds a stub's handlers and helpers to a program. Returns undefined if the program has no safe place for them. */
 export function mergeStub(program: string, stubSource: string, changes: HandlerChanges): string | undefined {
@@ -101,19 +100,11 @@ function copyStatement(source: string, statement: Syntax, names: Map<string, str
 
 function insertMarked(position: number, indent: string, parts: string[]): Edit {
   const text = `\n${indent}// --- Added from this task's stub ---\n${parts.join('\n\n')}\n${indent}// --- End of the added code ---\n`
-  return { start: position, end: position, text: parts.length === 0 ? '' : text }
+  return { start: position, text: parts.length === 0 ? '' : text }
 }
 
 function disableHandler(program: string, { start, end }: Syntax): Edit {
   const note =
     "// This request has different fields now, so the stub's handler above replaces yours.\n  // If your nodes send it to each other, update those messages too."
   return { start, end, text: `${note}\n${program.slice(start, end).replace(/^ {0,2}(?=.)/gm, '  // ')}\n` }
-}
-
-/** The edits must be in source order. */
-function applyEdits(source: string, edits: Edit[]): string {
-  return edits.reduceRight(
-    (result, { start, end, text }) => result.slice(0, start) + text + result.slice(end),
-    source,
-  )
 }

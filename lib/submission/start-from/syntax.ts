@@ -1,27 +1,9 @@
-import { parse } from '@babel/parser'
-
-/** The fields of Babel's syntax nodes that merging reads. */
-export type Syntax = {
-  type: string
-  start: number
-  end: number
-  name?: string
-  value?: unknown
-  computed?: boolean
-  body?: Syntax | Syntax[]
-} & { [Child in 'id' | 'init' | 'declaration' | 'expression' | 'callee' | 'property']?: Syntax } & {
-  [List in 'params' | 'arguments' | 'declarations' | 'leadingComments']?: Syntax[]
-}
+import { parseSource, type Syntax } from '../../runtime/program/parse-source.ts'
+import { listNodes, tryParsing } from '../../runtime/program/syntax-tree.ts'
 
 /** Returns undefined if the source has a syntax error, or is nested too deeply. */
 export function parseProgram(source: string): Syntax | undefined {
-  try {
-    return parse(source, { sourceType: 'unambiguous', plugins: ['typescript', 'decorators'] })
-      .program as Syntax
-  } catch (error) {
-    if (error instanceof SyntaxError || error instanceof RangeError) return undefined
-    throw error
-  }
+  return tryParsing(() => parseSource(source, { sourceType: 'unambiguous' }).program)
 }
 
 export function listStatements(block: Syntax): Syntax[] {
@@ -58,12 +40,12 @@ export function getHandledType({ expression }: Syntax): string | undefined {
 
 /** The message type of every call to `on`, at any depth. A type that's computed at run time is undefined. */
 export function listHandledTypes(root: Syntax): (string | undefined)[] {
-  return listDescendants(root).filter(isRegistration).map(getTypeArgument)
+  return listNodes(root, isPropertyName).filter(isRegistration).map(getTypeArgument)
 }
 
 /** The identifiers that name a variable, a function or a type, in source order. */
 export function listIdentifiers(root: Syntax): Syntax[] {
-  return listDescendants(root)
+  return listNodes(root, isPropertyName)
     .filter(({ type }) => type === 'Identifier')
     .sort((a, b) => a.start - b.start)
 }
@@ -77,18 +59,6 @@ function getTypeArgument(call: Syntax): string | undefined {
   return typeof type === 'string' ? type : undefined
 }
 
-/** Includes `root`, and leaves out the names of properties. */
-function listDescendants(root: Syntax): Syntax[] {
-  const found = [root]
-  for (const parent of found) {
-    for (const [field, value] of Object.entries(parent)) {
-      if ((field === 'key' || field === 'property') && !parent.computed) continue
-      for (const child of [value].flat()) if (isSyntax(child)) found.push(child)
-    }
-  }
-  return found
-}
-
-function isSyntax(value: unknown): value is Syntax {
-  return typeof value === 'object' && value !== null && 'type' in value
+function isPropertyName(field: string, parent: Syntax): boolean {
+  return (field === 'key' || field === 'property') && !parent.computed
 }

@@ -1,5 +1,7 @@
 import { WinnowFilter } from '@dodona/dolos-core'
-import { type AnyNode, parse } from 'acorn'
+import type { AnyNode } from 'acorn'
+import { parseBundle } from '../../../runtime/program/parse-bundle.ts'
+import { listChildren } from '../../../runtime/program/syntax-tree.ts'
 
 /** About one statement. Shorter sequences appear in every program. */
 const tokensPerFingerprint = 12
@@ -9,11 +11,7 @@ const tokensPerFingerprint = 12
  * of functions don't affect the result. Throws if acorn can't parse the code, or if it's nested too deeply.
  */
 export function fingerprintCode(code: string): Set<number> {
-  const program = parse(code, {
-    ecmaVersion: 'latest',
-    allowAwaitOutsideFunction: true,
-    allowImportExportEverywhere: true,
-  })
+  const program = parseBundle(code)
   // A window of one keeps every hash, because these programs are too short to sample.
   const filter = new WinnowFilter(tokensPerFingerprint, 1)
   const fingerprints = listTokenSequences(program).flatMap((tokens) => filter.fingerprints(tokens))
@@ -31,7 +29,7 @@ function listTokenSequences(program: AnyNode): string[][] {
   const addTokens = (node: AnyNode, tokens: string[]) => {
     const token = toToken(node)
     if (token !== undefined) tokens.push(token)
-    for (const child of listChildren(node)) {
+    for (const child of listChildren(node, isOwnName)) {
       if (definesFunction(child)) addSequence(child)
       else addTokens(child, tokens)
     }
@@ -40,18 +38,8 @@ function listTokenSequences(program: AnyNode): string[][] {
   return sequences
 }
 
-/** Omits the name of a function or class, because the bundler names the anonymous ones. */
-function listChildren(node: AnyNode): AnyNode[] {
-  const name = 'id' in node && node.type !== 'VariableDeclarator' ? node.id : undefined
-  return Object.values(node)
-    .flat()
-    .filter(isSyntaxNode)
-    .filter((child) => child !== name)
-}
-
-function isSyntaxNode(value: unknown): value is AnyNode {
-  return typeof value === 'object' && value !== null && 'type' in value
-}
+/** The name of a function or class doesn't count, because the bundler names the anonymous ones. */
+const isOwnName = (field: string, { type }: AnyNode) => field === 'id' && type !== 'VariableDeclarator'
 
 function definesFunction(node: AnyNode): boolean {
   switch (node.type) {
