@@ -1,4 +1,4 @@
-import { createCutoffEnd, type RunEnd, type TraceEvent } from '../../simulator/trace/event.ts'
+import { type Cutoff, createCutoffEnd, type RunEnd, type TraceEvent } from '../../simulator/trace/event.ts'
 import { defaultCaps, type Plan, type ResourceCaps } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { ProbedCall } from '../program/probe-api.ts'
@@ -63,10 +63,8 @@ export type RunSupervision = {
   checkpoints?: { everyWork: number; shouldContinue(work: number): Promise<boolean> } | undefined
   /** Called periodically with the simulated time. */
   onProgress?: ((ms: number) => void) | undefined
-  /** Called for each batch of events, which starts at `from`. A result ends the run after `length` events. */
-  findCutoff?:
-    | ((events: TraceEvent[], from: number, plan: Plan) => { length: number; end: RunEnd } | undefined)
-    | undefined
+  /** Called for each batch of events, which starts at `from`. A result ends the run there. */
+  findCutoff?: ((events: TraceEvent[], from: number, plan: Plan) => Cutoff | undefined) | undefined
 }
 
 type ReaderOptions = RunSupervision & {

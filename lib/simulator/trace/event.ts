@@ -115,6 +115,9 @@ export type ExitSite = {
   packageName?: string
 }
 
+/** Stops a run from outside, and keeps its first `length` events. */
+export type Cutoff = { length: number; end: RunEnd }
+
 /** The end of a run that was stopped from outside, for which no single node is responsible. */
 export function createCutoffEnd(cap: CapName, limit: number, at: number): RunEnd {
   return { kind: 'capped', cap, limit, at, node: '', while: '', stack: '' }

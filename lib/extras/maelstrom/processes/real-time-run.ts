@@ -11,7 +11,7 @@ import {
 } from '../../../simulator/protocol/message.ts'
 import { protocolViolation } from '../../../simulator/protocol/parse-line.ts'
 import { getEpochMs } from '../../../simulator/trace/clock.ts'
-import type { RunEnd, TraceEvent } from '../../../simulator/trace/event.ts'
+import type { Cutoff, RunEnd, TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { LoggedStackTrace, TimedTrace } from '../../../simulator/trace/trace.ts'
 import { isGrowOnly, normalizeRealTimeEvents } from './normalize-events.ts'
@@ -49,8 +49,8 @@ export type RealTimeOptions = {
   pollsEveryMessage?: boolean
   /** Called with the elapsed time. */
   onProgress?: (ms: number) => void
-  /** Called for each batch of events, which starts at `from`. A result ends the run after `length` events. */
-  findCutoff?: (events: TraceEvent[], from: number) => { length: number; end: RunEnd } | undefined
+  /** Called for each batch of events, which starts at `from`. A result ends the run there. */
+  findCutoff?: (events: TraceEvent[], from: number) => Cutoff | undefined
 }
 
 type InboxEntry = { message: Message; queuedAt: number; planned: number; deliver: () => void }

@@ -1,3 +1,4 @@
+import { groupBy, maxBy } from '../../../common/collections.ts'
 import {
   formatNumber,
   formatOccurrences,
@@ -9,7 +10,12 @@ import { describeMessageLoop } from '../../../report/exit-context.ts'
 import { fail, type Violation } from '../../../rules/checks/finding.ts'
 import { type Step, step } from '../../../rules/checks/steps.ts'
 import { isClient, withoutIds } from '../../../simulator/protocol/message.ts'
-import type { EventOf, RunEnd, TraceEvent } from '../../../simulator/trace/event.ts'
+import {
+  type Cutoff,
+  createCutoffEnd,
+  type EventOf,
+  type TraceEvent,
+} from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 
@@ -25,21 +31,16 @@ const minWindowMs = 200
 /**
  * Finds where to truncate a run whose nodes trigger each other endlessly, scanning from event `from`. Real nodes would
  * slow down, but simulated handlers take no time, so the clock would never reach the end of the test.
+ *
+ * This isn't the core's `isStorm`: a slow loop may still pass a test, and a loop whose bodies all differ must stop too.
  */
-export function findStormCutoff(
-  events: TraceEvent[],
-  from: number,
-  plan: Plan,
-): { length: number; end: RunEnd } | undefined {
+export function findStormCutoff(events: TraceEvent[], from: number, plan: Plan): Cutoff | undefined {
   const first = (Math.floor(from / checkInterval) + 1) * checkInterval
   for (let length = first; length <= events.length; length += checkInterval) {
     const at = events[length - 1]?.at ?? 0
     const isDense = length % windowSize === 0 && at - (events[length - windowSize]?.at ?? 0) < minWindowMs
     if ((isDense && isRepetitive(events, length)) || endsInLongChain(events, length, plan))
-      return {
-        length,
-        end: { kind: 'capped', cap: 'repeats', limit: length, at, node: '', while: '', stack: '' },
-      }
+      return { length, end: createCutoffEnd('repeats', length, at) }
   }
   return undefined
 }
@@ -86,17 +87,12 @@ export function explainMessageStorm({ events, end, messageLoop }: Trace): Violat
 }
 
 function describeMostFrequent(sends: Send[]): Step | undefined {
-  const counts = new Map<string, { send: Send; count: number }>()
-  for (const send of sends.filter(({ body }) => body.in_reply_to === undefined))
-    counts.set(getKey(send), { send, count: (counts.get(getKey(send))?.count ?? 0) + 1 })
-  const [top] = [...counts.values()].sort((a, b) => b.count - a.count)
-  return (
-    top &&
-    step.event(
-      top.send,
-      `Among the last ${formatNumber(sends.length)}, ${describeSend(top.send)} ${formatOccurrences(top.count)}.`,
-    )
-  )
+  const requests = sends.filter(({ body }) => body.in_reply_to === undefined)
+  const copies = maxBy(groupBy(requests, getKey).values(), ({ length }) => length) ?? []
+  const last = copies.at(-1)
+  if (last === undefined) return undefined
+  const times = formatOccurrences(copies.length)
+  return step.event(last, `Among the last ${formatNumber(sends.length)}, ${describeSend(last)} ${times}.`)
 }
 
 /** Finds a causal chain that leads a node to send the same message type again. */

@@ -9,7 +9,7 @@ import { buildNative } from '../../../runtime/build/go-build.ts'
 import { getRuntimeCommand, type OtherRuntime } from '../../../runtime/program/other-runtimes.ts'
 import type { BuildError } from '../../../runtime/program/source-location.ts'
 import type { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
-import type { RunEnd, TraceEvent } from '../../../simulator/trace/event.ts'
+import { type Cutoff, createCutoffEnd, type TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import { toPublicTime } from '../../../simulator/trace/start-times.ts'
 import type { TimedTrace, Trace } from '../../../simulator/trace/trace.ts'
@@ -178,8 +178,6 @@ export const toUserError = ({ message, location, isUnsupported }: BuildError) =>
     ? new UserError('unsupported', message)
     : new UserError('build-error', location ? `The program doesn't build. ${message}` : message)
 
-type Cutoff = { length: number; end: RunEnd }
-
 /** Returns a function that scans each new batch of events, which starts at `from`, for a reason to stop the test. */
 export function createCutoffFinder(plan: Plan, { isRealTime }: { isRealTime: boolean }) {
   let bytes = 0
@@ -190,8 +188,7 @@ export function createCutoffFinder(plan: Plan, { isRealTime }: { isRealTime: boo
       const event = events[index] as TraceEvent
       bytes += estimateEventBytes(event)
       if (bytes <= traceLimitBytes) continue
-      const site = { at: event.at, node: '', while: '', stack: '' }
-      return { length: index + 1, end: { kind: 'capped', cap: 'trace-size', limit: traceLimitMb, ...site } }
+      return { length: index + 1, end: createCutoffEnd('trace-size', traceLimitMb, event.at) }
     }
     return undefined
   }

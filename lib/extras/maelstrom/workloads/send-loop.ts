@@ -3,7 +3,7 @@ import { formatNumber, formatValue } from '../../../common/format.ts'
 import { fail, type Violation } from '../../../rules/checks/finding.ts'
 import { step } from '../../../rules/checks/steps.ts'
 import { withoutIds } from '../../../simulator/protocol/message.ts'
-import type { EventOf, RunEnd, TraceEvent } from '../../../simulator/trace/event.ts'
+import type { Cutoff, EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 
 type Send = EventOf<'send'>
@@ -16,10 +16,7 @@ const minCopies = 200
 const maxStepEvents = 6 * windowSize
 
 /** Finds where to truncate a run in which a node sends in a loop without ever waiting, scanning from event `from`. */
-export function findSendLoopCutoff(
-  events: TraceEvent[],
-  from: number,
-): { length: number; end: RunEnd } | undefined {
+export function findSendLoopCutoff(events: TraceEvent[], from: number): Cutoff | undefined {
   const first = (Math.floor(from / windowSize) + 1) * windowSize
   for (let length = first; length <= events.length; length += windowSize) {
     const [send] = findLoopedSends(events, length)
