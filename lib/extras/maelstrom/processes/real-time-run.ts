@@ -1,3 +1,4 @@
+import { quantile } from '../../../common/collections.ts'
 import { toMicros, toMs } from '../../../simulator/cluster/event-queue.ts'
 import type { NodeHost } from '../../../simulator/cluster/program.ts'
 import { createMemoryRecorder, type NewEvent } from '../../../simulator/cluster/recorder.ts'
@@ -175,13 +176,12 @@ export class RealTimeRun {
     const events = this.#options.isGraded
       ? normalizeRealTimeEvents(this.#recorder.events, plan, this.#sharedPolls)
       : this.#recorder.events
-    const late = Float64Array.from(this.#lateness).sort()
     const stackTrace = this.#findStackTrace()
     return {
       trace: { version: 1, plan, events, end: this.#end as RunEnd, ...(stackTrace && { stackTrace }) },
       lateMs: {
-        p99: late[Math.floor(late.length * 0.99)] ?? 0,
-        max: Math.max(late.at(-1) ?? 0, this.#maxCpuWaitMs),
+        p99: quantile(this.#lateness, 0.99) ?? 0,
+        max: Math.max(quantile(this.#lateness, 1) ?? 0, this.#maxCpuWaitMs),
       },
       pollDelayMs: Math.max(...this.#processes.map(({ poller }) => poller.maxDelayMs)),
       skippedPolls: this.#sharedPolls.size > 0 || this.#processes.some((node) => node.isTooSlowToPoll),

@@ -1,6 +1,6 @@
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { classifyOperation, findFinalReads } from './outcome.ts'
+import { findFinalReads, isOk } from './outcome.ts'
 import type { WorkloadResult } from './workload-result.ts'
 
 /**
@@ -13,7 +13,7 @@ export function checkCounterWorkload(operations: Operation[], finalReadsAt: numb
     const { delta } = operation.request
     if (operation.request.type !== 'add' || typeof delta !== 'number' || delta === 0) continue
     const applied = [...sums].map((sum) => sum + delta)
-    sums = new Set(classifyOperation(operation) === 'ok' ? applied : [...sums, ...applied])
+    sums = new Set(isOk(operation) ? applied : [...sums, ...applied])
   }
   const finalReads: Json[] = findFinalReads(operations, finalReadsAt).map(
     ({ reply }) => reply?.body.value ?? null,

@@ -6,7 +6,7 @@ import { sumDeltas } from '../../../rules/checks/store/counter.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { getSumRange } from './counter-checker.ts'
 import { explainLostUpdate } from './lost-update.ts'
-import { classifyOperation } from './outcome.ts'
+import { isOk } from './outcome.ts'
 import { explainStaleCount } from './stale-read.ts'
 import type { StoreAccess } from './store-accesses.ts'
 import { findStoredCount, type StoredCount } from './stored-count.ts'
@@ -25,8 +25,8 @@ export function explainWrongCount(
   const [wrongRead] = wrongReads
   if (wrongRead === undefined) return undefined
   const adds = operations.filter(({ request }) => request.type === 'add')
-  const acknowledged = sumDeltas(adds.filter((add) => classifyOperation(add) === 'ok'))
-  const unacknowledged = adds.filter((add) => classifyOperation(add) !== 'ok')
+  const acknowledged = sumDeltas(adds.filter(isOk))
+  const unacknowledged = adds.filter((add) => !isOk(add))
   const stored = findStoredCount(accesses, finalReads, acknowledged)
   const cause =
     explainOvercount(operations, wrongReads) ??

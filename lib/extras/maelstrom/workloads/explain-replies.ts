@@ -5,7 +5,7 @@ import { step } from '../../../rules/checks/steps.ts'
 import { type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { ClientHistory, MalformedReply } from './history.ts'
-import { classifyOperation } from './outcome.ts'
+import { isOk } from './outcome.ts'
 import { describeSchemaViolation } from './reply-schema.ts'
 import type { SetRequests } from './set-checker.ts'
 import type { WorkloadResult } from './workload-result.ts'
@@ -82,8 +82,7 @@ function describeRounding(id: Json): string | undefined {
 /** Explains the first ID that was returned twice. */
 export function explainDuplicateId(operations: Operation[]): Violation | undefined {
   const firstUses = new Map<string, Operation>()
-  for (const operation of operations) {
-    if (classifyOperation(operation) !== 'ok') continue
+  for (const operation of operations.filter(isOk)) {
     const id = operation.reply?.body.id ?? null
     const first = firstUses.get(valueKey(id))
     if (first !== undefined)

@@ -1,5 +1,5 @@
 import { formatList, formatTime, formatValue } from '../../../common/format.ts'
-import { toFailureDetails } from '../../../report/failure-details.ts'
+import { type FailureDetails, toFailureDetails } from '../../../report/failure-details.ts'
 import { fail, type Violation } from '../../../rules/checks/finding.ts'
 import { describeLoggedError } from '../../../rules/checks/requests/logged-error.ts'
 import { Run } from '../../../rules/checks/run.ts'
@@ -28,14 +28,13 @@ import { setRequests } from './set-checker.ts'
 import { explainSlowPropagation } from './slow-propagation.ts'
 import { explainStaleSet } from './stale-read.ts'
 import { listStoreAccesses } from './store-accesses.ts'
-import type { TestFailureReason } from './workload-result.ts'
 
 /** Adds inferred replica state to a test's trace for the run viewer, and explains the failure if possible. */
 export function explainTestRun(
   rawTrace: Trace,
   results: TestResults,
   isRealTime: boolean,
-): { trace: Trace; reason?: TestFailureReason } {
+): { trace: Trace; reason?: FailureDetails } {
   if (rawTrace.end.kind === 'capped' && rawTrace.end.cap === 'send-loop')
     return { trace: rawTrace, reason: toFailureDetails(explainSendLoop(rawTrace)) }
   if (isTruncated(rawTrace) || (isRealTime && results.valid !== true && hasMessageStorm(rawTrace)))
@@ -76,11 +75,8 @@ function hasMessageStorm(trace: Trace): boolean {
   return allAreUp && isHeavy && trace.events.some(({ kind }) => kind === 'timeout')
 }
 
-function explainLostValue(
-  { trace, index }: Run,
-  value: Value | undefined,
-  field: string,
-): Violation | undefined {
+function explainLostValue(run: Run, value: Value | undefined, field: string): Violation | undefined {
+  const { trace, index } = run
   if (value === undefined) return undefined
   const write = index.operations.find(({ request }) => request[field] === value)
   const holders = index.replicaState.get(valueKey(value))?.holders
@@ -92,9 +88,7 @@ function explainLostValue(
   const message = `${formatValue(value)} was written at ${formatTime(at)}, and is missing from the last read of ${formatList(missing)}.`
   const hasCrashes = trace.plan.faults.some(({ kind }) => kind === 'crash')
   // The value's path can't be traced through a crash: anything received since the node's last read is unobserved.
-  const path = hasCrashes
-    ? [step.requested(write, value)]
-    : explainMissingValue(new Run(trace, index), value, missing, write)
+  const path = hasCrashes ? [step.requested(write, value)] : explainMissingValue(run, value, missing, write)
   const logged = write.reply === undefined ? describeLoggedError(trace, write) : []
   return fail({ reason: 'lost-value', message, at, value, steps: [...path, ...logged] })
 }

@@ -5,12 +5,12 @@ import { step } from '../../../rules/checks/steps.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { TraceIndex } from '../../../simulator/trace/trace-index.ts'
-import { classifyOperation } from './outcome.ts'
+import { isOk } from './outcome.ts'
 
 /** Explains the first request that failed or timed out, if any. */
 export function explainFailedRequests(trace: Trace, index: TraceIndex): Violation | undefined {
   const operations = index.operations.filter(({ client }) => client !== harnessClientId)
-  const failed = operations.filter((operation) => classifyOperation(operation) !== 'ok')
+  const failed = operations.filter((operation) => !isOk(operation))
   const [first] = failed
   if (first === undefined) return undefined
   const error = first.reply && first.sent.reply?.event

@@ -13,12 +13,11 @@ export function classifyOperation({ reply, request }: Operation): OperationOutco
   return definiteErrorCodes.includes(reply.body.code) ? 'failed' : 'indeterminate'
 }
 
+export const isOk = (operation: Operation) => classifyOperation(operation) === 'ok'
+
 /** The final reads that succeeded. */
 export function findFinalReads(operations: Operation[], finalReadsAt: number): Operation[] {
-  return operations.filter(
-    (operation) =>
-      operation.invokedAt >= finalReadsAt &&
-      operation.request.type === 'read' &&
-      classifyOperation(operation) === 'ok',
-  )
+  return operations
+    .filter(({ invokedAt, request }) => invokedAt >= finalReadsAt && request.type === 'read')
+    .filter(isOk)
 }

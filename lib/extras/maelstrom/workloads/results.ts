@@ -5,7 +5,7 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import { indexTrace, type Operation, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { checkCounterWorkload, hasImpossibleRead } from './counter-checker.ts'
 import { buildHistory, type ClientHistory } from './history.ts'
-import { classifyOperation, type OperationOutcome } from './outcome.ts'
+import { classifyOperation, isOk, type OperationOutcome } from './outcome.ts'
 import { endedInInitTimeout, isOverloaded, type RunTiming } from './overload.ts'
 import { finalReadsAt } from './plan.ts'
 import { checkSetWorkload, setRequests } from './set-checker.ts'
@@ -53,11 +53,7 @@ export function computeTestResults(trace: Trace, availability?: number, timing?:
   const okFraction = count('ok') / Math.max(1, operations.length)
   const isAvailable = okFraction >= (availability ?? 0)
   // As in Jepsen, each request type must succeed at least once. Otherwise rejecting every write would be valid.
-  const succeeded = new Set(
-    operations
-      .filter((operation) => classifyOperation(operation) === 'ok')
-      .map(({ request }) => request.type),
-  )
+  const succeeded = new Set(operations.filter(isOk).map(({ request }) => request.type))
   const isConclusive = operations.every(({ request }) => succeeded.has(request.type))
   const isAlwaysMalformed = history.malformed.some(({ operation }) => !succeeded.has(operation.request.type))
   const hasEndedEarly = trace.end.kind !== 'finished'
@@ -150,12 +146,11 @@ function checkWorkload(plan: Plan, operations: Operation[]): WorkloadResult {
 }
 
 const isWrongEcho = (operation: Operation) =>
-  classifyOperation(operation) === 'ok' && operation.reply?.body.echo !== operation.request.echo
+  isOk(operation) && operation.reply?.body.echo !== operation.request.echo
 
 /** Maelstrom requires every echo to succeed, but it never kills or pauses a node. */
 function checkEchoWorkload(operations: Operation[], { faults }: Plan): WorkloadResult {
   const mustSucceed = faults.every(({ kind }) => kind === 'partition')
-  const isOk = (operation: Operation) => classifyOperation(operation) === 'ok'
   const errors = operations.filter((operation) => isWrongEcho(operation) || (mustSucceed && !isOk(operation)))
   return {
     valid: errors.length > 0 ? false : operations.some(isOk) || 'unknown',
@@ -167,9 +162,7 @@ function checkEchoWorkload(operations: Operation[], { faults }: Plan): WorkloadR
 }
 
 function checkUniqueIdsWorkload(operations: Operation[]): WorkloadResult {
-  const ids = operations.flatMap((operation) =>
-    classifyOperation(operation) === 'ok' ? [operation.reply?.body.id ?? null] : [],
-  )
+  const ids = operations.filter(isOk).map(({ reply }) => reply?.body.id ?? null)
   const counts = new Map<string, number>()
   for (const id of ids) counts.set(valueKey(id), (counts.get(valueKey(id)) ?? 0) + 1)
   const duplicated = Object.fromEntries([...counts].filter(([, count]) => count > 1))

@@ -1,3 +1,4 @@
+import { maxBy } from '../../../common/collections.ts'
 import { isClient, isService } from '../../../simulator/protocol/message.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { LoggedStackTrace, Trace } from '../../../simulator/trace/trace.ts'
@@ -79,9 +80,8 @@ function findEndlessTraffic(plan: Plan, { serverMessages }: TraceIndex): TestWar
     flow.times.push(at)
     flows.set(key, flow)
   }
-  const [busiest] = [...flows.values()]
-    .filter(({ times }) => isExcessive(times))
-    .sort((a, b) => b.times.length - a.times.length)
+  const excessive = [...flows.values()].filter(({ times }) => isExcessive(times))
+  const busiest = maxBy(excessive, ({ times }) => times.length)
   if (busiest === undefined) return undefined
   const { times, ...flow } = busiest
   const idleMs = to - (plan.operations[0]?.notAfter ?? 0)

@@ -3,16 +3,16 @@ import { runTerminalUi } from '../../../../cli/tui-services/run.ts'
 import { createServices } from '../../../../cli/tui-services/services.ts'
 import { loadTrack } from '../../../../course/track/load.ts'
 import type { ExitReason } from '../../../../report/exit-reason.ts'
+import type { FailureDetails } from '../../../../report/failure-details.ts'
 import type { CheckResult, Report } from '../../../../report/report.ts'
 import type { Trace } from '../../../../simulator/trace/trace.ts'
 import type { TuiServices } from '../../../../tui/kit/store/services.ts'
 import type { TestResults } from '../../workloads/results.ts'
-import type { TestFailureReason } from '../../workloads/workload-result.ts'
 
 type CompletedTest = {
   trace: Trace
   results: TestResults
-  reason?: TestFailureReason
+  reason?: FailureDetails
   exitReason: ExitReason
   /** The program, unless it ran in real time. */
   file: string | undefined

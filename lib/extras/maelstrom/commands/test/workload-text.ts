@@ -16,6 +16,7 @@ import { dataRaceVerdict } from '../../../../render/wording/verdict-wording.ts'
 import { explainDataRace } from '../../../../report/data-race.ts'
 import { describeStackTrace } from '../../../../report/exit-context.ts'
 import type { Explanation } from '../../../../report/explanation.ts'
+import type { FailureDetails } from '../../../../report/failure-details.ts'
 import type { UninjectedFaults } from '../../../../report/report.ts'
 import type { Json } from '../../../../simulator/protocol/message.ts'
 import type { TimedTrace } from '../../../../simulator/trace/trace.ts'
@@ -25,13 +26,12 @@ import { describeSchemaViolation } from '../../workloads/reply-schema.ts'
 import type { StricterCheck, TestResults } from '../../workloads/results.ts'
 import type { TestSettings } from '../../workloads/settings.ts'
 import type { TestWarning } from '../../workloads/warnings.ts'
-import type { TestFailureReason } from '../../workloads/workload-result.ts'
 
 type TestRunDetails = {
   settings: TestSettings
   fatalError: string | undefined
   elapsedMs: number
-  reason: TestFailureReason | undefined
+  reason: FailureDetails | undefined
   explanation: Explanation | undefined
   lateMs: TimedTrace['lateMs'] | undefined
   uninjectedFaults: UninjectedFaults
@@ -184,7 +184,7 @@ function formatStatistic(value: Json | undefined): string {
 /** Renders the paragraphs that qualify a test's verdict. */
 function renderTestNotes(
   results: TestResults,
-  reason: TestFailureReason | undefined,
+  reason: FailureDetails | undefined,
   { width, paint }: RenderOptions,
 ): string[] {
   const { overload, stricterThanMaelstrom } = results
