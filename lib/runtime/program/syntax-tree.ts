@@ -5,7 +5,8 @@ type IsSkipped<Node> = (field: string, parent: Node) => boolean
 
 export function listChildren<Node extends object>(node: Node, isSkipped?: IsSkipped<Node>): Node[] {
   const children: Node[] = []
-  for (const [field, value] of Object.entries(node)) {
+  for (const field in node) {
+    const value = node[field]
     if (typeof value !== 'object' || isSkipped?.(field, node)) continue
     for (const child of Array.isArray(value) ? value : [value]) if (child?.type) children.push(child)
   }
