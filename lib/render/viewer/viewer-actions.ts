@@ -1,31 +1,25 @@
 import { listColumns } from '../../analysis/history/moments.ts'
 import { listNodesAsShown } from '../../analysis/table/nodes.ts'
 import { createRunChart } from '../chart/create-chart.ts'
+import { type Playback, type PlaybackAction, reducePlayback } from './playback.ts'
 import { hasHistory } from './table-view.ts'
-import { buildTimeline, findAdjacentKeyframe, positionToTime, timeToPosition } from './timeline.ts'
+import { buildTimeline } from './timeline.ts'
 import { goToFailure, type RunViewerState, seek, selectValue } from './viewer-state.ts'
 
 export type RunViewerAction =
-  | { kind: 'play' | 'go-to-violation' }
-  | { kind: 'step' | 'value' | 'node'; by: 1 | -1 }
+  | PlaybackAction
+  | { kind: 'go-to-violation' }
+  | { kind: 'value' | 'node'; by: 1 | -1 }
   /** Moves through a history that has rows at these `times`. */
   | { kind: 'step-row'; by: 1 | -1; times: number[] }
-  | { kind: 'clock'; to: 'first' | 'last' }
 
 export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): RunViewerState {
-  const { timeline, network } = viewer
+  const { network } = viewer
   switch (action.kind) {
-    case 'play':
-      return togglePlayback(viewer)
-    case 'step':
-      return seek(viewer, findAdjacentKeyframe(timeline, viewer.at, action.by))
     case 'step-row': {
-      const rows = buildTimeline(action.times)
-      const current = rows.findLast(({ at }) => at <= viewer.at)?.at ?? viewer.at
-      return seek(viewer, findAdjacentKeyframe(rows, current, action.by))
+      const rows = { ...toPlayback(viewer), timeline: buildTimeline(action.times) }
+      return seek(viewer, reducePlayback(rows, { kind: 'step', by: action.by }).at)
     }
-    case 'clock':
-      return seek(viewer, timeline.at(action.to === 'first' ? 0 : -1)?.at ?? 0)
     case 'go-to-violation':
       return goToFailure(viewer)
     case 'value':
@@ -34,16 +28,16 @@ export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): R
       const nodes = network.isLive && hasHistory(viewer) ? listColumns(network) : listNodesAsShown(network)
       return { ...viewer, node: cycle(nodes, viewer.node, action.by) ?? viewer.node }
     }
+    default: {
+      const { at, isPlaying } = reducePlayback(toPlayback(viewer), action)
+      return { ...viewer, at, isPlaying }
+    }
   }
 }
 
-/** Advances by `elapsedMs` of real time. A run plays for 2 to 10 seconds. */
-export function advancePlayback(viewer: RunViewerState, elapsedMs: number): RunViewerState {
-  const { isPlaying, timeline, at } = viewer
-  if (!isPlaying) return viewer
-  const durationMs = Math.max(2000, Math.min(10_000, timeline.length * 250))
-  const position = Math.min(1, timeToPosition(timeline, at) + elapsedMs / durationMs)
-  return { ...viewer, at: positionToTime(timeline, position), isPlaying: position < 1 }
+/** A run plays for 2 to 10 seconds. */
+function toPlayback({ timeline, at, isPlaying }: RunViewerState): Playback {
+  return { timeline, at, isPlaying, durationMs: Math.max(2000, Math.min(10_000, timeline.length * 250)) }
 }
 
 /** The item next to `current`, wrapping around. Returns the first item if `current` isn't in the array. */
@@ -67,13 +61,4 @@ function cycleChartSubject(viewer: RunViewerState, by: 1 | -1): RunViewerState {
   const next = selectValue({ ...viewer, chart }, undefined)
   if (next.network.isLive) return { ...next, isFollowing: false }
   return seek(next, next.timeline.at(-1)?.at ?? 0)
-}
-
-/** Restarts from the beginning if the clock is at the end. */
-function togglePlayback(viewer: RunViewerState): RunViewerState {
-  const { isPlaying, timeline, at } = viewer
-  if (isPlaying) return { ...viewer, isPlaying: false }
-  const first = timeline[0]?.at ?? 0
-  const last = timeline.at(-1)?.at ?? 0
-  return { ...seek(viewer, at >= last ? first : at), isPlaying: true }
 }

@@ -76,7 +76,7 @@ export function createInput(
         handleIntent({ kind: 'open-task', task: intent.task })
         return press(intent.key)
       case 'edit':
-        dispatch(playSlot.send({ kind: 'play-clock', isPlaying: false }))
+        dispatch(playSlot.send({ kind: 'play-pause' }))
         return onLeave(intent)
       case 'grade':
         savedScroll.clear()

@@ -87,7 +87,7 @@ export function createSession(
     onLeave,
     onSuspend,
   })
-  if (only) dispatch(runSlot.push({ run: restoreRun(only, 0), title: `Test of ${only.report.task}` }))
+  if (only) dispatch(runSlot.push({ run: restoreRun(only), title: `Test of ${only.report.task}` }))
   else if (table) dispatch(tableSlot.push(table))
   else if (playground) dispatch(showPlayground(playground, state))
   else if (gossip) dispatch(openGossip(gossip, state))

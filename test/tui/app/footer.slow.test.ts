@@ -108,7 +108,7 @@ describe.each([
     const pressEnter = (count: number) => follow(learners[0], Array(count).fill('enter'))
     const playback = tableSlot.find((await pressEnter(4)).state)?.playback
     if (tableTask === number)
-      expect(playback).toMatchObject({ isPlaying: false, position: playback?.table.rows.length })
+      expect(playback).toMatchObject({ isPlaying: false, at: playback?.table.rows.length })
     expect(inspect(await pressEnter(5))).toMatchObject({ screen: 'task', task: { page: 'Goal' } })
   })
 

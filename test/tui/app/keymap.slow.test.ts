@@ -1,11 +1,8 @@
 import { beforeAll, expect, it } from 'vitest'
-import grader from '../../../exercises/1-naive-broadcast/1-basic-broadcast/grader/grader.ts'
-import { createPlaygroundPlan } from '../../../lib/playground/play/setup.ts'
 import type { Report } from '../../../lib/report/report.ts'
 import { getKeymap, showScreen } from '../../../lib/tui/app/screens.ts'
 import { keyTable } from '../../../lib/tui/kit/keys/key-table.ts'
 import { findBinding, getKeys, type Intent } from '../../../lib/tui/kit/keys/keymap.ts'
-import type { PlaygroundServices } from '../../../lib/tui/kit/store/playground-services.ts'
 import { type AppState, getScreen } from '../../../lib/tui/kit/store/state.ts'
 import { listActions } from '../../../lib/tui/screens/actions/keys.ts'
 import { playSlot } from '../../../lib/tui/screens/playground/reduce.ts'
@@ -14,30 +11,11 @@ import { getRun } from '../../../lib/tui/screens/run/slot.ts'
 import { getActiveTab } from '../../../lib/tui/screens/run/state.ts'
 import { ownComparison } from '../../../lib/tui/screens/study/items.ts'
 import { studySlot } from '../../../lib/tui/screens/study/state.ts'
-import flood from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { violatedReport } from '../../render/reports.ts'
-import { runPlan } from '../../support/run.ts'
-import { debriefedReport, fakeServices, gradeEvents, problemRun } from '../fakes.ts'
+import { debriefedReport, gradeEvents, problemRun } from '../fakes.ts'
+import { playground } from '../flood-playground.ts'
 import { studyTexts } from '../screens/study/texts.ts'
 import { deferGrading, flushPromises, inspect, startSession, toKeys } from '../start-session.ts'
-
-const playground: PlaygroundServices = {
-  ...fakeServices().playground,
-  load: async (task) => ({
-    task,
-    grader,
-    plan: createPlaygroundPlan(grader, { seed: 1 }),
-    at: 1,
-    ownFile: 'own.ts',
-    referenceFile: 'reference.ts',
-    isReference: false,
-    isStub: false,
-    isPlaying: false,
-    hasTraffic: false,
-  }),
-  build: async () => ({ run: { runTo: async (plan) => runPlan(flood, plan).trace, close() {} } }),
-  save: async () => ({ file: 'saved', command: 'replay' }),
-}
 
 const globalLabels = [
   'fanout',
@@ -144,10 +122,13 @@ it('lists each key under one meaning', () => {
 
 it('binds at most 20 keys of its own on a screen, and none twice', () => {
   for (const state of states) {
-    // A screen binds a global or inherited key only to show it in its footer.
-    const own = showScreen(state)
-      .getKeymap()
-      .bindings.flatMap(getKeys)
+    const { bindings } = showScreen(state).getKeymap()
+    // Home and End come with playback, on every screen that has it.
+    const hasPlayback = bindings.some(({ description }) => description === 'Go to the end of the run')
+    const own = bindings
+      .filter(({ meaning }) => !hasPlayback || meaning !== 'ends')
+      .flatMap(getKeys)
+      // A screen binds a global or inherited key only to show it in its footer.
       .filter((key) => ![...'smfclghaw'].includes(key))
     expect(own.length, nameState(state)).toBeLessThanOrEqual(20)
     expect(findRepeated(listKeys(state)), nameState(state)).toEqual([])

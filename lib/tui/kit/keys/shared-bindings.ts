@@ -1,8 +1,9 @@
 import type { Task } from '../../../course/track/task.ts'
+import type { PlaybackAction } from '../../../render/viewer/playback.ts'
 import type { Challenge } from '../../../rules/grader/challenge.ts'
 import type { AppState } from '../store/state.ts'
 import type { KeyName } from './key-table.ts'
-import { bind, bindPair, type Intent, type KeyBinding, unless } from './keymap.ts'
+import { bind, bindAction, bindPair, type Intent, type KeyBinding, unless } from './keymap.ts'
 
 const pin = (binding: KeyBinding): KeyBinding => ({ ...binding, isPinned: true })
 
@@ -52,6 +53,28 @@ export const back = bind('back', 'back', 'Go back', 'back')
 
 export const playbackDisabledReason =
   'Playback is off for screen readers. Step with the left and right arrows.'
+
+/** The keys of every screen that plays a run. Each screen chooses their places in its footer. */
+export function bindPlayback(
+  { isPlaying }: { isPlaying: boolean },
+  send: (action: PlaybackAction) => Intent,
+  { isScreenReader }: AppState,
+) {
+  const toStart = send({ kind: 'seek', to: 'start' })
+  const toEnd = send({ kind: 'seek', to: 'end' })
+  return {
+    play: unless(
+      isScreenReader && playbackDisabledReason,
+      bind('play', send({ kind: 'toggle-play' }), 'Play or pause the run', isPlaying ? 'pause' : 'play'),
+    ),
+    step: bindPair('step', (by) => send({ kind: 'step', by }), 'step'),
+    seeking: [
+      bindPair('ends', (by) => (by === 1 ? toEnd : toStart)),
+      bindAction(toStart, 'Go to the start of the run'),
+      bindAction(toEnd, 'Go to the end of the run'),
+    ],
+  }
+}
 
 const itemsPerPage = 9
 

@@ -70,18 +70,25 @@ export function stopOnAbort(signal: AbortSignal, stop: () => void): void {
   signal.addEventListener('abort', stop, { once: true })
 }
 
-const tickMs = 66
+const defaultTickMs = 66
 
 /** The clock ticks only while something on screen moves, so that an idle screen renders no frames. */
 export function tickWhile(
   isMoving: (state: AppState) => boolean,
-  send: (tick: { kind: 'tick'; now: number }) => AppAction,
+  send: (tick: { kind: 'tick'; elapsedMs: number }) => AppAction,
+  tickMs = defaultTickMs,
 ) {
-  return ({ services: { clock }, dispatch, getState }: AppStore) => {
-    const tick = () => dispatch(send({ kind: 'tick', now: clock.now() }))
-    return createEffect(
+  return ({ services: { clock }, dispatch, getState }: AppStore) =>
+    createEffect(
       () => !getState().isScreenReader && isMoving(getState()),
-      (_, signal) => stopOnAbort(signal, clock.every(tickMs, tick)),
+      (_, signal) => {
+        let lastTickAt = clock.now()
+        function tick(): void {
+          const elapsedMs = clock.now() - lastTickAt
+          lastTickAt += elapsedMs
+          dispatch(send({ kind: 'tick', elapsedMs }))
+        }
+        stopOnAbort(signal, clock.every(tickMs, tick))
+      },
     )
-  }
 }

@@ -23,6 +23,7 @@ const synonyms = new Map(
     interview: 'question quiz practice prep qa ask flashcards',
     mistakes: 'common pitfall bug',
     reading: 'paper book',
+    end: 'present',
     quit: 'exit',
   }).map(([name, words]) => [name, words.split(' ')]),
 )

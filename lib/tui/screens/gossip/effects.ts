@@ -1,9 +1,5 @@
-import { type AppStore, createEffect, stopOnAbort } from '../../kit/store/store.ts'
-import { getLastRound, gossipSlot, startPlayback } from './state.ts'
-
-const msPerRound = 900
-/** Under heavy loss, a run has dozens of similar rounds, so it plays faster. */
-const maxPlaybackMs = 15_000
+import { type AppStore, createEffect, tickWhile } from '../../kit/store/store.ts'
+import { gossipSlot, startPlayback } from './state.ts'
 
 export function createGossipLoader({ services, dispatch, getState }: AppStore) {
   return createEffect(
@@ -18,16 +14,7 @@ export function createGossipLoader({ services, dispatch, getState }: AppStore) {
   )
 }
 
-export function createRoundTicker({ services: { clock }, dispatch, getState }: AppStore) {
-  const tick = () => dispatch(gossipSlot.send({ kind: 'gossip-tick' }))
-  return createEffect(
-    () => {
-      const playback = gossipSlot.find(getState())?.playback
-      return gossipSlot.isOnTop(getState()) && playback?.isPlaying && playback.gossipRun
-    },
-    (gossipRun, signal) => {
-      const intervalMs = Math.min(msPerRound, maxPlaybackMs / getLastRound(gossipRun))
-      stopOnAbort(signal, clock.every(intervalMs, tick))
-    },
-  )
-}
+export const createRoundTicker = tickWhile(
+  (state) => gossipSlot.isOnTop(state) && gossipSlot.find(state)?.playback?.isPlaying === true,
+  gossipSlot.send,
+)

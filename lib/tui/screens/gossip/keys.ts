@@ -1,40 +1,23 @@
-import {
-  bind,
-  bindAction,
-  bindPair,
-  hide,
-  type KeyBinding,
-  type Keymap,
-  unless,
-} from '../../kit/keys/keymap.ts'
+import { isAtEnd } from '../../../render/viewer/playback.ts'
+import { bindAction, hide, type KeyBinding, type Keymap } from '../../kit/keys/keymap.ts'
 import { addNextStep, bindSkipToAnswer } from '../../kit/keys/next-step.ts'
-import {
-  appKeys,
-  back,
-  playbackDisabledReason,
-  scrollPages,
-  scrollRows,
-} from '../../kit/keys/shared-bindings.ts'
+import { appKeys, back, bindPlayback, scrollPages, scrollRows } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { bindPage } from '../task/bindings.ts'
 import { getOpenAnswer } from '../task/state.ts'
-import { type GossipPlayback, type GossipState, getLastRound, gossipSlot } from './state.ts'
+import { type GossipPlayback, type GossipState, gossipSlot, runNextSeed } from './state.ts'
 
 const { send } = gossipSlot
 
 export function getGossipKeymap({ playback }: GossipState, state: AppState): Keymap {
   if (playback === undefined) return { bindings: [back, ...appKeys] }
-  const { isPlaying } = playback
-  const { isScreenReader, stack } = state
+  const { play, step, seeking } = bindPlayback(playback, send, state)
   const bindings = [
-    bindPair('step', (by) => send({ kind: 'gossip-step', by }), 'step'),
-    unless(
-      isScreenReader && playbackDisabledReason,
-      bind('play', send({ kind: 'gossip-play' }), 'Play or pause', isPlaying ? 'pause' : 'play'),
-    ),
-    stack.length > 1 ? back : hide(back),
-    bindAction(send({ kind: 'gossip-seed' }), 'Run the next seed', 'seed'),
-    bindPair('ends', (by) => send({ kind: 'gossip-step', by: by * Infinity })),
+    step,
+    play,
+    state.stack.length > 1 ? back : hide(back),
+    bindAction(runNextSeed(playback.gossipRun), 'Run the next seed', 'seed'),
+    ...seeking,
     scrollRows,
     scrollPages,
     ...appKeys,
@@ -43,8 +26,8 @@ export function getGossipKeymap({ playback }: GossipState, state: AppState): Key
 }
 
 /** Only a prediction's run has a next step. */
-function findNextStep({ gossipRun, round }: GossipPlayback, state: AppState): KeyBinding | undefined {
-  if (!getOpenAnswer(state, { kind: 'gossip', ...gossipRun.gossip })) return undefined
-  if (round === getLastRound(gossipRun)) return bindPage('Goal')
-  return bindSkipToAnswer(send({ kind: 'gossip-step', by: Infinity }))
+function findNextStep(playback: GossipPlayback, state: AppState): KeyBinding | undefined {
+  if (!getOpenAnswer(state, { kind: 'gossip', ...playback.gossipRun.gossip })) return undefined
+  if (isAtEnd(playback)) return bindPage('Goal')
+  return bindSkipToAnswer(send({ kind: 'seek', to: 'end' }))
 }

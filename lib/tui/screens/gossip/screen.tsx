@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import { defaultSeed } from '../../../course/track/default-seed.ts'
+import type { GossipRun } from '../../../demos/fanout/gossip-run.ts'
 import {
   buildGossipFrame,
   describeGossipOutcome,
@@ -9,6 +10,7 @@ import {
 } from '../../../render/fanout/gossip-text.ts'
 import { describeFrame } from '../../../render/pictures/table/frame-text.ts'
 import { renderAnswer } from '../../../render/print/answer-text.ts'
+import { getSlideIndex, isAtEnd } from '../../../render/viewer/playback.ts'
 import { Screen } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
@@ -16,7 +18,7 @@ import { useTheme } from '../../kit/hooks/use-theme.ts'
 import { getOpenAnswer } from '../task/state.ts'
 import { createGossipLoader, createRoundTicker } from './effects.ts'
 import { getGossipKeymap } from './keys.ts'
-import { type GossipPlayback, type GossipState, getLastRound, gossipSlot, pushGossip } from './state.ts'
+import { type GossipState, gossipSlot, pushGossip } from './state.ts'
 
 export const gossipScreen = defineScreen(gossipSlot, {
   View: GossipScreen,
@@ -39,8 +41,9 @@ function GossipScreen({ screen: { playback }, state }: ScreenProps<GossipState>)
         <Text> Running the simulation{symbols.ellipsis}</Text>
       </Screen>
     )
-  const { gossipRun, round } = playback
-  const hasEnded = round === getLastRound(gossipRun)
+  const { gossipRun } = playback
+  const round = getSlideIndex(playback)
+  const hasEnded = isAtEnd(playback)
   const answer =
     hasEnded && gossipRun.seed === defaultSeed
       ? getOpenAnswer(state, { kind: 'gossip', ...gossipRun.gossip })
@@ -51,7 +54,7 @@ function GossipScreen({ screen: { playback }, state }: ScreenProps<GossipState>)
       <Box flexDirection="column" flexGrow={1} flexBasis={0} paddingX={1}>
         {state.isScreenReader ? (
           <Text>
-            {describeScreen(playback)}
+            {describeScreen(gossipRun, round)}
             {answer && `\nAnswer to the prediction: ${answer.text}`}
           </Text>
         ) : (
@@ -65,7 +68,7 @@ function GossipScreen({ screen: { playback }, state }: ScreenProps<GossipState>)
   )
 }
 
-function describeScreen({ gossipRun, round }: GossipPlayback): string {
+function describeScreen(gossipRun: GossipRun, round: number): string {
   const table = describeFrame(buildGossipFrame(gossipRun, round))
   return [describeGossipRule(gossipRun), table, ...describeGossipOutcome(gossipRun)].join(' ')
 }

@@ -1,31 +1,39 @@
 import { type GossipRun, runGossip } from '../../../demos/fanout/gossip-run.ts'
+import {
+  createSlideshow,
+  type Playback,
+  type PlaybackAction,
+  pauseAt,
+  reducePlayback,
+} from '../../../render/viewer/playback.ts'
 import type { PlainGossip } from '../../../rules/grader/grader.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 import type { AppState } from '../../kit/store/state.ts'
 
-export type GossipPlayback = {
-  gossipRun: GossipRun
-  /** The last round on display. */
-  round: number
-  isPlaying: boolean
-}
+/** Each round is a slide. */
+export type GossipPlayback = Playback & { gossipRun: GossipRun }
 
 /** `playback` is undefined while the run is being simulated. */
 export type GossipState = { gossip: PlainGossip; playback?: GossipPlayback | undefined }
 
-type GossipAction =
-  | { kind: 'gossip-play' | 'gossip-tick' | 'gossip-seed' }
-  | { kind: 'gossip-step'; by: number }
-
-export const gossipSlot = createSlot<GossipState, GossipAction>('gossip', ({ playback }, action) => ({
-  playback: playback && { ...playback, ...reducePlayback(playback, action) },
+export const gossipSlot = createSlot<GossipState, PlaybackAction>('gossip', ({ playback }, action) => ({
+  playback: playback && reducePlayback(playback, action),
 }))
 
-export const getLastRound = ({ rounds }: GossipRun) => rounds.length - 1
+const msPerRound = 900
+/** Under heavy loss, a run has dozens of similar rounds, so it plays faster. */
+const maxPlaybackMs = 15_000
+
+function createPlayback(gossipRun: GossipRun): GossipPlayback {
+  const lastRound = gossipRun.rounds.length - 1
+  const roundMs = Math.min(msPerRound, maxPlaybackMs / lastRound)
+  return { ...createSlideshow(Array(lastRound).fill(roundMs)), gossipRun }
+}
 
 /** A screen reader has no playback, so it starts at the end. */
 export function startPlayback(gossipRun: GossipRun, { isScreenReader }: AppState): GossipPlayback {
-  return { gossipRun, round: isScreenReader ? getLastRound(gossipRun) : 0, isPlaying: !isScreenReader }
+  const playback = createPlayback(gossipRun)
+  return isScreenReader ? pauseAt(playback, 'end') : { ...playback, isPlaying: true }
 }
 
 /** Closes any earlier run. */
@@ -35,21 +43,5 @@ export const pushGossip = (opened: GossipState) =>
 export const openGossip = (gossipRun: GossipRun, state: AppState) =>
   pushGossip({ gossip: gossipRun.gossip, playback: startPlayback(gossipRun, state) })
 
-function reducePlayback(
-  { gossipRun, round, isPlaying }: GossipPlayback,
-  action: GossipAction,
-): Partial<GossipPlayback> {
-  const last = getLastRound(gossipRun)
-  switch (action.kind) {
-    case 'gossip-play':
-      return { round: round === last ? 0 : round, isPlaying: !isPlaying }
-    case 'gossip-tick':
-      return { round: round + 1, isPlaying: round + 1 < last }
-    case 'gossip-step':
-      return { round: Math.max(0, Math.min(last, round + action.by)), isPlaying: false }
-    case 'gossip-seed': {
-      const next = runGossip(gossipRun.gossip, gossipRun.seed + 1)
-      return { gossipRun: next, round: getLastRound(next), isPlaying: false }
-    }
-  }
-}
+export const runNextSeed = ({ gossip, seed }: GossipRun) =>
+  gossipSlot.update(() => ({ playback: pauseAt(createPlayback(runGossip(gossip, seed + 1)), 'end') }))

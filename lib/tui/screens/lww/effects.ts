@@ -21,7 +21,7 @@ export function createRaceLoader({ services, dispatch, getState }: AppStore) {
   return { sync }
 }
 
-export const createRaceTicker = tickWhile(
-  (state) => lwwSlot.isOnTop(state) && lwwSlot.find(state)?.shownSince !== undefined,
-  lwwSlot.send,
-)
+export const createRaceTicker = tickWhile((state) => {
+  const lww = lwwSlot.find(state)
+  return lwwSlot.isOnTop(state) && lww?.race !== undefined && lww.playback.isPlaying
+}, lwwSlot.send)

@@ -1,12 +1,6 @@
 import { formatDuration } from '../../../common/format.ts'
-import { bind, bindAction, bindPair, type Intent, type Keymap, unless } from '../../kit/keys/keymap.ts'
-import {
-  appKeys,
-  back,
-  playbackDisabledReason,
-  scrollPages,
-  scrollRows,
-} from '../../kit/keys/shared-bindings.ts'
+import { bind, bindAction, type Keymap } from '../../kit/keys/keymap.ts'
+import { appKeys, back, bindPlayback, scrollPages, scrollRows } from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { type LwwState, lwwSlot, openLww } from './state.ts'
 
@@ -22,20 +16,13 @@ export const openLostWrite = bind(
   'lost write',
 )
 
-const togglePlayback: Intent = {
-  kind: 'play',
-  perform: ({ services, dispatch }) => dispatch(send({ kind: 'lww-play', now: services.clock.now() })),
-}
-
-export function getLwwKeymap({ shownSince, config }: LwwState, { isScreenReader }: AppState): Keymap {
+export function getLwwKeymap({ playback, config }: LwwState, state: AppState): Keymap {
+  const { play, step, seeking } = bindPlayback(playback, send, state)
   const skews = skewsMs.filter((skewMs) => skewMs !== config.skewMs)
   return {
     bindings: [
-      bindPair('step', (by) => send({ kind: 'lww-step', by }), 'step'),
-      unless(
-        isScreenReader && playbackDisabledReason,
-        bind('play', togglePlayback, 'Play or pause', shownSince === undefined ? 'play' : 'pause'),
-      ),
+      step,
+      play,
       back,
       ...skews.map((skewMs, index) =>
         bindAction(
@@ -45,7 +32,7 @@ export function getLwwKeymap({ shownSince, config }: LwwState, { isScreenReader 
         ),
       ),
       bindAction(send({ kind: 'lww-seed' }), 'Run the next seed', 'seed'),
-      bindPair('ends', (by) => send({ kind: 'lww-step', by: by * Infinity })),
+      ...seeking,
       scrollRows,
       scrollPages,
       ...appKeys,

@@ -10,6 +10,7 @@ import { renderReplicas } from '../../../render/lww/replicas.ts'
 import { describeRaceScene } from '../../../render/lww/scenes.ts'
 import { renderRaceResult } from '../../../render/lww/summary.ts'
 import { renderRaceTimeline } from '../../../render/lww/timeline.ts'
+import { getSlideIndex } from '../../../render/viewer/playback.ts'
 import { Pane } from '../../kit/components/pane.tsx'
 import { Plot } from '../../kit/components/plot.tsx'
 import { Screen, StatusLine } from '../../kit/components/screen.tsx'
@@ -34,7 +35,7 @@ type SceneProps = { race: LoadedRace; sceneIndex: number }
 function LwwScreen({ screen: lww }: ScreenProps<LwwState>) {
   const { paint, symbols } = useTheme()
   const { columns } = useWindowSize()
-  const { config, race, error, sceneIndex } = lww
+  const { config, race, error, playback } = lww
   const skew = formatDuration(config.skewMs)
   const clock = columns < 60 ? `skew ${skew}` : `${fastClockNode(config)}'s clock is ${skew} ahead`
   const status = isLoading(lww)
@@ -43,7 +44,7 @@ function LwwScreen({ screen: lww }: ScreenProps<LwwState>) {
   return (
     <Screen title="The lost write" status={status}>
       {race && !error ? (
-        <Scene race={race} sceneIndex={sceneIndex} />
+        <Scene race={race} sceneIndex={getSlideIndex(playback)} />
       ) : (
         <Pane>
           <ScrollView>

@@ -46,7 +46,7 @@ export function reduceChallenge(play: PlayState, action: ChallengeAction): PlayS
     ...play,
     tab,
     isPlaying: false,
-    now: 0,
+    waitedMs: 0,
     speed: 1,
     feedback: undefined,
     pendingStep: undefined,

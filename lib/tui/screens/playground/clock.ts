@@ -25,16 +25,16 @@ const lookaheadMs = 2000
 /** Slow enough to follow in a small cluster. */
 const getTrafficRate = ({ plan }: PlayState) => (plan.nodes.length >= 25 ? 10 : 1)
 
-export function tickPlayground(play: PlayState, now: number): PlayState {
+export function tickPlayground(play: PlayState, tickMs: number): PlayState {
   if (!isClockRunning(play)) return play
-  const elapsedMs = play.now === 0 ? 0 : now - play.now
+  const elapsedMs = play.waitedMs + tickMs
   const isBehind = elapsedMs > maxTickMs
-  if (!isTraceCurrent(play)) return { ...play, isBehind }
+  if (!isTraceCurrent(play)) return { ...play, waitedMs: elapsedMs, isBehind }
   const next = moveClock(
     play,
     getClock(play) + Math.min(elapsedMs, maxTickMs) * play.speed * getSpeedup(play),
   )
-  return { ...next, now, isBehind }
+  return { ...next, waitedMs: 0, isBehind }
 }
 
 /** Extends the plan if the clock passes its end. */

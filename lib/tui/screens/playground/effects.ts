@@ -6,15 +6,21 @@ import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { Intent, ScreenRequest } from '../../kit/keys/keymap.ts'
-import { getScreen } from '../../kit/store/state.ts'
-import { type AppStore, createEffect, formatError } from '../../kit/store/store.ts'
+import { type AppStore, createEffect, formatError, tickWhile } from '../../kit/store/store.ts'
 import { refreshProgress } from '../task/effects.ts'
 import { playSlot, showPlayground } from './reduce.ts'
 import { getActionsKey, getProgramFile, isClockRunning, isTraceCurrent, type PlayState } from './state.ts'
 
 const { send } = playSlot
 
+/** Each tick extends the simulation, so the playground ticks less often than a finished run. */
 const tickMs = 100
+
+export const createPlayTicker = tickWhile(
+  (state) => playSlot.isOnTop(state) && isClockRunning(playSlot.find(state)),
+  send,
+  tickMs,
+)
 
 /**
  * Keeps the playground's trace in sync with its plan and its program. At most one simulation is in progress, and the
@@ -24,11 +30,9 @@ export function createPlayDriver(store: AppStore) {
   /** The resources of the open playground. A result that arrives for an earlier one is discarded. */
   let session: { run?: LiveRun | undefined; revision: number; isBusy: boolean; unwatch(): void } | undefined
   let challengeBundle: Bundle | undefined
-  let stopTicking: (() => void) | undefined
   const getPlay = () => playSlot.find(store.getState())
 
   function sync(): void {
-    const state = store.getState()
     const play = getPlay()
     if (!play) {
       close()
@@ -37,7 +41,6 @@ export function createPlayDriver(store: AppStore) {
     // One challenge can lead straight to another.
     if (play.challenge?.bundle !== challengeBundle) close()
     challengeBundle = play.challenge?.bundle
-    setTicking(isClockRunning(play) && !state.isScreenReader && getScreen(state) === play)
     session ??= { revision: -1, isBusy: false, unwatch: watch(play) }
     if (!session.isBusy && !play.error && !isTraceCurrent(play)) void simulate(session, play)
   }
@@ -84,18 +87,7 @@ export function createPlayDriver(store: AppStore) {
     }
   }
 
-  function setTicking(on: boolean): void {
-    const { clock } = store.services
-    if (on)
-      stopTicking ??= clock.every(tickMs, () => store.dispatch(send({ kind: 'play-tick', now: clock.now() })))
-    else {
-      stopTicking?.()
-      stopTicking = undefined
-    }
-  }
-
   function close(): void {
-    setTicking(false)
     session?.unwatch()
     session?.run?.close()
     session = undefined

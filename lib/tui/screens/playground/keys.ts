@@ -10,7 +10,14 @@ import {
   unless,
   withoutKey,
 } from '../../kit/keys/keymap.ts'
-import { appKeys, back, bindSelection, scrollPages, scrollRows } from '../../kit/keys/shared-bindings.ts'
+import {
+  appKeys,
+  back,
+  bindPlayback,
+  bindSelection,
+  scrollPages,
+  scrollRows,
+} from '../../kit/keys/shared-bindings.ts'
 import { listWhyKeys, listZoomedKeys } from '../../kit/panes/why.tsx'
 import { type AppState, uncover } from '../../kit/store/state.ts'
 import { resultSlot } from '../result/state.ts'
@@ -132,30 +139,24 @@ function listClusterBindings({ isScreenReader }: AppState, play: PlayState): Key
   ]
 }
 
-function listClockBindings({ isScreenReader }: AppState, play: PlayState): KeyBinding[] {
-  const { isPlaying } = play
+function listClockBindings(state: AppState, play: PlayState): KeyBinding[] {
+  const playback = bindPlayback(play, send, state)
   const advance = bindAction(send({ kind: 'play-skip', by: 1 }), 'Advance 1 s')
   const run = unless(
     play.error
       ? 'Fix the error and save the file first.'
       : isAtAbnormalEnd(play) && 'The run stopped here. Press r to rewind.',
-    bind(
-      'play',
-      send({ kind: 'play-clock', isPlaying: !isPlaying }),
-      `${isPlaying ? 'Pause' : 'Run'} the clock`,
-      isPlaying ? 'pause' : 'run',
-    ),
+    playback.play,
   )
   return [
     // A screen reader can't follow a running clock, so it plays one second at a time.
-    ...(isScreenReader ? [{ ...advance, meaning: 'play' as const, label: 'run 1 s' }] : [run, advance]),
-    bindPair('step', (by) => send({ kind: 'play-step', by }), 'step'),
+    ...(state.isScreenReader ? [{ ...advance, meaning: 'play' as const, label: 'run 1 s' }] : [run, advance]),
+    playback.step,
     unless(
       getClock(play) === 0 && 'The clock is at the start.',
       bind('rewind', send({ kind: 'play-skip', by: -1 }), 'Rewind 1 s', 'rewind'),
     ),
-    bindAction(send({ kind: 'play-seek', to: 'start' }), 'Go to the start'),
-    bindAction(send({ kind: 'play-seek', to: 'end' }), 'Return to the present'),
+    ...playback.seeking,
     bindAction(send({ kind: 'play-speed', by: -1 }), 'Run slower: halve the speed'),
     bindAction(send({ kind: 'play-speed', by: 1 }), 'Run faster: double the speed'),
   ]

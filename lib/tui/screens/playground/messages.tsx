@@ -94,7 +94,7 @@ function describeFeedback(feedback: PlayFeedback, nodes: string[]): string {
     case 'acted':
       return `Done: ${describeAction(feedback.action, nodes)}.`
     case 'undone':
-      return 'Undid the last action. Press space to run.'
+      return 'Undid the last action. Press space to play.'
     case 'nothing-in-flight':
       return 'No node sends a message in the next 2 s. Press enter to send a request first.'
     case 'stopped':
@@ -135,8 +135,8 @@ function suggestNextAction(play: PlayState, isScreenReader: boolean): string {
   const isQuiet = !hasTraffic && !plan.chart
   if (isScreenReader) return 'Press space to advance 1 s, or : to list every action.'
   if (getClock(play) < reached - 1)
-    return 'Rewound. Space replays, :present skips ahead, and a new action branches.'
-  if (!isClockRunning(play)) return 'The clock is paused. Press space to run it.'
+    return 'Rewound. Space replays, End skips ahead, and a new action branches.'
+  if (!isClockRunning(play)) return 'The clock is paused. Press space to play.'
   const { nodeStates, partitions } = getFaults(play)
   if (nodeStates[node] === 'crashed') return `Press x to restart ${node}. It will have lost its state.`
   if (nodeStates[node] === 'paused') return `Type :resume to resume ${node}.`

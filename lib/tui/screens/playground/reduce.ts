@@ -3,6 +3,7 @@ import { completeRequest, findBrokenRule } from '../../../playground/challenges/
 import { pauseCluster } from '../../../playground/play/cluster-pause.ts'
 import { listRequests, sendRequest } from '../../../playground/play/requests.ts'
 import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../../render/viewer/live-viewer.ts'
+import type { PlaybackAction } from '../../../render/viewer/playback.ts'
 import { cycle, reduceViewer } from '../../../render/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import { getActiveFaults } from '../../../rules/scenarios/active-faults.ts'
@@ -32,7 +33,7 @@ import {
 } from './state.ts'
 
 export type PlayAction =
-  | { kind: 'play-tick'; now: number }
+  | PlaybackAction
   | { kind: 'play-trace'; trace: Trace; plan: Plan; revision: number }
   | { kind: 'play-error'; error: PlayState['error'] }
   | { kind: 'play-feedback'; feedback: PlayFeedback }
@@ -40,11 +41,10 @@ export type PlayAction =
   | { kind: 'play-send'; body: Body }
   | { kind: 'play-picker'; picker: Picker | undefined }
   | { kind: 'play-program'; isReference: boolean }
-  | { kind: 'play-clock'; isPlaying: boolean }
+  | { kind: 'play-pause' }
   | { kind: 'play-wait' | 'play-pause-cluster'; ms: number }
-  | { kind: 'play-seek'; to: 'start' | 'end' }
   | { kind: 'play-traffic' | 'play-undo' | 'play-reload' | 'play-pick-message' | 'play-next-message' }
-  | { kind: 'play-step' | 'play-skip' | 'play-speed' | 'play-node' | 'play-value' | 'play-tab'; by: 1 | -1 }
+  | { kind: 'play-skip' | 'play-speed' | 'play-node' | 'play-value' | 'play-tab'; by: 1 | -1 }
   | EditorAction
   | ChallengeAction
 
@@ -77,8 +77,8 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
   const { viewer, picker } = play
   const paused = { ...play, isPlaying: false, pendingStep: undefined, feedback: undefined }
   switch (action.kind) {
-    case 'play-tick':
-      return tickPlayground(play, action.now)
+    case 'tick':
+      return tickPlayground(play, action.elapsedMs)
     case 'play-trace':
       return showTrace(play, action)
     case 'play-error':
@@ -100,7 +100,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-send':
       return act(play, (plan) => sendRequest(play.grader, plan, getSelectedNode(play), action.body))
     case 'play-picker':
-      return { ...play, picker: action.picker, now: 0, feedback: undefined }
+      return { ...play, picker: action.picker, waitedMs: 0, feedback: undefined }
     case 'play-pick-message':
       return stepForward(paused, 'message')
     case 'play-next-message':
@@ -124,8 +124,10 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
       }
     case 'play-reload':
       return reload(play)
-    case 'play-clock':
-      return { ...paused, isPlaying: action.isPlaying, now: 0, isBehind: false }
+    case 'play-pause':
+      return paused
+    case 'toggle-play':
+      return { ...paused, isPlaying: !play.isPlaying, waitedMs: 0, isBehind: false }
     case 'play-traffic':
       return { ...play, hasTraffic: !play.hasTraffic }
     case 'play-undo':
@@ -135,9 +137,9 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
         history: play.history.slice(0, -1),
         feedback: { kind: 'undone' },
       }
-    case 'play-seek':
+    case 'seek':
       return moveClock(paused, action.to === 'start' ? 0 : play.reached)
-    case 'play-step':
+    case 'step':
       return action.by === 1 ? stepForward(paused, 'event') : stepBack(paused)
     case 'play-skip':
       return moveClock(paused, getClock(play) + action.by * skipMs)
@@ -200,7 +202,6 @@ function act(play: PlayState, apply: (plan: Plan) => Plan): PlayState {
       plan,
       at: plan.until,
       reached: plan.until,
-      now: play.picker ? 0 : play.now,
       picker: undefined,
       pendingStep: undefined,
       history: [...play.history.slice(1 - maxUndos), previous],

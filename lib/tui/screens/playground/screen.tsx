@@ -14,6 +14,7 @@ import { getShownViewer } from './challenge-state.ts'
 import {
   createAttackCodeLoader,
   createPlayDriver,
+  createPlayTicker,
   createWinRecorders,
   loadChallenge,
   loadPlayground,
@@ -37,7 +38,7 @@ import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.
 export const playScreen = defineScreen(playSlot, {
   View: PlayScreen,
   getKeymap: getPlayKeymap,
-  effects: [createPlayDriver, createWinRecorders, createAttackCodeLoader],
+  effects: [createPlayDriver, createPlayTicker, createWinRecorders, createAttackCodeLoader],
   opensOn: { playground: loadPlayground, challenge: loadChallenge },
 })
 

@@ -39,8 +39,8 @@ export type PlayState = PlaygroundSetup & {
   /** The program didn't build, or the sandbox failed. */
   error?: PlaygroundError | undefined
   speed: number
-  /** Real time of the last tick, in ms. */
-  now: number
+  /** The real time that the running clock has spent waiting for the trace. The next tick makes up for it. */
+  waitedMs: number
   /** Whether the last tick advanced the clock by less than the real time that had passed. */
   isBehind: boolean
   /** A step forward that is waiting for the trace to grow. */
@@ -76,7 +76,7 @@ export function openPlayground(setup: PlaygroundSetup): PlayState {
     reached: setup.challenge?.isDemo ? setup.at : setup.plan.until,
     revision: 0,
     speed: 1,
-    now: 0,
+    waitedMs: 0,
     isBehind: false,
     tab: setup.challenge?.program.kind === 'example' ? 'Program' : 'Cluster',
     picker: getOpeningPicker(setup),

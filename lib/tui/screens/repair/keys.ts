@@ -45,8 +45,7 @@ export function getRepairKeymap(screen: RepairState, state: AppState): Keymap {
         bind(
           'open',
           grading && hasFailingRun
-            ? () =>
-                runSlot.push({ run: restoreRun(showsFix ? grading : withoutLikelyCause(grading), 0), title })
+            ? () => runSlot.push({ run: restoreRun(showsFix ? grading : withoutLikelyCause(grading)), title })
             : unavailable('There is no failing run to show.'),
           `See why your copy fails task ${task.number}`,
           'see why',

@@ -67,7 +67,7 @@ export function createGrading(store: AppStore) {
       example?.grading.abort()
       const { number } = program.task
       const title = `${number} Example: ${program.title}`
-      dispatch(runSlot.push({ run: startRun(number, services.clock.now()), title, example: program }))
+      dispatch(runSlot.push({ run: startRun(number), title, example: program }))
       example = startGrading(
         store,
         (action) => dispatch(runSlot.update(({ run }) => ({ run: reduceRun(run, action) }))),
@@ -131,7 +131,7 @@ function createOpenTaskGrading(store: AppStore, onAction: (task: Task, action: R
     const open = taskSlot.find(getState())
     const viewer = open?.run?.viewer
     return {
-      run: startRun(task.number, services.clock.now(), open?.hasShownResult ? viewer : undefined),
+      run: startRun(task.number, open?.hasShownResult ? viewer : undefined),
       rerunPlan: viewer?.focus && viewer.network.trace.plan,
     }
   }

@@ -19,6 +19,7 @@ import { bindSkipToAnswer } from '../../kit/keys/next-step.ts'
 import {
   appKeys,
   back,
+  bindPlayback,
   playbackDisabledReason,
   scrolling,
   scrollPages,
@@ -54,15 +55,16 @@ export const hasPassed = (run: RunState | undefined) => getReport(run)?.verdict 
 
 /** Bindings are in footer order. */
 export function getRunKeymap(run: RunState, state: AppState, own?: OwnKeys): Keymap {
-  const bindings = run.overlay
-    ? [
-        closeOverlay,
-        stepClock,
-        ...(run.viewer?.network.propagation.nodes.length === 1 ? [] : [nextNode]),
-        ...(own?.overlayKeys ?? []),
-        ...scrolling,
-      ]
-    : listRunKeys(run, state, own)
+  const bindings =
+    run.overlay && run.viewer
+      ? [
+          closeOverlay,
+          bindPlayback(run.viewer, sendToRun, state).step,
+          ...(run.viewer.network.propagation.nodes.length === 1 ? [] : [nextNode]),
+          ...(own?.overlayKeys ?? []),
+          ...scrolling,
+        ]
+      : listRunKeys(run, state, own)
   if (!showsGrading(run)) return { bindings: [...bindings, ...appKeys] }
   const label = run.viewer?.focus ? 'see why' : 'look at a run'
   const skip = unless(
@@ -78,16 +80,13 @@ export function getRunKeymap(run: RunState, state: AppState, own?: OwnKeys): Key
 
 /** The next step of a task's problem, which has an answer if the Idea opened it. */
 export function findProblemStep({ run, answer, nextStep }: RunScreenState): KeyBinding | undefined {
-  return answer && run.viewer?.isPlaying
-    ? bindSkipToAnswer(sendToRun({ kind: 'clock', to: 'last' }))
-    : nextStep
+  return answer && run.viewer?.isPlaying ? bindSkipToAnswer(sendToRun({ kind: 'seek', to: 'end' })) : nextStep
 }
 
 /** A pane's border and padding, in columns. */
 const paneMargin = 4
 
 const nextNode = bind('nextValue', sendToRun({ kind: 'node', by: 1 }), 'Select the next node', 'node')
-const stepClock = bindPair('step', (by) => sendToRun({ kind: 'step', by }), 'step')
 const closeOverlay = bind(
   'back',
   sendToRun({ kind: 'run-overlay', overlay: undefined }),
@@ -107,7 +106,7 @@ function listRunKeys(run: RunState, state: AppState, own?: OwnKeys): KeyBinding[
   )
   const tabKeys = run.viewer ? listTabKeys(run, run.viewer, state, own) : scrolling
   // The debrief doesn't show a run.
-  const seeking = tab === 'Debrief' ? [] : listSeekActions(run).map(withViewer)
+  const seeking = tab === 'Debrief' ? [] : listSeekActions(run, state).map(withViewer)
   if (isProblemRun(run)) return [back, switchTab, ...tabKeys, ...seeking]
   const isVerdictTab = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
   const failure = isVerdictTab || !hasPassed(run) ? bindNextFailure(run) : hide(bindNextFailure(run))
@@ -123,10 +122,7 @@ function listRunKeys(run: RunState, state: AppState, own?: OwnKeys): KeyBinding[
 function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own?: OwnKeys): KeyBinding[] {
   const { network } = viewer
   const { isScreenReader } = state
-  const play = unless(
-    isScreenReader && playbackDisabledReason,
-    bind('play', sendToRun({ kind: 'play' }), 'Play or pause the run', viewer.isPlaying ? 'pause' : 'play'),
-  )
+  const { play, step } = bindPlayback(viewer, sendToRun, state)
   const playFromStart = unless(
     isScreenReader
       ? playbackDisabledReason
@@ -169,12 +165,8 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
       ]
     }
     // In a snapshot, the arrow keys always move between rows, and `v` between columns.
-    if (!isOverview || !hasItemRows(network)) return [selectNode, nextValue, stepClock]
-    return [
-      withValues(bindPair('move', (by) => sendToRun({ kind: 'value', by }), 'row')),
-      nextNode,
-      stepClock,
-    ]
+    if (!isOverview || !hasItemRows(network)) return [selectNode, nextValue, step]
+    return [withValues(bindPair('move', (by) => sendToRun({ kind: 'value', by }), 'row')), nextNode, step]
   }
   switch (getActiveTab(run)) {
     case 'Debrief':
@@ -206,9 +198,9 @@ function listTabKeys(run: RunState, viewer: RunViewerState, state: AppState, own
       ]
     }
     case 'Network':
-      return [stepClock, play, selectNode, nextValue, stepThrough, details, scrollPages]
+      return [step, play, selectNode, nextValue, stepThrough, details, scrollPages]
     case 'Logs':
-      return [stepClock, play, stepThrough, scrollRows, scrollPages]
+      return [step, play, stepThrough, scrollRows, scrollPages]
   }
 }
 
@@ -226,11 +218,10 @@ function bindStepper(run: RunState, viewer: RunViewerState, state: AppState, own
   return bind('open', open, 'Step through every message and line of this run', 'step through')
 }
 
-function listSeekActions(run: RunState): KeyBinding[] {
+function listSeekActions(run: RunState, state: AppState): KeyBinding[] {
   const hasClock = !['Why', 'Checks'].includes(getActiveTab(run))
   const clock = [
-    bindAction(sendToRun({ kind: 'clock', to: 'first' }), 'Go to the start of the run'),
-    bindAction(sendToRun({ kind: 'clock', to: 'last' }), 'Go to the end of the run'),
+    ...(run.viewer ? bindPlayback(run.viewer, sendToRun, state).seeking : []),
     unless(
       !run.viewer?.focus && 'Nothing failed in this run.',
       bindAction(sendToRun({ kind: 'go-to-violation' }), 'Go to the failure'),

@@ -1,5 +1,6 @@
 import { getReplicaModel } from '../../../analysis/replicas/models.ts'
 import { maxBy } from '../../../common/collections.ts'
+import { maxTickMs } from '../../../render/viewer/playback.ts'
 import {
   advancePreview,
   createPreview,
@@ -39,7 +40,7 @@ export function previewRun(run: RunState, trace: Trace): RunState {
 /** When a preview ends, another follows for as long as grading lasts. */
 export function tickPreview(run: RunState, elapsedMs: number): RunState {
   if (run.preview === undefined) return run
-  const preview = advancePreview(run.preview, elapsedMs)
+  const preview = advancePreview(run.preview, Math.min(elapsedMs, maxTickMs))
   if (!hasPreviewEnded(preview)) return { ...run, preview }
   const next = pickNextRun(run)
   if (next?.trace) return show(run, createPreview(next.trace, findRequired(next.failed)))

@@ -1,11 +1,6 @@
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import { maxLiveEvents } from '../../../render/viewer/preview.ts'
-import {
-  advancePlayback,
-  cycle,
-  type RunViewerAction,
-  reduceViewer,
-} from '../../../render/viewer/viewer-actions.ts'
+import { cycle, type RunViewerAction, reduceViewer } from '../../../render/viewer/viewer-actions.ts'
 import { createRerunViewer, createViewer, type RunViewerState } from '../../../render/viewer/viewer-state.ts'
 import type { GradeEvent } from '../../../report/grade-event.ts'
 import type { CheckResult } from '../../../report/report.ts'
@@ -28,7 +23,6 @@ import { reduceWhy, syncWhy } from './why-state.ts'
 export type RunAction =
   | { kind: 'event'; event: GradeEvent; autoplay: boolean }
   | { kind: 'ended'; outcome: Exclude<RunState['outcome'], { kind: 'running' }> }
-  | { kind: 'tick'; now: number }
   | { kind: 'run-overlay'; overlay: RunState['overlay'] }
   | { kind: 'table-mode'; mode: RunState['tableMode'] }
   | { kind: 'show-rerun' | 'skip-preview' | 'play-from-start' }
@@ -38,15 +32,13 @@ export type RunAction =
   | WhyAction
   | RunViewerAction
 
-/** Keeps playback from jumping after a pause or a stall. */
-const maxTickMs = 100
 /** Limits retained traces to a few hundred megabytes. */
 const maxRetainedEvents = 600_000
 
-export function startRun(task: string, now: number, lastViewer?: RunViewerState): RunState {
+export function startRun(task: string, lastViewer?: RunViewerState): RunState {
   return {
     task,
-    now,
+    animatedMs: 0,
     checks: [],
     plannedRuns: 0,
     completed: [],
@@ -65,13 +57,13 @@ export function startProblemRun(
   { run: { program }, viewer }: { run: ProblemRun; viewer: RunViewerState },
   autoplay: boolean,
 ): RunState {
-  const paused = syncWhy({ ...startRun(task, 0), outcome: { kind: 'problem', program }, viewer })
+  const paused = syncWhy({ ...startRun(task), outcome: { kind: 'problem', program }, viewer })
   return autoplay ? playFromStart(paused, listPlaybackTabs(paused).at(-1)) : paused
 }
 
 function playFromStart(run: RunState, tab: RunTab | undefined): RunState {
   if (run.viewer === undefined || tab === undefined) return run
-  const rewound = reduceViewer(run.viewer, { kind: 'clock', to: 'first' })
+  const rewound = reduceViewer(run.viewer, { kind: 'seek', to: 'start' })
   return { ...run, tab, isPinned: true, viewer: { ...rewound, isPlaying: true } }
 }
 
@@ -92,11 +84,9 @@ function applyRunAction(run: RunState, action: RunAction): RunState {
     case 'ended':
       return run.outcome.kind === 'running' ? { ...run, outcome: action.outcome, preview: undefined } : run
     case 'tick': {
-      const elapsedMs = Math.min(action.now - run.now, maxTickMs)
-      return tickPreview(
-        { ...run, now: action.now, viewer: viewer && advancePlayback(viewer, elapsedMs) },
-        elapsedMs,
-      )
+      const animatedMs = run.animatedMs + action.elapsedMs
+      const advanced = viewer?.isPlaying ? reduceViewer(viewer, action) : viewer
+      return tickPreview({ ...run, animatedMs, viewer: advanced }, action.elapsedMs)
     }
     case 'cycle-tab': {
       const shown = showDeferredRun(run)
@@ -252,8 +242,8 @@ function pinRun(run: RunState, trace: Trace, check: CheckResult | undefined): Ru
 }
 
 /** The state of a grading that finished earlier, or elsewhere. */
-export function restoreRun(result: LastGradingResult, at: number): RunState {
-  return reduceRun(startRun(result.report.task, at), {
+export function restoreRun(result: LastGradingResult): RunState {
+  return reduceRun(startRun(result.report.task), {
     kind: 'event',
     event: { kind: 'done', ...result },
     autoplay: false,

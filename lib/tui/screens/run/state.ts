@@ -16,8 +16,8 @@ export type RunTab = 'Debrief' | 'Why' | 'Table' | 'Checks' | 'Network' | 'Logs'
 /** The progress and result of grading, and the run on display. */
 export type RunState = {
   task: string
-  /** Real time of the last tick, in ms. */
-  now: number
+  /** The real time that the screen has been moving for, which turns the spinner. */
+  animatedMs: number
   checks: Pick<CheckResult, 'id' | 'name' | 'required'>[]
   /** 0 until the program is built, and for a saved result. */
   plannedRuns: number

@@ -24,7 +24,7 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
   if (outcome.kind === 'problem') return paint('strong', formatProblemTitle(outcome.program))
   if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
   if (outcome.kind === 'running') {
-    const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
+    const spinner = symbols.spinner[Math.floor(run.animatedMs / spinnerFrameMs) % symbols.spinner.length]
     const progress = paint('accent', `${spinner} ${describeWork(run, columns)}`)
     if (run.earlyVerdict === undefined) return progress
     const { label, tone } = describeEarlyVerdict(run.earlyVerdict)

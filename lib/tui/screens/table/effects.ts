@@ -38,7 +38,7 @@ export function createEarlierDesignLoader({ services, dispatch, getState, notify
   return createEffect(
     () => {
       const table = tableSlot.find(getState())
-      const hasBegun = table?.playback && (table.playback.position >= 1 || getState().isScreenReader)
+      const hasBegun = table?.playback && (table.playback.at >= 1 || getState().isScreenReader)
       return hasBegun && table.earlier === undefined && table.request
     },
     async (request, signal) => {
@@ -94,7 +94,7 @@ export function openFailure(failure: SavedResult, { services, open }: AppStore):
   const { report } = failure
   return open('Repeating the failed run.', async () => {
     const featuredRun = await services.reproduceRun(failure)
-    const run = restoreRun({ report, featuredRun }, services.clock.now())
+    const run = restoreRun({ report, featuredRun })
     return runSlot.push({ run, title: `${report.task} The last grading` })
   })
 }

@@ -1,6 +1,6 @@
+import { isAtEnd, pauseAt } from '../../../render/viewer/playback.ts'
 import {
   bind,
-  bindAction,
   bindPair,
   hide,
   type KeyBinding,
@@ -12,6 +12,7 @@ import { addNextStep, bindSkipToAnswer, noNextStep } from '../../kit/keys/next-s
 import {
   appKeys,
   back,
+  bindPlayback,
   rootKeys,
   scrolling,
   scrollPages,
@@ -40,7 +41,7 @@ export function getTableKeymap(table: TableState, state: AppState): Keymap {
   const { playback } = table
   const isRoot = state.stack.length === 1
   const bindings = [
-    ...(playback && !state.isScreenReader ? listPlaybackKeys(table, playback) : scrolling),
+    ...(playback && !state.isScreenReader ? listPlaybackKeys(table, playback, state) : scrolling),
     bindProgramSwitch(table),
     ...(isRoot ? [] : [back]),
     unless(state.editorError, bindEdit(table)),
@@ -59,26 +60,21 @@ function findNextStep(table: TableState, state: AppState): KeyBinding | undefine
   if (!showsPrediction(state)) return undefined
   if (result === undefined) return noNextStep
   if (playback === undefined || state.isScreenReader) return bindPage('Goal')
-  const end = playback.table.rows.length
-  if (playback.position === end && !showsNetwork(table)) return bindPage('Goal')
-  return bindSkipToAnswer(
-    tableSlot.set({ tab: 'Table', playback: { ...playback, position: end, isPlaying: false } }),
-  )
+  if (isAtEnd(playback) && !showsNetwork(table)) return bindPage('Goal')
+  return bindSkipToAnswer(tableSlot.set({ tab: 'Table', playback: pauseAt(playback, 'end') }))
 }
 
-function listPlaybackKeys(table: TableState, { isPlaying }: TablePlayback): KeyBinding[] {
-  const step = (by: number) => send({ kind: 'step', by })
+function listPlaybackKeys(table: TableState, playback: TablePlayback, state: AppState): KeyBinding[] {
+  const { play, step, seeking } = bindPlayback(playback, send, state)
   const switchTab = tableSlot.set({ tab: showsNetwork(table) ? 'Table' : 'Network' })
   return [
-    bind('play', send({ kind: 'play' }), 'Play or pause the run', isPlaying ? 'pause' : 'play'),
-    bindPair('step', step, 'step'),
+    play,
+    step,
     unless(
       !hasNetworkTab(table) && 'This run has no other view.',
       bindPair('tab', () => switchTab, 'view'),
     ),
-    bindPair('ends', (by) => step(by * Infinity)),
-    bindAction(step(-Infinity), 'Go to the start of the run'),
-    bindAction(step(Infinity), 'Go to the end of the run'),
+    ...seeking,
     ...(showsNetwork(table) ? [] : [scrollRows, scrollPages]),
   ]
 }

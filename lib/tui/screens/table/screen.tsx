@@ -6,6 +6,7 @@ import { wrap } from '../../../render/format/text.ts'
 import { renderHistory } from '../../../render/pictures/history/history-text.ts'
 import { renderAnswer } from '../../../render/print/answer-text.ts'
 import { describeTableSetup, renderTableEnding, renderTableRun } from '../../../render/print/table-run.ts'
+import { getSlideIndex, isAtEnd } from '../../../render/viewer/playback.ts'
 import { Screen, Tabs } from '../../kit/components/screen.tsx'
 import { ScrollText } from '../../kit/components/scroll-view.tsx'
 import { defineScreen, type ScreenProps } from '../../kit/define-screen.tsx'
@@ -78,14 +79,13 @@ function TableScreen({ screen: table, state: { isScreenReader } }: ScreenProps<T
 
 /** The table's own text says whose program this is, but the Network tab has no such text. */
 function formatStatus(table: TableState, { paint, symbols }: Theme): string {
-  if (table.playback === undefined) return ''
+  const { playback } = table
+  if (playback === undefined) return ''
   if (showsNetwork(table)) return getOwnFile(table) ? 'your program' : 'our solution'
-  const { position, isPlaying } = table.playback
-  const { rows } = table.playback.table
-  if (position === rows.length)
+  if (isAtEnd(playback))
     return table.request.file && !table.request.isReference ? paint('quiet', 'save to replay') : ''
-  const progress = `row ${Math.floor(position) + 1} of ${rows.length}`
-  return isPlaying ? `${symbols.play} ${progress}` : progress
+  const progress = `row ${getSlideIndex(playback) + 1} of ${playback.table.rows.length}`
+  return playback.isPlaying ? `${symbols.play} ${progress}` : progress
 }
 
 function ExampleView({
@@ -98,7 +98,7 @@ function ExampleView({
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
   const width = columns - 2
-  const rowCount = playback && !isScreenReader ? Math.floor(playback.position) + 1 : Infinity
+  const rowCount = playback && !isScreenReader ? getSlideIndex(playback) + 1 : Infinity
   const { intro, header, body } = useMemo(
     () => renderPage(result, earlier ?? [], rowCount, { ...theme, width }),
     [result, earlier, rowCount, theme, width],
@@ -106,8 +106,7 @@ function ExampleView({
   const lines = [...intro, ...header, ...body]
   if (isScreenReader) return <Text>{lines.join('\n')}</Text>
   // The rows scroll under the introduction. If they or a prediction's answer need its room, it gives way as a whole.
-  const showsAnswer =
-    result?.kind === 'loaded' && result.answer && playback?.position === playback?.table.rows.length
+  const showsAnswer = result?.kind === 'loaded' && result.answer && (!playback || isAtEnd(playback))
   const keepsIntro = rows >= minRowsForIntro && !showsAnswer
   function slice(start: number, end: number): string[] {
     if (keepsIntro || start === 0) return [...intro, ...header, ...body.slice(start)].slice(0, end - start)

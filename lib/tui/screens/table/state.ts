@@ -1,6 +1,12 @@
 import type { History } from '../../../analysis/history/history.ts'
 import { listCaptions } from '../../../render/pictures/history/captions.ts'
 import { hasNetworkPicture } from '../../../render/pictures/network/picture.ts'
+import {
+  createSlideshow,
+  type Playback,
+  type PlaybackAction,
+  reducePlayback,
+} from '../../../render/viewer/playback.ts'
 import { buildTimeline } from '../../../render/viewer/timeline.ts'
 import { reduceViewer } from '../../../render/viewer/viewer-actions.ts'
 import { createViewer, type RunViewerState } from '../../../render/viewer/viewer-state.ts'
@@ -24,31 +30,21 @@ export type TableState = {
   tab: 'Table' | 'Network'
 }
 
-export type TablePlayback = {
+/** Each row is a slide, and the ending follows the last row. */
+export type TablePlayback = Playback & {
   table: History
   /** The Network tab's selection. `getViewer` adds the clock. */
   viewer: RunViewerState
-  /** The index of the newest visible row, plus the elapsed fraction of its time. The ending follows the last row. */
-  position: number
-  isPlaying: boolean
-  /** Real time of the last tick, in ms. */
-  now: number
 }
 
-type PlaybackAction =
-  | { kind: 'tick'; now: number }
-  | { kind: 'play' }
-  | { kind: 'step'; by: number }
-  | { kind: 'node' | 'value'; by: 1 | -1 }
+type TableAction = PlaybackAction | { kind: 'node' | 'value'; by: 1 | -1 }
 
 /** The time to read a row's cells, and each of its captions. */
 const cellsMs = 600
 const captionMs = 500
-/** Keeps playback from jumping after a pause or a stall. */
-const maxTickMs = 200
 
-export const tableSlot = createSlot<TableState, PlaybackAction>('table', ({ playback }, action) => ({
-  playback: playback && reducePlayback(playback, action),
+export const tableSlot = createSlot<TableState, TableAction>('table', ({ playback }, action) => ({
+  playback: playback && reduceTable(playback, action),
 }))
 
 export function openTable(request: TableRequest): TableState {
@@ -69,33 +65,22 @@ export function showTableRun(table: TableState, loaded: LoadedTable): TableState
   const shown: TableState = { ...table, isDue: false, result: { kind: 'loaded', ...loaded } }
   if (run.kind !== 'finished') return { ...shown, playback: undefined }
   const viewer = createViewer(run.network.trace, undefined)
-  return { ...shown, playback: { table: run.table, viewer, position: 0, isPlaying: true, now: 0 } }
+  const rowsMs = run.table.rows.map((row) => cellsMs + captionMs * listCaptions(row, run.table).length)
+  return { ...shown, playback: { ...createSlideshow(rowsMs), isPlaying: true, table: run.table, viewer } }
 }
 
-function reducePlayback(playback: TablePlayback, action: PlaybackAction): TablePlayback {
-  const { table, position, isPlaying } = playback
-  const end = table.rows.length
-  const index = Math.floor(position)
+function reduceTable(playback: TablePlayback, action: TableAction): TablePlayback {
   switch (action.kind) {
-    case 'tick': {
-      const row = table.rows[index]
-      const rowMs = cellsMs + captionMs * (row ? listCaptions(row, table).length : 0)
-      const elapsedMs = Math.min(action.now - playback.now, maxTickMs)
-      const next = Math.min(end, position + elapsedMs / rowMs)
-      return { ...playback, now: action.now, position: next, isPlaying: next < end }
-    }
-    case 'play':
-      return { ...playback, isPlaying: !isPlaying, position: position === end ? 0 : position }
-    case 'step':
-      return { ...playback, isPlaying: false, position: Math.max(0, Math.min(end, index + action.by)) }
     case 'node':
     case 'value':
       return { ...playback, viewer: reduceViewer(playback.viewer, action) }
+    default:
+      return reducePlayback(playback, action)
   }
 }
 
 /** The run at the table's position. The clock keeps moving between rows, because one row can span many events. */
-export function getViewer({ table, viewer, position, isPlaying }: TablePlayback): RunViewerState {
+export function getViewer({ table, viewer, at: position, isPlaying }: TablePlayback): RunViewerState {
   const times = table.rows.map(({ at }) => at)
   const from = times[Math.floor(position)] ?? times.at(-1) ?? 0
   const to = times[Math.ceil(position)] ?? from

@@ -18,8 +18,7 @@ export function loadSavedResult(store: AppStore): boolean {
   }
   // Reports include their exact duration, so equal reports come from the same grading.
   const isNew = JSON.stringify(result.report) !== JSON.stringify(getReport(task.run))
-  if (isNew)
-    store.dispatch(taskSlot.set({ run: restoreRun({ report: result.report }, store.services.clock.now()) }))
+  if (isNew) store.dispatch(taskSlot.set({ run: restoreRun({ report: result.report }) }))
   void regradeIfChanged(store, result)
   if (result.run && !getGrading(store)?.viewer) void showSavedRun(store, result)
   return isNew
@@ -44,7 +43,6 @@ async function showSavedRun(store: AppStore, result: SavedResult): Promise<void>
   const run = getGrading(store)
   // The learner may have graded again or opened another task in the meantime.
   if (report === undefined || getReport(run) !== report || run?.viewer) return
-  if (featuredRun)
-    store.dispatch(taskSlot.set({ run: restoreRun({ report, featuredRun }, store.services.clock.now()) }))
+  if (featuredRun) store.dispatch(taskSlot.set({ run: restoreRun({ report, featuredRun }) }))
   else store.notify(notice)
 }

@@ -113,13 +113,13 @@ describe('the clock', () => {
   it('follows real time at the chosen speed, and waits while a picker is open', async () => {
     const { press, play, tick } = await startPlayground()
     await tick(3)
-    expect(play().at).toBe(201)
+    expect(play().at).toBe(301)
     await press(':faster', 'b')
     await tick(5)
-    expect(play().at).toBe(201)
+    expect(play().at).toBe(301)
     await press('esc')
     await tick(2)
-    expect(play().at).toBe(401)
+    expect(play().at).toBe(701)
   })
 
   it('steps back into startup, where an action takes effect once startup is over', async () => {
@@ -147,11 +147,11 @@ describe('the clock', () => {
     })
     world.simulated.length = 0
     await tick(30)
-    expect([world.simulated.length, play().at]).toEqual([1, 101])
+    expect([world.simulated.length, play().at]).toEqual([1, 201])
     finish()
     await flushPromises()
     await tick(1)
-    expect(play()).toMatchObject({ at: 501, isBehind: true })
+    expect(play()).toMatchObject({ at: 601, isBehind: true })
   })
 
   it('steps past the end of the plan, and an action there is not a branch', async () => {

@@ -24,9 +24,9 @@ function finishRun(size: number, failed: CheckResult[] = [], value: number | str
 
 const apply = (run: RunState, ...events: GradeEvent[]) =>
   events.reduce((state, event) => reduceRun(state, { kind: 'event', event, autoplay: true }), run)
-const start = (...events: GradeEvent[]) => apply(startRun('1.1', 0), ...events)
+const start = (...events: GradeEvent[]) => apply(startRun('1.1'), ...events)
 const wait = (run: RunState, ms: number): RunState =>
-  ms <= 0 ? run : wait(reduceRun(run, { kind: 'tick', now: run.now + 100 }), ms - 100)
+  ms <= 0 ? run : wait(reduceRun(run, { kind: 'tick', elapsedMs: 100 }), ms - 100)
 const getScenario = ({ preview }: RunState) => preview?.source.plan.scenario
 
 it('plays one run after another, and keeps playing while grading lasts', () => {
@@ -72,7 +72,7 @@ it("doesn't come back once it's skipped, and never starts for a screen reader", 
     apply(reduceRun(start(finishRun(3)), { kind: 'skip-preview' }), finishRun(25)).preview,
   ).toBeUndefined()
   expect(
-    reduceRun(startRun('1.1', 0), { kind: 'event', event: finishRun(3), autoplay: false }).preview,
+    reduceRun(startRun('1.1'), { kind: 'event', event: finishRun(3), autoplay: false }).preview,
   ).toBeUndefined()
 })
 

@@ -10,9 +10,9 @@ import { debriefedReport, gradeEvents } from '../../fakes.ts'
 
 const toActions = (events: GradeEvent[], autoplay = true) =>
   events.map((event): RunAction => ({ kind: 'event', event, autoplay }))
-const viewAfter = (...actions: RunAction[]) => actions.reduce(reduceRun, startRun('1.1', 0)).viewer
+const viewAfter = (...actions: RunAction[]) => actions.reduce(reduceRun, startRun('1.1')).viewer
 const tick = (count: number) =>
-  Array.from({ length: count }, (_, index): RunAction => ({ kind: 'tick', now: 100 * (index + 1) }))
+  Array.from({ length: count }, (): RunAction => ({ kind: 'tick', elapsedMs: 100 }))
 const failing = toActions(gradeEvents(violatedReport))
 const passing = toActions(gradeEvents(passedReport))
 
@@ -34,7 +34,7 @@ it("ends on the report's failure, although the last failing run still fails", ()
   const rerun = toActions([
     { kind: 'rerun', id: '', trace, outcome: 'incorrect', failed: failedChecks(violatedReport) },
   ])
-  const during = rerun.reduce(reduceRun, startRun('1.1', 0, viewAfter(...failing)))
+  const during = rerun.reduce(reduceRun, startRun('1.1', viewAfter(...failing)))
   expect(during.viewer?.network.trace).toBe(trace)
   const { viewer, why } = failing.reduce(reduceRun, during)
   expect(viewer?.network.trace.plan).toMatchObject({ scenario: 'ring-of-6', seed: 3 })
@@ -42,7 +42,7 @@ it("ends on the report's failure, although the last failing run still fails", ()
 })
 
 it('ignores a stop that arrives after the report', () => {
-  const graded = passing.reduce(reduceRun, startRun('1.1', 0))
+  const graded = passing.reduce(reduceRun, startRun('1.1'))
   expect(reduceRun(graded, { kind: 'ended', outcome: { kind: 'stopped' } }).outcome.kind).toBe('graded')
 })
 
@@ -52,7 +52,7 @@ it('cycles through the other failures and runs', () => {
 })
 
 it('opens at the failure, and returns there', () => {
-  const rewind: RunAction = { kind: 'clock', to: 'first' }
+  const rewind: RunAction = { kind: 'seek', to: 'start' }
   const times = [[], [rewind], [rewind, { kind: 'go-to-violation' } as const]].map(
     (actions) => viewAfter(...failing, ...actions)?.at,
   )
@@ -69,9 +69,7 @@ it('has a Logs tab only for a run with logs', () => {
   const silent = floodTrace(line(2), [])
   const log = { kind: 'log', id: silent.events.length, at: silent.end.at, node: 'n1', text: 'hi' } as const
   const hasLogsTab = (trace: Trace) =>
-    listTabs(toActions(gradeEvents(passedReport, trace)).reduce(reduceRun, startRun('1.1', 0))).includes(
-      'Logs',
-    )
+    listTabs(toActions(gradeEvents(passedReport, trace)).reduce(reduceRun, startRun('1.1'))).includes('Logs')
   expect([silent, { ...silent, events: [...silent.events, log] }].map(hasLogsTab)).toEqual([false, true])
 })
 
@@ -85,7 +83,10 @@ it('indexes a large featured run only when the learner leaves the debrief', () =
 
 it('plays a pass once, and again on request', () => {
   expect(viewAfter(...passing, ...tick(30))).toMatchObject({ at: 130, isPlaying: false })
-  expect(viewAfter(...passing, ...tick(30), { kind: 'play' })).toMatchObject({ at: 100, isPlaying: true })
+  expect(viewAfter(...passing, ...tick(30), { kind: 'toggle-play' })).toMatchObject({
+    at: 100,
+    isPlaying: true,
+  })
 })
 
 it('shows the end of a pass if autoplay is off', () => {
@@ -96,7 +97,7 @@ it('shows the end of a pass if autoplay is off', () => {
 })
 
 it('does not jump after a stall', () => {
-  expect(viewAfter(...passing, { kind: 'tick', now: 60_000 })?.at).toBeLessThan(105)
+  expect(viewAfter(...passing, { kind: 'tick', elapsedMs: 60_000 })?.at).toBeLessThan(105)
 })
 
 it('selects the first value of a fault-free run and its last receiver, and wraps around', () => {
