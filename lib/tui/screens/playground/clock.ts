@@ -1,5 +1,7 @@
 import { toPayloadValue } from '../../../analysis/propagation/propagation.ts'
+import { countPrefix } from '../../../common/collections.ts'
 import { advanceWithTraffic } from '../../../playground/play/requests.ts'
+import { buildViewerHistory } from '../../../render/pictures/history/viewer-history.ts'
 import { advancePlan } from '../../../rules/scenarios/live-plan.ts'
 import { listInFlight, type MessageInFlight } from '../../../rules/scenarios/messages.ts'
 import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
@@ -15,6 +17,7 @@ import {
   isTraceCurrent,
   type PlayState,
   type StepTarget,
+  showsHistory,
 } from './state.ts'
 
 /** A slow simulation slows the clock, instead of making it jump. */
@@ -47,7 +50,24 @@ export function moveClock(play: PlayState, to: number): PlayState {
   return { ...extendPlan(play, at), at, reached: Math.max(play.reached, at) }
 }
 
-export function stepBack(play: PlayState): PlayState {
+/** Steps by a row of the history. Where there's no such row, as in the present, it steps by an event. */
+export function stepClock(play: PlayState, by: 1 | -1): PlayState {
+  const times = listRowTimes(play)
+  const shownRow = countPrefix(times, (at) => at <= getClock(play)) - 1
+  const rowAt = times[shownRow + by]
+  if (rowAt !== undefined) return moveClock(play, rowAt)
+  return by === 1 ? stepForward(play, 'event') : stepBack(play)
+}
+
+/** The times of the rows on display, up to the present. A challenge gets none, because an attack may have to land between two. */
+function listRowTimes(play: PlayState): number[] {
+  const { viewer, challenge, tab, reached } = play
+  if (!viewer || challenge || tab !== 'Cluster' || !showsHistory(play)) return []
+  const { rows } = buildViewerHistory({ ...viewer, at: reached }, Infinity)
+  return [...new Set(rows.map(({ at }) => Math.max(0, at)))]
+}
+
+function stepBack(play: PlayState): PlayState {
   const clock = getClock(play)
   const event = play.viewer?.network.trace.events.findLast((other) => other.at < clock && isVisible(other))
   const at = event?.at ?? Math.min(0, clock)

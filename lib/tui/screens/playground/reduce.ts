@@ -18,7 +18,7 @@ import type { StackChange } from '../../kit/store/reduce.ts'
 import { createSlot } from '../../kit/store/slot.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { type ChallengeAction, discardVerdict, reduceChallenge, settleChallenge } from './challenge-state.ts'
-import { moveClock, stepBack, stepForward, tickPlayground } from './clock.ts'
+import { moveClock, stepClock, stepForward, tickPlayground } from './clock.ts'
 import { type EditorAction, type Picker, reduceEditor } from './picker.ts'
 import {
   getActionTime,
@@ -140,7 +140,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'seek':
       return moveClock(paused, action.to === 'start' ? 0 : play.reached)
     case 'step':
-      return action.by === 1 ? stepForward(paused, 'event') : stepBack(paused)
+      return stepClock(paused, action.by)
     case 'play-skip':
       return moveClock(paused, getClock(play) + action.by * skipMs)
     case 'play-wait':

@@ -3,6 +3,7 @@ import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/gr
 import { UserError } from '../../../../lib/common/user-error.ts'
 import { listActions } from '../../../../lib/playground/play/actions.ts'
 import { createPlaygroundPlan } from '../../../../lib/playground/play/setup.ts'
+import { buildViewerHistory } from '../../../../lib/render/pictures/history/viewer-history.ts'
 import { getClusterStatus } from '../../../../lib/render/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../../../lib/render/viewer/viewer-state.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
@@ -129,6 +130,19 @@ describe('the clock', () => {
     await press('x')
     expect(play().plan.faults).toEqual([{ kind: 'crash', node: 'n1', at: 1 }])
     expect(play().feedback).toBeUndefined()
+  })
+
+  it('steps by a row of the history', async () => {
+    const { press, play } = await startPlayground()
+    const countRows = () => buildViewerHistory(play().viewer as RunViewerState, 80).rows.length
+    await press(':advance', 'enter', 'enter', ':advance', 'x', ':advance')
+    const total = countRows()
+    const hiddenRows = []
+    for (const key of ['left', 'left', 'right', 'right']) {
+      await press(key)
+      hiddenRows.push(total - countRows())
+    }
+    expect(hiddenRows).toEqual([1, 2, 1, 0])
   })
 
   it('waits while the action list is open', async () => {
