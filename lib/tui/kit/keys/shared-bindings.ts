@@ -3,7 +3,7 @@ import type { PlaybackAction } from '../../../render/viewer/playback.ts'
 import type { Challenge } from '../../../rules/grader/challenge.ts'
 import type { AppState } from '../store/state.ts'
 import type { KeyName } from './key-table.ts'
-import { bind, bindAction, bindPair, type Intent, type KeyBinding, unless } from './keymap.ts'
+import { bind, bindAction, bindPair, type Intent, type KeyBinding, type Keymap, unless } from './keymap.ts'
 
 const pin = (binding: KeyBinding): KeyBinding => ({ ...binding, isPinned: true })
 
@@ -85,6 +85,14 @@ export function bindSelection(move: (by: number) => Intent): KeyBinding[] {
     bindPair('page', (by) => move(by * itemsPerPage)),
     bindPair('ends', (by) => move(by * Infinity)),
   ]
+}
+
+/** The keymap of a text field that has focus, and is edited at its end. */
+export function bindTextField(text: string, setText: (text: string) => Intent, others: KeyBinding[]): Keymap {
+  return {
+    bindings: [...others, bind('erase', setText(text.replace(/.$/u, '')), 'Delete the last character')],
+    typed: (character) => setText(text + character),
+  }
 }
 
 export const bindTable = (task: Task) =>

@@ -1,5 +1,5 @@
 import { bind, type KeyBinding, type Keymap, unavailable } from '../../kit/keys/keymap.ts'
-import { bindSelection } from '../../kit/keys/shared-bindings.ts'
+import { bindSelection, bindTextField } from '../../kit/keys/shared-bindings.ts'
 import { type ActionsState, actionsSlot } from './state.ts'
 import { scoreText } from './vocabulary.ts'
 
@@ -34,18 +34,14 @@ export function getActionListKeymap({ query, index }: ActionsState, covered: Key
   const actions = listActions(covered, query)
   const binding = actions[index]
   const show = (text: string, selected = 0) => actionsSlot.set({ query: text, index: selected })
-  return {
-    bindings: [
-      bind(
-        'open',
-        binding ? { kind: 'run-action', binding } : unavailable('No action is selected.'),
-        'Run the action',
-        'run',
-      ),
-      bind('back', { kind: 'pop' }, 'Close the list', 'close'),
-      bind('erase', show(query.replace(/.$/u, '')), 'Delete the last character'),
-      ...bindSelection((by) => show(query, Math.max(0, Math.min(actions.length - 1, index + by)))),
-    ],
-    typed: (character) => show(query + character),
-  }
+  return bindTextField(query, show, [
+    bind(
+      'open',
+      binding ? { kind: 'run-action', binding } : unavailable('No action is selected.'),
+      'Run the action',
+      'run',
+    ),
+    bind('back', { kind: 'pop' }, 'Close the list', 'close'),
+    ...bindSelection((by) => show(query, Math.max(0, Math.min(actions.length - 1, index + by)))),
+  ])
 }

@@ -8,7 +8,7 @@ import {
   type Keymap,
   unavailable,
 } from '../../kit/keys/keymap.ts'
-import { appKeys, back, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
+import { appKeys, back, bindTextField, scrolling, scrollPages } from '../../kit/keys/shared-bindings.ts'
 import { type AppStore, formatError } from '../../kit/store/store.ts'
 import { type NumberField, parseInput } from './inputs.ts'
 import { type FanoutAction, type FanoutState, fanoutSlot } from './state.ts'
@@ -80,17 +80,13 @@ function getDraftKeymap(field: NumberField, draft: string, nodes: number): Keyma
       store.dispatch(setDraft(''), ...moves.map(send))
     },
   })
-  return {
-    bindings: [
-      bind('open', applyAnd(), 'Apply the number', 'apply'),
-      bind('back', setDraft(''), 'Keep the previous value', 'cancel'),
-      bind('erase', setDraft(draft.replace(/.$/u, '')), 'Delete the last character'),
-      bindPair('move', (by) => applyAnd({ kind: 'fanout-field', by })),
-      bindPair('tab', (by) => applyAnd({ kind: 'fanout-tab', by })),
-      bindPair('step', () => applyAnd()),
-    ],
-    typed: (character) => setDraft(draft + character),
-  }
+  return bindTextField(draft, setDraft, [
+    bind('open', applyAnd(), 'Apply the number', 'apply'),
+    bind('back', setDraft(''), 'Keep the previous value', 'cancel'),
+    bindPair('move', (by) => applyAnd({ kind: 'fanout-field', by })),
+    bindPair('tab', (by) => applyAnd({ kind: 'fanout-tab', by })),
+    bindPair('step', () => applyAnd()),
+  ])
 }
 
 /** A notice quotes the text, and has to fit above the footer. */

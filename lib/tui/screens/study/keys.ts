@@ -2,7 +2,14 @@ import { localizeCommands } from '../../../course/launcher.ts'
 import { orderForPractice } from '../../../course/study/practice-order.ts'
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap, unless } from '../../kit/keys/keymap.ts'
 import { addNextStep, noNextStep } from '../../kit/keys/next-step.ts'
-import { appKeys, back, bindChallenge, bindSelection, scrolling } from '../../kit/keys/shared-bindings.ts'
+import {
+  appKeys,
+  back,
+  bindChallenge,
+  bindSelection,
+  bindTextField,
+  scrolling,
+} from '../../kit/keys/shared-bindings.ts'
 import type { AppState } from '../../kit/store/state.ts'
 import { bindEnding } from '../ending/keys.ts'
 import { protectPlayground } from '../playground/keys.ts'
@@ -114,10 +121,6 @@ function findNextStep(study: StudyState, state: AppState): KeyBinding | undefine
 
 function getSearchKeymap(query: string, open: KeyBinding): Keymap {
   const search = (text: string): Intent => send({ kind: 'study-search', query: text, focus: 'search' })
-  const erase = bind('erase', search(query.replace(/.$/u, '')), 'Delete the last character')
   const selection = bindSelection((by) => send({ kind: 'study-select', by }))
-  return {
-    bindings: [open, switchTab, clearSearch, erase, ...selection],
-    typed: (character) => search(query + character),
-  }
+  return bindTextField(query, search, [open, switchTab, clearSearch, ...selection])
 }

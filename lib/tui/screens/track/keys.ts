@@ -3,6 +3,7 @@ import {
   bindChallengeList,
   bindPlayground,
   bindSelection,
+  bindTextField,
   listClosedTaskBindings,
   openCalculator,
   openComparisons,
@@ -28,16 +29,8 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
   )
   const clear = bind('back', send({ kind: 'track-search-end' }), 'Clear the search', 'clear search')
   const selection = bindSelection((by) => send({ kind: 'track-select', by }))
-  if (track.searching)
-    return {
-      bindings: [
-        open,
-        clear,
-        ...selection,
-        bind('erase', send({ kind: 'track-search-erase' }), 'Delete the last character'),
-      ],
-      typed: (text) => send({ kind: 'track-search-type', text }),
-    }
+  const search = (query: string) => send({ kind: 'track-search', query })
+  if (track.searching) return bindTextField(track.query, search, [open, clear, ...selection])
   const bindings = [
     open,
     ...(track.query === '' ? [] : [{ ...clear, label: 'clear' }]),
@@ -49,7 +42,7 @@ export function getTrackKeymap(track: TrackState, state: AppState): Keymap {
     openComparisons,
     bindChallengeList(task),
     ...(task ? [bindPlayground(task)] : []),
-    bind('search', send({ kind: 'track-search' }), 'Search the tasks', 'search'),
+    bind('search', search(''), 'Search the tasks', 'search'),
     ...selection,
     ...rootKeys,
   ]

@@ -22,8 +22,8 @@ export type TrackState = {
 
 export type TrackAction =
   | { kind: 'track-select'; by: number }
-  | { kind: 'track-search' | 'track-search-erase' | 'track-search-end' }
-  | { kind: 'track-search-type'; text: string }
+  | { kind: 'track-search'; query: string }
+  | { kind: 'track-search-end' }
   | { kind: 'track-task-opened'; number: string }
   | { kind: 'track-save-queued' | 'track-save-dequeued'; task: Task }
 
@@ -36,11 +36,7 @@ function reduceTrack(track: TrackState, action: TrackAction): TrackState {
     case 'track-select':
       return select(track, action.by)
     case 'track-search':
-      return { ...track, searching: true, query: '' }
-    case 'track-search-type':
-      return select({ ...track, query: track.query + action.text }, 0)
-    case 'track-search-erase':
-      return select({ ...track, query: [...track.query].slice(0, -1).join('') }, 0)
+      return select({ ...track, searching: true, query: action.query }, 0)
     case 'track-search-end':
       return { ...track, searching: false, query: '' }
     case 'track-save-queued':
