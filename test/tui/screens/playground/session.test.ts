@@ -3,6 +3,7 @@ import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/gr
 import { UserError } from '../../../../lib/common/user-error.ts'
 import { listActions } from '../../../../lib/playground/play/actions.ts'
 import { createPlaygroundPlan } from '../../../../lib/playground/play/setup.ts'
+import { buildViewerHistory } from '../../../../lib/render/pictures/history/viewer-history.ts'
 import { getClusterStatus } from '../../../../lib/render/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../../../lib/render/viewer/viewer-state.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
@@ -113,13 +114,13 @@ describe('the clock', () => {
   it('follows real time at the chosen speed, and waits while a picker is open', async () => {
     const { press, play, tick } = await startPlayground()
     await tick(3)
-    expect(play().at).toBe(201)
+    expect(play().at).toBe(301)
     await press(':faster', 'b')
     await tick(5)
-    expect(play().at).toBe(201)
+    expect(play().at).toBe(301)
     await press('esc')
     await tick(2)
-    expect(play().at).toBe(401)
+    expect(play().at).toBe(701)
   })
 
   it('steps back into startup, where an action takes effect once startup is over', async () => {
@@ -129,6 +130,19 @@ describe('the clock', () => {
     await press('x')
     expect(play().plan.faults).toEqual([{ kind: 'crash', node: 'n1', at: 1 }])
     expect(play().feedback).toBeUndefined()
+  })
+
+  it('steps by a row of the history', async () => {
+    const { press, play } = await startPlayground()
+    const countRows = () => buildViewerHistory(play().viewer as RunViewerState, 80).rows.length
+    await press(':advance', 'enter', 'enter', ':advance', 'x', ':advance')
+    const total = countRows()
+    const hiddenRows = []
+    for (const key of ['left', 'left', 'right', 'right']) {
+      await press(key)
+      hiddenRows.push(total - countRows())
+    }
+    expect(hiddenRows).toEqual([1, 2, 1, 0])
   })
 
   it('waits while the action list is open', async () => {
@@ -147,11 +161,11 @@ describe('the clock', () => {
     })
     world.simulated.length = 0
     await tick(30)
-    expect([world.simulated.length, play().at]).toEqual([1, 101])
+    expect([world.simulated.length, play().at]).toEqual([1, 201])
     finish()
     await flushPromises()
     await tick(1)
-    expect(play()).toMatchObject({ at: 501, isBehind: true })
+    expect(play()).toMatchObject({ at: 601, isBehind: true })
   })
 
   it('steps past the end of the plan, and an action there is not a branch', async () => {
