@@ -1,5 +1,4 @@
-import { type Run, sum } from '#checks'
-import { measureBytesPerNodeSecond } from '#demos'
+import { measureTrafficRate, type Run, sum } from '#checks'
 import { findGossipRounds } from '#gossip'
 import { definePlans, nodeIds, periodicContract, type Rng, randomBroadcasts } from '#scenarios'
 import type { PlanDraft } from '#trace'
@@ -22,7 +21,7 @@ export function buildIdlePlan(rng: Rng, count: number): PlanDraft {
 
 /** Bytes per node and second, once the nodes of an idle plan have converged. */
 export function measureIdleBytes(run: Run): number {
-  return measureBytesPerNodeSecond(run, idle.from, idle.to)
+  return measureTrafficRate(run, idle.from, idle.to).bytes
 }
 
 /** An exchange is one peer that a node contacts on a timer. Its bytes include the replies. */

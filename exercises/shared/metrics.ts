@@ -1,15 +1,17 @@
 // The metrics that several tasks' examples end with. Each must be true of any program, correct or not.
 
-import { type ExampleMetric, format, type Run } from '#checks'
-import type { SentMessage } from '#trace'
-
-const listWrites = (run: Run) => run.requests('broadcast')
-const getFirstWriteTime = (run: Run) => listWrites(run)[0]?.invokedAt ?? 0
+import {
+  type ExampleMetric,
+  format,
+  listWrittenValues,
+  measureLatency,
+  measureTimeToCatchUp,
+  measureTimeToConverge,
+  type Run,
+} from '#checks'
 
 function listCompleteNodes(run: Run): string[] {
-  const missing = listWrites(run).flatMap(({ request }) =>
-    run.replicas.nodesMissing(request.message as number),
-  )
+  const missing = listWrittenValues(run).flatMap(({ value }) => run.replicas.nodesMissing(value))
   return run.liveNodes.filter((node) => !missing.includes(node))
 }
 
@@ -19,38 +21,40 @@ export const nodesReached: ExampleMetric = {
 }
 
 /**
- * The messages from the first write until just before `getEnd`. Replies are counted separately, as the graders count them.
+ * The messages from the first write until the time `before`. Replies are counted separately, as the graders count them.
  * Otherwise, a tree with acks would cost as much as a flood.
  */
-export function messagesUntil(heading: string, getEnd: (run: Run) => number): ExampleMetric {
+export function messagesUntil(heading: string, before: number): ExampleMetric {
   return {
     heading,
     measure(run) {
-      const since = getFirstWriteTime(run)
-      const end = getEnd(run)
-      const count = (sent: SentMessage[]) => sent.filter(({ event }) => event.at < end).length
-      const forwards = count(run.forwards({ since }))
-      const replies = count(run.messages({ since })) - forwards
+      const since = listWrittenValues(run)[0]?.requestedAt ?? 0
+      const forwards = run.forwards({ since, before }).length
+      const replies = run.messages({ since, before }).length - forwards
       return replies === 0 ? `${forwards}` : `${forwards} + ${format.count(replies, 'reply', 'replies')}`
     },
   }
 }
 
-export const messagesSent = messagesUntil('messages', () => Infinity)
+export const messagesSent = messagesUntil('messages', Infinity)
 
-/** The time from `getStart` until every live node has every broadcast value. */
-export function timeToConverge(heading: string, getStart: (run: Run) => number): ExampleMetric {
+/** Shows a time only if every live node ends with every broadcast value, even one that was never acknowledged. */
+function createTimeMetric(heading: string, measureMs: (run: Run) => number | null): ExampleMetric {
   return {
     heading,
     measure(run) {
-      if (listCompleteNodes(run).length < run.liveNodes.length) return "didn't converge"
-      return format.duration(Math.max(0, (run.events('learn').at(-1)?.at ?? 0) - getStart(run)))
+      const ms = measureMs(run)
+      const isComplete = listCompleteNodes(run).length === run.liveNodes.length
+      return isComplete && ms !== null ? format.duration(ms) : "didn't converge"
     },
   }
 }
 
-export const timeToReachAll = timeToConverge('time to reach all nodes', getFirstWriteTime)
-export const timeAfterHeal = timeToConverge('time to converge after the heal', (run) => run.healedAt ?? 0)
+export const timeToReachAll = createTimeMetric('time to reach all nodes', (run) =>
+  Math.max(...listWrittenValues(run).map((write) => measureLatency(run, write))),
+)
+export const timeAfterHeal = createTimeMetric('time to converge after the heal', measureTimeToConverge)
+export const timeAfterRestart = createTimeMetric('time to catch up after the restart', measureTimeToCatchUp)
 
 /** The values, elements or siblings that a node has at the time `at`, or else when the run ends. It must not have crashed. */
 export function listHeldValues(run: Run, node: string, at = Infinity) {

@@ -13,7 +13,7 @@ import {
 } from '#scenarios'
 import type { SetWorkload } from '#sets'
 import type { PlanDraft } from '#trace'
-import { type Body, envelopeBytes, type SentMessage, type Value } from '#trace'
+import { type Body, getMessageBytes, type Value } from '#trace'
 import { protocolCheck } from './checks.ts'
 
 // Requests, plans and checks that the set CRDTs share.
@@ -52,10 +52,9 @@ export function inEveryOrder(rng: Rng, updates: Body[]): PlanSetup {
 
 /** The first of the largest messages between nodes in this interval, if there were any. */
 export function findLargestMessage(run: Run, from: number, to = Number.POSITIVE_INFINITY) {
-  const messages = run.messages().filter(({ event }) => event.at >= from && event.at < to)
-  const sizeOf = ({ event: { src, dest, body } }: SentMessage) => envelopeBytes(src, dest, body)
-  const sent = maxBy(messages, sizeOf)
-  return { sent, bytes: sent ? sizeOf(sent) : 0 }
+  const messages = run.messages({ since: from, before: to })
+  const sent = maxBy(messages, getMessageBytes)
+  return { sent, bytes: sent ? getMessageBytes(sent) : 0 }
 }
 
 /** The removes that reached a node, and whether it had the element then. That's unknown if a read failed. */

@@ -1,6 +1,7 @@
 import { maxBy as maxOfArrayBy, windowed } from 'es-toolkit/array'
+import { mean } from 'es-toolkit/math'
 
-export { sum } from 'es-toolkit/math'
+export { mean, meanBy, sum } from 'es-toolkit/math'
 
 /**
  * Like `Map.groupBy`, which Node 20 lacks. Groups are in order of first appearance, and never empty.
@@ -38,6 +39,11 @@ export function quantile(samples: readonly number[], fraction: number): number |
   return samples.toSorted((a, b) => a - b)[
     Math.min(samples.length - 1, Math.floor(fraction * samples.length))
   ]
+}
+
+/** The mean of one sample per run. Null if any sample is, because a mean of the others would hide the worst runs. */
+export function averageSamples(samples: readonly (number | null)[]): number | null {
+  return samples.every((sample) => sample !== null) ? mean(samples) : null
 }
 
 /** The length of the prefix of `items` that satisfies `isInPrefix`, by binary search. */

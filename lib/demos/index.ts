@@ -1,11 +1,6 @@
 // `#demos`, an entry point for exercises: design comparisons and the lost-write demo.
 
-export {
-  broadcastMetrics,
-  createBytesToConvergeMetric,
-  measureBroadcast,
-  measureBytesPerNodeSecond,
-} from './compare/broadcast-metrics.ts'
+export { broadcastMetrics, createBytesToConvergeMetric } from './compare/broadcast-metrics.ts'
 export type { Comparison, ComparisonMetric, ComparisonTrial, Contender } from './compare/comparison.ts'
 export { createHalvesFault } from './compare/halves.ts'
 export { createRumorMetrics } from './compare/rumor-metrics.ts'

@@ -24,7 +24,7 @@ const metrics: ComparisonMetric[] = [
       "Detects in: the mean time from the crash until a survivor's φ passes the threshold, calculated from its last reading.",
     unit: 'ms',
     winnerLabel: 'fastest detection',
-    measure: (run) => measureDetector(run).detectionMs ?? undefined,
+    measure: (run) => measureDetector(run).detectionMs,
   },
   {
     id: 'falseAlarmsPerThousand',

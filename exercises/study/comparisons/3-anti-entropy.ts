@@ -1,9 +1,9 @@
+import { measureTrafficRate } from '#checks'
 import {
   type Comparison,
   type Contender,
   createBytesToConvergeMetric,
   createHalvesFault,
-  measureBytesPerNodeSecond,
   broadcastMetrics as metrics,
 } from '#demos'
 import {
@@ -91,7 +91,7 @@ const comparison: Comparison = {
           heading: 'in sync, bytes/node/s',
           unit: 'bytes',
           winnerLabel: 'fewest bytes in sync',
-          measure: (run) => measureBytesPerNodeSecond(run, settledAt, divergeAt),
+          measure: (run) => measureTrafficRate(run, settledAt, divergeAt).bytes,
         },
         createBytesToConvergeMetric(divergeAt),
         metrics.convergenceTime,

@@ -1,4 +1,4 @@
-import { sum } from '#checks'
+import { mean } from '#checks'
 import { type Comparison, type ComparisonMetric, createHalvesFault } from '#demos'
 import { createRng, evenlySpacedTimes, nodeIds, pickRandom } from '#scenarios'
 import type { Fault } from '#trace'
@@ -53,7 +53,7 @@ const meanWait: ComparisonMetric = {
   winnerLabel: 'shortest wait',
   measure(run) {
     const waits = findSales(run).map(({ invokedAt, repliedAt }) => repliedAt - invokedAt)
-    return waits.length === 0 ? undefined : sum(waits) / waits.length
+    return waits.length === 0 ? null : mean(waits)
   },
 }
 

@@ -1,7 +1,16 @@
 // `#checks`, the entry point that every grader uses. docs/writing-tasks.md introduces the main names.
 
 export { abbreviateValue } from '../../common/abbreviate.ts'
-export { groupBy, maxBy, pairwise, sum } from '../../common/collections.ts'
+export {
+  averageSamples,
+  groupBy,
+  maxBy,
+  mean,
+  meanBy,
+  pairwise,
+  quantile,
+  sum,
+} from '../../common/collections.ts'
 export { format } from '../../common/format.ts'
 export { cite } from '../../rules/checks/evidence.ts'
 export { formatDifference, formatExcerpt } from '../../rules/checks/excerpt.ts'
@@ -15,6 +24,15 @@ export {
   type Violation,
 } from '../../rules/checks/finding.ts'
 export { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
+export {
+  listWrittenValues,
+  measureLatency,
+  measureTimeToCatchUp,
+  measureTimeToConverge,
+  measureTraffic,
+  measureTrafficRate,
+  summarizeLatency,
+} from '../../rules/checks/metrics.ts'
 export { checkAvailability } from '../../rules/checks/requests/availability.ts'
 export { checkReplies } from '../../rules/checks/requests/replies.ts'
 export { checkScript } from '../../rules/checks/requests/script.ts'

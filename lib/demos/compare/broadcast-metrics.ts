@@ -1,13 +1,12 @@
-import { sum } from '../../common/collections.ts'
-import type { Run } from '../../rules/checks/run.ts'
 import {
   countIncompleteValues,
   findMissingCopies,
   listAckedValues,
-  measureTimeToCoverage,
-} from '../../rules/checks/values/coverage.ts'
-import type { Value } from '../../simulator/protocol/message.ts'
-import { measureTraffic } from '../../simulator/trace/metrics.ts'
+  measureTimeToCatchUp,
+  measureTimeToConverge,
+  measureTraffic,
+  summarizeLatency,
+} from '../../rules/checks/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
 /** Only acknowledged values and traffic between nodes count, including replies. Traffic during startup doesn't. */
@@ -18,21 +17,21 @@ export const broadcastMetrics = {
     legend: 'Costs per value include idle rounds, so periodic gossip costs more per value at a lower load.',
     unit: 'count',
     winnerLabel: 'fewest messages',
-    measure: (run) => measureTraffic(run.index).messages / listAckedValues(run).length,
+    measure: (run) => measureTraffic(run).messages / listAckedValues(run).length,
   },
   bytesPerValue: {
     id: 'bytesPerValue',
     heading: 'bytes/value',
     unit: 'bytes',
     winnerLabel: 'fewest bytes',
-    measure: (run) => measureTraffic(run.index).bytes / listAckedValues(run).length,
+    measure: (run) => measureTraffic(run).bytes / listAckedValues(run).length,
   },
   halfCoverageTime: {
     id: 'halfMs',
     heading: 'median to half',
     unit: 'ms',
     winnerLabel: 'fastest to half the nodes',
-    measure: (run) => measureTimeToCoverage(run, 0.5, 'median'),
+    measure: (run) => summarizeLatency(run, { fraction: 0.5 }).medianMs,
   },
   medianLatency: {
     id: 'medianMs',
@@ -40,14 +39,14 @@ export const broadcastMetrics = {
     legend: 'Median to all: the median time for a value to reach every node.',
     unit: 'ms',
     winnerLabel: 'lowest median latency',
-    measure: (run) => measureTimeToCoverage(run, 1, 'median'),
+    measure: (run) => summarizeLatency(run).medianMs,
   },
   maxLatency: {
     id: 'maxMs',
     heading: 'slowest to all',
     unit: 'ms',
     winnerLabel: 'lowest maximum latency',
-    measure: (run) => measureTimeToCoverage(run, 1, 'worst'),
+    measure: (run) => summarizeLatency(run).maxMs,
   },
   lostValues: {
     id: 'valuesLost',
@@ -83,7 +82,7 @@ export const broadcastMetrics = {
   },
 } satisfies { [name: string]: ComparisonMetric }
 
-/** Bytes sent between `from` and convergence, or undefined if the nodes never converge. */
+/** Bytes sent between `from` and convergence, or null if the nodes never converge. */
 export function createBytesToConvergeMetric(from: number): ComparisonMetric {
   return {
     id: 'bytesUntilEqual',
@@ -92,67 +91,8 @@ export function createBytesToConvergeMetric(from: number): ComparisonMetric {
     unit: 'bytes',
     winnerLabel: 'fewest bytes to converge',
     measure(run) {
-      const convergedAt = findConvergenceTime(run)
-      return convergedAt === undefined ? undefined : measureTraffic(run.index, from, convergedAt).bytes
+      const ms = measureTimeToConverge(run, from)
+      return ms === null ? null : measureTraffic(run, from, from + ms).bytes
     },
   }
-}
-
-export function measureBytesPerNodeSecond(run: Run, from: number, to: number): number {
-  return measureTraffic(run.index, from, to).bytes / run.trace.plan.nodes.length / ((to - from) / 1000)
-}
-
-/** Milliseconds from the last write, heal or restart to convergence. Undefined if the nodes never converge. */
-function measureTimeToConverge(run: Run): number | undefined {
-  const convergedAt = findConvergenceTime(run)
-  if (convergedAt === undefined) return undefined
-  const lastWrite = Math.max(...listAckedValues(run).map(({ at }) => at))
-  const recoveryTimes = run.trace.events.flatMap((event) =>
-    event.kind === 'heal' || (event.kind === 'start' && event.isRestart) ? [event.at] : [],
-  )
-  return Math.max(0, convergedAt - Math.max(lastWrite, ...recoveryTimes))
-}
-
-/** The mean over all restarts. Each node may restart only once, after the last write. */
-function measureTimeToCatchUp(run: Run): number | undefined {
-  const writes = listAckedValues(run)
-  const delays = run
-    .events('start')
-    .filter(({ isRestart }) => isRestart)
-    .map(({ node, at }) => Math.max(...writes.map(({ value }) => findLastArrival(run, node, value))) - at)
-  const mean = sum(delays) / delays.length
-  return Number.isFinite(mean) ? mean : undefined
-}
-
-/** Infinite if the node lacks the value at the end. */
-function findLastArrival(run: Run, node: string, value: Value): number {
-  const last = run.replicas.spansOf(node, value).at(-1)
-  return last === undefined || last.endEvent !== undefined ? Number.POSITIVE_INFINITY : last.startEvent.at
-}
-
-/** The time after which every live node always holds every acknowledged value. */
-function findConvergenceTime(run: Run): number | undefined {
-  const arrivalTimes = listAckedValues(run).flatMap(({ value }) =>
-    run.liveNodes.map((node) => findLastArrival(run, node, value)),
-  )
-  const latest = Math.max(...arrivalTimes)
-  return Number.isFinite(latest) ? latest : undefined
-}
-
-/** A broadcast run's usual figures, for a debrief. A time is null if the values never reached every live node. */
-export function measureBroadcast(run: Run) {
-  return {
-    messagesPerValue: broadcastMetrics.messagesPerValue.measure(run),
-    bytesPerValue: broadcastMetrics.bytesPerValue.measure(run),
-    medianMs: broadcastMetrics.medianLatency.measure(run) ?? null,
-    maxMs: broadcastMetrics.maxLatency.measure(run) ?? null,
-    lostValues: broadcastMetrics.lostValues.measure(run),
-    convergenceMs: measureTimeToConverge(run) ?? null,
-  }
-}
-
-/** The fraction of (acknowledged value, live node) pairs that were delivered by the end of the run. */
-export function measureDelivery(run: Run): number {
-  const missing = findMissingCopies(run)
-  return missing.length === 0 ? 0 : 1 - missing.flat().length / (missing.length * run.index.liveNodes.size)
 }

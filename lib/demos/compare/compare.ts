@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { averageSamples } from '../../common/collections.ts'
 import { formatTime } from '../../common/format.ts'
 import { Run } from '../../rules/checks/run.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
@@ -15,7 +16,6 @@ import type {
 } from './comparison.ts'
 import { countRuns } from './comparison.ts'
 import { estimateMetrics } from './estimates.ts'
-import { averageSamples } from './winners.ts'
 
 export type ComparisonOptions = {
   comparison: Comparison
@@ -56,7 +56,7 @@ export async function runComparison({
       const index = Math.floor(planIndex / seeds.length)
       const { metrics, chart } = trials[index] as ComparisonTrial
       const run = new Run(trace)
-      samplesByTrial[index]?.push(metrics.map(({ measure }) => measure(run) ?? null))
+      samplesByTrial[index]?.push(metrics.map(({ measure }) => measure(run)))
       onProgress?.({ finished: ++finished, total })
       if (chart === undefined || planIndex % seeds.length > 0) return
       const { incrementTimes, caption, limit } = chart

@@ -67,8 +67,8 @@ export type ComparisonMetric = {
   population?: number
   /** Labels the contender with the lowest value, such as "fewest messages". Omit it if lower isn't better. */
   winnerLabel?: string
-  /** Returns undefined if the measured event never happened. */
-  measure(run: Run): number | undefined
+  /** Returns null if the measured event never happened. */
+  measure(run: Run): number | null
 }
 
 /** Counts runs. */

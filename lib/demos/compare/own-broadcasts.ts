@@ -1,5 +1,11 @@
+import { averageSamples, meanBy } from '../../common/collections.ts'
+import {
+  measureCoverage,
+  measureTraffic,
+  measureTrafficRate,
+  summarizeLatency,
+} from '../../rules/checks/metrics.ts'
 import type { Run } from '../../rules/checks/run.ts'
-import { measureTimeToCoverage } from '../../rules/checks/values/coverage.ts'
 import { broadcastObserver } from '../../rules/scenarios/broadcast.ts'
 import { definePlans } from '../../rules/scenarios/define-plans.ts'
 import { broadcastRequest } from '../../rules/scenarios/periodic.ts'
@@ -7,12 +13,9 @@ import { pickRandom, randomDistinctValues, toShuffled } from '../../rules/scenar
 import { gridTopology } from '../../rules/scenarios/topologies.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import { createRng } from '../../simulator/random.ts'
-import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import type { Fault, PlanDraft } from '../../simulator/trace/plan.ts'
-import { measureDelivery } from './broadcast-metrics.ts'
 import { createHalvesFault } from './halves.ts'
-import { averageBy, listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
-import { averageSamples } from './winners.ts'
+import { listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
 
 /** Each node gets one value. Costs cover at least `costMs` from the first value, and idle traffic the `idleMs` after that. */
 export const broadcastLoad = {
@@ -95,7 +98,7 @@ export async function measureBroadcastProgram(
   const mainRelays = nodes
     .toSorted((a, b) => countRelayed(b) - countRelayed(a))
     .slice(0, broadcastLoad.crashes)
-  const measureShare = (result: Run) => ({ delivered: measureDelivery(result) })
+  const measureShare = (result: Run) => ({ delivered: measureCoverage(result) })
   const crashes = await measureEach(mainRelays, (node) =>
     runFault(baseSeed, { kind: 'crash', node, at: faultsFrom }, faultsTo, measureShare),
   )
@@ -105,20 +108,20 @@ export async function measureBroadcastProgram(
   const restarts = await measureEach(seeds, (seed) => {
     const node = pickRandom(createRng(seed, 'restart'), nodes)
     const fault = { kind: 'crash', node, at: faultsTo - 100, restartAt: faultsTo } as const
-    return runFault(seed, fault, idleFrom, (result) => ({ delivered: measureShareAt(result, node) }))
+    return runFault(seed, fault, idleFrom, (result) => ({ delivered: measureCoverage(result, [node]) }))
   })
   const halves = createHalvesFault(nodes, { from: faultsFrom, to: faultsTo })
   const partitions = await measureEach(seeds, (seed) => runFault(seed, halves, idleFrom, measureShare))
   const getShare = ({ delivered }: { delivered: number }) => delivered
   return {
     costs: { faultFree: averageCosts(faultFree), loss: lossy ? averageCosts(lossy) : null },
-    idleMessages: averageBy(faultFree, ({ idleMessages }) => idleMessages) / nodes.length / (idleMs / 1000),
+    idleMessages: meanBy(faultFree, ({ idleMessages }) => idleMessages),
     delivered: {
-      faultFree: averageBy(faultFree, getShare),
-      loss: lossy ? averageBy(lossy, getShare) : null,
+      faultFree: meanBy(faultFree, getShare),
+      loss: lossy ? meanBy(lossy, getShare) : null,
       crash: crashes ? Math.min(...crashes.map(getShare)) : null,
-      restart: restarts ? averageBy(restarts, getShare) : null,
-      partition: partitions ? averageBy(partitions, getShare) : null,
+      restart: restarts ? meanBy(restarts, getShare) : null,
+      partition: partitions ? meanBy(partitions, getShare) : null,
     },
   }
 }
@@ -141,17 +144,17 @@ function measureRun(run: Run) {
   // A fixed interval would leave out part of a slow program's cost.
   const costsTo = Math.max(idleFrom, run.events('learn').at(-1)?.at ?? 0)
   return {
-    ...measureTraffic(run.index, faultsFrom, costsTo),
-    idleMessages: measureTraffic(run.index, idleFrom, idleFrom + broadcastLoad.idleMs).messages,
-    medianMs: measureTimeToCoverage(run, 1, 'median') ?? null,
-    delivered: measureDelivery(run),
+    ...measureTraffic(run, faultsFrom, costsTo),
+    idleMessages: measureTrafficRate(run, idleFrom, idleFrom + broadcastLoad.idleMs).messages,
+    medianMs: summarizeLatency(run).medianMs,
+    delivered: measureCoverage(run),
   }
 }
 
 function averageCosts(samples: ReturnType<typeof measureRun>[]): BroadcastCosts {
   return {
-    messagesPerValue: averageBy(samples, ({ messages }) => messages) / nodes.length,
-    bytesPerValue: averageBy(samples, ({ bytes }) => bytes) / nodes.length,
+    messagesPerValue: meanBy(samples, ({ messages }) => messages) / nodes.length,
+    bytesPerValue: meanBy(samples, ({ bytes }) => bytes) / nodes.length,
     medianMs: averageSamples(samples.map(({ medianMs }) => medianMs)),
   }
 }
@@ -166,11 +169,4 @@ function listRelays(run: Run): string[] {
     }
     return [...paths.values()].flat()
   })
-}
-
-function measureShareAt(run: Run, node: string): number {
-  const held = run
-    .requests('broadcast')
-    .filter(({ request }) => !run.replicas.nodesMissing(request.message as number).includes(node))
-  return held.length / nodes.length
 }

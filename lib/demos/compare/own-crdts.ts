@@ -1,3 +1,5 @@
+import { averageSamples, meanBy } from '../../common/collections.ts'
+import { measureTimeToConverge, measureTraffic } from '../../rules/checks/metrics.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import {
   type ClientRequest,
@@ -9,12 +11,10 @@ import { pickRandom, randInt, randomDistinctValues, times } from '../../rules/sc
 import { nodeIds } from '../../rules/scenarios/topologies.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import { createRng } from '../../simulator/random.ts'
-import { measureTraffic } from '../../simulator/trace/metrics.ts'
 import { listReadRequests } from '../../simulator/trace/plan.ts'
 import type { CrdtClient } from './crdt-clients.ts'
 import { createHalvesFault } from './halves.ts'
-import { averageBy, listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
-import { averageSamples } from './winners.ts'
+import { listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
 
 /** Costs cover `costMs` from the first update. Clients read `settleMs` after the last update or the heal. */
 export const crdtLoad = {
@@ -36,7 +36,7 @@ export type CrdtFigures = {
   partition: {
     /** How many of the concurrent updates every node shows in the end. Null if the replicas still disagreed. */
     kept: number | null
-    /** From the heal to the last change of any replica. Null if the replicas still disagreed in the end. */
+    /** The time to converge after the heal. Null if the replicas still disagreed in the end. */
     agreeMs: number | null
   } | null
   /** How many removed elements came back when they were added again. Null if the run didn't finish. */
@@ -65,8 +65,8 @@ export async function measureCrdtProgram(
   if (costs.some(({ isComplete }) => !isComplete)) return 'wrong-reads'
   const conflicts = await measureEach(seeds, (seed) => measureConflicts(program, seed))
   return {
-    messagesPerUpdate: averageBy(costs, ({ messages }) => messages) / crdtLoad.updates,
-    bytesPerUpdate: averageBy(costs, ({ bytes }) => bytes) / crdtLoad.updates,
+    messagesPerUpdate: meanBy(costs, ({ messages }) => messages) / crdtLoad.updates,
+    bytesPerUpdate: meanBy(costs, ({ bytes }) => bytes) / crdtLoad.updates,
     partition: conflicts
       ? {
           kept: averageSamples(conflicts.map(({ kept }) => kept)),
@@ -90,7 +90,7 @@ async function measureCosts(program: CrdtProgram, seed: number) {
   const result = await runAndRead(program, seed, keys, { requests, readAt: updatesEndAt + crdtLoad.settleMs })
   return (
     result && {
-      ...measureTraffic(result.run.index, getUpdateTime(0), getUpdateTime(0) + crdtLoad.costMs),
+      ...measureTraffic(result.run, getUpdateTime(0), getUpdateTime(0) + crdtLoad.costMs),
       isComplete: result.countVisible(values).every((count) => count === values.length),
     }
   )
@@ -115,10 +115,9 @@ async function measureConflicts(program: CrdtProgram, seed: number) {
   })
   if (result === undefined) return undefined
   const agrees = values.every((value) => new Set(result.countVisible([value])).size === 1)
-  const lastChangeAt = result.run.events('learn', 'forget').at(-1)?.at ?? healAt
   return {
     kept: agrees ? Math.min(...result.countVisible(values)) : null,
-    agreeMs: agrees ? Math.max(0, lastChangeAt - healAt) : null,
+    agreeMs: agrees ? measureTimeToConverge(result.run) : null,
   }
 }
 

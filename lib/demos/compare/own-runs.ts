@@ -1,4 +1,3 @@
-import { sum } from '../../common/collections.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
 
@@ -31,8 +30,4 @@ export async function measureEach<Input, Result>(
     }
   }
   return results
-}
-
-export function averageBy<Item>(items: readonly Item[], getValue: (item: Item) => number): number {
-  return sum(items.map(getValue)) / items.length
 }

@@ -1,3 +1,4 @@
+import { mean } from '../../common/collections.ts'
 import { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
 import type { Run } from '../../rules/checks/run.ts'
 import type { ComparisonMetric } from './comparison.ts'
@@ -28,7 +29,7 @@ export function createRumorMetrics(nodeCount: number, cycleMs: number): Comparis
       unit: 'count',
       measure(run) {
         const delays = listDelays(run)
-        return delays.reduce((sum, delay) => sum + delay, 0) / Math.max(1, delays.length)
+        return delays.length === 0 ? 0 : mean(delays)
       },
     },
     { id: 'maxDelay', heading: 't_last', unit: 'count', measure: (run) => Math.max(0, ...listDelays(run)) },

@@ -1,6 +1,6 @@
+import { measureTraffic } from '../../rules/checks/metrics.ts'
 import type { Run } from '../../rules/checks/run.ts'
-import { type Value, valueKey } from '../../simulator/protocol/message.ts'
-import { measureTraffic } from '../../simulator/trace/metrics.ts'
+import type { Value } from '../../simulator/protocol/message.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
 /** Counts the given elements that some live node still holds at the end. */
@@ -11,7 +11,9 @@ export function lingeringElementsMetric(elements: (run: Run) => Value[]): Compar
     legend: 'Still present after remove: counts only the elements that no client added again.',
     unit: 'count',
     winnerLabel: 'fewest ineffective removes',
-    measure: (run) => elements(run).filter((element) => findHolders(element, run).length > 0).length,
+    measure: (run) =>
+      elements(run).filter((element) => run.replicas.nodesMissing(element).length < run.liveNodes.length)
+        .length,
   }
 }
 
@@ -22,8 +24,7 @@ export function missingElementsMetric(heading: string, elements: (run: Run) => V
     heading,
     unit: 'count',
     winnerLabel: 'fewest adds lost',
-    measure: (run) =>
-      elements(run).filter((element) => findHolders(element, run).length < run.index.liveNodes.size).length,
+    measure: (run) => elements(run).filter((element) => run.replicas.nodesMissing(element).length > 0).length,
   }
 }
 
@@ -34,22 +35,18 @@ export function messageSizeMetric(from: number): ComparisonMetric {
     heading: 'final bytes/message',
     unit: 'bytes',
     winnerLabel: 'smallest messages',
-    measure({ index }) {
-      const { messages, bytes } = measureTraffic(index, from)
-      return messages === 0 ? undefined : bytes / messages
+    measure(run) {
+      const { messages, bytes } = measureTraffic(run, from)
+      return messages === 0 ? null : bytes / messages
     },
   }
 }
 
 /** The distinct elements in add or remove requests made at or after time `from`. */
 export function findRequestedElements(run: Run, type: 'add' | 'remove', from = 0): Value[] {
-  const elements = run.index.operations
-    .filter(({ request, invokedAt }) => request.type === type && invokedAt >= from)
+  const elements = run
+    .requests(type)
+    .filter(({ invokedAt }) => invokedAt >= from)
     .map(({ request }) => request.element as Value)
   return [...new Set(elements)]
-}
-
-function findHolders(element: Value, { index }: Run): string[] {
-  const holders = index.replicaState.get(valueKey(element))?.holders
-  return [...index.liveNodes].filter((node) => holders?.has(node))
 }

@@ -1,4 +1,4 @@
-import { sum } from '../../common/collections.ts'
+import { averageSamples } from '../../common/collections.ts'
 import { studentInterval } from '../../theory/statistics/mean-interval.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
@@ -10,11 +10,6 @@ const tieRatio = 1.05
 
 /** How many times the winner's result a loser's must be. Shorter field names alone could save a third of the bytes. */
 const minRatios: Record<ComparisonMetric['unit'], number> = { count: tieRatio, ms: tieRatio, bytes: 1.5 }
-
-/** Null if any sample is, because a mean of the others would hide the worst runs. */
-export function averageSamples(samples: Samples): number | null {
-  return samples.every((sample) => sample !== null) ? sum(samples) / samples.length : null
-}
 
 /**
  * The smallest group of nearly tied contenders that all clearly beat all the others, where lower is better. Empty if there is no

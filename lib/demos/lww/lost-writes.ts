@@ -77,9 +77,9 @@ export function summarizeLosses(
 }
 
 /** How many carts the final read returns. More than one means siblings, which a client must merge. */
-export function countFinalCarts(run: Run): number | undefined {
+export function countFinalCarts(run: Run): number | null {
   const values = listFinalReads(run)[0]?.values
-  return Array.isArray(values) ? values.length : undefined
+  return Array.isArray(values) ? values.length : null
 }
 
 /** The standard error of the mean, or null for fewer than two values. */

@@ -1,9 +1,8 @@
 import type { Report } from '../../report/report.ts'
+import { countIncompleteValues, measureTraffic, summarizeLatency } from '../../rules/checks/metrics.ts'
 import type { Run } from '../../rules/checks/run.ts'
-import { countIncompleteValues, measureTimeToCoverage } from '../../rules/checks/values/coverage.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
-import { measureTraffic } from '../../simulator/trace/metrics.ts'
 
 /**
  * A whole run's cost and latency, without the metrics that have no meaning in that run. Times are simulated
@@ -18,7 +17,9 @@ export function computeMetrics(
   const writeTypes = [writeType, workload?.removeType, workload?.merge?.writeType]
   const operations = run.index.operations.filter(({ client }) => client !== harnessClientId)
   const writes = operations.filter(({ request }) => writeTypes.includes(request.type)).length
-  const { messages, bytes } = measureTraffic(run.index)
+  const { messages, bytes } = measureTraffic(run)
+  // In any other model, a correct replica can skip a state: a counter's total, or an overwritten or removed value.
+  const latency = replicas?.kind === 'value-set' && summarizeLatency(run, { workload })
   const metrics = {
     operations: operations.length,
     writes: writes || undefined,
@@ -27,10 +28,9 @@ export function computeMetrics(
     // Clients only read a membership list, so they cause none of its traffic.
     msgsPerOp: replicas?.kind === 'membership' ? undefined : messages / operations.length,
     msgsPerWrite: messages / writes,
-    // In any other model, a correct replica can skip a state: a counter's total, or an overwritten or removed value.
-    ...(replicas?.kind === 'value-set' && {
-      medianPropagationMs: measureTimeToCoverage(run, 1, 'median', workload),
-      maxPropagationMs: measureTimeToCoverage(run, 1, 'worst', workload),
+    ...(latency && {
+      medianPropagationMs: latency.medianMs,
+      maxPropagationMs: latency.maxMs,
       incompleteValues: countIncompleteValues(run, workload) || undefined,
     }),
   }

@@ -13,7 +13,7 @@ export {
 export { createClockReader, epochMs, getEpochMs, roundToMicrosecond } from './clock.ts'
 export type { EventOf, TraceEvent } from './event.ts'
 export { getBodyBytes, getContentKey } from './lazy-body.ts'
-export { envelopeBytes } from './metrics.ts'
+export { envelopeBytes, getMessageBytes } from './metrics.ts'
 export type { Fault, Latency, ObserverConfig, PlanDraft, Topology } from './plan.ts'
 export { getStartMs, getTimerStartMs } from './start-times.ts'
 export {

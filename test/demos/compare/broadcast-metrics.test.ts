@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import {
   createBytesToConvergeMetric,
-  measureBytesPerNodeSecond,
   broadcastMetrics as metrics,
 } from '../../../lib/demos/compare/broadcast-metrics.ts'
-import { measureTimeToCoverage } from '../../../lib/rules/checks/values/coverage.ts'
+import {
+  measureTimeToConverge,
+  measureTrafficRate,
+  summarizeLatency,
+} from '../../../lib/rules/checks/metrics.ts'
 import { isolateNode } from '../../../lib/rules/scenarios/partitions.ts'
+import type { Value } from '../../../lib/simulator/protocol/message.ts'
 import { envelopeBytes } from '../../../lib/simulator/trace/metrics.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
@@ -51,22 +55,22 @@ describe('traffic', () => {
   it('computes bytes per node per second over an interval', () => {
     // Each node sends three empty arrays twice a second. A round falls on each end of the interval.
     const run = simulate(gossiper, { operations: [] })
-    expect(measureBytesPerNodeSecond(run, 1000, 3000)).toBe(6 * emptyGossip.length)
+    expect(measureTrafficRate(run, 1000, 3000).bytes).toBe(6 * emptyGossip.length)
   })
 })
 
-describe('measureTimeToCoverage', () => {
+describe('summarizeLatency', () => {
   it('measures the time to reach a fraction of the live nodes', () => {
-    expect(measureTimeToCoverage(simulate(sendOnceProgram), 1, 'worst')).toBe(10)
-    expect(measureTimeToCoverage(simulate(sendOnceProgram), 0.25, 'worst')).toBe(0)
+    expect(summarizeLatency(simulate(sendOnceProgram)).maxMs).toBe(10)
+    expect(summarizeLatency(simulate(sendOnceProgram), { fraction: 0.25 }).maxMs).toBe(0)
   })
 
   it('reports the median or the slowest value', () => {
     const operations = [...writes, broadcast(4100, 'n1', 1003, 'c3')]
     const run = simulate(gossiper, { operations })
     // Rounds run every 500 ms. Two values just miss a round, and the third waits 400 ms.
-    expect(measureTimeToCoverage(run, 1, 'worst')).toBe(510)
-    expect(measureTimeToCoverage(run, 1, 'median')).toBe(510)
+    expect(summarizeLatency(run).maxMs).toBe(510)
+    expect(summarizeLatency(run).medianMs).toBe(510)
   })
 
   it('tells half the nodes from all of them, and the median from the slowest', () => {
@@ -85,11 +89,32 @@ describe('measureTimeToCoverage', () => {
   it("doesn't count a crashed node in place of a live one", () => {
     const faults: Fault[] = [partition, { kind: 'crash', node: 'n3', at: 3000 }]
     const run = simulate(sendOnceProgram, { faults })
-    expect(measureTimeToCoverage(run, 1, 'worst')).toBeUndefined()
+    expect(summarizeLatency(run).maxMs).toBeNull()
   })
 
-  it('is undefined if the values never spread', () => {
-    expect(measureTimeToCoverage(simulate(storeOnlyProgram), 1, 'median')).toBeUndefined()
+  it('is null if the values never spread', () => {
+    expect(summarizeLatency(simulate(storeOnlyProgram)).medianMs).toBeNull()
+  })
+})
+
+describe('a program that waits 300 ms before it stores, sends and acknowledges a value', () => {
+  const hesitant: ProgramMain = (node) => {
+    const seen: Value[] = []
+    node.on('read', () => ({ type: 'read_ok', messages: seen }))
+    node.on('copy', ({ message }) => void seen.push(message))
+    node.on('broadcast', ({ message }, request) => {
+      node.after(300, () => {
+        seen.push(message)
+        for (const peer of node.peers) node.send(peer, { type: 'copy', message })
+        node.reply(request, { type: 'broadcast_ok' })
+      })
+    })
+  }
+
+  it('has that wait in its latency and its time to converge', () => {
+    const run = simulate(hesitant)
+    expect(summarizeLatency(run)).toEqual({ medianMs: 310, maxMs: 310 })
+    expect(measureTimeToConverge(run)).toBe(310)
   })
 })
 
@@ -109,13 +134,18 @@ describe('under faults', () => {
     expect(metrics.missingCopies.measure(simulate(gossiper, { faults: [partition] }))).toBe(0)
   })
 
-  it.each<[string, ProgramMain, Fault, number | undefined]>([
+  it.each<[string, ProgramMain, Fault, number | null]>([
     ['the heal', gossiper, { ...partition, to: 4200 } as Fault, 310],
     ['the restart', gossiper, { ...crash, restartAt: 4200 } as Fault, 310],
-    ['the heal, if the nodes never converge', sendOnceProgram, partition, undefined],
+    ['the heal, if the nodes never converge', sendOnceProgram, partition, null],
     ['the heal, if they already have', sendOnceProgram, { ...partition, from: 3000 } as Fault, 0],
   ])('measures convergence from %s', (_name, main, fault, ms) => {
     expect(metrics.convergenceTime.measure(simulate(main, { faults: [fault] }))).toBe(ms)
+  })
+
+  it("doesn't count nodes that agree because they all lost an acknowledged value", () => {
+    const faults: Fault[] = ['n1', 'n2'].map((node) => ({ kind: 'crash', node, at: 3000 }))
+    expect(measureTimeToConverge(simulate(storeOnlyProgram, { faults }))).toBeNull()
   })
 
   it('averages the time from each restart to the round that refills the node', () => {
@@ -124,7 +154,7 @@ describe('under faults', () => {
       { kind: 'crash', node: 'n4', at: 4300, restartAt: 4400 },
     ]
     expect(metrics.catchUpTime.measure(simulate(gossiper, { faults }))).toBe((310 + 110) / 2)
-    expect(metrics.catchUpTime.measure(simulate(sendOnceProgram, { faults }))).toBeUndefined()
+    expect(metrics.catchUpTime.measure(simulate(sendOnceProgram, { faults }))).toBeNull()
   })
 
   it('counts the bytes sent until convergence', () => {
@@ -132,6 +162,6 @@ describe('under faults', () => {
     // One round of 12 messages. n4 has neither value, because it was cut off before the round at 1.5 s.
     const bytes = 12 * emptyGossip.length + 9 * '1001,1002'.length
     expect(createBytesToConvergeMetric(4000).measure(healed)).toBe(bytes)
-    expect(createBytesToConvergeMetric(0).measure(simulate(storeOnlyProgram))).toBeUndefined()
+    expect(createBytesToConvergeMetric(0).measure(simulate(storeOnlyProgram))).toBeNull()
   })
 })

@@ -92,7 +92,7 @@ describe('messageSizeMetric', () => {
     expect(size.measure(run)).toBe(bytes)
   })
 
-  it('is undefined if nothing was sent', () => {
-    expect(size.measure(simulate(() => {}, []))).toBeUndefined()
+  it('is null if nothing was sent', () => {
+    expect(size.measure(simulate(() => {}, []))).toBeNull()
   })
 })

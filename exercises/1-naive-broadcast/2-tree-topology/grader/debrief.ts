@@ -1,5 +1,4 @@
-import { type DebriefSpec, maxBy, type Run, ungradedRuns } from '#checks'
-import { measureBroadcast } from '#demos'
+import { type DebriefSpec, maxBy, type Run, summarizeLatency, ungradedRuns } from '#checks'
 import { broadcastDefaults, broadcastRequest, definePlans, gridTopology } from '#scenarios'
 
 const plan = definePlans({
@@ -13,7 +12,7 @@ const beforeTimeoutMs = 1090
 
 const summarize = (run: Run) => ({
   forwards: run.forwards({ since: 0 }).length,
-  latencyMs: measureBroadcast(run).maxMs,
+  latencyMs: summarizeLatency(run).maxMs,
 })
 const countMissed = (run: Run) => run.replicas.nodesMissing(42).length
 

@@ -101,6 +101,6 @@ function measureIdleTraffic(run: Run) {
   const lastRestartAt = run.events('start').findLast(({ isRestart }) => isRestart)?.at ?? 0
   const from = Math.max(lastWriteAt, lastRestartAt) + idleTraffic.afterMs
   const to = from + idleTraffic.forMs
-  const messages = run.messages().filter(({ event }) => event.at >= from && event.at < to)
+  const messages = run.messages({ since: from, before: to })
   return { from, to, messages, rate: messages.length / run.nodes.length / (idleTraffic.forMs / 1000) }
 }

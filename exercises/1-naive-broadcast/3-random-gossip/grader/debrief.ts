@@ -1,4 +1,4 @@
-import { type DebriefSpec, format, type Run, sum } from '#checks'
+import { type DebriefSpec, format, meanBy, measureLatency, type Run } from '#checks'
 import { broadcastDefaults, broadcastRequest, definePlans, gridTopology, planSeeds } from '#scenarios'
 import { convergenceMs } from './checks.ts'
 
@@ -77,29 +77,24 @@ export const debrief: DebriefSpec = {
 
 function summarize(runs: Run[]) {
   const samples = runs.map(measureSpread)
-  const mean = (key: keyof (typeof samples)[number]) =>
-    sum(samples.map((sample) => sample[key])) / runs.length
   return {
-    reached: mean('reached'),
+    reached: meanBy(samples, ({ reached }) => reached),
     misses: samples.filter(({ reached }) => reached < 1).length,
-    spreadMs: mean('spreadMs'),
+    spreadMs: meanBy(samples, ({ spreadMs }) => spreadMs),
     spreadsMs: samples.map(({ spreadMs }) => spreadMs),
-    spreading: Math.round(mean('spreading')),
-    afterward: Math.round(mean('afterward')),
+    spreading: Math.round(meanBy(samples, ({ spreading }) => spreading)),
+    afterward: Math.round(meanBy(samples, ({ afterward }) => afterward)),
   }
 }
 
 /** Splits the messages at the last arrival, because the later ones mostly measure how long the run lasts. */
 function measureSpread(run: Run) {
   const arrivals = [...run.replicas.learned(42).values()].map(({ at }) => at)
-  const first = Math.min(...arrivals)
   const last = Math.max(...arrivals)
-  const sendTimes = run.messages({ since: first }).map(({ event }) => event.at)
-  const spreading = sendTimes.filter((at) => at < last).length
   return {
     reached: arrivals.length / run.nodes.length,
-    spreadMs: last - first,
-    spreading,
-    afterward: sendTimes.length - spreading,
+    spreadMs: measureLatency(run, { value: 42, requestedAt: writeAt }),
+    spreading: run.messages({ since: writeAt, before: last }).length,
+    afterward: run.messages({ since: last }).length,
   }
 }

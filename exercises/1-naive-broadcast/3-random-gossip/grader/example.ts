@@ -8,7 +8,7 @@ const copiesSent: ExampleMetric = {
   heading: 'copies sent in 1 s',
   measure(run) {
     if (usesCustomEncoding(run)) return "can't be counted"
-    return format.number(run.messages({ carrying: 42 }).filter(({ event }) => event.at < 1100).length)
+    return format.number(run.messages({ carrying: 42, before: 1100 }).length)
   },
 }
 

@@ -1,5 +1,4 @@
-import { type DebriefSpec, format, sum, ungradedRuns } from '#checks'
-import { measureBroadcast } from '#demos'
+import { averageSamples, type DebriefSpec, format, meanBy, summarizeLatency, ungradedRuns } from '#checks'
 import { lineTopology, planSeeds } from '#scenarios'
 import { planSteadyLoad } from './scenarios.ts'
 
@@ -16,12 +15,12 @@ export const debrief: DebriefSpec = {
     const measure = async (maxDelayMs: number) => {
       const plans = planSeeds(seeds, (rng) => planSteadyLoad(rng, lineTopology(5), { maxBatch, maxDelayMs }))
       const runs = await Promise.all(plans.map(run))
-      const forwards = sum(
-        runs.map((result) => result.forwards({ since: 0 }).length / result.replicas.stored.size),
+      const forwards = meanBy(
+        runs,
+        (result) => result.forwards({ since: 0 }).length / result.replicas.stored.size,
       )
-      const medians = runs.flatMap((result) => measureBroadcast(result).medianMs ?? [])
-      const latencyMs = medians.length === seeds ? sum(medians) / seeds : null
-      return { maxDelayMs, forwards: forwards / seeds, latencyMs, medians }
+      const medians = runs.map((result) => summarizeLatency(result).medianMs)
+      return { maxDelayMs, forwards, latencyMs: averageSamples(medians), medians }
     }
     const rows = await Promise.all([measure(10), measure(50), measure(250)])
     const [short, , long] = rows
@@ -36,14 +35,16 @@ export const debrief: DebriefSpec = {
         rows: rows.map((row) => [row.maxDelayMs, row.forwards, row.latencyMs]),
       },
       ...(rows.some(({ latencyMs }) => latencyMs === null) && ungradedRuns),
-      method: `200 values in 1 s, on a line of 5 nodes, with max_batch ${maxBatch}. Mean of ${seeds} seeds.`,
+      method:
+        `200 values in 1 s, on a line of 5 nodes, with max_batch ${maxBatch}. Mean of ${seeds} seeds. ` +
+        "Replies aren't counted.",
       limitation:
         'a dropped batch loses all of its values at once. Unless a node resends them, even a brief outage can leave a permanent gap.',
     }
   },
 }
 
-type Row = { maxDelayMs: number; forwards: number; latencyMs: number | null; medians: number[] }
+type Row = { maxDelayMs: number; forwards: number; latencyMs: number | null; medians: (number | null)[] }
 
 /** Compares a short delay with a long one. They may not differ, because a program may flush early. */
 function describeChange(short: Row, long: Row): string {
@@ -55,7 +56,7 @@ function describeChange(short: Row, long: Row): string {
   if (short.latencyMs === null || long.latencyMs === null) return `${forwards}.`
   const latencyBefore = format.duration(short.latencyMs)
   const latencyAfter = format.duration(long.latencyMs)
-  const latencyRange = format.durationRange(long.medians)
+  const latencyRange = format.durationRange(long.medians.filter((ms) => ms !== null))
   const change =
     `${forwards}, and the median latency from ${latencyBefore} to ${latencyAfter} ` +
     `(${latencyRange} across runs).`

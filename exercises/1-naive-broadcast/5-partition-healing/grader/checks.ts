@@ -53,7 +53,7 @@ export function* limitsPartitionTraffic(run: Run) {
   const writes = [...findWrites(run, workload).values()]
   for (const { partition, from, to } of findQuietIntervals(run)) {
     for (const node of run.nodes) {
-      const idle = run.messages({ from: node }).filter(({ event }) => event.at >= from && event.at < to)
+      const idle = run.messages({ from: node, since: from, before: to })
       const busiest = findBusiestWindow(idle, 1000)
       const repeats = maxBy(
         groupBy(busiest, ({ event }) => `${event.dest} ${event.body.type}`).values(),

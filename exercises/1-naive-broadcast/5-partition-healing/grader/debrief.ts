@@ -1,5 +1,13 @@
-import { type DebriefSpec, format, type Run, sum, ungradedRuns } from '#checks'
-import { measureBroadcast } from '#demos'
+import {
+  averageSamples,
+  type DebriefSpec,
+  format,
+  meanBy,
+  measureTimeToConverge,
+  type Run,
+  summarizeLatency,
+  ungradedRuns,
+} from '#checks'
 import { lineTopology, nodeIds, planSeeds, type Rng } from '#scenarios'
 import type { PlanDraft } from '#trace'
 import { healWithinMs } from './checks.ts'
@@ -44,7 +52,10 @@ export const debrief: DebriefSpec = {
         Promise.all(plans.map(runPlan)),
         // The task promises no crashes, so a passing program may fail here.
         Promise.all(restartPlans.map(runPlan)).then(
-          (runs) => ({ latencyMs: average(listLatencies(runs)), restartMs: average(listDelays(runs)) }),
+          (runs) => ({
+            latencyMs: averageSamples(listLatencies(runs)),
+            restartMs: averageSamples(listDelays(runs)),
+          }),
           () => ({ latencyMs: 'unknown', restartMs: 'stopped' }),
         ),
       ])
@@ -57,10 +68,9 @@ export const debrief: DebriefSpec = {
       ),
     ])
     const [{ delays, restartMs }] = rows
-    const outcome =
-      delays.length === seeds
-        ? `Your nodes converged ${format.durationRange(delays)} after the partition healed.`
-        : "Your nodes didn't always converge after the partition healed."
+    const outcome = delays.every((ms) => ms !== null)
+      ? `Your nodes converged ${format.durationRange(delays)} after the partition healed.`
+      : "Your nodes didn't always converge after the partition healed."
     return {
       summary:
         `${outcome} On a healthy network, a flood beats gossip, which waits for a round at every hop. ` +
@@ -78,7 +88,7 @@ export const debrief: DebriefSpec = {
         rows: rows.map((row) => [
           row.design,
           row.latencyMs,
-          average(row.delays),
+          averageSamples(row.delays),
           row.messages,
           row.idleRate,
           row.restartMs,
@@ -87,7 +97,7 @@ export const debrief: DebriefSpec = {
       ...((typeof restartMs !== 'number' || restartMs > healWithinMs) && {
         whyPassStands: 'no node restarts in a graded run',
       }),
-      ...((delays.length < seeds || Math.max(...delays) > healWithinMs) && ungradedRuns),
+      ...(delays.some((ms) => ms === null || ms > healWithinMs) && ungradedRuns),
       method:
         `5 nodes in a line, ${writes} writes, a 10 s partition. Our floods compare sets, or retry each value, once a second. ` +
         `Latency is the median time to reach every node. Mean of ${seeds} seeds, so times are rough.`,
@@ -98,25 +108,21 @@ export const debrief: DebriefSpec = {
   },
 }
 
-const listDelays = (runs: Run[]) => runs.flatMap((run) => measureBroadcast(run).convergenceMs ?? [])
+const listDelays = (runs: Run[]) => runs.map((run) => measureTimeToConverge(run))
 
-const listLatencies = (runs: Run[]) => runs.flatMap((run) => measureBroadcast(run).medianMs ?? [])
-
-/** Null unless every run converged. */
-const average = (delays: number[]) => (delays.length === seeds ? sum(delays) / seeds : null)
+const listLatencies = (runs: Run[]) => runs.map((run) => summarizeLatency(run).medianMs)
 
 function summarize(runs: Run[]) {
   const dropped = runs.flatMap((run) => run.messages({ droppedBy: 'partition' }))
   return {
     delays: listDelays(runs),
     messages: Math.round(dropped.length / seeds),
-    idleRate: sum(runs.map(measureIdleRate)) / seeds,
+    idleRate: meanBy(runs, measureIdleRate),
   }
 }
 
 /** For the whole cluster, after the convergence deadline. */
 function measureIdleRate(run: Run): number {
   const from = (run.healedAt ?? 0) + healWithinMs
-  const sent = run.messages().filter(({ event }) => event.at >= from && event.at < from + idleMs)
-  return sent.length / (idleMs / 1000)
+  return run.messages({ since: from, before: from + idleMs }).length / (idleMs / 1000)
 }

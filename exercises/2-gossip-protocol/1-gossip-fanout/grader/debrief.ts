@@ -30,7 +30,7 @@ export const debrief: DebriefSpec = {
         })),
         rows: runs.map(summarize),
       },
-      method: `${nodes} nodes, ${values} values, no faults.`,
+      method: `${nodes} nodes, ${values} values, no faults. Replies aren't counted.`,
       limitation:
         'a node that is never picked never gets the value, even on a perfect network. ' +
         'Short of sending to every node, a larger K only makes that less likely.',

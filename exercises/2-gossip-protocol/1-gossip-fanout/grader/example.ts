@@ -21,7 +21,7 @@ export const example: Example = {
   checks: ['forward-once'],
   table: { countsCopies: true, messages: 'values' },
   earlierDesign: 'Gossip in rounds (1.3)',
-  metrics: [nodesReached, messagesUntil('messages in 1 s', () => 1100)],
+  metrics: [nodesReached, messagesUntil('messages in 1 s', 1100)],
 }
 
 export const problem: Problem = {

@@ -1,12 +1,11 @@
-import { type DebriefSpec, format } from '#checks'
-import { measureBroadcast } from '#demos'
+import { type DebriefSpec, format, measureTimeToConverge } from '#checks'
 import { buildIdlePlan, idleSetSizes, measureIdleBytes } from '../../../shared/idle-cost.ts'
 
 export const debrief: DebriefSpec = {
   scenarios: ['lossy-25'],
   async measure({ getGradedRuns, run }) {
     // Every run converged, or the program wouldn't have passed.
-    const delays = getGradedRuns('lossy-25').map((lossy) => measureBroadcast(lossy).convergenceMs ?? 0)
+    const delays = getGradedRuns('lossy-25').map((lossy) => measureTimeToConverge(lossy) ?? 0)
     const bytes = await Promise.all(
       idleSetSizes.map(async (size) => measureIdleBytes(await run((rng) => buildIdlePlan(rng, size)))),
     )

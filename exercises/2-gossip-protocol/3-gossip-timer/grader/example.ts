@@ -1,6 +1,6 @@
 import { type Example, fail, format, type Problem, step } from '#checks'
 import { broadcastRequest, definePlans, nodeIds, periodicDefaults } from '#scenarios'
-import { timeToConverge } from '../../../shared/metrics.ts'
+import { timeAfterRestart } from '../../../shared/metrics.ts'
 
 const restartAt = 1000
 
@@ -18,7 +18,7 @@ export const example: Example = {
   expects: { convergesByEnd: true },
   table: { messages: 'totals', stepMs: 200 },
   earlierDesign: 'Forwarding once (2.1)',
-  metrics: [timeToConverge('time to catch up after the restart', () => restartAt)],
+  metrics: [timeAfterRestart],
 }
 
 export const problem: Problem = {

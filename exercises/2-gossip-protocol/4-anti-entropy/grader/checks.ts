@@ -15,6 +15,7 @@ import { findIdleIntervals } from '#gossip'
 import {
   type EventOf,
   envelopeBytes,
+  getMessageBytes,
   getStartMs,
   type SentMessage,
   type TraceEvent,
@@ -204,7 +205,7 @@ export function* limitsIdleTraffic(run: Run) {
   const seconds = forMs / 1000
   for (const node of run.nodes) {
     const sent = run.messages({ from: node }).filter(isSentBetween(from, from + forMs))
-    const bytes = sum(sent.map(sizeOf))
+    const bytes = sum(sent.map(getMessageBytes))
     if (bytes <= bytesPerSecond * seconds) continue
     const rate = format.number(bytes / seconds)
     yield fail({
@@ -215,7 +216,7 @@ export function* limitsIdleTraffic(run: Run) {
       at: from,
       expected: bytesPerSecond * seconds,
       actual: bytes,
-      counted: { noun: 'message', messages: sent, sizeOf },
+      counted: { noun: 'message', messages: sent, sizeOf: getMessageBytes },
       steps: [step.note(from, 'All nodes had the same values.'), describeLargest(run, sent)],
     })
   }
@@ -240,7 +241,7 @@ export function* limitsRepairCost(run: Run) {
     at: from,
     expected: maxBytes,
     actual: bytes,
-    counted: { noun: 'message', messages: sent, sizeOf },
+    counted: { noun: 'message', messages: sent, sizeOf: getMessageBytes },
     steps: [
       step.note(from, `The partition healed. Traffic counts until ${format.time(to)}.`),
       describeLargest(run, sent),
@@ -261,20 +262,18 @@ export function measureRepair(run: Run) {
   const maxBytes = Math.floor(repairBudget.fraction * fullStateBytes)
   const repairedCount = new Set(repairs.map(({ value }) => value)).size
   const description = `${repairedCount} of ${format.count(values.length, 'value')}`
-  return { from, to, sent, bytes: sum(sent.map(sizeOf)), maxBytes, fullStateBytes, description }
+  return { from, to, sent, bytes: sum(sent.map(getMessageBytes)), maxBytes, fullStateBytes, description }
 }
-
-export const sizeOf = ({ event }: SentMessage) => envelopeBytes(event.src, event.dest, event.body)
 
 function isSentBetween(from: number, to: number) {
   return ({ event }: SentMessage) => event.at >= from && event.at < to
 }
 
 function describeLargest(run: Run, messages: SentMessage[]) {
-  const largest = maxBy(messages, sizeOf)
+  const largest = maxBy(messages, getMessageBytes)
   if (largest === undefined) return undefined
   const { src, dest, body } = largest.event
-  const size = format.number(sizeOf(largest))
+  const size = format.number(getMessageBytes(largest))
   const messageCount = format.count(messages.length, 'message')
   const text = `${src} sent ${dest} ${format.type(body.type)} of ${size} bytes, the largest of ${messageCount}.`
   const known = [...run.replicas.valuesIn(body)].filter((value) =>

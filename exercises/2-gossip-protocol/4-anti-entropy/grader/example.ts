@@ -2,14 +2,14 @@ import { type Example, type ExampleMetric, fail, format, type Problem, step, sum
 import { broadcastObserver, broadcastRequest, definePlans, nodeIds } from '#scenarios'
 import { usesCustomEncoding } from '#sets'
 import type { SentMessage } from '#trace'
-import { sizeOf } from './checks.ts'
+import { getMessageBytes } from '#trace'
 import { contract } from './scenarios.ts'
 
 const idleCopies: ExampleMetric = {
   heading: 'values sent from 2 s to 5 s',
   measure(run) {
     if (usesCustomEncoding(run)) return "can't be counted"
-    const sent = run.messages({ since: 2000 }).filter(({ event }) => event.at < 5000)
+    const sent = run.messages({ since: 2000, before: 5000 })
     return format.number(sum(sent.map(({ event }) => run.replicas.countValuesIn(event.body))))
   },
 }
@@ -48,14 +48,14 @@ export const problem: Problem = {
     const final = later.findLast((sent) => countValues(sent) > 0)?.event
     if (last === undefined || final === undefined) return
     const copies = format.number(sum(later.map(countValues)))
-    const traffic = format.bytes(sum(later.map(sizeOf)))
+    const traffic = format.bytes(sum(later.map(getMessageBytes)))
     yield fail({
       reason: 'redundant-state-transfer',
       message:
         `After both nodes had all ${run.replicas.stored.size} values, ` +
         `they sent each other ${copies} more copies (${traffic}) in under 5 s. ` +
         'None was new.',
-      counted: { noun: 'message', messages: later, sizeOf },
+      counted: { noun: 'message', messages: later, sizeOf: getMessageBytes },
       steps: [
         step.event(last, `${last.node} stored its last value. The nodes were in sync.`),
         step.event(final, `${final.src} was still sending values that ${final.dest} had.`),

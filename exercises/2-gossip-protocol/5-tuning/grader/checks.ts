@@ -4,7 +4,9 @@ import {
   format,
   groupBy,
   maxBy,
+  measureLatency,
   memoizePerRun,
+  quantile,
   type Run,
   type Step,
   step,
@@ -121,7 +123,7 @@ export function measureCost(run: Run) {
   const from = Math.min(...times)
   const last = Math.max(...times)
   const drainMs = drainFraction * (last - from)
-  const counted = run.messages().filter(({ event }) => event.at >= from && event.at < last + drainMs)
+  const counted = run.messages({ since: from, before: last + drainMs })
   return {
     requests: times.length,
     drainMs,
@@ -133,7 +135,7 @@ export function measureCost(run: Run) {
 
 /** `costLimit` is only quoted, because lower latency usually costs messages. */
 export function* limitsLatency(run: Run, costLimit = limits.perOp) {
-  const { medianMs, maxMs, isFast, spreads, slowest } = measureLatency(run)
+  const { medianMs, maxMs, isFast, spreads, slowest } = judgeLatency(run)
   if (!isUnderLoad(run) || isFast || slowest === undefined) return
   const isComplete = Number.isFinite(maxMs)
   const failWith = ({ value, requestedAt, latencyMs, lastNode: node }: typeof slowest, cause?: Step) =>
@@ -165,7 +167,7 @@ function describeCost(run: Run, limit: number): string {
 }
 
 function describeLatency(run: Run): string {
-  const { medianMs, maxMs, spreads } = measureLatency(run)
+  const { medianMs, maxMs, spreads } = judgeLatency(run)
   // A value that was still spreading when the run ended had at least this long.
   const tailMs = run.endsAt - Math.max(...spreads.map(({ requestedAt }) => requestedAt))
   const show = (ms: number) => (Number.isFinite(ms) ? format.time(ms) : `over ${format.time(tailMs)}`)
@@ -175,20 +177,20 @@ function describeLatency(run: Run): string {
   )
 }
 
-/** An acknowledged value's latency is the time until the last node stored it, or infinite if a node never did. */
-export function measureLatency(run: Run) {
+/** Compares the latencies of the answered broadcasts with the limits, and finds the node that each value reached last. */
+export function judgeLatency(run: Run) {
   const spreads = [...findWrites(run, workload)].flatMap(([value, writes]) => {
     if (!writes.some(({ reply }) => reply)) return []
     const learned = run.replicas.learned(value)
     const storedAt = (node: string) => learned.get(node)?.at ?? Number.POSITIVE_INFINITY
     const lastNode = maxBy(run.nodes, storedAt) as string
-    // Start at the request. Otherwise nodes could cheat by hiding a value and revealing it simultaneously.
     const requestedAt = Math.min(...writes.map(({ invokedAt }) => invokedAt))
-    return { value, requestedAt, lastNode, latencyMs: storedAt(lastNode) - requestedAt }
+    const latencyMs = measureLatency(run, { value, requestedAt }, { nodes: run.nodes })
+    return { value, requestedAt, lastNode, latencyMs }
   })
-  const latencies = spreads.map(({ latencyMs }) => latencyMs).sort((a, b) => a - b)
-  const medianMs = latencies[Math.floor(latencies.length / 2)] ?? 0
-  const maxMs = latencies.at(-1) ?? 0
+  const latencies = spreads.map(({ latencyMs }) => latencyMs)
+  const medianMs = quantile(latencies, 0.5) ?? 0
+  const maxMs = quantile(latencies, 1) ?? 0
   const isFast = medianMs < limits.medianMs && maxMs < limits.maxMs
   return { medianMs, maxMs, isFast, spreads, slowest: maxBy(spreads, ({ latencyMs }) => latencyMs) }
 }

@@ -1,7 +1,7 @@
-import { type DebriefSpec, format, groupBy, maxBy, type Run, sum } from '#checks'
+import { type DebriefSpec, format, groupBy, maxBy, quantile, type Run, sum } from '#checks'
 import { planSeeds } from '#scenarios'
-import { envelopeBytes, isToOtherNode } from '#trace'
-import { limits, measureCost, measureLatency } from './checks.ts'
+import { getMessageBytes, isToOtherNode } from '#trace'
+import { judgeLatency, limits, measureCost } from './checks.ts'
 import { planSweep, type Settings, sweepTailMs } from './scenarios.ts'
 
 /** The timers' phases move a median by about 5% at 200 ms. Faster rounds vary less, and cost much more to simulate. */
@@ -70,13 +70,16 @@ export const debrief: DebriefSpec = {
 /** Takes the median over the runs, which stays finite if only one of three missed a value. */
 function summarize(runs: Run[]) {
   const samples = runs.map((run) => {
-    const { medianMs, maxMs } = measureLatency(run)
+    const { medianMs, maxMs } = judgeLatency(run)
     const { perOp, counted, requests } = measureCost(run)
-    const bytes = sum(counted.map(({ event }) => envelopeBytes(event.src, event.dest, event.body)))
+    const bytes = sum(counted.map(getMessageBytes))
     return { perOp, medianMs, maxMs, bytes: bytes / requests }
   })
   const findMedian = (key: keyof (typeof samples)[number]) =>
-    samples.map((sample) => sample[key]).sort((a, b) => a - b)[Math.floor(runs.length / 2)] as number
+    quantile(
+      samples.map((sample) => sample[key]),
+      0.5,
+    ) as number
   return {
     perOp: findMedian('perOp'),
     medianMs: findMedian('medianMs'),

@@ -1,4 +1,4 @@
-import { type DebriefSpec, format, type Run, sum } from '#checks'
+import { type DebriefSpec, format, listWrittenValues, meanBy, measureLatency, type Run } from '#checks'
 import { getReportedNeighbors } from '#gossip'
 import { nodeIds, partition, partitionInHalf, type Rng } from '#scenarios'
 import { isToOtherNode, type SentMessage, type Value } from '#trace'
@@ -45,8 +45,7 @@ export const debrief: DebriefSpec = {
 
 function describeCost(runs: Run[]): string {
   const costs = runs.map(measureFaultFreeCost)
-  const average = (field: 'copies' | 'acks') =>
-    format.metric(sum(costs.map((cost) => cost[field])) / costs.length)
+  const average = (field: 'copies' | 'acks') => format.metric(meanBy(costs, (cost) => cost[field]))
   const fanIn = Math.max(...costs.map(({ fanIn }) => fanIn))
   const load = runs.some(({ nodes }) => fanIn === nodes.length - 1)
     ? `One node got acks from all ${fanIn} peers. In a large cluster, that would overwhelm it (ack implosion).`
@@ -75,14 +74,14 @@ function measureSpreads(run: Run) {
   if (crash === undefined) return []
   const position = getReportedNeighbors(run).get(crash.node)?.length === 1 ? 'a leaf' : 'an inner node'
   const values = [...run.replicas.stored]
-  return values.flatMap((value, index) => {
-    const times = [...run.replicas.learned(value).values()].map(({ at }) => at)
-    if (index > 0 && Math.min(...times) < crash.at) return []
+  return listWrittenValues(run).flatMap(({ value, requestedAt }, index) => {
+    const reached = [...run.replicas.learned(value).keys()]
+    if (reached.length === 0 || (index > 0 && requestedAt < crash.at)) return []
     const counts = ({ event }: SentMessage) => (index === 0 ? event.at < crash.at : event.at >= crash.at)
     const countNeedless = (other: Value) => listReceivers(findNeedlessSends(run, other).filter(counts)).length
     return {
       crashed: index === 0 ? 'none' : position,
-      ms: Math.max(...times) - Math.min(...times),
+      ms: measureLatency(run, { value, requestedAt }, { nodes: reached }),
       direct: findDirectSends(run, value).filter(counts).length,
       needless: Math.max(...values.map(countNeedless)),
     }
@@ -92,7 +91,7 @@ function measureSpreads(run: Run) {
 function summarize(spreads: ReturnType<typeof measureSpreads>) {
   return {
     ms: Math.max(...spreads.map(({ ms }) => ms)),
-    direct: sum(spreads.map(({ direct }) => direct)) / spreads.length,
+    direct: meanBy(spreads, ({ direct }) => direct),
     needless: Math.max(...spreads.map(({ needless }) => needless)),
   }
 }

@@ -1,4 +1,12 @@
-import { type DebriefSpec, format, type Run, sum, ungradedRuns } from '#checks'
+import {
+  type DebriefSpec,
+  format,
+  listWrittenValues,
+  measureLatency,
+  type Run,
+  sum,
+  ungradedRuns,
+} from '#checks'
 import {
   broadcastRequest,
   fullMeshTopology,
@@ -103,18 +111,12 @@ function countHelpedByGossip(run: Run): number {
 function measureDeliveries(runs: Run[]): Deliveries {
   const arrivals = runs.flatMap((run) => findPeerArrivals(run, warmUpEndsAt))
   const spreads = runs.flatMap((run) =>
-    run
-      .requests('broadcast')
-      .filter(({ invokedAt }) => invokedAt >= warmUpEndsAt)
-      .map(({ request }) => {
-        const value = request.message as number
-        const learnedAt = [...run.replicas.learned(value).values()].map(({ at }) => at)
-        const ms =
-          run.replicas.nodesMissing(value).length > 0
-            ? Infinity
-            : Math.max(...learnedAt) - Math.min(...learnedAt)
-        return { ms, deliveries: learnedAt.length - 1 }
-      }),
+    listWrittenValues(run)
+      .filter(({ requestedAt }) => requestedAt >= warmUpEndsAt)
+      .map((write) => ({
+        ms: measureLatency(run, write),
+        deliveries: run.replicas.learned(write.value).size - 1,
+      })),
   )
   const slowestMs = Math.max(...spreads.map(({ ms }) => ms))
   const isTraced = arrivals.length > 0 && arrivals.length === sum(spreads.map(({ deliveries }) => deliveries))

@@ -1,4 +1,4 @@
-import { type DebriefSpec, format, type Run, ungradedRuns } from '#checks'
+import { type DebriefSpec, format, measureTimeToConverge, type Run, ungradedRuns } from '#checks'
 import { broadcastRequest, planSeeds, sendToAll } from '#scenarios'
 import type { Operation } from '#trace'
 import { convergeWithinMs, findBlockedArrivals } from './checks.ts'
@@ -30,7 +30,9 @@ export const debrief: DebriefSpec = {
     const plans = planSeeds(healTimes.length, (_, index) => planPartition(healTimes[index] as number))
     const runs = await Promise.all(plans.map(context.run))
     const [run] = runs as [Run]
-    const mergeTimes = runs.map(measureMergeMs)
+    const mergeTimes = runs.map(
+      (result, index) => measureTimeToConverge(result, healTimes[index]) ?? Infinity,
+    )
     const outcome = mergeTimes.every(Number.isFinite)
       ? `merged ${format.durationRange(mergeTimes)} after healing`
       : "hadn't always merged by the end"
@@ -56,12 +58,4 @@ export const debrief: DebriefSpec = {
 function formatRead({ reply }: Operation): string {
   const messages = reply?.body.messages
   return Array.isArray(messages) ? `[${messages.toSorted().join(', ')}]` : 'nothing'
-}
-
-/** Infinite if the sides never merged. */
-function measureMergeMs(run: Run): number {
-  const hasMerged = [...run.replicas.stored].every((value) => run.replicas.nodesMissing(value).length === 0)
-  const [heal] = run.requests('heal')
-  const last = run.events('learn').at(-1)
-  return hasMerged && heal && last ? last.at - heal.invokedAt : Infinity
 }

@@ -2,8 +2,8 @@ import { type DebriefSpec, format, type Run, sum, ungradedRuns } from '#checks'
 import { convergeWithinMs, planSeeds } from '#scenarios'
 import { isKeyNotFound } from '#stores'
 import {
-  envelopeBytes,
   formatStoreEntry,
+  getMessageBytes,
   isToOtherNode,
   type Operation,
   roundToMicrosecond,
@@ -92,7 +92,7 @@ export function measureStore(runs: Run[]) {
     return Number.isFinite(ms) ? ms : null
   }
   const messages = runs.flatMap((run) => run.messages({ since: 0 }).filter(isToOtherNode))
-  const bytes = sum(messages.map(({ event }) => envelopeBytes(event.src, event.dest, event.body)))
+  const bytes = sum(messages.map(getMessageBytes))
   const staleness = runs.flatMap((run) => run.requests('bench_read').map((read) => isStale(run, read)))
   return {
     medianMs: getPercentile(50),

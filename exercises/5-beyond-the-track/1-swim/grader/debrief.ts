@@ -1,4 +1,4 @@
-import { type DebriefSpec, format, type Run, ungradedRuns } from '#checks'
+import { type DebriefSpec, format, measureTrafficRate, quantile, type Run, ungradedRuns } from '#checks'
 import { nodeIds, times } from '#scenarios'
 import { findSuspicions, maxLoad } from './checks.ts'
 import { plan } from './scenarios.ts'
@@ -60,18 +60,17 @@ function planCrashes(size: number) {
 }
 
 function summarize(run: Run) {
-  const sent = run.messages().filter(({ event }) => faultFree.from <= event.at && event.at < faultFree.to)
   const delays = run.events('crash').map(({ node, at }) => {
     const first = findSuspicions(run, node).find((entry) => entry.observer !== node && entry.at > at)
     return first ? first.at - at : downMs
   })
-  const load = sent.length / run.nodes.length / ((faultFree.to - faultFree.from) / 1000)
+  const load = measureTrafficRate(run, faultFree.from, faultFree.to).messages
   return {
     nodes: run.nodes.length,
     delays,
     // A third digit would show only which replies fell just outside the interval.
     load: Number(load.toPrecision(2)),
-    detectionMs: delays.sort((a, b) => a - b)[Math.floor(crashCount / 2)] ?? downMs,
+    detectionMs: quantile(delays, 0.5) ?? downMs,
   }
 }
 

@@ -16,7 +16,7 @@ const maxProbeMessages = 12
  * other requests to or about the member, and the messages that those cause.
  */
 function listProbeMessages(run: Run, since: number, until: number): SentMessage[] {
-  const messages = run.messages({ since }).filter(({ event }) => event.at < until)
+  const messages = run.messages({ since, before: until })
   const lost = messages.find(({ event, drops }) => event.dest === member && drops.length > 0)
   if (lost === undefined) return []
   const round = messages.filter(
@@ -76,7 +76,7 @@ export const problem: Problem = {
   plan: example.plan,
   evaluate(run) {
     const finding = trustsReachableNodes(run)
-    const inOneSecond = run.messages({ since: 0 }).filter(({ event }) => event.at < 1000)
+    const inOneSecond = run.messages({ since: 0, before: 1000 })
     const load = `Each of ${run.nodes.length} nodes sent ${inOneSecond.length / run.nodes.length} heartbeats a second.`
     return finding && { ...finding, message: `${load} Still, ${finding.message}` }
   },

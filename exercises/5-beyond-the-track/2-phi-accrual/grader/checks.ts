@@ -3,6 +3,7 @@ import {
   failRequest,
   format,
   formatExcerpt,
+  mean,
   memoizePerRun,
   type Run,
   step,
@@ -289,5 +290,3 @@ function parseTable(body: Body | undefined) {
 
 const asRecord = (value: Json | undefined) =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? value : undefined
-
-export const mean = (numbers: number[]) => sum(numbers) / numbers.length

@@ -1,6 +1,6 @@
-import { type DebriefSpec, format, type Run, ungradedRuns } from '#checks'
+import { type DebriefSpec, format, mean, type Run, ungradedRuns } from '#checks'
 import { planSeeds } from '#scenarios'
-import { mean, type PhiReading, replayReference } from './checks.ts'
+import { type PhiReading, replayReference } from './checks.ts'
 import { planPolls, thresholds } from './scenarios.ts'
 
 export const nodeCount = 4

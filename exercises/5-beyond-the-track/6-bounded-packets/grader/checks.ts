@@ -1,7 +1,19 @@
-import { fail, failRequest, format, groupBy, maxBy, type Run, type Step, skip, step, sum } from '#checks'
+import {
+  fail,
+  failRequest,
+  format,
+  groupBy,
+  maxBy,
+  measureTrafficRate,
+  type Run,
+  type Step,
+  skip,
+  step,
+  sum,
+} from '#checks'
 import { checkCausalPaths, describeWrite, formatKeyValue, getStoreHistory, getWritesByEntry } from '#stores'
-import { createClockReader, formatStoreEntry, type Json, type StoreWrite } from '#trace'
-import { explainMissing, getSize } from './explain.ts'
+import { createClockReader, formatStoreEntry, getMessageBytes, type Json, type StoreWrite } from '#trace'
+import { explainMissing } from './explain.ts'
 import {
   convergeWithinMs,
   findRestartBefore,
@@ -139,21 +151,16 @@ function createStateReader(run: Run, { deadline, until }: QuietInterval): (key: 
   }
 }
 
-/** The messages sent in an interval, and their bytes per second and node. */
-export function measureTraffic(run: Run, from: number, durationMs: number) {
-  const messages = run.messages({ since: from }).filter(({ event }) => event.at < from + durationMs)
-  return { messages, rate: sum(messages.map(getSize)) / run.nodes.length / (durationMs / 1000) }
-}
-
 /** Compares the idle traffic of two quiet intervals: the first with a small store, and the second with a large one. */
 export function* idlesCheaply(run: Run) {
   const [small, large] = listQuietIntervals(run.plan).map(({ deadline }) => ({
     keys: listWinners(run, deadline).length,
-    ...measureTraffic(run, deadline, idleWindowMs),
+    messages: run.messages({ since: deadline, before: deadline + idleWindowMs }),
+    rate: measureTrafficRate(run, deadline, deadline + idleWindowMs).bytes,
   }))
   if (!small || !large) return
   const limit = Math.max(maxIdleGrowth * small.rate, freeIdleBytesPerSecond)
-  const largest = maxBy(large.messages, getSize)
+  const largest = maxBy(large.messages, getMessageBytes)
   if (large.rate <= limit || largest === undefined) return
   const [lagging] = converges(run)
   if (lagging) {
@@ -162,8 +169,8 @@ export function* idlesCheaply(run: Run) {
   }
   const { src, dest, body } = largest.event
   const formatRate = (rate: number) => `${format.count(Math.round(rate), 'byte')}/s`
-  const totalSize = format.count(sum(large.messages.map(getSize)), 'byte')
-  const largestSize = format.count(getSize(largest), 'byte')
+  const totalSize = format.count(sum(large.messages.map(getMessageBytes)), 'byte')
+  const largestSize = format.count(getMessageBytes(largest), 'byte')
   yield fail({
     reason: 'idle-traffic-grows',
     message:
@@ -174,7 +181,7 @@ export function* idlesCheaply(run: Run) {
     at: run.endsAt,
     expected: Math.round(limit),
     actual: Math.round(large.rate),
-    counted: { noun: 'message', messages: large.messages, sizeOf: getSize },
+    counted: { noun: 'message', messages: large.messages, sizeOf: getMessageBytes },
     steps: [
       step.event(
         largest.event,

@@ -1,6 +1,5 @@
-import { type DebriefSpec, format, type Run, ungradedRuns } from '#checks'
+import { type DebriefSpec, format, measureTrafficRate, type Run, ungradedRuns } from '#checks'
 import { nodeIds, type Rng } from '#scenarios'
-import { measureTraffic } from './checks.ts'
 import { convergeWithinMs } from './model.ts'
 import { drawWrites, earlierDeadlineMs, planWrites } from './scenarios.ts'
 
@@ -30,9 +29,9 @@ const getIdleStart = (stage: number, settleMs: number) => getStageStart(stage, s
 
 function measureStages(run: Run, settleMs: number) {
   return storeSizes.map((_, stage) => {
-    const measure = (offsetMs: number) =>
-      Math.round(measureTraffic(run, getIdleStart(stage, settleMs) + offsetMs, windowMs).rate)
-    return { idle: measure(0), busy: measure(windowMs) }
+    const measure = (from: number) => Math.round(measureTrafficRate(run, from, from + windowMs).bytes)
+    const idleAt = getIdleStart(stage, settleMs)
+    return { idle: measure(idleAt), busy: measure(idleAt + windowMs) }
   })
 }
 

@@ -1,7 +1,7 @@
-import { type Example, type ExampleMetric, format, type Problem } from '#checks'
+import { type Example, type ExampleMetric, format, measureTraffic, type Problem } from '#checks'
 import { nodeIds, partition, partitionInHalf, times } from '#scenarios'
+import { getMessageBytes } from '#trace'
 import { converges } from './checks.ts'
-import { getSize } from './explain.ts'
 import { earlierDeadlineMs, planWrites } from './scenarios.ts'
 
 const nodes = nodeIds(2)
@@ -15,7 +15,7 @@ const maxShownMessages = 12
 /** Leaves out the messages before the heal, which only set the example up. */
 const largestMessage: ExampleMetric = {
   heading: 'largest message since the heal',
-  measure: (run) => format.bytes(Math.max(0, ...run.messages({ since: healAt }).map(getSize))),
+  measure: (run) => format.bytes(Math.max(0, ...run.messages({ since: healAt }).map(getMessageBytes))),
 }
 
 /** Every byte that either node sends from the heal until n2 has the missed write. */
@@ -26,8 +26,7 @@ const repairCost: ExampleMetric = {
       .events('learn')
       .find(({ node, record }) => node === 'n2' && record?.value === missedWrite.value)
     if (repair === undefined) return 'never repaired'
-    const messages = run.messages({ since: healAt }).filter(({ event }) => event.at < repair.at)
-    return format.bytes(messages.reduce((total, message) => total + getSize(message), 0))
+    return format.bytes(measureTraffic(run, healAt, repair.at).bytes)
   },
 }
 

@@ -1,13 +1,11 @@
 // Why a node lacks a write. The checks and the mistake detectors share these observations.
 import { format, type Run, type Step, step } from '#checks'
 import { describeWrite, explainMissingWrite, findEntryToken, formatKeyValue, getStoreHistory } from '#stores'
-import { type EventOf, envelopeBytes, type SentMessage, type StoreWrite } from '#trace'
+import type { EventOf, SentMessage, StoreWrite } from '#trace'
 import { getWrites, listWinners } from './model.ts'
 
 /** A write that `node` lacks at `deadline`. */
 export type MissingWrite = { write: StoreWrite; node: string; deadline: number }
-
-export const getSize = ({ event }: SentMessage) => envelopeBytes(event.src, event.dest, event.body)
 
 /** The last part of the time before the deadline. By then, a repair should be long over. */
 const lateMs = 5000

@@ -1,6 +1,7 @@
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { missingReply } from '#mistakes'
-import { findGap, findLateProgress, findOversizedMessage, getSize, type MissingWrite } from './explain.ts'
+import { getMessageBytes } from '#trace'
+import { findGap, findLateProgress, findOversizedMessage, type MissingWrite } from './explain.ts'
 import { findRestartBefore, listWinners, maxPacketBytes } from './model.ts'
 
 /** The most by which a message counts as slightly too large: more than any header, and less than a packet. */
@@ -19,15 +20,17 @@ const toStuckWrite = (run: Run, finding: Violation | undefined) =>
   toMissingWrite(run, finding).filter((missing) => findLateProgress(run, missing) === undefined)
 
 const isFarOver = (run: Run) =>
-  run.messages({ droppedBy: 'too-large' }).some((sent) => getSize(sent) > maxPacketBytes + slightlyOverBytes)
+  run
+    .messages({ droppedBy: 'too-large' })
+    .some((sent) => getMessageBytes(sent) > maxPacketBytes + slightlyOverBytes)
 
 function* citeOversizedMessage(run: Run, finding: Violation | undefined) {
   for (const missing of toMissingWrite(run, finding)) {
     const sent = findOversizedMessage(run, missing)
     if (sent === undefined) continue
     const { src, dest, body } = sent.event
-    const size = format.count(getSize(sent), 'byte')
-    const excess = format.number(getSize(sent) - maxPacketBytes)
+    const size = format.count(getMessageBytes(sent), 'byte')
+    const excess = format.number(getMessageBytes(sent) - maxPacketBytes)
     const text = `${src} sent ${dest} ${format.type(body.type)} with ${size}, which is ${excess} over the limit.`
     yield cite([sent], text)
   }
@@ -123,7 +126,8 @@ export const mistakes: Mistake[] = [
       for (const missing of toStuckWrite(run, finding)) {
         const { write, node } = missing
         const gap = findGap(run, missing)
-        if (!gap?.hasNewest || gap.earlier.length > 0 || getSize(gap.message) < maxPacketBytes / 2) continue
+        if (!gap?.hasNewest || gap.earlier.length > 0 || getMessageBytes(gap.message) < maxPacketBytes / 2)
+          continue
         const laterWrites = format.count(gap.later.length, 'later write')
         const text =
           `A message to ${node} had ${laterWrites} of ${write.node}, including its newest, ` +

@@ -1,3 +1,4 @@
+import { averageSamples } from '../../../common/collections.ts'
 import { capitalize, formatDuration, formatFullList, formatMetric } from '../../../common/format.ts'
 import type {
   Comparison,
@@ -6,7 +7,7 @@ import type {
   ComparisonTrialResult,
 } from '../../../demos/compare/comparison.ts'
 import { countRuns } from '../../../demos/compare/comparison.ts'
-import { averageSamples, findWinners, type Samples } from '../../../demos/compare/winners.ts'
+import { findWinners, type Samples } from '../../../demos/compare/winners.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'

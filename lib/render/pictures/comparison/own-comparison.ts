@@ -130,7 +130,13 @@ export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: Rende
   const shared = renderSection(
     {
       title: 'What your CRDTs cost, and which updates they keep',
-      head: ['messages per update', 'bytes per update', 'concurrent kept', 'time to agree', 're-adds kept'],
+      head: [
+        'messages per update',
+        'bytes per update',
+        'concurrent kept',
+        'time to converge',
+        're-adds kept',
+      ],
       rows: crdts,
       getName,
       getCells: ({ messagesPerUpdate, bytesPerUpdate, partition, reAdded }) => [
@@ -145,7 +151,7 @@ export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: Rende
           `Each program gets ${updates} updates, ${everyMs} ms apart: new elements, writes or increments. ` +
           `Costs cover ${formatDuration(costMs)} without faults or removes.`,
         'Concurrent updates are made on opposite sides of a partition, where a store gets two writes to each key. ' +
-          'The time to agree starts at the heal. ' +
+          'The time to converge starts at the heal. ' +
           'A re-add follows a remove of the same element, in one separate run.',
       ],
     },

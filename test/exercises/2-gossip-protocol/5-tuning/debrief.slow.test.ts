@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { measureLatency } from '../../../../exercises/2-gossip-protocol/5-tuning/grader/checks.ts'
+import { judgeLatency } from '../../../../exercises/2-gossip-protocol/5-tuning/grader/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader/grader.ts'
 import { planSweep } from '../../../../exercises/2-gossip-protocol/5-tuning/grader/scenarios.ts'
 import { sum } from '../../../../lib/common/collections.ts'
@@ -55,11 +55,11 @@ async function gradeLoad(fanout: number, intervalMs: number) {
 }
 
 const medianMeasures = {
-  'as defaults': async (intervalMs: number) => measureLatency((await gradeLoad(5, intervalMs)).run).medianMs,
+  'as defaults': async (intervalMs: number) => judgeLatency((await gradeLoad(5, intervalMs)).run).medianMs,
   'through configure': async (intervalMs: number) => {
     const plan = (rng: Rng) => planSweep(rng, { fanout: 5, intervalMs })
     const runs = [1, 2, 3].map((seed) => runPlan(solution, buildSeededPlan({ name: 'sweep', plan }, seed)))
-    return sum(runs.map((run) => measureLatency(run).medianMs)) / runs.length
+    return sum(runs.map((run) => judgeLatency(run).medianMs)) / runs.length
   },
 }
 

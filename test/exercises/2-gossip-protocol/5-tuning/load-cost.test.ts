@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import {
+  judgeLatency,
   limitsCost,
   limitsLatency,
   measureCost,
-  measureLatency,
 } from '../../../../exercises/2-gossip-protocol/5-tuning/grader/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader/grader.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
@@ -50,7 +50,7 @@ describe('measureCost', () => {
   it('reports messages per operation and propagation latency', () => {
     const run = runSender(50)
     expect(measureCost(run)).toMatchObject({ requests: 500, messages: 750, perOp: 1.5 })
-    expect(measureLatency(run)).toMatchObject({ medianMs: 60, maxMs: 60 })
+    expect(judgeLatency(run)).toMatchObject({ medianMs: 60, maxMs: 60 })
   })
 
   it('is not judged for fewer than 500 operations', () => {
