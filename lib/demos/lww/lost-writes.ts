@@ -7,6 +7,7 @@ import { VersionedWorkload, versionsContract } from '../../rules/scenarios/versi
 import { createRng } from '../../simulator/random.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { toSeededPlan } from '../../simulator/trace/start-times.ts'
+import { standardError } from '../../theory/statistics/mean-interval.ts'
 import { type CartTally, listFinalReads, planCartUpdate } from './cart.ts'
 import { planWrites, raceKey } from './config.ts'
 
@@ -67,12 +68,13 @@ export function summarizeLosses(
   params: LostWriteParams,
   { lww, vv }: { [mode in ConflictMode]: CartTally[] },
 ): LostWriteStats {
+  const lossRates = lww.map(({ lost, acknowledged }) => lost.length / acknowledged.length)
   const countLost = (tallies: CartTally[]) => sum(tallies.map(({ lost }) => lost.length))
   return {
     ...params,
     acknowledged: sum(lww.map(({ acknowledged }) => acknowledged.length)),
     lost: { lww: countLost(lww), vv: countLost(vv) },
-    standardError: standardError(lww.map(({ lost, acknowledged }) => lost.length / acknowledged.length)),
+    standardError: lossRates.length < 2 ? null : standardError(lossRates),
   }
 }
 
@@ -80,13 +82,4 @@ export function summarizeLosses(
 export function countFinalCarts(run: Run): number | null {
   const values = listFinalReads(run)[0]?.values
   return Array.isArray(values) ? values.length : null
-}
-
-/** The standard error of the mean, or null for fewer than two values. */
-function standardError(values: readonly number[]): number | null {
-  const { length } = values
-  if (length < 2) return null
-  const mean = sum(values) / length
-  const squares = sum(values.map((value) => (value - mean) ** 2))
-  return Math.sqrt(squares / (length - 1) / length)
 }

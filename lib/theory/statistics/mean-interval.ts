@@ -1,5 +1,6 @@
 // Closed-form approximations, because the exact quantiles need mathjs, which is slow to load.
 
+import { mean, sum } from '../../common/collections.ts'
 import type { ConfidenceInterval } from './wilson-interval.ts'
 
 /** The 97.5th percentile of the standard normal distribution. */
@@ -7,11 +8,15 @@ const z = 1.959964
 
 /** Student's 95% interval for the mean of independent samples. It needs at least five. */
 export function studentInterval(samples: readonly number[]): ConfidenceInterval {
-  const { length } = samples
-  const mean = samples.reduce((sum, sample) => sum + sample, 0) / length
-  const variance = samples.reduce((sum, sample) => sum + (sample - mean) ** 2, 0) / (length - 1)
-  const margin = studentCriticalValue(length - 1) * Math.sqrt(variance / length)
-  return { low: mean - margin, high: mean + margin }
+  const margin = studentCriticalValue(samples.length - 1) * standardError(samples)
+  return { low: mean(samples) - margin, high: mean(samples) + margin }
+}
+
+/** The standard error of the mean. It needs at least two samples. */
+export function standardError(samples: readonly number[]): number {
+  const center = mean(samples)
+  const variance = sum(samples.map((sample) => (sample - center) ** 2)) / (samples.length - 1)
+  return Math.sqrt(variance / samples.length)
 }
 
 /** Source: Abramowitz and Stegun, formula 26.7.5. */

@@ -204,7 +204,7 @@ export function* limitsIdleTraffic(run: Run) {
   if (from === undefined) return
   const seconds = forMs / 1000
   for (const node of run.nodes) {
-    const sent = run.messages({ from: node }).filter(isSentBetween(from, from + forMs))
+    const sent = run.messages({ from: node, since: from, before: from + forMs })
     const bytes = sum(sent.map(getMessageBytes))
     if (bytes <= bytesPerSecond * seconds) continue
     const rate = format.number(bytes / seconds)
@@ -256,17 +256,13 @@ export function measureRepair(run: Run) {
   const last = repairs.at(-1)
   if (last === undefined) return undefined
   const to = last.at + repairBudget.drainMs
-  const sent = run.messages().filter(isSentBetween(from, to))
+  const sent = run.messages({ since: from, before: to })
   const values = [...run.replicas.stored]
   const fullStateBytes = envelopeBytes('n1', 'n2', { type: 'sync', messages: values })
   const maxBytes = Math.floor(repairBudget.fraction * fullStateBytes)
   const repairedCount = new Set(repairs.map(({ value }) => value)).size
   const description = `${repairedCount} of ${format.count(values.length, 'value')}`
   return { from, to, sent, bytes: sum(sent.map(getMessageBytes)), maxBytes, fullStateBytes, description }
-}
-
-function isSentBetween(from: number, to: number) {
-  return ({ event }: SentMessage) => event.at >= from && event.at < to
 }
 
 function describeLargest(run: Run, messages: SentMessage[]) {

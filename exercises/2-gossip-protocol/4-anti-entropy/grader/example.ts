@@ -1,8 +1,7 @@
 import { type Example, type ExampleMetric, fail, format, type Problem, step, sum } from '#checks'
 import { broadcastObserver, broadcastRequest, definePlans, nodeIds } from '#scenarios'
 import { usesCustomEncoding } from '#sets'
-import type { SentMessage } from '#trace'
-import { getMessageBytes } from '#trace'
+import { getMessageBytes, type SentMessage } from '#trace'
 import { contract } from './scenarios.ts'
 
 const idleCopies: ExampleMetric = {

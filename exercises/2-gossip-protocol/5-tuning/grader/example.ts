@@ -1,4 +1,4 @@
-import { type Example, type ExampleMetric, fail, format, type Problem, step } from '#checks'
+import { type Example, type ExampleMetric, fail, format, measureLatency, type Problem, step } from '#checks'
 import { broadcastObserver, broadcastRequest, definePlans, gridTopology, nodeIds } from '#scenarios'
 import { timeToReachAll } from '../../../shared/metrics.ts'
 import { limits } from './checks.ts'
@@ -59,10 +59,11 @@ export const problem: Problem = {
     const learns = run.events('learn')
     const first = learns[0]
     const last = learns[run.nodes.length - 1]
-    if (first === undefined || last === undefined || last.at - first.at < limits.medianMs) return
+    const latencyMs = measureLatency(run, { value: 42, requestedAt: writeAt })
+    if (first === undefined || last === undefined || latencyMs < limits.medianMs) return
     yield fail({
       reason: 'latency-too-high',
-      message: `42 took ${format.duration(last.at - first.at)} to reach all 25 nodes. This task allows a median of ${limits.medianMs} ms.`,
+      message: `42 took ${format.duration(latencyMs)} to reach all 25 nodes. This task allows a median of ${limits.medianMs} ms.`,
       value: 42,
       steps: [
         step.event(first, `${first.node} stored 42.`),
