@@ -24,6 +24,13 @@ export {
   type Violation,
 } from '../../rules/checks/finding.ts'
 export { memoizePerRun } from '../../rules/checks/memoize-per-run.ts'
+export { checkAvailability } from '../../rules/checks/requests/availability.ts'
+export { checkReplies } from '../../rules/checks/requests/replies.ts'
+export { checkScript } from '../../rules/checks/requests/script.ts'
+export { type Exchange, Run } from '../../rules/checks/run.ts'
+export { findSettledIntervals } from '../../rules/checks/settled-intervals.ts'
+export { type Step, step } from '../../rules/checks/steps.ts'
+export { subjects } from '../../rules/checks/subjects.ts'
 export {
   listWrittenValues,
   measureLatency,
@@ -32,14 +39,7 @@ export {
   measureTraffic,
   measureTrafficRate,
   summarizeLatency,
-} from '../../rules/checks/metrics.ts'
-export { checkAvailability } from '../../rules/checks/requests/availability.ts'
-export { checkReplies } from '../../rules/checks/requests/replies.ts'
-export { checkScript } from '../../rules/checks/requests/script.ts'
-export { type Exchange, Run } from '../../rules/checks/run.ts'
-export { findSettledIntervals } from '../../rules/checks/settled-intervals.ts'
-export { type Step, step } from '../../rules/checks/steps.ts'
-export { subjects } from '../../rules/checks/subjects.ts'
+} from '../../rules/checks/values/metrics.ts'
 export { type CheckOptions, check, defineGrader, star } from '../../rules/grader/define-grader.ts'
 export {
   type DebriefSpec,

@@ -6,7 +6,7 @@ import {
   measureTimeToConverge,
   measureTraffic,
   summarizeLatency,
-} from '../../rules/checks/metrics.ts'
+} from '../../rules/checks/values/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
 /** Only acknowledged values and traffic between nodes count, including replies. Traffic during startup doesn't. */

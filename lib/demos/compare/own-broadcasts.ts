@@ -1,11 +1,11 @@
 import { averageSamples, meanBy } from '../../common/collections.ts'
+import type { Run } from '../../rules/checks/run.ts'
 import {
   measureCoverage,
   measureTraffic,
   measureTrafficRate,
   summarizeLatency,
-} from '../../rules/checks/metrics.ts'
-import type { Run } from '../../rules/checks/run.ts'
+} from '../../rules/checks/values/metrics.ts'
 import { broadcastObserver } from '../../rules/scenarios/broadcast.ts'
 import { definePlans } from '../../rules/scenarios/define-plans.ts'
 import { broadcastRequest } from '../../rules/scenarios/periodic.ts'

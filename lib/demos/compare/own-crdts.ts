@@ -1,6 +1,6 @@
 import { averageSamples, meanBy } from '../../common/collections.ts'
-import { measureTimeToConverge, measureTraffic } from '../../rules/checks/metrics.ts'
 import type { Run } from '../../rules/checks/run.ts'
+import { measureTimeToConverge, measureTraffic } from '../../rules/checks/values/metrics.ts'
 import {
   type ClientRequest,
   definePlans,

@@ -1,5 +1,5 @@
-import { measureTraffic } from '../../rules/checks/metrics.ts'
 import type { Run } from '../../rules/checks/run.ts'
+import { measureTraffic } from '../../rules/checks/values/metrics.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { ComparisonMetric } from './comparison.ts'
 

@@ -1,6 +1,6 @@
 import type { Report } from '../../report/report.ts'
-import { countIncompleteValues, measureTraffic, summarizeLatency } from '../../rules/checks/metrics.ts'
 import type { Run } from '../../rules/checks/run.ts'
+import { countIncompleteValues, measureTraffic, summarizeLatency } from '../../rules/checks/values/metrics.ts'
 import type { Grader } from '../../rules/grader/grader.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
 

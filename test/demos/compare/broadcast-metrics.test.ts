@@ -7,7 +7,7 @@ import {
   measureTimeToConverge,
   measureTrafficRate,
   summarizeLatency,
-} from '../../../lib/rules/checks/metrics.ts'
+} from '../../../lib/rules/checks/values/metrics.ts'
 import { isolateNode } from '../../../lib/rules/scenarios/partitions.ts'
 import type { Value } from '../../../lib/simulator/protocol/message.ts'
 import { envelopeBytes } from '../../../lib/simulator/trace/metrics.ts'

@@ -1,12 +1,12 @@
 // The metrics that reports, examples, debriefs and comparisons share, so that each name has one definition.
 // Times are in simulated ms. Latency and coverage have meaning only if values are never removed or overwritten.
 
-import { mean, quantile, sum } from '../../common/collections.ts'
-import type { Value } from '../../simulator/protocol/message.ts'
-import { getMessageBytes } from '../../simulator/trace/metrics.ts'
-import { isAcknowledged } from '../../simulator/trace/trace-index.ts'
-import type { Run } from './run.ts'
-import { broadcastWorkload, findWrites } from './values/set-workload.ts'
+import { mean, quantile, sum } from '../../../common/collections.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
+import { getMessageBytes } from '../../../simulator/trace/metrics.ts'
+import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
+import type { Run } from '../run.ts'
+import { broadcastWorkload, findWrites } from './set-workload.ts'
 
 /** The messages that nodes sent each other, including replies and drops. By default, it leaves out only startup. */
 export function measureTraffic(run: Run, since = 0, before = Infinity) {
