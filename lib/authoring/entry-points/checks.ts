@@ -1,7 +1,16 @@
 // `#checks`, the entry point that every grader uses. docs/writing-tasks.md introduces the main names.
 
 export { abbreviateValue } from '../../common/abbreviate.ts'
-export { groupBy, maxBy, pairwise, sum } from '../../common/collections.ts'
+export {
+  averageSamples,
+  groupBy,
+  maxBy,
+  mean,
+  meanBy,
+  pairwise,
+  quantile,
+  sum,
+} from '../../common/collections.ts'
 export { format } from '../../common/format.ts'
 export { cite } from '../../rules/checks/evidence.ts'
 export { formatDifference, formatExcerpt } from '../../rules/checks/excerpt.ts'
@@ -22,6 +31,15 @@ export { type Exchange, Run } from '../../rules/checks/run.ts'
 export { findSettledIntervals } from '../../rules/checks/settled-intervals.ts'
 export { type Step, step } from '../../rules/checks/steps.ts'
 export { subjects } from '../../rules/checks/subjects.ts'
+export {
+  listWrittenValues,
+  measureLatency,
+  measureTimeToCatchUp,
+  measureTimeToConverge,
+  measureTraffic,
+  measureTrafficRate,
+  summarizeLatency,
+} from '../../rules/checks/values/metrics.ts'
 export { type CheckOptions, check, defineGrader, star } from '../../rules/grader/define-grader.ts'
 export {
   type DebriefSpec,
