@@ -1,5 +1,6 @@
 import type { Entry } from '../../exercises/4-epidemic-crdts/3-lww-kv/grader/model.ts'
-import { contract, observeKeys } from '../../exercises/4-epidemic-crdts/3-lww-kv/grader/scenarios.ts'
+import { contract } from '../../exercises/4-epidemic-crdts/3-lww-kv/grader/scenarios.ts'
+import { observeKeys } from '../../exercises/shared/stores.ts'
 import type { Run } from '../../lib/rules/checks/run.ts'
 import { compareEntries } from '../../lib/rules/checks/store/write-order.ts'
 import { partitionBetween } from '../../lib/rules/scenarios/partitions.ts'
@@ -108,7 +109,7 @@ export function runLwwStore(
   return simulateProgram(createLwwStore(overrides), {
     operations,
     replicas: { kind: 'register-store', conflicts: 'last-writer-wins' },
-    observe: observeKeys(['x', 'y']),
+    observe: observeKeys('kv_read', ['x', 'y']),
     contract,
     until: 7000,
     ...planOverrides,

@@ -30,7 +30,7 @@ export {
   withDuplicates,
 } from '../../rules/scenarios/isolated.ts'
 export { readEveryKey, sampleKeys } from '../../rules/scenarios/key-reads.ts'
-export { stepHotClock } from '../../rules/scenarios/key-scripts.ts'
+export { type KeySlot, stepHotClock } from '../../rules/scenarios/key-scripts.ts'
 export { drawKeySlots } from '../../rules/scenarios/key-slots.ts'
 export {
   createLimitRuns,

@@ -3,7 +3,6 @@ import {
   failRequest,
   format,
   formatDifference,
-  groupBy,
   memoizePerRun,
   pairwise,
   type Run,
@@ -14,7 +13,6 @@ import {
 } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import {
-  checkCausalPaths,
   checkSettledReads,
   compareEntries,
   compareKey,
@@ -26,7 +24,6 @@ import {
   findUnreadableStore,
   formatKeyValue,
   getStoreHistory,
-  getWritesByEntry,
   isKeyNotFound,
   listSettledKeys,
   omitUnseenFields,
@@ -41,6 +38,7 @@ import {
   findStoredUpdates,
   findUpdate,
   formatEntry,
+  getKeyWrites,
   getUpdates,
   isStoredAfter,
   type ModelResult,
@@ -82,11 +80,9 @@ export function* readsMatchStore(run: Run) {
     // The reply may mix two updates. The field that came from the losing one is the wrong one.
     const owner =
       update &&
-      getUpdatesByKey(run)
-        .get(update.key)
-        ?.findLast(
-          ({ entry, received }) => entry.ts === ts && entry.ts > update.entry.ts && received.id < arrival.id,
-        )
+      getKeyWrites(run, update.key).findLast(
+        ({ entry, received }) => entry.ts === ts && entry.ts > update.entry.ts && received.id < arrival.id,
+      )
     if (owner) {
       const [wanted, returned] = formatDifference(owner.value, value)
       yield failRequest(read, {
@@ -129,20 +125,6 @@ export function* readsMatchStore(run: Run) {
       steps: [describeUpdate(stored)],
     })
   }
-}
-
-/** Every stored value must come from a client request for that key, acknowledged or not. */
-export function storesOnlyWrittenValues(run: Run) {
-  const writes = getWritesByEntry(run)
-  const phantom = getStoreHistory(run).allSpans.find(({ entryId }) => !writes.has(entryId))
-  if (phantom === undefined) return checkCausalPaths(run, writes)
-  return fail({
-    reason: 'phantom-value',
-    message: `${phantom.startEvent.node} has ${formatKeyValue(phantom)}, which no client wrote.`,
-    value: phantom.entryId,
-    actual: phantom.value,
-    steps: [describeStoreChange(run, phantom.startEvent)],
-  })
 }
 
 type Mismatch = Pick<Violation, 'reason' | 'message' | 'expected' | 'actual'> | undefined
@@ -287,15 +269,13 @@ export function* neverRegresses(run: Run) {
   }
 }
 
-const getUpdatesByKey = memoizePerRun((run) => groupBy(getUpdates(run), ({ key }) => key))
-
 /** The writes that fail to beat an entry that their node had already seen. */
 export const getLosingWrites = memoizePerRun((run) =>
   getUpdates(run).flatMap((write) => {
     const { node, key, received, acknowledged, isMerge } = write
     if (isMerge) return []
     // Concurrent requests have no defined order, so only completed ones count.
-    const completed = (getUpdatesByKey(run).get(key) ?? []).filter(
+    const completed = getKeyWrites(run, key).filter(
       (update) => update.node === node && update.acknowledged.id < received.id,
     )
     const stored = findStoredUpdates(run, node, key)

@@ -7,6 +7,7 @@ import {
   repliesAsDocumented,
   withoutConsequences,
 } from '../../../shared/checks.ts'
+import { storesOnlyWrittenValues } from '../../../shared/stores.ts'
 import { challenges } from './challenges.ts'
 import {
   converges,
@@ -17,7 +18,6 @@ import {
   matchesModel,
   neverRegresses,
   readsMatchStore,
-  storesOnlyWrittenValues,
   timestampsFollowClock,
   writesWin,
 } from './checks.ts'

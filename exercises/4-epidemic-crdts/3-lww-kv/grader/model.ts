@@ -1,6 +1,7 @@
 import { format, groupBy, memoizePerRun, type Run } from '#checks'
 import { compareEntries, getStoreHistory } from '#stores'
 import { formatStoreEntry, isClient, type Json, type Operation, type TracePoint } from '#trace'
+import { indexWrites } from '../../../shared/stores.ts'
 
 // The entries that clients submitted, which of them each node stored, and which it should have stored.
 
@@ -31,11 +32,13 @@ export const getUpdates = memoizePerRun((run) =>
     .sort((a, b) => a.acknowledged.id - b.acknowledged.id),
 )
 
-const getUpdatesByEntryId = memoizePerRun((run) => groupBy(getUpdates(run), ({ entryId }) => entryId))
+const { getKeyWrites, getEntryWrites } = indexWrites(getUpdates)
+
+export { getKeyWrites }
 
 /** The observer sees values but not timestamps, so a value that different entries share identifies no update. */
 export function findUpdate(run: Run, entryId: string): Update | undefined {
-  const [first, ...others] = getUpdatesByEntryId(run).get(entryId) ?? []
+  const [first, ...others] = getEntryWrites(run, entryId)
   return first && others.every(({ entry }) => compareEntries(entry, first.entry) === 0) ? first : undefined
 }
 
@@ -67,7 +70,7 @@ export function storedUpdateAt(run: Run, node: string, key: string, eventId?: nu
 /** Every update that could be the source of a node's value just before an event. Updates may repeat a value. */
 export function findStoredCandidates(run: Run, node: string, key: string, eventId?: number): Update[] {
   const span = getStoreHistory(run).entryAt(node, key, eventId)
-  return (span && getUpdatesByEntryId(run).get(span.entryId)) ?? []
+  return span ? getEntryWrites(run, span.entryId) : []
 }
 
 /** What a node had for a key just before an event. A value that identifies no update has no known timestamp. */

@@ -31,7 +31,8 @@ import {
   toShuffled,
   twoReplicaScenarios,
 } from '#scenarios'
-import { type Body, type Contract, epochMs, type Json, type ObserverConfig } from '#trace'
+import { type Body, type Contract, epochMs, type Json } from '#trace'
+import { observeKeys, toWriteRequests } from '../../../shared/stores.ts'
 
 export const contract: Contract = {
   write: { key: 'string', value: 'any' },
@@ -43,10 +44,6 @@ export const replySchemas: ReplySchemas = {
   write: { type: 'write_ok', fields: { ts: 'number' } },
   kv_read: { type: 'kv_read_ok', fields: { key: 'string', value: 'any', ts: 'number' }, errors: [20] },
   kv_merge: { type: 'kv_merge_ok', fields: {} },
-}
-
-export function observeKeys(keys: string[]): ObserverConfig {
-  return { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys }
 }
 
 /** The largest clock offset, not counting clock jumps. */
@@ -76,14 +73,17 @@ const lingerMs = 400
 const plan = definePlans({ contract, lingerMs })
 
 const planIsolated = (histories: HistoryRequest[][], observedKeys: string[], until: number) =>
-  plan({ ...isolatedSetup(histories, until), observe: observeKeys(observedKeys) })
+  plan({ ...isolatedSetup(histories, until), observe: observeKeys('kv_read', observedKeys) })
 
 /** Sends the requests, then reads every key on every node after the convergence deadline. */
 export function planCluster(setup: PlanSetup, observedKeys = keys) {
   const { requests = [], faults = [], faultFreeAt = 0 } = setup
   const healTimes = faults.flatMap((fault) => (fault.kind === 'partition' ? fault.to : []))
   const at = Math.max(...requests.map(({ at }) => at), ...healTimes, faultFreeAt) + replicaDefaults.settleMs
-  return readEveryKey(plan({ ...setup, observe: observeKeys(observedKeys), until: at + lingerMs }), at)
+  return readEveryKey(
+    plan({ ...setup, observe: observeKeys('kv_read', observedKeys), until: at + lingerMs }),
+    at,
+  )
 }
 
 /** Keys that are falsy, inherited by plain objects, or otherwise unusual. */
@@ -303,10 +303,9 @@ export const scenarios: Scenario[] = [
       return planCluster({ nodes, requests, faults: [partition('halves', from, from + 5000, links)], skew })
     },
   },
-  ...twoReplicaScenarios('store', ({ nodes, writes, keys }) => {
-    const requests = writes.map(({ at, node, key, value }) => ({ at, node, ...write(key, value) }))
-    return planCluster({ nodes, requests }, keys)
-  }),
+  ...twoReplicaScenarios('store', ({ nodes, writes, keys }) =>
+    planCluster({ nodes, requests: toWriteRequests('write', writes) }, keys),
+  ),
   generatedScenario({
     runs: replaceShapes(standardRuns, { large: 'largest', shortBacklog: 'hotItems' }),
     faultModel: {
@@ -335,15 +334,8 @@ export const limitRuns: LimitRuns = {
     judgedAs: 'generated',
     hasPartitions: true,
     canRunAlone: true,
-    plan: (script) =>
-      planCluster(
-        {
-          nodes: script.nodes,
-          faults: script.faults,
-          requests: script.writes.map(({ at, node, key, value }) => ({ at, node, ...write(key, value) })),
-        },
-        sampleKeys(script.writes),
-      ),
+    plan: ({ nodes, writes, faults }) =>
+      planCluster({ nodes, faults, requests: toWriteRequests('write', writes) }, sampleKeys(writes)),
   }),
   'timestamp-range': {
     judgedAs: 'generated',

@@ -13,7 +13,6 @@ import {
 import { convergeWithinMs } from '#scenarios'
 import {
   areVectorsEqual,
-  checkCausalPaths,
   compareKey,
   describeStoreChange,
   dominates,
@@ -25,7 +24,6 @@ import {
   formatVector,
   getStoreHistory,
   getVectorEntry,
-  getWritesByEntry,
   isKeyNotFound,
   isLwwMode,
   isVersionVector,
@@ -35,6 +33,7 @@ import {
   type VersionVector,
 } from '#stores'
 import { canonicalJson, type Json, type TracePoint, type Value } from '#trace'
+import { storesOnlyReceivedValues } from '../../../shared/stores.ts'
 import { findPossibleWinners, overwrites, winsByClock } from './lww-order.ts'
 import {
   describeVersionedWrite,
@@ -159,7 +158,7 @@ export function* readsConsistently(run: Run) {
     const message = `${node} returned ${format.list(observed)} to the workbench, but gave a client different values at the same moment.`
     yield failRead(run, read, 'inconsistent-read', message)
   }
-  yield checkCausalPaths(run, getWritesByEntry(run))
+  yield storesOnlyReceivedValues(run)
 }
 
 /** A read must include its node's acknowledged writes unless they're dominated, and nothing dominated. */

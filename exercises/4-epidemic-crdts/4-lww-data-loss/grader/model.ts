@@ -16,7 +16,7 @@ import {
 } from '#stores'
 import { canonicalJson, isClient, type TracePoint } from '#trace'
 import { findPossibleWinners, winsByClock } from './lww-order.ts'
-import { getKeyWrites, getWritesById, type Write } from './writes.ts'
+import { getEntryWrites, getKeyWrites, type Write } from './writes.ts'
 
 export type Read = ReturnType<typeof getReads>[number]
 
@@ -48,7 +48,7 @@ export const returnsWrite = ({ versions = [] }: Read, write: Write) =>
 export function findStoredWrites(run: Run, node: string, key: string, event: TracePoint): Write[] {
   const entries = getStoreHistory(run).entriesAt(node, key, event.id + 1)
   return entries
-    .flatMap(({ entryId }) => getWritesById(run).get(entryId) ?? [])
+    .flatMap(({ entryId }) => getEntryWrites(run, entryId))
     .sort((a, b) => a.received.id - b.received.id)
 }
 

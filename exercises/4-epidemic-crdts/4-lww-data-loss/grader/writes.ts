@@ -1,6 +1,7 @@
-import { groupBy, memoizePerRun, type Run } from '#checks'
+import { memoizePerRun } from '#checks'
 import { findVersionedWrites, type VersionedWrite } from '#stores'
-import { createClockReader, getEpochMs, type Value } from '#trace'
+import { createClockReader, getEpochMs } from '#trace'
+import { indexWrites } from '../../../shared/stores.ts'
 
 /** `clock` is the node's clock when the write arrived, in ms since the start of the run. */
 export type Write = VersionedWrite & { clock: number }
@@ -16,16 +17,4 @@ export const getWrites = memoizePerRun((run) => {
   )
 })
 
-const getWritesByKey = memoizePerRun((run) => groupBy(getWrites(run), ({ key }) => key))
-
-export const getKeyWrites = (run: Run, key: string): Write[] => getWritesByKey(run).get(key) ?? []
-
-export const getWritesById = memoizePerRun((run) =>
-  groupBy(getWrites(run), ({ entryId }): Value | undefined => entryId),
-)
-
-/** Undefined if the same value was written to the key twice, because the observer can't tell those writes apart. */
-export function findOnlyWrite(run: Run, entryId: Value | undefined): Write | undefined {
-  const writes = getWritesById(run).get(entryId)
-  return writes?.length === 1 ? writes[0] : undefined
-}
+export const { getKeyWrites, getEntryWrites, findOnlyWrite } = indexWrites(getWrites)

@@ -12,7 +12,6 @@ import {
 } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import {
-  checkCausalPaths,
   checkSettledReads,
   describeDeviation,
   describeStoreChange,
@@ -22,7 +21,6 @@ import {
   findUnreadableStore,
   formatKeyValue,
   getStoreHistory,
-  getWritesByEntry,
   hasSeenWrite,
   isKeyNotFound,
   listSettledKeys,
@@ -37,6 +35,7 @@ import {
   type StoreWrite,
   type TracePoint,
 } from '#trace'
+import { indexWrites } from '../../../shared/stores.ts'
 
 /** Rounding allowances for `msgs_per_write`. The larger one applies. */
 const ratioTolerance = { relative: 0.01, absolute: 0.01 }
@@ -51,11 +50,13 @@ export const getWrites = memoizePerRun((run) =>
   findStoreWrites(run.index, { writeType: 'bench_write', readType: 'bench_read' }),
 )
 
-export const groupWritesByEntry = memoizePerRun((run) => groupBy(getWrites(run), ({ entryId }) => entryId))
+const { getKeyWrites, getEntryWrites, findOnlyWrite } = indexWrites(getWrites)
+
+export { findOnlyWrite, getKeyWrites }
 
 /** The writes of an entry before an event. There are several if clients repeated a value. */
 const listEntryWrites = (run: Run, { entryId }: StoreEntry, eventId: number) =>
-  (groupWritesByEntry(run).get(entryId) ?? []).filter(({ received }) => received.id < eventId)
+  getEntryWrites(run, entryId).filter(({ received }) => received.id < eventId)
 
 export const findLastWrite = (run: Run, entry: StoreEntry | undefined, eventId: number) =>
   entry && listEntryWrites(run, entry, eventId).at(-1)
@@ -79,7 +80,6 @@ export function* readsMatchStore(run: Run) {
       value: stored?.entryId,
     })
   }
-  yield checkCausalPaths(run, getWritesByEntry(run))
 }
 
 export function* writesAreVisible(run: Run) {
@@ -107,19 +107,6 @@ export function* writesAreVisible(run: Run) {
         describeWrite(write),
         step.replied(write.operation),
       ],
-    })
-  }
-}
-
-export function* storesOnlyWrittenValues(run: Run) {
-  for (const span of getStoreHistory(run).allSpans) {
-    if (findLastWrite(run, span, span.startEvent.id)) continue
-    yield fail({
-      reason: 'phantom-value',
-      message: `${span.startEvent.node} had ${formatKeyValue(span)}, which no client had written.`,
-      value: span.entryId,
-      actual: span.value,
-      steps: [describeStoreChange(run, span.startEvent)],
     })
   }
 }
@@ -438,7 +425,7 @@ export function* reportsDelaySummary(run: Run) {
 
 /** `convergence_ms` must summarize how long writes took to arrive at the node, as of either the request or the reply. */
 export function* reportsDelays(run: Run) {
-  if (groupWritesByEntry(run).size < getWrites(run).length) {
+  if (getWrites(run).some(({ entryId }) => getEntryWrites(run, entryId).length > 1)) {
     yield skip("a key got the same value twice, so reads don't show when a node stored each write")
     return
   }
@@ -566,7 +553,8 @@ export function measureDelays(
   until: TracePoint,
   getStartTime = (write: StoreWrite) => write.received.at,
 ): number[] {
-  return [...groupWritesByEntry(run).values()].flatMap(([write]) => {
+  const firstWrites = getWrites(run).filter((write) => getEntryWrites(run, write.entryId)[0] === write)
+  return firstWrites.flatMap((write) => {
     const stored = run.replicas.learned(write.entryId).get(node)
     return write.node !== node && stored && stored.id < until.id ? stored.at - getStartTime(write) : []
   })

@@ -6,6 +6,7 @@ import {
   repliesAsDocumented,
   withoutConsequences,
 } from '../../../shared/checks.ts'
+import { storesOnlyWrittenValues } from '../../../shared/stores.ts'
 import {
   converges,
   neverReverts,
@@ -13,7 +14,6 @@ import {
   reportsDelaySummary,
   reportsDelays,
   reportsExactCounts,
-  storesOnlyWrittenValues,
   writesAreVisible,
 } from './checks.ts'
 import { debrief } from './debrief.ts'

@@ -4,7 +4,7 @@ import { failRequest, format, type Run, subjects } from '#checks'
 import { convergeWithinMs } from '#scenarios'
 import { describeWrite, formatKeyValue, getStoreHistory, type StoreEntry } from '#stores'
 import type { StoreWrite } from '#trace'
-import { clockToleranceMs, getWrites, groupWritesByEntry } from './checks.ts'
+import { clockToleranceMs, findOnlyWrite, getKeyWrites } from './checks.ts'
 
 const maxLagMs = 2000
 
@@ -95,9 +95,7 @@ function listMissingWrites(run: Run, node: string, at: number) {
     const stored = history
       .spans(node, key)
       .findLast(({ startEvent, endEvent }) => startEvent.at <= at && at < (endEvent?.at ?? Infinity))
-    const writes = stored
-      ? listWritesThatBeat(run, stored)
-      : getWrites(run).filter((write) => write.key === key)
+    const writes = stored ? listWritesThatBeat(run, stored) : getKeyWrites(run, key)
     return writes.flatMap((write) =>
       write.acknowledged ? { write, acknowledgedAt: write.acknowledged.at, stored } : [],
     )
@@ -110,14 +108,12 @@ function listMissingWrites(run: Run, node: string, at: number) {
  * it after that entry. A value that was written twice proves nothing, because reads don't show which write a node has.
  */
 function listWritesThatBeat(run: Run, entry: StoreEntry): StoreWrite[] {
-  const findOnlyWrite = ({ entryId }: StoreEntry) => {
-    const writes = groupWritesByEntry(run).get(entryId)
-    return writes?.length === 1 ? writes[0] : undefined
-  }
-  if (findOnlyWrite(entry) === undefined) return []
+  if (findOnlyWrite(run, entry.entryId) === undefined) return []
   return run.nodes.flatMap((node) => {
     const spans = getStoreHistory(run).spans(node, entry.key)
     const index = spans.findLastIndex(({ entryId }) => entryId === entry.entryId)
-    return index === -1 ? [] : spans.slice(index + 1).flatMap((span) => findOnlyWrite(span) ?? [])
+    return index === -1
+      ? []
+      : spans.slice(index + 1).flatMap((span) => findOnlyWrite(run, span.entryId) ?? [])
   })
 }

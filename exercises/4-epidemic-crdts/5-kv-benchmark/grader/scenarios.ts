@@ -30,6 +30,7 @@ import {
   twoReplicaScenarios,
 } from '#scenarios'
 import type { Contract, Fault, Json } from '#trace'
+import { observeKeys, toWriteRequests } from '../../../shared/stores.ts'
 
 export const contract: Contract = {
   bench_write: { key: 'string', value: 'any' },
@@ -68,18 +69,11 @@ const reports = (at: number, nodes: string[]) => sendToAll(at, nodes, { type: 'b
 
 const plan = definePlans({ contract, lingerMs: 200 })
 
-const observeKeys = (keys: string[]) => ({
-  request: { type: 'bench_read' },
-  reply: 'bench_read_ok',
-  field: 'value',
-  keys,
-})
-
 /** Observes every key that the requests use. */
 function planStore(nodes: string[], requests: ClientRequest[], setup?: PlanSetup) {
   const keys = [...new Set(requests.flatMap(({ body }) => (body.key as string | undefined) ?? []))]
   const caps = { messages: 100_000, events: 800_000, bytes: 40_000_000 }
-  return plan({ nodes, requests, observe: observeKeys(keys), caps, ...setup })
+  return plan({ nodes, requests, observe: observeKeys('bench_read', keys), caps, ...setup })
 }
 
 /**
@@ -235,7 +229,7 @@ function planReadsAfter(
   faults: Fault[] = [],
 ) {
   const finalAt = quietAt + replicaDefaults.settleMs
-  const setup = { faults, observe: observeKeys(observedKeys), until: finalAt + 200 }
+  const setup = { faults, observe: observeKeys('bench_read', observedKeys), until: finalAt + 200 }
   return readEveryKey(planStore(nodes, requests, setup), finalAt)
 }
 
@@ -272,10 +266,8 @@ export const scenarios: Scenario[] = [
   },
   ...twoReplicaScenarios(
     'store',
-    ({ nodes, writes, keys, lastAt }) => {
-      const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
-      return planReadsAfter(lastAt, nodes, requests, keys)
-    },
+    ({ nodes, writes, keys, lastAt }) =>
+      planReadsAfter(lastAt, nodes, toWriteRequests('bench_write', writes), keys),
     { reorders: false },
   ),
   ...benchmarks,
@@ -302,11 +294,8 @@ export const scenarios: Scenario[] = [
 export const limitRuns = createLimitRuns({
   judgedAs: 'generated',
   hasPartitions: true,
-  plan: (script) => {
-    const { nodes, writes, faults, quietAt } = script
-    const observed = sampleKeys(writes, 5)
-    const finalReports = reportAfterReads(quietAt, nodes)
-    const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
-    return planReadsAfter(quietAt, nodes, [...requests, ...finalReports], observed, faults)
+  plan({ nodes, writes, faults, quietAt }) {
+    const requests = [...toWriteRequests('bench_write', writes), ...reportAfterReads(quietAt, nodes)]
+    return planReadsAfter(quietAt, nodes, requests, sampleKeys(writes, 5), faults)
   },
 })

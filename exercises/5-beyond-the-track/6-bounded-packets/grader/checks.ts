@@ -1,5 +1,5 @@
 import { fail, failRequest, format, groupBy, maxBy, type Run, type Step, skip, step, sum } from '#checks'
-import { checkCausalPaths, describeWrite, formatKeyValue, getStoreHistory, getWritesByEntry } from '#stores'
+import { describeWrite, formatKeyValue, getStoreHistory } from '#stores'
 import { createClockReader, formatStoreEntry, type Json, type StoreWrite } from '#trace'
 import { explainMissing, getSize } from './explain.ts'
 import {
@@ -39,8 +39,6 @@ export function* timestampsFollowClock(run: Run) {
     })
   }
 }
-
-export const storesOnlyReceivedValues = (run: Run) => checkCausalPaths(run, getWritesByEntry(run))
 
 export function* converges(run: Run, withinMs = convergeWithinMs) {
   const intervals = listQuietIntervals(run.plan, withinMs).filter(({ deadline }) => deadline <= run.endsAt)

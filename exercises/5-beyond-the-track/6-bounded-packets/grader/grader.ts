@@ -1,14 +1,9 @@
 import { check, defineGrader, star, subjects } from '#checks'
 import { findUnreadableStore } from '#stores'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../../shared/checks.ts'
+import { storesOnlyReceivedValues } from '../../../shared/stores.ts'
 import { challenges } from './challenges.ts'
-import {
-  converges,
-  idlesCheaply,
-  spreadsPastBacklog,
-  storesOnlyReceivedValues,
-  timestampsFollowClock,
-} from './checks.ts'
+import { converges, idlesCheaply, spreadsPastBacklog, timestampsFollowClock } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { example, problem } from './example.ts'
 import { mistakes } from './mistakes.ts'

@@ -1,10 +1,10 @@
 import {
-  type ClientRequest,
   createLimitRuns,
   definePlans,
   drawKeySlots,
   generatedScenario,
   isolateNode,
+  type KeySlot,
   type LimitRuns,
   nodeIds,
   type PlanSetup,
@@ -21,7 +21,8 @@ import {
   sendToAll,
   toShuffled,
 } from '#scenarios'
-import type { Contract, Fault, Json } from '#trace'
+import type { Contract, Fault } from '#trace'
+import { observeKeys, toWriteRequests } from '../../../shared/stores.ts'
 import { fairWithinMs, idleWindowMs } from './checks.ts'
 import { convergeWithinMs, listQuietIntervals, maxPacketBytes } from './model.ts'
 
@@ -38,22 +39,18 @@ const maxEntryBytes = 800
 /** Clients read just after a deadline. The next write or fault comes a little later. */
 const quietMs = convergeWithinMs + 200
 
-export type KeyWrite = { at: number; node: string; key: string; value: Json }
-
 const plan = definePlans({ contract, maxPacketBytes, lingerMs: 400 })
 
 /** A plan without client reads. It observes the first and the last key, unless `keys` names others. */
-export function planWrites(writes: KeyWrite[], setup: PlanSetup, keys = sampleKeys(writes)) {
-  const requests = writes
-    .map(({ at, node, key, value }): ClientRequest => ({ at, node, body: { type: 'write', key, value } }))
-    .concat(setup.requests ?? [])
-    .sort((a, b) => a.at - b.at)
-  const observe = { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys }
-  return plan({ ...setup, requests, observe })
+export function planWrites(writes: KeySlot[], setup: PlanSetup, keys = sampleKeys(writes)) {
+  const requests = [...toWriteRequests('write', writes), ...(setup.requests ?? [])].sort(
+    (a, b) => a.at - b.at,
+  )
+  return plan({ ...setup, requests, observe: observeKeys('kv_read', keys) })
 }
 
 /** Clients read every key on every node after each deadline. */
-function planCluster(writes: KeyWrite[], setup: PlanSetup, keys?: string[]) {
+function planCluster(writes: KeySlot[], setup: PlanSetup, keys?: string[]) {
   const draft = planWrites(writes, setup, keys)
   const requests = listQuietIntervals(draft).flatMap(({ deadline }) =>
     [...new Set(writes.filter(({ at }) => at < deadline).map(({ key }) => key))].flatMap((key) =>
@@ -64,7 +61,7 @@ function planCluster(writes: KeyWrite[], setup: PlanSetup, keys?: string[]) {
 }
 
 /** Writes to new keys, one per millisecond. The nodes take turns. */
-export function drawWrites(rng: Rng, count: number, from: number, nodes: string[], firstKey = 1): KeyWrite[] {
+export function drawWrites(rng: Rng, count: number, from: number, nodes: string[], firstKey = 1): KeySlot[] {
   return randomDistinctValues(rng, count).map((value, index) => ({
     at: from + index,
     node: nodes[index % nodes.length] as string,
@@ -74,7 +71,7 @@ export function drawWrites(rng: Rng, count: number, from: number, nodes: string[
 }
 
 /** Makes every third value long, so that a packet often has room for a later entry, but not for the next one. */
-function lengthenValues(rng: Rng, writes: KeyWrite[], filler: string, maxRepeats: number): KeyWrite[] {
+function lengthenValues(rng: Rng, writes: KeySlot[], filler: string, maxRepeats: number): KeySlot[] {
   return writes.map((write, index) =>
     index % 3 === 1
       ? { ...write, value: filler.repeat(randInt(rng, maxRepeats / 2, maxRepeats)) + write.value }
@@ -83,7 +80,7 @@ function lengthenValues(rng: Rng, writes: KeyWrite[], filler: string, maxRepeats
 }
 
 /** The writes arrive while n1 is cut off. */
-function planBacklog(size: number, writes: KeyWrite[]) {
+function planBacklog(size: number, writes: KeySlot[]) {
   const nodes = nodeIds(size)
   const healAt = 500 + writes.length
   return planCluster(writes, { nodes, faults: [partition('n1 alone', 50, healAt, isolateNode(nodes, 'n1'))] })

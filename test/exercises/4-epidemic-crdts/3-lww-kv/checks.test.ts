@@ -8,7 +8,6 @@ import {
   matchesModel,
   neverRegresses,
   readsMatchStore,
-  storesOnlyWrittenValues,
   timestampsFollowClock,
   writesWin,
 } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/checks.ts'
@@ -16,6 +15,7 @@ import {
   type Entry,
   runReferenceModel,
 } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader/model.ts'
+import { storesOnlyWrittenValues } from '../../../../exercises/shared/stores.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import { formatStoreEntry } from '../../../../lib/simulator/trace/writes.ts'

@@ -7,10 +7,10 @@ import {
   reportsDelaySummary,
   reportsDelays,
   reportsExactCounts,
-  storesOnlyWrittenValues,
   writesAreVisible,
 } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/checks.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader/grader.ts'
+import { storesOnlyWrittenValues } from '../../../../exercises/shared/stores.ts'
 import { applyRule } from '../../../../lib/rules/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/rules/checks/steps.ts'
 import omitsSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/uncounted-message-type.ts'
