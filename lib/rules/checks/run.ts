@@ -34,6 +34,8 @@ export type MessageFilter = {
   droppedBy?: DropReason
   /** Sent at this time or later. A rate over the run's length needs 0, which leaves out startup. */
   since?: number
+  /** Sent at this time or earlier. */
+  until?: number
 }
 
 /** What a node was handling when it sent a message or changed its state. Node startup counts as a timer. */
@@ -103,13 +105,15 @@ export class Run {
   }
 
   /** Node-to-node messages, including replies and those that were dropped. */
-  messages({ from, to, type, carrying, droppedBy, since = -Infinity }: MessageFilter = {}): SentMessage[] {
+  messages(filter: MessageFilter = {}): SentMessage[] {
+    const { from, to, type, carrying, droppedBy, since = -Infinity, until = Infinity } = filter
     const sent = from === undefined ? this.index.serverMessages : this.#listSentBy(from)
     return sent.filter(({ event: { at, dest, body }, drops }) => {
       if (to !== undefined && dest !== to) return false
       if (type !== undefined && body.type !== type) return false
       if (droppedBy !== undefined && !drops.some(({ reason }) => reason === droppedBy)) return false
-      return at >= since && (carrying === undefined || this.replicas.isCarriedBy(body, carrying))
+      if (at < since || at > until) return false
+      return carrying === undefined || this.replicas.isCarriedBy(body, carrying)
     })
   }
 

@@ -1,5 +1,4 @@
 import { formatTime, pluralize } from '../../common/format.ts'
-import { isForward } from '../../simulator/trace/trace-index.ts'
 import { cite } from '../checks/evidence.ts'
 import { treeMessageType } from '../checks/values/first-arrivals.ts'
 import type { Mistake } from './mistake.ts'
@@ -24,9 +23,7 @@ export const evictsPeers: Mistake = {
     if (healedAt === undefined || run.endsAt < healedAt + gracePeriodMs) return
     const crossesPartition = ({ src, dest }: { src: string; dest: string }) =>
       partitions.some(({ links }) => links.has(`${src}>${dest}`))
-    const gossip = run.index.serverMessages.filter(
-      (sent) => isForward(sent) && sent.event.body.type !== treeMessageType,
-    )
+    const gossip = run.forwards().filter(({ event }) => event.body.type !== treeMessageType)
     const crossing = gossip.filter(({ event }) => crossesPartition(event))
     const lost = crossing.filter(({ drops }) => drops.some(({ reason }) => reason === 'partition'))
     const sameSide = gossip.filter(

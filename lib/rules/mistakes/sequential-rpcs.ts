@@ -1,5 +1,4 @@
 import { formatOccurrences, formatTime, formatType } from '../../common/format.ts'
-import { isForward } from '../../simulator/trace/trace-index.ts'
 import { cite } from '../checks/evidence.ts'
 import type { Mistake } from './mistake.ts'
 
@@ -17,15 +16,14 @@ export const sequentialRpcs: Mistake = {
     "Handle each reply or timeout in the background, or send one-way messages if you don't need a reply.",
   exampleTask: '1.3',
   /** Detects a node that waits for one peer's reply before it sends to the next. */
-  *evidence({ trace, index }) {
-    for (const node of trace.plan.nodes) {
-      const requests = index.serverMessages.filter((sent) => sent.event.src === node && isForward(sent))
+  *evidence(run) {
+    for (const node of run.nodes) {
+      const requests = run.forwards({ from: node })
       // Two requests with the same cause were sent concurrently.
       if (new Set(requests.map(({ event }) => event.cause)).size < requests.length) continue
       const chained = requests.flatMap(({ event }) => {
-        const trigger = trace.events[event.cause ?? -1]
-        if (trigger?.kind !== 'deliver' || trigger.src === event.dest) return []
-        return index.sent[trigger.message]?.isReply ? [{ event, previousPeer: trigger.src }] : []
+        const { from, message } = run.triggerOf(event)
+        return message?.isReply && from !== event.dest ? [{ event, previousPeer: from }] : []
       })
       if (chained.length < minOccurrences) continue
       for (const { event, previousPeer } of chained)

@@ -5,7 +5,6 @@ import { containsValue, type SentMessage } from '../../simulator/trace/trace-ind
 import { cite } from '../checks/evidence.ts'
 import type { Run } from '../checks/run.ts'
 import { isLost } from '../checks/values/link-traffic.ts'
-import { findValuesInBody } from '../checks/values-in-message.ts'
 import type { Mistake } from './mistake.ts'
 
 /** A background loop that is still running sends its pending values within this time. */
@@ -144,6 +143,4 @@ function isAck(run: Run, sent: SentMessage): boolean {
 const findTimerSends = (run: Run, node: string) =>
   run.messages({ from: node }).filter((sent) => run.triggerOf(sent).kind === 'timer')
 
-const listValues = (run: Run, { event }: SentMessage): Value[] => [
-  ...findValuesInBody(event.body, run.replicas.stored),
-]
+const listValues = (run: Run, { event }: SentMessage): Value[] => [...run.replicas.valuesIn(event.body)]

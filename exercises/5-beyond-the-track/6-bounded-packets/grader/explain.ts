@@ -16,7 +16,7 @@ const lateMs = 5000
 function listCarriers(run: Run, { write, node, deadline }: MissingWrite): SentMessage[] | undefined {
   const carrying = findEntryToken(run, write)
   if (carrying === undefined) return undefined
-  return run.messages({ to: node, carrying }).filter(({ event }) => event.at <= deadline)
+  return run.messages({ to: node, carrying, until: deadline })
 }
 
 /**
@@ -27,9 +27,7 @@ export function findOversizedMessage(run: Run, missing: MissingWrite): SentMessa
   const { node, deadline } = missing
   const carriers = listCarriers(run, missing) ?? []
   if (carriers.some(({ deliveries }) => deliveries.length > 0)) return undefined
-  const late = run
-    .messages({ droppedBy: 'too-large', since: deadline - lateMs })
-    .filter(({ event }) => event.at <= deadline)
+  const late = run.messages({ droppedBy: 'too-large', since: deadline - lateMs, until: deadline })
   const incoming = late.filter(({ event }) => event.dest === node)
   return (
     carriers.find(({ drops }) => drops[0]?.reason === 'too-large') ??

@@ -52,8 +52,7 @@ export function findEchoes(run: Run, workload: SetWorkload, forwards: ValueForwa
       while ((queue.at(-2)?.id ?? Infinity) < outgoing.id) queue.pop()
       const last = queue.at(-1)
       if (last?.src !== outgoing.dest || last.id > outgoing.id) return []
-      const incoming = run.index.sent[last.message]?.event
-      return incoming === undefined ? [] : [{ value, incoming, arrival: last, outgoing }]
+      return [{ value, incoming: run.messageOf(last).event, arrival: last, outgoing }]
     }),
   )
 }
@@ -96,11 +95,8 @@ function suggestReply(run: Run, { incoming, outgoing }: Echo): Step | undefined 
 }
 
 /** Whether any node learned a value from a message of this type. */
-function spreadsValues({ trace, index }: Run, type: string): boolean {
-  return [...index.replicaState.values()].some(({ learned }) =>
-    [...learned.values()].some(({ cause }) => {
-      const event = trace.events[cause ?? -1]
-      return event?.kind === 'deliver' && index.sent[event.message]?.event.body.type === type
-    }),
+function spreadsValues(run: Run, type: string): boolean {
+  return [...run.index.replicaState.values()].some(({ learned }) =>
+    [...learned.values()].some((learn) => run.triggerOf(learn).body?.type === type),
   )
 }

@@ -4,7 +4,7 @@ import { type Finding, fail, holds } from '../finding.ts'
 import { distancesFrom, Forest } from '../network/graph.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
-import { checkNeighborLists, describeTreeInfo, findTreeInfos, getReportedNeighbors } from './tree-info.ts'
+import { checkNeighborLists, describeTreeInfo, getReportedNeighbors } from './tree-info.ts'
 
 // These checks inspect the overlay that nodes report in `tree_info` replies. They ignore nodes that weren't queried.
 
@@ -146,8 +146,8 @@ function toUndirectedGraph(reported: Map<string, string[]>): Topology {
 
 /** A node's first report. With `wrongPeer`, the step blames the node's link to that peer. */
 function describeReport(run: Run, node: string, wrongPeer?: string): Step | undefined {
-  const info = findTreeInfos(run).find((candidate) => candidate.node === node)
-  const report = info && describeTreeInfo(run, info)
+  const info = run.exchanges('tree_info').find((candidate) => candidate.node === node)
+  const report = info && describeTreeInfo(info)
   if (report === undefined || wrongPeer === undefined) return report
   return step.cause(step.note(report.at, report.text, { node, link: { from: node, to: wrongPeer } }))
 }

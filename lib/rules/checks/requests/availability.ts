@@ -28,16 +28,16 @@ export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: num
     if (reply === undefined && (wasStoppedEarly || !couldReply(run, operation))) continue
     if (operation.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
     const { reason, outcome } = classifyReply(operation, deadline)
-    const start = run.trace.events.find(
-      (event) => event.kind === 'partition' && event.name === partition.name && event.at === partition.from,
-    )
+    const start = run
+      .events('partition')
+      .find(({ name, at }) => name === partition.name && at === partition.from)
     return fail({
       reason,
       message: `A node should reply to "${request.type}" within ${formatTime(withinMs)}, even during a partition. ${node} ${outcome}`,
       // As in the protocol check, which would otherwise seem to fail first.
       at: invokedAt,
       steps: [
-        start?.kind === 'partition' && step.fault(start),
+        start && step.fault(start),
         step.requested(operation),
         ...explainWait(run, operation),
         step.replied(operation),
@@ -47,14 +47,9 @@ export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: num
   return holds
 }
 
-/** The reply, even if it came after the client timed out. */
-function findEventualReply(operation: Operation) {
-  const reply = operation.reply ?? findLateReply(operation)?.event
-  return reply === undefined ? undefined : { at: reply.at, body: reply.body }
-}
-
 function classifyReply(operation: Operation, deadline: number): { reason: string; outcome: string } {
-  const reply = findEventualReply(operation)
+  // A reply counts even if it came after the client timed out.
+  const reply = operation.reply ?? findLateReply(operation)?.event
   if (reply === undefined) return { reason: 'no-reply', outcome: 'never replied.' }
   const { at, body } = reply
   if (body.type === 'error') return { reason: 'error-reply', outcome: `replied with ${describeError(body)}` }
@@ -63,14 +58,12 @@ function classifyReply(operation: Operation, deadline: number): { reason: string
 }
 
 /** A message that the request's handler sent, preferably a dropped one, and the delivery that unblocked the reply. */
-function explainWait({ trace, index }: Run, { node, client, sent }: Operation): Step[] {
-  const sends = index.serverMessages.filter(
-    ({ event }) => event.src === node && event.cause === sent.deliveries[0]?.id,
-  )
+function explainWait(run: Run, { node, client, sent }: Operation): Step[] {
+  const sends = run.messages({ from: node }).filter(({ event }) => event.cause === sent.deliveries[0]?.id)
   const awaited = sends.find(({ drops }) => drops.some(({ reason }) => reason === 'partition')) ?? sends[0]
   if (awaited === undefined) return []
   const steps = [step.cause(step.sent(awaited))]
-  const trigger = trace.events[sent.reply?.event.cause ?? -1]
+  const trigger = run.trace.events[sent.reply?.event.cause ?? -1]
   if (trigger?.kind === 'deliver' && trigger.src !== client)
     steps.push(step.event(trigger, `${node} finally received a message from ${trigger.src}.`))
   return steps

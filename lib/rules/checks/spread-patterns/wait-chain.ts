@@ -1,5 +1,6 @@
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../../simulator/trace/trace-index.ts'
+import type { TracePoint } from '../../../simulator/trace/writes.ts'
 import type { Run } from '../run.ts'
 
 /**
@@ -8,18 +9,13 @@ import type { Run } from '../run.ts'
  */
 export type WaitChain = { nodes: string[]; end: 'cycle' | 'no-reply' | 'open' }
 
-type TracePosition = { id: number; at: number }
 type Wait = { rpc: SentMessage; ms: number }
 
 /**
  * Follows the RPCs that blocked a client request. Each wait must last more than half as long as the first,
  * and a chain needs at least two waits.
  */
-export function findWaitChain(
-  run: Run,
-  { node, sent }: Operation,
-  until: TracePosition,
-): WaitChain | undefined {
+export function findWaitChain(run: Run, { node, sent }: Operation, until: TracePoint): WaitChain | undefined {
   const nodes = [node]
   let end: WaitChain['end'] = 'open'
   let minWaitMs = 0
@@ -43,17 +39,14 @@ export function findWaitChain(
 function findLongestWait(
   run: Run,
   { deliveries: [arrival], reply }: SentMessage,
-  until: TracePosition,
+  until: TracePoint,
 ): Wait | undefined {
   if (arrival === undefined) return undefined
-  return run.index.serverMessages
+  return run
+    .forwards({ from: arrival.dest })
     .filter(
-      ({ event, isReply }) =>
-        event.src === arrival.dest &&
-        event.id < until.id &&
-        event.body.msg_id !== undefined &&
-        !isReply &&
-        isCausedBy(run, event, arrival),
+      ({ event }) =>
+        event.id < until.id && event.body.msg_id !== undefined && isCausedBy(run, event, arrival),
     )
     .flatMap((rpc): Wait[] => {
       const response = rpc.reply?.deliveries[0]
@@ -65,7 +58,7 @@ function findLongestWait(
 }
 
 /** Follows `cause` links transitively. */
-function isCausedBy({ trace }: Run, { cause }: EventOf<'send'>, { id }: TracePosition): boolean {
+function isCausedBy({ trace }: Run, { cause }: EventOf<'send'>, { id }: TracePoint): boolean {
   let ancestorId = cause
   while (ancestorId !== undefined && ancestorId > id) ancestorId = trace.events[ancestorId]?.cause
   return ancestorId === id

@@ -87,7 +87,7 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
     ]
   }
 
-  const messages = run.messages({ to: node, carrying: token }).filter(({ event }) => event.at <= deadline)
+  const messages = run.messages({ to: node, carrying: token, until: deadline })
   const delivered = messages.find(({ deliveries }) => deliveries.some(({ at }) => at <= deadline))
   if (delivered !== undefined) {
     const describe = delivered.drops.length > 0 ? step.sent : step.received

@@ -111,11 +111,9 @@ function checkPart(run: Run, workload: SetWorkload, withinMs: number, part: RunP
   })
 }
 
-function findLastRestartTimes({ trace }: Run, until: number): Map<string, number> {
-  const restarts = new Map<string, number>()
-  for (const event of trace.events)
-    if (event.kind === 'start' && event.isRestart && event.at < until) restarts.set(event.node, event.at)
-  return restarts
+function findLastRestartTimes(run: Run, until: number): Map<string, number> {
+  const restarts = run.events('start').filter(({ isRestart, at }) => isRestart && at < until)
+  return new Map(restarts.map(({ node, at }) => [node, at]))
 }
 
 /** A late join is simulated as a crash before the run's first delivery. */

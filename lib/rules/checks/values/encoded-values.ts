@@ -1,4 +1,4 @@
-import { isClient, type Value } from '../../../simulator/protocol/message.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import { findValuesInBody } from '../values-in-message.ts'
@@ -10,7 +10,8 @@ const minSubstringLength = 4
  * Whether nodes encode values, for example as a JSON string or as object keys. Most tasks allow this.
  * If they do, a message may carry a value even though we can't find it there.
  */
-export const usesCustomEncoding = memoizePerRun(({ trace, index }): boolean => {
+export const usesCustomEncoding = memoizePerRun((run): boolean => {
+  const { index } = run
   const unseen = new Set([...index.replicaState.values()].map(({ value }) => value))
   for (const { event } of index.serverMessages)
     for (const value of findValuesInBody(event.body, unseen)) unseen.delete(value)
@@ -18,10 +19,7 @@ export const usesCustomEncoding = memoizePerRun(({ trace, index }): boolean => {
     ({ value }) => unseen.has(value) && index.operations.some(({ request }) => containsValue(request, value)),
   )
   const wasLearnedFromPeer = candidates.some(({ learned }) =>
-    [...learned.values()].some(({ cause }) => {
-      const event = trace.events[cause ?? -1]
-      return event?.kind === 'deliver' && !isClient(event.src)
-    }),
+    [...learned.values()].some((learn) => run.triggerOf(learn).kind === 'node'),
   )
   // In a short run, every message may have been dropped, so also search the bodies.
   const sample = candidates.find(({ value }) => String(value).length >= minSubstringLength)

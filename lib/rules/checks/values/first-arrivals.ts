@@ -60,11 +60,9 @@ function listInformingDeliveries(run: Run) {
     .flatMap(({ learned }) => [...learned.values()])
     .flatMap((learned) => {
       const { node, value } = learned
-      const cause = run.trace.events[learned.cause ?? -1]
-      const causeHasValue =
-        cause?.kind === 'deliver' &&
-        findValuesInBody(run.messageOf(cause).event.body, new Set([value])).size > 0
-      const delivery = causeHasValue ? cause : earliest.get(`${node} ${valueKey(value)}`)
+      const { arrival, body } = run.triggerOf(learned)
+      const causeHasValue = body && findValuesInBody(body, new Set([value])).size > 0
+      const delivery = causeHasValue ? arrival : earliest.get(`${node} ${valueKey(value)}`)
       return delivery && delivery.id < learned.id ? { delivery, learned } : []
     })
     .sort((a, b) => a.delivery.id - b.delivery.id)

@@ -18,10 +18,7 @@ export function explainLateValue(
   const { node, value } = learn
   const transmissions = run.messages({ to: node, carrying: value }).filter(({ event }) => event.at < deadline)
   const dropped = transmissions.filter(({ deliveries }) => deliveries.length === 0).length
-  const heal = run.trace.events.findLast(
-    (event): event is EventOf<'heal'> =>
-      event.kind === 'heal' && event.at > write.invokedAt && event.at < deadline,
-  )
+  const heal = run.events('heal').findLast(({ at }) => at > write.invokedAt && at < deadline)
   const arrival = describeArrival(run, learn)
   const { link } = arrival
   const summary =

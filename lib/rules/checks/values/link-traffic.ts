@@ -24,10 +24,6 @@ export type StalledLink = {
 const minRounds = 3
 const maxLostShown = 2
 
-export function findMessages(run: Run, from: string, to: string, until: number): SentMessage[] {
-  return run.messages({ from, to }).filter(({ event }) => event.at <= until)
-}
-
 /** The trace records a handler's state changes after its sends, so compare with the start of the handler. */
 export function isAfter({ id }: TraceEvent, since: TraceEvent): boolean {
   return id > (since.kind === 'learn' ? (since.cause ?? since.id) : since.id)
@@ -62,9 +58,7 @@ export function findUnrepeatedDrops(
   { from, to, value, until }: StalledLink,
   knownPartition?: string,
 ): SentMessage[] {
-  const messages = run
-    .messages()
-    .filter(({ event }) => (event.src === to || event.dest === to) && event.at <= until)
+  const messages = run.messages({ until }).filter(({ event }) => event.src === to || event.dest === to)
   const types = new Set(messages.filter(isLost).map(({ event }) => event.body.type))
   const copies = groupBy(
     messages.filter(
@@ -99,9 +93,9 @@ export function findNextExchange(
 ): SentMessage[] {
   const { from, to, until, reachableAt = 0 } = link
   const findArrivals = (src: string, dest: string) =>
-    findMessages(run, src, dest, until).filter(
-      (message) => message.event.at >= reachableAt && hasArrived(message),
-    )
+    run
+      .messages({ from: src, to: dest, until })
+      .filter((message) => message.event.at >= reachableAt && hasArrived(message))
   const getArrivalId = ({ deliveries }: SentMessage) => deliveries.find(({ id }) => id > afterId)?.id ?? 0
   const outgoing = findArrivals(from, to).filter(({ event }) => event.id > afterId)
   // Prefer a message that had room for the value. If nodes pull, the sender's own requests say nothing about what it offered.
@@ -133,9 +127,9 @@ export function findPendingRequest(
   run: Run,
   { from, to, since, until }: StalledLink,
 ): SentMessage | undefined {
-  return findMessages(run, from, to, until).findLast(
-    ({ event, reply }) => !isAfter(event, since) && since.id < (reply?.deliveries[0]?.id ?? 0),
-  )
+  return run
+    .messages({ from, to, until })
+    .findLast(({ event, reply }) => !isAfter(event, since) && since.id < (reply?.deliveries[0]?.id ?? 0))
 }
 
 /** The last message that one of the nodes initiated on the link, if it then failed or ended a series of rounds. */
@@ -146,7 +140,7 @@ export function findSilence(
 ): SentMessage | undefined {
   const { from, to, since, until } = link
   const findLast = (src: string, dest: string) => {
-    const initiated = findMessages(run, src, dest, until).filter(({ isReply }) => !isReply)
+    const initiated = run.forwards({ from: src, to: dest, until })
     const last = initiated.at(-1)
     if (last === undefined || last.drops[0]?.reason === 'unhandled') return undefined
     if (isLost(last) || isLost(last.reply)) return last

@@ -1,5 +1,5 @@
 import { formatValue, pluralize } from '../../../common/format.ts'
-import { isClient, type Value, withoutIds } from '../../../simulator/protocol/message.ts'
+import { type Value, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Topology } from '../../../simulator/trace/plan.ts'
 import { containsValue, type Operation } from '../../../simulator/trace/trace-index.ts'
@@ -75,10 +75,9 @@ function isAmbiguous(run: Run, value: Value): boolean {
 }
 
 /** The delivery from a peer that gave a node a value, or else the state change itself. */
-export function describeArrival({ trace, index }: Run, learn: EventOf<'learn'>): Step {
-  const cause = trace.events[learn.cause ?? -1]
-  const message = cause?.kind === 'deliver' && !isClient(cause.src) && index.sent[cause.message]
-  return message ? step.received(message, learn.value) : step.stateChanged(learn)
+export function describeArrival(run: Run, learn: EventOf<'learn'>): Step {
+  const { kind, message } = run.triggerOf(learn)
+  return kind === 'node' ? step.received(message, learn.value) : step.stateChanged(learn)
 }
 
 /** Quotes the whole message if it also has a number, such as a TTL, that could decide whether the node forwards it. */

@@ -8,7 +8,6 @@ import { findPayloadValues } from '../values-in-message.ts'
 import { customEncodingNote } from './encoded-values.ts'
 import {
   carriesValues,
-  findMessages,
   findNextExchange,
   findPendingRequest,
   findRecovery,
@@ -167,7 +166,7 @@ function describeMissingSend(run: Run, link: StalledLink, history: LinkHistory, 
   // The sender may have had no reason to send, if the receiver's request was lost or if it didn't know of a restart.
   const isSenderExcused =
     since.kind === 'crash' || (silence ? [silence] : lost).some(({ event }) => event.src === to)
-  const sends = run.messages({ to, carrying: value }).filter(({ event }) => event.at <= until)
+  const sends = run.messages({ to, carrying: value, until })
   if (isSenderExcused && !sends.some(({ event }) => event.at > at)) {
     const text = `No ${sends.length > 0 ? 'later ' : ''}message to ${to} carried ${label}${formatDeadline(run, link)}.`
     return [step.missing(at, text + batches, { node: to, value })]
@@ -182,7 +181,7 @@ function describeMissingSend(run: Run, link: StalledLink, history: LinkHistory, 
 
 /** The sender's messages to the receiver while the link was stalled. */
 function findSends(run: Run, { from, to, since, until }: StalledLink): SentMessage[] {
-  return findMessages(run, from, to, until).filter(({ event }) => isAfter(event, since))
+  return run.messages({ from, to, until }).filter(({ event }) => isAfter(event, since))
 }
 
 function toSubject({ from, to, value }: Pick<StalledLink, 'from' | 'to' | 'value'>) {
@@ -203,7 +202,7 @@ function formatInterval(run: Run, from: number, until: number): string {
 
 /** The lost copies from the last node to send the receiver the value, if that node then crashed. */
 function findCopiesBeforeCrash(run: Run, { to, value, until }: StalledLink): SentMessage[] {
-  const copies = run.messages({ to, carrying: value }).filter(({ event }) => event.at <= until)
+  const copies = run.messages({ to, carrying: value, until })
   const sender = copies.at(-1)?.event.src
   if (sender === undefined || !copies.every(isLost)) return []
   const hasCrashed = run.replicas.spansOf(sender, value).at(-1)?.endEvent?.kind === 'crash'
@@ -299,7 +298,8 @@ function describeLastTransmission(transmissions: SentMessage[], value: Value): S
 
 /** Describes the sizes of the batches on the link. Quoted messages are truncated, which would hide a size limit. */
 function describeBatches(run: Run, { from, to, until }: StalledLink, afterId: number): string {
-  const sizes = findMessages(run, from, to, until)
+  const sizes = run
+    .messages({ from, to, until })
     .filter(({ event }) => event.id > afterId)
     .map(({ event }) => findPayloadValues(event.body, run.replicas.stored).length)
     .filter((size) => size > 0)

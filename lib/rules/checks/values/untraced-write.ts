@@ -3,7 +3,7 @@ import { formatList, formatTime, pluralize } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
-import { findMessages, hasArrived, isAfter } from './link-traffic.ts'
+import { hasArrived, isAfter } from './link-traffic.ts'
 
 const maxTypesShown = 2
 
@@ -19,7 +19,7 @@ export function explainUntracedWrite(
   label = 'its entry',
 ): Step[] {
   const findSince = (since: EventOf<'learn'>, from: string, to: string) =>
-    findMessages(run, from, to, deadline).filter(({ event }) => isAfter(event, since))
+    run.messages({ from, to, until: deadline }).filter(({ event }) => isAfter(event, since))
   const since = holders.find((holder) => findSince(holder, holder.node, node).length > 0) ?? holders[0]
   if (since === undefined) return []
   const from = since.node
